@@ -18,7 +18,10 @@ $(ACTIONLINT): hack/tools/go.mod
 	cd hack/tools && go build -o $@ github.com/rhysd/actionlint/cmd/actionlint
 	@touch $@
 
+# In a new clone, go.mod is newer than the cached binary. The version check avoids a second download.
 $(GOLANGCI_LINT): hack/lint/go.mod
-	@echo "building golangci-lint; the first time this takes some minutes"
-	cd hack/lint && go build -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
+	@[ "v$$($@ version --short 2>/dev/null)" != $(GOLANGCI_LINT_VERSION) ] || exit 0; \
+		$(call download_or,golangci-lint,$(GOLANGCI_LINT_VERSION),golangci-lint) \
+		echo "building golangci-lint; the first time this takes some minutes" && \
+		cd hack/lint && go build -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
 	@touch $@

@@ -1,6 +1,7 @@
 # The programs that the tests and the demo run, and the manifests that go with
-# them. Everything is built from Go modules that are pinned here and kept
-# outside the checkout, so that a clean clone finds them again.
+# them. The Go modules here pin their versions. Kubernetes and etcd are
+# downloaded if possible (download.mk); everything else is built. The results
+# are kept outside the checkout, so that a clean clone finds them again.
 #
 # Targets: demo-binaries, test-binaries, deps.
 
@@ -21,6 +22,9 @@ CAPI_VERSION := $(call pinned,sigs.k8s.io/cluster-api,capi)
 # Velero has a module with code of this project, outside this folder.
 VELERO_VERSION := $(call pinned,github.com/vmware-tanzu/velero,../velero)
 CERT_MANAGER_VERSION := $(call pinned,github.com/cert-manager/cert-manager,certmanager)
+GOLANGCI_LINT_VERSION := $(call pinned,github.com/golangci/golangci-lint/v2,../../hack/lint)
+
+include $(BINARIES)/download.mk
 
 # Without a version set at link time the server calls itself v0.0.0-master, and
 # clusterctl refuses to work with it.
@@ -44,7 +48,7 @@ CERT_MANAGER_CRDS := $(TEST_MANIFESTS)/cert-manager/$(CERT_MANAGER_VERSION)/crds
 built = mkdir -p $(TEST_STAMPS) && rm -f $(TEST_STAMPS)/$(1)-v* && touch $(2)
 
 # KUBEBUILDER_ASSETS is a folder with some of these already built; only what it
-# lacks is built here.
+# lacks is downloaded or built here.
 missing_asset = $(if $(wildcard $(KUBEBUILDER_ASSETS)/$(1)),,$(1))
 ifeq ($(KUBEBUILDER_ASSETS),)
 KUBERNETES_PROGRAMS := kube-apiserver kube-controller-manager kubectl
@@ -63,7 +67,8 @@ demo-binaries: $(CAPI_STAMP) $(CAPI_COMPONENTS) $(CERT_MANAGER_CRDS) demo-binari
 test-binaries: demo-binaries $(DOCKER_COMPONENTS) $(VELERO_STAMP) $(VELERO_CRDS) test-binaries-repo ## Build the programs that the tests run (cached outside the checkout)
 
 # $(call build,FOLDER,NAME,OUTPUT,FLAGS AND PACKAGES): builds programs from the module in a folder.
-build = @mkdir -p $(BIN) && cd $(1) && $(CURDIR)/$(BINARIES)/build.sh '$(2)' $(BIN)/$(3) $(4)
+build = @$(build_command)
+build_command = mkdir -p $(BIN) && cd $(1) && $(CURDIR)/$(BINARIES)/build.sh '$(2)' $(BIN)/$(3) $(4)
 
 # Of this repository: small, and left to the Go build cache to skip.
 .PHONY: demo-binaries-repo test-binaries-repo
@@ -78,12 +83,13 @@ test-binaries-repo:
 
 # A cold build takes about 24 CPU minutes, most of it the API server.
 $(KUBERNETES_STAMP):
-	@echo "building Kubernetes $(KUBERNETES_VERSION); the first time this takes 10 to 25 minutes"
-	$(call build,$(BINARIES)/kubernetes,Kubernetes,,-ldflags '$(KUBERNETES_LDFLAGS)' $(KUBERNETES_PROGRAMS:%=k8s.io/kubernetes/cmd/%))
+	@$(call download_or,Kubernetes,$(KUBERNETES_VERSION),$(KUBERNETES_PROGRAMS)) \
+		echo "building Kubernetes $(KUBERNETES_VERSION); the first time this takes 10 to 25 minutes" && \
+		$(call build_command,$(BINARIES)/kubernetes,Kubernetes,,-ldflags '$(KUBERNETES_LDFLAGS)' $(KUBERNETES_PROGRAMS:%=k8s.io/kubernetes/cmd/%))
 	@$(call built,kubernetes,$@)
 
 $(ETCD_STAMP):
-	$(call build,$(BINARIES)/etcd,etcd,etcd,go.etcd.io/etcd/server/v3)
+	@$(call download_or,etcd,$(ETCD_VERSION),etcd) $(call build_command,$(BINARIES)/etcd,etcd,etcd,go.etcd.io/etcd/server/v3)
 	@$(call built,etcd,$@)
 
 $(CAPI_STAMP):
