@@ -1,42 +1,233 @@
 package manifests
 
 import (
-	"bytes"
+	"fmt"
 	"os"
-	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"k8s.io/utils/ptr"
 )
 
-// Each row about bad input says what is said, in words that a test waits for. The page for contributors names that test.
+// badInput is a row of the table "Bad input" in docs/bootstrap.md. It has one mistake for each message in the row.
+type badInput struct {
+	description string
+	mistakes    []mistake
+}
+
+// mistake is an input, a part of the message that it causes, and where that message appears.
+type mistake struct {
+	reporter reporter
+	message  string
+	input    input
+}
+
+var badInputs = []badInput{
+	{"a Secret doesn't exist", []mistake{{
+		waitingForSecret, "spec.files[1].contentFrom.secret: waiting for Secret content",
+		input{spec: `files: [{path: /a, content: a}, {path: /b, contentFrom: {secret: {name: content, key: key}}}]`},
+	}}},
+	{"a Secret has no such key", []mistake{{
+		waitingForSecret, "waiting for key key of Secret content",
+		input{spec: `files: [{path: /a, contentFrom: {secret: {name: content, key: key}}}]`, secret: map[string]string{"other": "a"}},
+	}}},
+	{"a Secret holds keys of a cluster", []mistake{{
+		invalidConfig, "holds keys of a cluster",
+		input{spec: `files: [{path: /a, contentFrom: {secret: {name: example-token, key: value}}}]`},
+	}}},
+	{"YAML of `registries` that is malformed, or that K3s would skip", []mistake{{
+		invalidConfig, "spec.agentConfig.registries: line 2 isn't what K3s expects",
+		input{spec: `agentConfig: {registries: {content: "mirrors:\n  a: {endpoints: [b]}"}}`},
+	}}},
+	{"`privateRegistry` is a path where no file can be written", []mistake{{
+		invalidConfig, "spec.agentConfig.privateRegistry must be an absolute path",
+		input{spec: `agentConfig: {registries: {content: "mirrors: {}"}, privateRegistry: registries.yaml}`},
+	}}},
+	{"a key of `extraConfig` that the operator decides", []mistake{{
+		apiServer, "Secret CLUSTER-token",
+		input{spec: `serverConfig: {extraConfig: {token: a}}`},
+	}}},
+	{"a key of `extraConfig` that belongs in a field", []mistake{{
+		apiServer, "write serverConfig.clusterCidr instead of cluster-cidr",
+		input{spec: `serverConfig: {extraConfig: {cluster-cidr: [10.0.0.0/16]}}`},
+	}}},
+	{"a server's key in `agentConfig.extraConfig`", []mistake{{
+		apiServer, "an agent doesn't start with it",
+		input{spec: `agentConfig: {extraConfig: {tls-san: [a]}}`},
+	}}},
+	{"an empty `datastore-endpoint` in `extraConfig`", []mistake{{
+		apiServer, "remove datastore-endpoint, or name a datastore",
+		input{spec: `serverConfig: {extraConfig: {datastore-endpoint: ""}}`},
+	}}},
+	{"a key that no agent knows, on a worker", []mistake{{
+		invalidConfig, "spec.agentConfig.extraConfig: an agent that doesn't know snapshoter doesn't start",
+		input{spec: `agentConfig: {extraConfig: {snapshoter: native}}`},
+	}}},
+	{"a key that no server knows", []mistake{{
+		settingsIgnored, "K3s has no setting snapshoter (did you mean snapshotter?)",
+		input{spec: `serverConfig: {extraConfig: {snapshoter: native}}`},
+	}}},
+	{"an unknown name in `disableComponents` that is like a known one", []mistake{{
+		settingsIgnored, "K3s has no component trafik (did you mean traefik?)",
+		input{spec: `serverConfig: {disableComponents: [trafik]}`},
+	}}},
+	{"a key that isn't written as in `config.yaml`", []mistake{{
+		invalidConfig, "isn't a key of config.yaml",
+		input{spec: `agentConfig: {extraConfig: {--debug: true}}`},
+	}}},
+	{"a value of another type", []mistake{{
+		invalidConfig, "spec.agentConfig.extraConfig: the value of debug must be true or false",
+		input{spec: `agentConfig: {extraConfig: {debug: perhaps}}`},
+	}}},
+	{"the token, or a text that looks like one, in a setting that is visible on the Node", []mistake{{
+		invalidConfig, "spec.agentConfig.nodeLabels[1] holds the cluster's token",
+		input{spec: `agentConfig: {nodeLabels: [a=b, t=` + agentTokenPlaceholder + `]}`},
+	}}},
+	{"a label that a kubelet may not set", []mistake{{
+		apiServer, "may not give itself a role",
+		input{spec: `agentConfig: {nodeLabels: [node-role.kubernetes.io/a=b]}`},
+	}, {
+		apiServer, "doesn't start with labels",
+		input{spec: `agentConfig: {nodeLabels: [app.kubernetes.io/name=a]}`},
+	}}},
+	{"a path twice", []mistake{{
+		apiServer, "no two files may have the same path",
+		input{spec: `files: [{path: /a, content: a}, {path: /a, content: b}]`},
+	}}},
+	{"a relative path, or one that isn't a file's", []mistake{{
+		apiServer, "must be absolute",
+		input{spec: `files: [{path: a, content: a}]`},
+	}, {
+		apiServer, "must be that of a file",
+		input{spec: `files: [{path: /a/, content: a}]`},
+	}}},
+	{"the path of a file that the operator writes", []mistake{{
+		apiServer, "the operator writes this file",
+		input{spec: `files: [{path: /etc/rancher/k3s/config.yaml, content: a}]`},
+	}, {
+		invalidConfig, "is written by the operator: remove it",
+		input{spec: `{files: [{path: /etc/rancher/k3s/registries.yaml, content: a}], agentConfig: {registries: {content: "mirrors: {}"}}}`},
+	}}},
+	{"a path in a directory of the operator, `/run/cluster-api` among them", []mistake{{
+		invalidConfig, "is in a directory of the operator",
+		input{spec: `files: [{path: /run/cluster-api/a, content: a}]`},
+	}}},
+	{"a file with the path of another file's directory", []mistake{{
+		invalidConfig, "spec.files[0].path: /opt/a is the directory of /opt/a/b",
+		input{spec: `files: [{path: /opt/a, content: a}, {path: /opt/a/b, content: a}]`},
+	}}},
+	{"a name in a path that is too long", []mistake{{
+		invalidConfig, "files[0].path: a name in it has more than 255 bytes, or a zero byte",
+		input{spec: `files: [{path: /` + strings.Repeat("a", 256) + `, content: a}]`},
+	}}},
+	{"an unknown encoding", []mistake{{
+		apiServer, "supported values",
+		input{spec: `files: [{path: /a, content: a, encoding: zip}]`},
+	}}},
+	{"content that isn't encoded as it says", []mistake{{
+		invalidConfig, "spec.files[0]: the content of file /f isn't base64, as its encoding says",
+		input{spec: `files: [{path: /f, content: "!", encoding: base64}]`},
+	}}},
+	{"`cloudConfig.additionalConfig` that can't be added", []mistake{{
+		invalidConfig, "cloudConfig.additionalConfig: line 1 can't be used",
+		input{spec: `cloudConfig: {additionalConfig: text}`},
+	}, {
+		invalidConfig, "write_files is written by the operator: write files instead",
+		input{spec: `cloudConfig: {additionalConfig: "write_files: [{path: /a}]"}`},
+	}}},
+	{"with Ignition: an expression over instance data", []mistake{{
+		invalidConfig, "holds an expression over cloud-init's instance data",
+		input{spec: `{format: ignition, agentConfig: {nodeName: "{{ ds.meta_data.hostname }}"}}`},
+	}}},
+	{"with Ignition: a file in `/run`, `/tmp`, `/dev`, `/proc` or `/sys`", []mistake{{
+		invalidConfig, "spec.files[0].path: Ignition writes /run/a before the machine has its /run/",
+		input{spec: `{format: ignition, files: [{path: /run/a, content: a}]}`},
+	}}},
+	{"with Ignition: setuid, setgid or sticky bits", []mistake{{
+		invalidConfig, "Ignition knows neither setuid",
+		input{spec: `{format: ignition, files: [{path: /a, content: a, permissions: "4755"}]}`},
+	}}},
+	{"`ignition.additionalConfig` that can't be merged", []mistake{{
+		invalidConfig, "ignition.additionalConfig isn't a config that Ignition takes",
+		input{spec: `{format: ignition, ignition: {additionalConfig: text}}`},
+	}}},
+	{"no version, or one that isn't K3s'", []mistake{{
+		waitingForVersion, "Waiting for spec.version",
+		input{version: ptr.To("")},
+	}, {
+		invalidConfig, "isn't the version of a K3s release: write it as v1.36.3+k3s1",
+		input{version: ptr.To("v1.36.3")},
+	}}},
+	{"data larger than a cloud accepts", []mistake{{
+		largeData, "more than these take as user data: Amazon EC2 (16384)",
+		input{spec: `files: [{path: /a, contentFrom: {secret: {name: content, key: key}}}]`, secret: incompressible(20 << 10)},
+	}}},
+	{"data larger than a Secret can be, 1 MiB", []mistake{{
+		invalidConfig, "spec.files: the bootstrap data have ",
+		input{
+			spec:   `files: [{path: /a, contentFrom: {secret: {name: content, key: key}}}, {path: /b, contentFrom: {secret: {name: content, key: key}}}]`,
+			secret: incompressible(500 << 10),
+		},
+	}}},
+	{"an owner that isn't `user:group`", []mistake{{
+		invalidConfig, "spec.files[0]: the owner of file /f must be user:group",
+		input{spec: `files: [{path: /f, content: a, owner: root root}]`},
+	}}},
+	{"an owner that the machine doesn't know", []mistake{{
+		machineLog, "can't be given to nobody-of-that-name",
+		input{spec: `files: [{path: /root/a, content: a, owner: nobody-of-that-name}]`},
+	}}},
+	{"`install.caFile`, and the machine has no program that takes it", []mistake{{
+		machineLog, "install.caFile needs curl",
+		input{spec: `install: {caFile: /etc/ssl/mirror.pem}`, busyBox: true},
+	}}},
+	{"instance data that the machine doesn't have, in settings or commands", []mistake{{
+		machineLog, "has an expression over instance data that this machine doesn't have",
+		input{spec: `agentConfig: {nodeName: "{{ ds.meta_data.missing }}"}`},
+	}}},
+}
+
+func TestBadInput_IsReportedAsDocumented(t *testing.T) {
+	for _, row := range badInputs {
+		for _, m := range row.mistakes {
+			t.Run(row.description, func(t *testing.T) {
+				t.Parallel()
+				require.NotEmpty(t, m.message)
+				assert.Contains(t, m.reporter.provoke(t, m.input), m.message)
+			})
+		}
+	}
+}
+
+// The table on the page must equal badInputs, whose messages TestBadInput_IsReportedAsDocumented provokes.
 func TestDocs_BadInputIsWhatTestsSee(t *testing.T) {
-	doc, err := os.ReadFile("../../docs/bootstrap.md")
-	require.NoError(t, err)
-	_, section, found := strings.Cut(string(doc), "## Bad input\n")
-	require.True(t, found)
-	section, _, _ = strings.Cut(section, "\n## ")
 	tested, err := os.ReadFile("../../docs/" + testedBehaviours)
 	require.NoError(t, err)
-	var source []byte
-	for _, text := range testFiles(t) {
-		source = append(source, text...)
+	want := []string{"| what is wrong | reported by | message |", "|---|---|---|"}
+	for _, row := range badInputs {
+		want = append(want, row.markdown())
+		assert.Truef(t, strings.Contains(string(tested), "\n| "+row.description+" | `Test"),
+			"%s names no test for %q", testedBehaviours, row.description)
 	}
-	rows := 0
-	for line := range strings.Lines(section) {
-		cells := strings.Split(line, " | ")
-		if len(cells) != 3 || strings.HasPrefix(line, "| what is wrong") {
-			continue
-		}
-		rows++
-		said := regexp.MustCompile("`([^`]+)`").FindAllStringSubmatch(cells[2], -1)
-		assert.NotEmpty(t, said, line)
-		for _, words := range said {
-			assert.Truef(t, bytes.Contains(source, []byte(words[1])), "no test waits for %q", words[1])
-		}
-		assert.Contains(t, string(tested), "\n"+cells[0]+" | `Test")
+
+	page, err := os.ReadFile("../../docs/bootstrap.md")
+	require.NoError(t, err)
+	_, section, found := strings.Cut(string(page), "## Bad input\n")
+	require.True(t, found)
+	section, _, _ = strings.Cut(section, "\n## ")
+	table := slices.DeleteFunc(strings.Split(section, "\n"), func(line string) bool { return !strings.HasPrefix(line, "|") })
+	assert.Equal(t, want, table)
+}
+
+// markdown returns the row as it must appear on the page.
+func (b badInput) markdown() string {
+	var reporters, messages []string
+	for _, m := range b.mistakes {
+		reporters = append(reporters, m.reporter.name)
+		messages = append(messages, "`"+m.message+"`")
 	}
-	require.Greater(t, rows, 20)
+	return fmt.Sprintf("| %s | %s | %s |", b.description, strings.Join(slices.Compact(reporters), ", or "), strings.Join(messages, ", "))
 }

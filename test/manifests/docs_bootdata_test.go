@@ -68,11 +68,19 @@ func TestDocs_ConfigsBecomeBootstrapData(t *testing.T) {
 // bootstrap has the bootstrap provider make the data of a machine, if it does.
 func bootstrap(t *testing.T, cluster *clusterv1.Cluster, name string, spec bootstrapv1.KThreesConfigSpec, change ...func(*clusterv1.Machine)) (*bootstrapv1.KThreesConfig, []byte) {
 	t.Helper()
+	return bootstrapWithEvents(t, events.NewFakeRecorder(100), cluster, name, spec, change...)
+}
+
+// bootstrapWithEvents is bootstrap with a recorder for the provider's events.
+func bootstrapWithEvents(t *testing.T, recorder events.EventRecorder, cluster *clusterv1.Cluster, name string,
+	spec bootstrapv1.KThreesConfigSpec, change ...func(*clusterv1.Machine),
+) (*bootstrapv1.KThreesConfig, []byte) {
+	t.Helper()
 	machine := envtest.Machine(cluster, name, change...)
 	env.Create(t, machine)
 	config := envtest.Config(machine, func(config *bootstrapv1.KThreesConfig) { config.Spec = spec })
 	env.Create(t, config)
-	reconciler := &controllers.Reconciler{Client: env.Client, APIReader: env.Client, Recorder: events.NewFakeRecorder(100)}
+	reconciler := &controllers.Reconciler{Client: env.Client, APIReader: env.Client, Recorder: recorder}
 	for range 2 { // The first pass only says that the config isn't paused.
 		_, err := reconciler.Reconcile(context.Background(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(config)})
 		require.NoError(t, err)
