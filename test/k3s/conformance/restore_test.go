@@ -18,8 +18,8 @@ import (
 )
 
 // hasBeenReset is the only sign of a restore that is complete.
-const hasBeenReset = "Shutdown request received: Managed etcd cluster membership has been reset, restart without --cluster-reset flag now. " +
-	"Backup and delete ${datadir}/server/db on each peer etcd server and rejoin the nodes"
+const hasBeenReset = `Shutdown request received: "Managed etcd cluster membership has been reset, restart without --cluster-reset flag now. ` +
+	`Backup and delete ${datadir}/server/db on each peer etcd server and rejoin the nodes"`
 
 // life is what a cluster had when its snapshot was taken.
 type life struct {

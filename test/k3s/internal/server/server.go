@@ -98,7 +98,7 @@ func (s *server) start(ctx context.Context, cancel context.CancelCauseFunc) erro
 
 // shutdown ends the server in an orderly way.
 func shutdown(cancel context.CancelCauseFunc, reason error) {
-	logrus.Errorf("Shutdown request received: %v", reason)
+	logrus.Errorf("Shutdown request received: %q", reason)
 	cancel(reason)
 }
 
