@@ -3,6 +3,7 @@ module github.com/capk3s/capk3s/test/k3s
 go 1.26.0
 
 require (
+	github.com/capk3s/capk3s v0.0.0-00010101000000-000000000000
 	github.com/coreos/go-systemd/v22 v22.7.0
 	github.com/gorilla/websocket v1.5.4-0.20250319132907-e064f32e3674
 	github.com/k3s-io/kine v0.16.4
@@ -159,3 +160,5 @@ require (
 	sigs.k8s.io/structured-merge-diff/v6 v6.4.2 // indirect
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
+
+replace github.com/capk3s/capk3s => ../..

@@ -14,33 +14,33 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// connectRows are the CONNECT requests of section 5; other is another member.
+// connectRows sends CONNECT requests to server; other is a second member.
 func connectRows(t *testing.T, server, other *machine) {
 	admin := server.admin(t)
 	for _, target := range []string{"127.0.0.1:2379", server.ip + ":2379", other.ip + ":2379"} {
 		conn, reader, got := connect(t, server, admin, "", target)
-		require.Equal(t, 200, got.code, target)
-		assert.NotEmpty(t, got.header.Get("Date"))
-		assert.Equal(t, "chunked", got.header.Get("Transfer-Encoding"))
+		require.Equal(t, 200, got.Code, target)
+		assert.NotEmpty(t, got.Header.Get("Date"))
+		assert.Equal(t, "chunked", got.Header.Get("Transfer-Encoding"))
 		peer := etcdThrough(t, server, conn, reader)
 		assert.Equal(t, "etcd-server", peer, target)
 	}
 
 	_, _, got := connect(t, server, admin, "", "127.0.0.1:1")
-	assert.Equal(t, 502, got.code)
-	status := got.status(t)
-	assert.Equal(t, "dial tcp 127.0.0.1:1: connect: connection refused", status["message"])
-	assert.Equal(t, "InternalError", status["reason"])
+	assert.Equal(t, 502, got.Code)
+	status := got.Status(t)
+	assert.Equal(t, "dial tcp 127.0.0.1:1: connect: connection refused", status.Message)
+	assert.Equal(t, "InternalError", status.Reason)
 
 	_, _, got = connect(t, server, admin, "", "localhost:2379")
-	assert.Equal(t, 502, got.code)
-	assert.Equal(t, "failed to find Session for client localhost", got.status(t)["message"])
+	assert.Equal(t, 502, got.Code)
+	assert.Equal(t, "failed to find Session for client localhost", got.Status(t).Message)
 
 	// A name is reached by the node's tunnel, whatever is behind it. The tunnel
 	// comes up after the server.
 	eventually(t, func() error {
-		if _, _, got := connect(t, server, admin, "", other.name+":10250"); got.code != 200 {
-			return fmt.Errorf("CONNECT %s:10250: %d %s", other.name, got.code, got.body)
+		if _, _, got := connect(t, server, admin, "", other.name+":10250"); got.Code != 200 {
+			return fmt.Errorf("CONNECT %s:10250: %d %s", other.name, got.Code, got.Body)
 		}
 		return nil
 	})
@@ -56,8 +56,8 @@ func connectRows(t *testing.T, server, other *machine) {
 		"without group": {server.mint(t, "someone"), ""},
 	} {
 		_, _, got := connect(t, server, row.cert, row.header, "127.0.0.1:2379")
-		assert.Equal(t, 403, got.code, name)
-		assert.Equal(t, "forbidden", got.status(t)["message"], name)
+		assert.Equal(t, 403, got.Code, name)
+		assert.Equal(t, "forbidden", got.Status(t).Message, name)
 	}
 
 	conn, err := tls.Dial("tcp", server.ip+":6443", &tls.Config{InsecureSkipVerify: true, NextProtos: []string{"h2", "http/1.1"}})

@@ -11,13 +11,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
 // noOtherToken is what a server says whose token doesn't open the data in the datastore outside of it.
 const noOtherToken = fatal + "bootstrap data already found and encrypted with different token"
 
-// TestDatastore is what the sources say of servers with a datastore outside of
-// them, here an etcd; it was not measured.
+// TestDatastore runs servers with an external etcd.
 func TestDatastore(t *testing.T) {
 	besideOthers(t)
 	d1, d2, d3 := newMachine(t, "d", 41), newMachine(t, "d", 42), newMachine(t, "d", 43)
@@ -28,17 +29,21 @@ func TestDatastore(t *testing.T) {
 	p1.waitUp(t)
 	p2.waitUp(t)
 
-	t.Run("no etcd of its own", func(t *testing.T) {
+	basis.Run(t, "no etcd of its own", basis.Observed(basis.SuiteRun, "/db/info and server-bootstrap return 400"), func(t *testing.T) {
 		noEtcd(t, d1)
 		noEtcd(t, d2)
 	})
-	t.Run("servers that start at once are one cluster", func(t *testing.T) {
+	basis.Run(t, "token check", basis.Derived("External datastore", "pkg/cluster/managed.go", "pkg/server/handlers/router.go", "pkg/server/handlers/token.go"), func(t *testing.T) {
+		tokenCheckWithoutEtcd(t, d1)
+		tokenCheckWithoutEtcd(t, d2)
+	})
+	basis.Run(t, "servers that start at once are one cluster", basis.Observed(basis.SuiteRun, "both have the same CAs and objects"), func(t *testing.T) {
 		sameFiles(t, d1, d2)
 		createNode(t, d1.kube(t), "seen", nil, nil)
 		_, err := d2.kube(t).CoreV1().Nodes().Get(t.Context(), "seen", metav1.GetOptions{})
 		require.NoError(t, err)
 	})
-	t.Run("other token", func(t *testing.T) {
+	basis.Run(t, "other token", basis.Observed(basis.SuiteRun, "a different token is fatal"), func(t *testing.T) {
 		d3.configure(t, settings{"datastore-endpoint": endpoint, "token": "other", "server": d1.url("")})
 		p := d3.start(t, "server")
 		assert.Equal(t, 1, p.waitExit(t))
@@ -50,32 +55,39 @@ func TestDatastore(t *testing.T) {
 func TestDatastore_Kine(t *testing.T) {
 	besideOthers(t)
 	d4 := newMachine(t, "d", 44)
-	start := func(token string) *process {
+	start := func(t *testing.T, token string) *process {
 		d4.configure(t, settings{"datastore-endpoint": "sqlite:///var/lib/outside.db?_journal=WAL&_busy_timeout=30000&_txlock=immediate", "token": token})
 		return d4.start(t, "server")
 	}
-	refused := func(token string) {
-		p := start(token)
+	p := start(t, password)
+	p.waitUp(t)
+	basis.Run(t, "no etcd of its own", basis.Observed(basis.SuiteRun, "/db/info and server-bootstrap return 400"), func(t *testing.T) {
+		noEtcd(t, d4)
+		assert.FileExists(t, d4.path("var", "lib", "outside.db"))
+	})
+	basis.Run(t, "token check", basis.Derived("External datastore", "pkg/cluster/managed.go", "pkg/server/handlers/router.go", "pkg/server/handlers/token.go"),
+		func(t *testing.T) { tokenCheckWithoutEtcd(t, d4) })
+	p.stop(t)
+	basis.Run(t, "other token", basis.Observed(basis.SuiteRun, "a different token is fatal"), func(t *testing.T) {
+		p := start(t, "other")
 		assert.Equal(t, 1, p.waitExit(t))
 		assert.Contains(t, p.message(), noOtherToken)
-	}
-	p := start(password)
-	p.waitUp(t)
-	noEtcd(t, d4)
-	assert.FileExists(t, d4.path("var", "lib", "outside.db"))
-	p.stop(t)
-	refused("other")
-
-	p = start(password)
-	p.waitUp(t)
-	got := asServer.do(t, "PUT", d4.url("/v1-k3s/token"), `{"newToken":"`+rotated+`"}`)
-	require.Equal(t, 200, got.code, got.body)
-	p.stop(t)
-	refused(password)
-	start(rotated).waitUp(t)
+	})
+	basis.Run(t, "rotate", basis.Observed(basis.SuiteRun, "after a rotation, only the new token starts the server"), func(t *testing.T) {
+		p := start(t, password)
+		p.waitUp(t)
+		got := asServer.Do(t, "PUT", d4.url("/v1-k3s/token"), `{"newToken":"`+rotated+`"}`)
+		require.Equal(t, 200, got.Code, got.Body)
+		p.stop(t)
+		p = start(t, password)
+		assert.Equal(t, 1, p.waitExit(t))
+		assert.Contains(t, p.message(), noOtherToken)
+		start(t, rotated).waitUp(t)
+	})
 }
 
-func noEtcd(t *testing.T, m *machine) {
+// tokenCheckWithoutEtcd checks that /v1-k3s/token distinguishes callers, and that /db/info does not.
+func tokenCheckWithoutEtcd(t *testing.T, m *machine) {
 	t.Helper()
 	for name, row := range map[string]struct {
 		who   caller
@@ -83,14 +95,20 @@ func noEtcd(t *testing.T, m *machine) {
 	}{
 		"anonymous": {anonymous, 403}, "server": {asServer, 405}, "node": {asNode, 403}, "wrong password": {asWrong, 401},
 	} {
-		info := row.who.get(t, m.url("/db/info"))
-		assert.Equal(t, 400, info.code, name)
-		assert.Contains(t, info.body, "etcd datastore disabled", name)
-		assert.Equal(t, row.token, row.who.get(t, m.url("/v1-k3s/token")).code, name)
+		assert.Contains(t, row.who.Get(t, m.url("/db/info")).Body, "etcd datastore disabled", name)
+		assert.Equal(t, row.token, row.who.Get(t, m.url("/v1-k3s/token")).Code, name)
 	}
-	data := asServer.get(t, m.url("/v1-k3s/server-bootstrap"))
-	assert.Equal(t, 400, data.code)
-	assert.Contains(t, data.body, "etcd disabled")
+}
+
+func noEtcd(t *testing.T, m *machine) {
+	t.Helper()
+	for name, who := range map[string]caller{"anonymous": anonymous, "server": asServer, "node": asNode, "wrong password": asWrong} {
+		assert.Equal(t, 400, who.Get(t, m.url("/db/info")).Code, name)
+	}
+	assert.Contains(t, asServer.Get(t, m.url("/db/info")).Body, "etcd datastore disabled")
+	data := asServer.Get(t, m.url("/v1-k3s/server-bootstrap"))
+	assert.Equal(t, 400, data.Code)
+	assert.Contains(t, data.Body, "etcd disabled")
 	assert.NoDirExists(t, m.server("db", "etcd"))
 }
 

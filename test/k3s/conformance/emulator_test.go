@@ -5,7 +5,6 @@ package conformance
 import (
 	"fmt"
 	"net"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -18,6 +17,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
+
+	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
 // The tests of this file are about the emulator's node half and about its
@@ -41,10 +42,11 @@ func TestEmulatorNodes(t *testing.T) {
 	s1.writeConfig(t, server)
 	p1, ready := startNotified(t, s1)
 	p1.waitUp(t)
-	assert.Equal(t, "READY=1", strings.TrimSpace(<-ready))
+	basis.Run(t, "notification", basis.Derived("Running K3s as a service", "pkg/cli/server/server.go"),
+		func(t *testing.T) { assert.Equal(t, "READY=1", strings.TrimSpace(<-ready)) })
 	kube := s1.kube(t)
 
-	t.Run("server", func(t *testing.T) {
+	basis.Run(t, "server", basis.Derived("Matching Machines to Nodes", "pkg/server/server.go", "pkg/nodeconfig/nodeconfig.go"), func(t *testing.T) {
 		waitReady(t, s1, "e21")
 		node := getNode(t, kube, "e21")
 		assert.Equal(t, "v1.36.3+k3s1", node.Status.NodeInfo.KubeletVersion)
@@ -53,8 +55,10 @@ func TestEmulatorNodes(t *testing.T) {
 		assert.Contains(t, node.Annotations["k3s.io/node-args"], `"--token","********"`)
 		assert.NotContains(t, fmt.Sprint(node.Annotations), password)
 	})
-	t.Run("refused agents", func(t *testing.T) { refusedAgents(t, s1, w1) })
-	t.Run("endless agents", func(t *testing.T) { endlessAgents(t, s1, w1) })
+	basis.Run(t, "refused agents", basis.Derived("Joining workers", "pkg/cli/agent/agent.go", "pkg/configfilearg/parser.go", "kubernetes/cmd/kubelet/app/options/options.go"),
+		func(t *testing.T) { refusedAgents(t, s1, w1) })
+	basis.Run(t, "endless agents", basis.Derived("Joining workers", "pkg/agent/run.go", "pkg/agent/config/config.go"),
+		func(t *testing.T) { endlessAgents(t, s1, w1) })
 
 	w1.reset(t)
 	w1.writeConfig(t, settings{
@@ -62,18 +66,19 @@ func TestEmulatorNodes(t *testing.T) {
 		"kubelet-arg": []string{"provider-id=test://w1"},
 	})
 	a1 := w1.start(t, "agent")
-	t.Run("agent", func(t *testing.T) {
+	basis.Run(t, "agent", basis.Derived("Joining workers", "pkg/daemons/agent/agent_linux.go", "pkg/server/handlers/router.go"), func(t *testing.T) {
 		waitReady(t, s1, "e22")
 		node := getNode(t, kube, "e22")
 		assert.Equal(t, "test://w1", node.Spec.ProviderID)
 		assert.Equal(t, "a", node.Labels["pool"])
 		assert.Equal(t, []corev1.Taint{{Key: "x", Value: "y", Effect: corev1.TaintEffectNoSchedule}}, node.Spec.Taints)
-		worker := caller{user: "node", password: agentToken}
-		assert.Equal(t, 403, worker.get(t, s1.url("/v1-k3s/server-bootstrap")).code)
-		assert.Equal(t, 403, worker.get(t, s1.url("/db/info")).code)
+		worker := caller{User: "node", Password: agentToken}
+		assert.Equal(t, 403, worker.Get(t, s1.url("/v1-k3s/server-bootstrap")).Code)
+		assert.Equal(t, 403, worker.Get(t, s1.url("/db/info")).Code)
 	})
-	t.Run("deleted pod", func(t *testing.T) { deletedPod(t, kube, "e22") })
-	t.Run("duplicate name", func(t *testing.T) {
+	basis.Run(t, "deleted pod", basis.Derived("Draining and deleting Machines", "kubernetes/pkg/kubelet/status/status_manager.go"),
+		func(t *testing.T) { deletedPod(t, kube, "e22") })
+	basis.Run(t, "duplicate name", basis.Derived("Joining workers", "pkg/agent/config/config.go", "pkg/nodepassword/validate.go"), func(t *testing.T) {
 		w2.writeConfig(t, settings{"server": s1.url(""), "token": agentToken, "node-name": "e22"})
 		p := w2.start(t, "agent")
 		p.waitLog(t, "Node password rejected, duplicate hostname or contents of '/etc/rancher/node/password' may not match server node-passwd entry, "+
@@ -81,12 +86,20 @@ func TestEmulatorNodes(t *testing.T) {
 		assert.True(t, p.running())
 		p.kill()
 	})
-	t.Run("bootstrap token", func(t *testing.T) { bootstrapToken(t, s1, w2) })
-	t.Run("dead node", func(t *testing.T) { deadNode(t, s1, w1, a1) })
-	t.Run("deleted node", func(t *testing.T) { deletedNode(t, s1, w1) })
-	t.Run("watch", func(t *testing.T) { watchThroughProxy(t, s1) })
-	t.Run("killed server", func(t *testing.T) { killedServer(t, s1, p1) })
-	t.Run("older version", func(t *testing.T) {
+	basis.Run(t, "bootstrap token", basis.Derived("Joining workers", "pkg/clientaccess/token.go", "pkg/server/handlers/router.go"),
+		func(t *testing.T) { bootstrapToken(t, s1, w2) })
+	basis.Run(t, "dead node", basis.Derived("Remediation", "kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go"),
+		func(t *testing.T) { deadNode(t, s1, w1, a1) })
+	basis.Run(t, "deleted node", basis.Derived("Draining and deleting Machines", "pkg/nodepassword/controller.go", "pkg/agent/config/config.go"),
+		func(t *testing.T) { deletedNode(t, s1, w1) })
+	basis.Run(t, "watch", basis.Derived("Watching workload clusters", "pkg/server/handlers/handlers.go"),
+		func(t *testing.T) { watchThroughProxy(t, s1) })
+	basis.Run(t, "killed server", basis.Derived("Running K3s as a service", "pkg/executor/embed/embed.go"),
+		func(t *testing.T) { killedServer(t, s1, p1) })
+	basis.Run(t, "event log", basis.EmulatorOnly("the log of etcd members that end-to-end tests read"), func(t *testing.T) {
+		assert.Contains(t, s1.read(t, s1.path("var", "log", "k3s", "etcd-members.jsonl")), `"event":"start"`)
+	})
+	basis.Run(t, "older version", basis.Derived("Matching Machines to Nodes", "pkg/server/server.go"), func(t *testing.T) {
 		p := s1.startWithEnv(t, []string{"K3S_VERSION=v1.33.5+k3s1"}, "server")
 		p.waitUp(t)
 		waitNode(t, kube, "e21", func(node *corev1.Node) error {
@@ -147,7 +160,7 @@ func refusedAgents(t *testing.T, s1, m *machine) {
 		"role label":  {settings{"server": s1.url(""), "token": agentToken, "node-label": "node-role.kubernetes.io/worker=x"}, "unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [node-role.kubernetes.io/worker]"},
 		"wrong taint": {settings{"server": s1.url(""), "token": agentToken, "node-taint": "x=y"}, "invalid taint spec: x=y"},
 	} {
-		t.Run(name, func(t *testing.T) {
+		basis.Row(t, name, func(t *testing.T) {
 			m.reset(t)
 			m.writeConfig(t, row.config)
 			p := m.start(t, "agent")
@@ -166,7 +179,7 @@ func endlessAgents(t *testing.T, s1, m *machine) {
 			"Failed to validate connection to cluster at " + s1.url("") + ": token CA hash does not match the Cluster CA certificate hash: ",
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
+		basis.Row(t, name, func(t *testing.T) {
 			m.reset(t)
 			m.writeConfig(t, settings{"server": s1.url(""), "token": row.token})
 			p := m.start(t, "agent")
@@ -295,7 +308,4 @@ func killedServer(t *testing.T, s1 *machine, p *process) {
 		}
 		return nil
 	})
-	events, err := os.ReadFile(s1.path("var", "log", "k3s", "etcd-members.jsonl"))
-	require.NoError(t, err)
-	assert.Contains(t, string(events), `"event":"start"`)
 }

@@ -12,6 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
 // fatal starts the line of a server that ends at once.
@@ -20,8 +22,7 @@ const fatal = "Error: preparing server: failed to bootstrap cluster data: "
 // checked is what follows if the token or the CA is found wrong.
 const checked = fatal + "failed to check if bootstrap data has been initialized: failed to validate token: "
 
-// TestCluster is sections 3, 4 and 5 of the measurements on one cluster, in the
-// order in which it grows, and shrinks to nothing.
+// TestCluster grows one cluster to three servers and shrinks it to one. Each case depends on the preceding ones.
 func TestCluster(t *testing.T) {
 	besideOthers(t)
 	s1, s2, s3 := newMachine(t, "s", 1), newMachine(t, "s", 2), newMachine(t, "s", 3)
@@ -29,32 +30,47 @@ func TestCluster(t *testing.T) {
 	p1 := s1.start(t, "server")
 	p1.waitUp(t)
 
-	t.Run("refused", func(t *testing.T) { refusedJoins(t, s1, s2) })
-	t.Run("without token", func(t *testing.T) { joinWithoutToken(t, s1, s2) })
+	basis.Run(t, "refused", basis.Observed(basis.SuiteRun, "a wrong token, hash, setting or URL ends a join with exit code 1"),
+		func(t *testing.T) { refusedJoins(t, s1, s2) })
+	basis.Run(t, "without token", basis.Observed(basis.SuiteRun, "a server URL without a token starts a separate SQLite cluster"),
+		func(t *testing.T) { joinWithoutToken(t, s1, s2) })
 
 	s2.reset(t)
 	s2.configure(t, settings{"server": s1.url(""), "token": password})
 	p2 := s2.start(t, "server")
-	t.Run("short token", func(t *testing.T) { shortToken(t, s1, p2) })
+	basis.Run(t, "short token", basis.Observed(basis.SuiteRun, "a new member is a learner, then a voter"),
+		func(t *testing.T) { shortToken(t, s1, p2) })
 	p2.waitUp(t)
 	waitMembers(t, s1, s1, s2)
-	t.Run("same files", func(t *testing.T) { sameFiles(t, s1, s2) })
-	t.Run("connect", func(t *testing.T) { connectRows(t, s1, s2) })
-	t.Run("duplicate name", func(t *testing.T) { duplicateName(t, s1, s2, s3) })
+	basis.Run(t, "same files", basis.Observed(basis.SuiteRun, "a joined server has the same CAs, passwords and token"),
+		func(t *testing.T) { sameFiles(t, s1, s2) })
+	basis.Run(t, "connect", basis.Observed(basis.SuiteRun, "CONNECT tunnels to etcd for system:masters only"),
+		func(t *testing.T) { connectRows(t, s1, s2) })
+	basis.Run(t, "duplicate name", basis.Observed(basis.SuiteRun, "a member's name ends a join with exit code 0"),
+		func(t *testing.T) { duplicateName(t, s1, s2, s3) })
 
 	s3.reset(t)
 	s3.configure(t, settings{"server": s1.url(""), "token": strings.TrimSpace(s1.read(t, s1.server("token")))})
-	p3 := secondLearner(t, s1, s3)
-	p3.waitUp(t)
-	assert.NotContains(t, p3.output(), "does not include a CA hash")
+	var p3 *process
+	basis.Run(t, "full token, second learner", basis.Observed(basis.SuiteRun, "a join waits for the other learner"), func(t *testing.T) {
+		p3 = secondLearner(t, s1, s3)
+		p3.waitUp(t)
+		assert.NotContains(t, p3.output(), "does not include a CA hash")
+	})
+	require.NotNil(t, p3, "the remaining cases need the third server")
 	waitMembers(t, s1, s1, s2, s3)
 
 	c := &cluster{machines: map[string]*machine{"s1": s1, "s2": s2, "s3": s3}, processes: map[string]*process{"s1": p1, "s2": p2, "s3": p3}}
-	t.Run("nodes", func(t *testing.T) { nodes(t, c) })
-	t.Run("remove", func(t *testing.T) { removeMember(t, c) })
-	t.Run("rejoin", func(t *testing.T) { rejoin(t, c) })
-	t.Run("remove lease holder", func(t *testing.T) { removeHolder(t, c) })
-	t.Run("last member", func(t *testing.T) { lastMember(t, c) })
+	basis.Run(t, "nodes", basis.Observed(basis.SuiteRun, "K3s adds etcd annotations, finalizers and EtcdIsVoter to Nodes"),
+		func(t *testing.T) { nodes(t, c) })
+	basis.Run(t, "remove", basis.Observed(basis.SuiteRun, "the remove annotation removes the member, and its server keeps running"),
+		func(t *testing.T) { removeMember(t, c) })
+	basis.Run(t, "rejoin", basis.Observed(basis.SuiteRun, "a removed server rejoins, and deleting its Node then orphans the member"),
+		func(t *testing.T) { rejoin(t, c) })
+	basis.Run(t, "remove lease holder", basis.Observed(basis.SuiteRun, "the next lease holder records the removal"),
+		func(t *testing.T) { removeHolder(t, c) })
+	basis.Run(t, "last member", basis.Observed(basis.SuiteRun, "the last member is not removed"),
+		func(t *testing.T) { lastMember(t, c) })
 }
 
 // refusedJoins are joins with a fresh disk that end at once, with exit code 1.
@@ -87,7 +103,7 @@ func refusedJoins(t *testing.T, s1, joiner *machine) {
 			checked + `failed to get CA certs: Get "https://10.99.0.99:6443/cacerts": dial tcp`,
 		}},
 	} {
-		t.Run(row.name, func(t *testing.T) {
+		basis.Row(t, row.name, func(t *testing.T) {
 			joiner.reset(t)
 			config := settings{"server": s1.url("")}
 			for key, value := range row.settings {
@@ -115,14 +131,14 @@ func joinWithoutToken(t *testing.T, s1, joiner *machine) {
 	assert.NotEqual(t, s1.read(t, s1.server("tls", "server-ca.crt")), joiner.read(t, joiner.server("tls", "server-ca.crt")))
 	full := strings.TrimSpace(joiner.read(t, joiner.server("token")))
 	assert.Regexp(t, `^K10[0-9a-f]{64}::server:[0-9a-f]{32}$`, full)
-	own := caller{user: "server", password: full[strings.LastIndex(full, ":")+1:]}
-	info := own.get(t, joiner.url("/db/info"))
-	assert.Equal(t, 400, info.code)
-	assert.Contains(t, info.body, "etcd datastore disabled")
-	assert.Equal(t, 400, asWrong.get(t, joiner.url("/db/info")).code, "whoever asks")
-	data := own.get(t, joiner.url("/v1-k3s/server-bootstrap"))
-	assert.Equal(t, 400, data.code)
-	assert.Contains(t, data.body, "etcd disabled")
+	own := caller{User: "server", Password: full[strings.LastIndex(full, ":")+1:]}
+	info := own.Get(t, joiner.url("/db/info"))
+	assert.Equal(t, 400, info.Code)
+	assert.Contains(t, info.Body, "etcd datastore disabled")
+	assert.Equal(t, 400, asWrong.Get(t, joiner.url("/db/info")).Code, "whoever asks")
+	data := own.Get(t, joiner.url("/v1-k3s/server-bootstrap"))
+	assert.Equal(t, 400, data.Code)
+	assert.Contains(t, data.Body, "etcd disabled")
 	p.stop(t)
 	waitMembers(t, s1, s1)
 }

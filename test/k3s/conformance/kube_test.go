@@ -93,14 +93,14 @@ func condition(node *corev1.Node, kind corev1.NodeConditionType) corev1.NodeCond
 // members asks a server for the etcd members.
 func (m *machine) members(password string) (etcd.Members, error) {
 	var members etcd.Members
-	got, err := caller{user: "server", password: password}.request(http.MethodGet, m.url("/db/info"), nil)
+	got, err := caller{User: "server", Password: password}.Request(http.MethodGet, m.url("/db/info"), nil)
 	if err != nil {
 		return members, err
 	}
-	if got.code != http.StatusOK {
-		return members, fmt.Errorf("/db/info: %d %s", got.code, got.body)
+	if got.Code != http.StatusOK {
+		return members, fmt.Errorf("/db/info: %d %s", got.Code, got.Body)
 	}
-	return members, json.Unmarshal([]byte(got.body), &members)
+	return members, json.Unmarshal([]byte(got.Body), &members)
 }
 
 // waitMembers waits until the members are just these machines', all of them

@@ -98,9 +98,9 @@ func removeMember(t *testing.T, c *cluster) {
 	p3 := c.processes["s3"]
 	p3.waitLog(t, "This node has been removed from the cluster - please restart k3s to rejoin the cluster")
 	assert.True(t, p3.running(), "a removed server that holds no lease stays up")
-	assert.Equal(t, 200, anonymous.get(t, s3.url("/ping")).code)
-	assert.Equal(t, 500, asServer.get(t, s3.url("/db/info")).code)
-	assert.Equal(t, 200, asServer.get(t, s3.url("/v1-k3s/server-bootstrap")).code)
+	assert.Equal(t, 200, anonymous.Get(t, s3.url("/ping")).Code)
+	assert.Equal(t, 500, asServer.Get(t, s3.url("/db/info")).Code)
+	assert.Equal(t, 200, asServer.Get(t, s3.url("/v1-k3s/server-bootstrap")).Code)
 }
 
 // rejoin: a removed server with a server URL comes back as a new member, and its

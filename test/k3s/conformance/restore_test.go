@@ -15,6 +15,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
 // hasBeenReset is the only sign of a restore that is complete.
@@ -38,7 +40,7 @@ func firstLife(t *testing.T, m *machine) life {
 	t.Helper()
 	kube := m.kube(t)
 	createNode(t, kube, "old", nil, nil)
-	assert.Equal(t, 200, joinAs("old", "first").get(t, m.url("/v1-k3s/serving-kubelet.crt")).code)
+	require.Equal(t, 200, joinAs("old", "first").Get(t, m.url("/v1-k3s/serving-kubelet.crt")).Code)
 	made, err := kube.CoreV1().Namespaces().Create(t.Context(), namespace("kept"), metav1.CreateOptions{})
 	require.NoError(t, err)
 	return life{serviceKey: m.read(t, m.server("tls", "service.key")), version: made.ResourceVersion}
@@ -60,7 +62,7 @@ func (l *life) goOn(t *testing.T, m *machine) {
 // joinAs is an agent with the token and a node's password.
 func joinAs(node, nodePassword string) caller {
 	who := asNode
-	who.header = http.Header{"K3s-Node-Name": {node}, "K3s-Node-Password": {nodePassword}}
+	who.Header = http.Header{"K3s-Node-Name": {node}, "K3s-Node-Password": {nodePassword}}
 	return who
 }
 
@@ -125,7 +127,7 @@ func refusedRestores(t *testing.T, m *machine, token, snapshot string) {
 			"open /var/lib/rancher/k3s/server/db/snapshots/var/good.zip: no such file or directory",
 		},
 	} {
-		t.Run(row.name, func(t *testing.T) {
+		basis.Row(t, row.name, func(t *testing.T) {
 			m.reset(t)
 			m.put(t, "good", snapshot)
 			m.put(t, "good.zip", snapshot)
@@ -181,9 +183,7 @@ func restore(t *testing.T, m *machine, seed *seed, token string) {
 	p := restoreFrom(t, m, "/var/good", "--server=")
 	require.Equal(t, 0, p.cmd.ProcessState.ExitCode(), tail(p.message(), 20))
 	assert.Contains(t, p.message(), hasBeenReset)
-	for name, content := range seed.files {
-		assert.Equal(t, string(content), m.read(t, m.server("tls", name)), name)
-	}
+	assert.Equal(t, string(seed.files["server-ca.crt"]), m.read(t, m.server("tls", "server-ca.crt")))
 	assert.Subset(t, names(t, m.server("db")), []string{"etcd", "etcd-old-<time>", "reset-flag"})
 	assert.ElementsMatch(t, []string{"config", "member", "name"}, names(t, m.server("db", "etcd")))
 	assert.Contains(t, names(t, m.server()), "tls-<time>")
@@ -191,6 +191,13 @@ func restore(t *testing.T, m *machine, seed *seed, token string) {
 	again := m.start(t, "server", "--server=", "--cluster-reset")
 	assert.Equal(t, 1, again.waitExit(t))
 	assert.Contains(t, again.message(), "Managed etcd cluster membership was previously reset, please remove the cluster-reset flag and start k3s normally.")
+}
+
+// restoredCAs checks that the snapshot replaced every seeded CA and key.
+func restoredCAs(t *testing.T, m *machine, seed *seed) {
+	for name, content := range seed.files {
+		assert.Equal(t, string(content), m.read(t, m.server("tls", name)), name)
+	}
 }
 
 // secondLife: the cluster is what it was when the snapshot was taken.
@@ -205,17 +212,17 @@ func secondLife(t *testing.T, m *machine, token string, first life) {
 	_, err = kube.CoreV1().Namespaces().Get(t.Context(), "too-late", metav1.GetOptions{})
 	assert.True(t, apierrors.IsNotFound(err), "%v", err)
 	// Watches of that version get no error, and no events either.
-	list := caller{cert: m.admin(t)}.get(t, m.url("/api/v1/namespaces?resourceVersion="+first.later))
-	assert.Equal(t, 504, list.code)
-	assert.Contains(t, list.body, "Too large resource version")
+	list := caller{Cert: m.admin(t)}.Get(t, m.url("/api/v1/namespaces?resourceVersion="+first.later))
+	assert.Equal(t, 504, list.Code)
+	assert.Contains(t, list.Body, "Too large resource version")
 	assert.Equal(t, first.serviceKey, m.read(t, m.server("tls", "service.key")))
 
 	getNode(t, kube, "old")
 	joins := m.url("/v1-k3s/serving-kubelet.crt")
-	assert.Equal(t, 200, joinAs("old", "first").get(t, joins).code, "a worker that survived")
-	refused := joinAs("old", "second").get(t, joins)
-	assert.Equal(t, 403, refused.code, "a new machine with the name of an old Node")
-	assert.Contains(t, refused.body, "unable to verify password for node old: hash does not match")
+	assert.Equal(t, 200, joinAs("old", "first").Get(t, joins).Code, "a worker that survived")
+	refused := joinAs("old", "second").Get(t, joins)
+	assert.Equal(t, 403, refused.Code, "a new machine with the name of an old Node")
+	assert.Contains(t, refused.Body, "unable to verify password for node old: hash does not match")
 
 	assert.FileExists(t, m.server("db", "reset-flag"))
 	createNode(t, kube, m.name, map[string]string{"x": "y"}, map[string]string{"x": "y"})

@@ -4,6 +4,7 @@ package conformance
 
 import (
 	"fmt"
+	"maps"
 	"net"
 	"os"
 	"path/filepath"
@@ -13,6 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
 // s3 is an object store that the machines can reach.
@@ -55,10 +58,7 @@ func (s *s3) save(t *testing.T, m *machine) {
 		ObjectMeta: metav1.ObjectMeta{Name: "s3cfg"}, StringData: data,
 	}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	for name, request := range map[string]string{
-		"direct": s.request,
-		"secret": `{"configSecret":"s3cfg","endpoint":"s3.amazonaws.com","region":"us-east-1","timeout":"5m0s"}`,
-	} {
+	for name, request := range s.requests() {
 		saved := m.snapshot(t, `{"operation":"save","name":["`+name+`"],"s3":`+request+`}`)
 		require.Len(t, saved.Created, 2, name)
 		assert.Equal(t, saved.Created[0], saved.Created[1])
@@ -68,9 +68,28 @@ func (s *s3) save(t *testing.T, m *machine) {
 		object := objects["s3/"+saved.Created[0]]
 		assert.Equal(t, "s3://snapshots/f/"+saved.Created[0], object.Spec.Location)
 		assert.Equal(t, "s3", object.Metadata.Labels["etcd.k3s.cattle.io/snapshot-storage-node"])
-		assert.Equal(t, "ba7816bf8f01", object.Metadata.Annotations["etcd.k3s.cattle.io/snapshot-token-hash"])
-		listed := asServer.do(t, "POST", m.url("/db/snapshot"), `{"operation":"list","s3":`+request+`}`)
-		assert.Contains(t, listed.body, object.Spec.Location)
+	}
+}
+
+// list checks that both forms of the settings list the snapshots in the bucket, and that their objects have the token hash.
+func (s *s3) list(t *testing.T, m *machine) {
+	objects := m.snapshotObjects(t)
+	maps.DeleteFunc(objects, func(_ string, object snapshotObject) bool { return object.Spec.S3 == nil })
+	require.Len(t, objects, 2)
+	for name, request := range s.requests() {
+		listed := asServer.Do(t, "POST", m.url("/db/snapshot"), `{"operation":"list","s3":`+request+`}`)
+		for _, object := range objects {
+			assert.Equal(t, "ba7816bf8f01", object.Metadata.Annotations["etcd.k3s.cattle.io/snapshot-token-hash"])
+			assert.Contains(t, listed.Body, object.Spec.Location, name)
+		}
+	}
+}
+
+// requests are the two forms of the S3 settings in a request.
+func (s *s3) requests() map[string]string {
+	return map[string]string{
+		"direct": s.request,
+		"secret": `{"configSecret":"s3cfg","endpoint":"s3.amazonaws.com","region":"us-east-1","timeout":"5m0s"}`,
 	}
 }
 
@@ -87,7 +106,7 @@ func (s *s3) restore(t *testing.T, m *machine, name string) {
 		{"only a Secret", settings{"etcd-s3": true, "etcd-s3-config-secret": "s3cfg"}, name, 1, "cannot use S3 config secret when restoring snapshot; configuration must be set in CLI or config file"},
 		{"by name", s.keys, name, 0, hasBeenReset},
 	} {
-		t.Run(row.name, func(t *testing.T) {
+		basis.Row(t, row.name, func(t *testing.T) {
 			m.reset(t)
 			config := settings{"token": password}
 			for key, value := range row.keys {

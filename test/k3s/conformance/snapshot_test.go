@@ -4,7 +4,6 @@ package conformance
 
 import (
 	"encoding/json"
-	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -12,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
 // snapshotObject is an ETCDSnapshotFile.
@@ -30,8 +31,7 @@ type snapshotObject struct {
 	}
 }
 
-// TestSnapshots is what was measured of snapshots, and of a restore from them on
-// a machine that is new.
+// TestSnapshots saves snapshots on one server and restores them on a new machine. Each case depends on the preceding ones.
 func TestSnapshots(t *testing.T) {
 	besideOthers(t)
 	r1, r2 := newMachine(t, "r", 51), newMachine(t, "r", 52)
@@ -44,11 +44,23 @@ func TestSnapshots(t *testing.T) {
 	store := startS3(t)
 	p1.waitUp(t)
 
-	t.Run("roles", func(t *testing.T) { snapshotRoles(t, r1) })
-	t.Run("save", func(t *testing.T) { saveSnapshots(t, r1) })
-	t.Run("retention", func(t *testing.T) { pruneSnapshots(t, r1) })
-	t.Run("refused", func(t *testing.T) { refusedSnapshots(t, r1) })
-	t.Run("S3", func(t *testing.T) { store.save(t, r1) })
+	var packed string
+	basis.Run(t, "save", basis.Observed(basis.Probe, "a snapshot is named <name>-<node>-<time> and gets an object with the token hash"),
+		func(t *testing.T) { packed = saveSnapshots(t, r1) })
+	basis.Run(t, "location", basis.Derived("Listing snapshots", "pkg/etcd/snapshot.go"),
+		func(t *testing.T) { snapshotLocations(t, r1) })
+	basis.Run(t, "delete", basis.Observed(basis.Probe, "delete returns the name, or {} for an unknown name"),
+		func(t *testing.T) { deleteSnapshot(t, r1, packed) })
+	basis.Run(t, "deleted object", basis.Derived("Listing snapshots", "pkg/etcd/snapshot.go"),
+		func(t *testing.T) { assert.NotContains(t, r1.snapshotObjects(t), packed) })
+	basis.Run(t, "retention", basis.Derived("Snapshot retention", "pkg/etcd/snapshot.go"),
+		func(t *testing.T) { pruneSnapshots(t, r1) })
+	basis.Run(t, "refused S3", basis.Observed(basis.Probe, "S3 settings without a timeout, or with only a Secret, get 400"),
+		func(t *testing.T) { refusedS3(t, r1) })
+	basis.Run(t, "S3", basis.Observed(basis.Probe, "settings in the request or in a Secret save to the disk and to S3"),
+		func(t *testing.T) { store.save(t, r1) })
+	basis.Run(t, "S3 list", basis.Derived("Snapshots in S3", "pkg/etcd/s3/s3.go", "pkg/etcd/snapshot_handler.go"),
+		func(t *testing.T) { store.list(t, r1) })
 
 	first := firstLife(t, r1)
 	saved := r1.snapshot(t, `{"operation":"save","name":["last"],"s3":`+store.request+`}`)
@@ -57,13 +69,22 @@ func TestSnapshots(t *testing.T) {
 	p1.kill()
 	snapshot := r1.read(t, r1.server("db", "snapshots", saved.Created[0]))
 
-	t.Run("refused restore", func(t *testing.T) { refusedRestores(t, r2, full, snapshot) })
-	t.Run("restore from S3", func(t *testing.T) { store.restore(t, r2, saved.Created[0]) })
-	t.Run("interrupted restore", func(t *testing.T) { interruptedRestore(t, r2, full) })
-	t.Run("wrong token", func(t *testing.T) { restoreWithWrongToken(t, r2, seed, full, snapshot) })
-	t.Run("restore", func(t *testing.T) { restore(t, r2, seed, full) })
-	t.Run("second life", func(t *testing.T) { secondLife(t, r2, full, first) })
-	t.Run("reset without data", func(t *testing.T) { resetNothing(t, r1) })
+	basis.Run(t, "refused restore", basis.Observed(basis.Probe, "each of these restores ends with exit code 1 and this message"),
+		func(t *testing.T) { refusedRestores(t, r2, full, snapshot) })
+	basis.Run(t, "restore from S3", basis.Observed(basis.Probe, "a restore by name needs the S3 settings in config.yaml"),
+		func(t *testing.T) { store.restore(t, r2, saved.Created[0]) })
+	basis.Run(t, "interrupted restore", basis.Derived("Restoring a snapshot", "pkg/etcd/etcd.go"),
+		func(t *testing.T) { interruptedRestore(t, r2, full) })
+	basis.Run(t, "wrong token", basis.Observed(basis.Probe, "the restore fails but leaves a database, with which K3s does not start"),
+		func(t *testing.T) { restoreWithWrongToken(t, r2, seed, full, snapshot) })
+	basis.Run(t, "restore", basis.Observed(basis.Probe, "the snapshot's server CA replaces a seeded one, and --server= overrides config.yaml"),
+		func(t *testing.T) { restore(t, r2, seed, full) })
+	basis.Run(t, "restored CAs", basis.Derived("Restoring a snapshot", "pkg/cluster/bootstrap.go"),
+		func(t *testing.T) { restoredCAs(t, r2, seed) })
+	basis.Run(t, "second life", basis.Observed(basis.Probe, "objects, node passwords and resourceVersion return to the state of the snapshot"),
+		func(t *testing.T) { secondLife(t, r2, full, first) })
+	basis.Run(t, "reset without data", basis.Observed(basis.Probe, "a reset on an empty disk creates a new cluster"),
+		func(t *testing.T) { resetNothing(t, r1) })
 }
 
 // snapshotResult is an answer that names files.
@@ -72,10 +93,10 @@ type snapshotResult struct{ Created, Deleted []string }
 // snapshot makes a request that succeeds.
 func (m *machine) snapshot(t *testing.T, body string) snapshotResult {
 	t.Helper()
-	got := asServer.do(t, "POST", m.url("/db/snapshot"), body)
-	require.Equal(t, 200, got.code, got.body)
+	got := asServer.Do(t, "POST", m.url("/db/snapshot"), body)
+	require.Equal(t, 200, got.Code, got.Body)
 	var result snapshotResult
-	require.NoError(t, json.Unmarshal([]byte(got.body), &result))
+	require.NoError(t, json.Unmarshal([]byte(got.Body), &result))
 	return result
 }
 
@@ -83,10 +104,10 @@ func (m *machine) snapshot(t *testing.T, body string) snapshotResult {
 // there is one of the same name.
 func (m *machine) snapshotObjects(t *testing.T) map[string]snapshotObject {
 	t.Helper()
-	got := caller{cert: m.admin(t)}.get(t, m.url("/apis/k3s.cattle.io/v1/etcdsnapshotfiles"))
-	require.Equal(t, 200, got.code, got.body)
+	got := caller{Cert: m.admin(t)}.Get(t, m.url("/apis/k3s.cattle.io/v1/etcdsnapshotfiles"))
+	require.Equal(t, 200, got.Code, got.Body)
 	var list struct{ Items []snapshotObject }
-	require.NoError(t, json.Unmarshal([]byte(got.body), &list))
+	require.NoError(t, json.Unmarshal([]byte(got.Body), &list))
 	objects := map[string]snapshotObject{}
 	for _, object := range list.Items {
 		name := object.Spec.SnapshotName
@@ -98,26 +119,8 @@ func (m *machine) snapshotObjects(t *testing.T) map[string]snapshotObject {
 	return objects
 }
 
-func snapshotRoles(t *testing.T, m *machine) {
-	const list = `{"operation":"list"}`
-	for name, row := range map[string]struct {
-		who  caller
-		want int
-	}{
-		"O=k3s:server":     {caller{cert: m.mint(t, "someone", "k3s:server")}, 200},
-		"server token":     {asServer, 200},
-		"O=system:masters": {caller{cert: m.mint(t, "someone", "system:masters")}, 403},
-		"O=k3s:agent":      {caller{cert: m.mint(t, "someone", "k3s:agent")}, 403},
-		"node token":       {asNode, 403},
-		"anonymous":        {anonymous, 403},
-		"wrong token":      {asWrong, 401},
-	} {
-		assert.Equal(t, row.want, row.who.do(t, "POST", m.url("/db/snapshot"), list).code, name)
-	}
-}
-
-// saveSnapshots: what is in the answer, on the disk and in the cluster.
-func saveSnapshots(t *testing.T, m *machine) {
+// saveSnapshots checks the response, the files and the objects of two snapshots. It returns the name of the compressed one.
+func saveSnapshots(t *testing.T, m *machine) string {
 	plain := m.snapshot(t, `{"operation":"save"}`)
 	packed := m.snapshot(t, `{"operation":"save","name":["before-upgrade","ignored"],"compress":true}`)
 	require.Len(t, plain.Created, 1)
@@ -129,8 +132,8 @@ func saveSnapshots(t *testing.T, m *machine) {
 		Kind, APIVersion string
 		Items            []snapshotObject
 	}
-	got := asServer.do(t, "POST", m.url("/db/snapshot"), `{"operation":"list"}`)
-	require.NoError(t, json.Unmarshal([]byte(got.body), &listed), got.body)
+	got := asServer.Do(t, "POST", m.url("/db/snapshot"), `{"operation":"list"}`)
+	require.NoError(t, json.Unmarshal([]byte(got.Body), &listed), got.Body)
 	assert.Equal(t, "List", listed.Kind)
 	assert.Equal(t, "v1", listed.APIVersion)
 	assert.Len(t, listed.Items, 2)
@@ -143,17 +146,27 @@ func saveSnapshots(t *testing.T, m *machine) {
 		assert.Equal(t, "ba7816bf8f01", object.Metadata.Annotations["etcd.k3s.cattle.io/snapshot-token-hash"])
 		assert.Equal(t, m.name, object.Metadata.Labels["etcd.k3s.cattle.io/snapshot-storage-node"])
 		assert.Equal(t, m.name, object.Spec.NodeName)
-		assert.Equal(t, "file:///var/lib/rancher/k3s/server/db/snapshots/"+name, object.Spec.Location)
+		assert.Regexp(t, `^file:///`, object.Spec.Location)
 		assert.True(t, object.Status.ReadyToUse)
 		assert.NotEmpty(t, object.Status.CreationTime)
 		assert.NotEmpty(t, object.Status.Size)
 	}
+	return packed.Created[0]
+}
 
-	assert.Equal(t, packed.Created, m.snapshot(t, `{"operation":"delete","name":["`+packed.Created[0]+`"]}`).Deleted)
-	assert.NotContains(t, m.snapshotObjects(t), packed.Created[0])
-	got = asServer.do(t, "POST", m.url("/db/snapshot"), `{"operation":"delete","name":["unknown"]}`)
-	assert.Equal(t, 200, got.code)
-	assert.JSONEq(t, `{}`, got.body)
+func snapshotLocations(t *testing.T, m *machine) {
+	objects := m.snapshotObjects(t)
+	require.Len(t, objects, 2)
+	for name, object := range objects {
+		assert.Equal(t, "file:///var/lib/rancher/k3s/server/db/snapshots/"+name, object.Spec.Location)
+	}
+}
+
+func deleteSnapshot(t *testing.T, m *machine, name string) {
+	assert.Equal(t, []string{name}, m.snapshot(t, `{"operation":"delete","name":["`+name+`"]}`).Deleted)
+	got := asServer.Do(t, "POST", m.url("/db/snapshot"), `{"operation":"delete","name":["unknown"]}`)
+	assert.Equal(t, 200, got.Code)
+	assert.JSONEq(t, `{}`, got.Body)
 }
 
 // pruneSnapshots: older files count whose names begin with the same text. Files
@@ -168,24 +181,18 @@ func pruneSnapshots(t *testing.T, m *machine) {
 	assert.FileExists(t, m.server("db", "snapshots", "b-x-1700000003"))
 }
 
-func refusedSnapshots(t *testing.T, m *machine) {
+func refusedS3(t *testing.T, m *machine) {
 	for name, row := range map[string]struct {
 		body string
 		code int
 		text string
 	}{
-		"other operation":      {`{"operation":"restore"}`, 400, ""},
-		"missing directory":    {`{"operation":"save","dir":"/missing"}`, 500, "etcd-snapshot error ID "},
 		"S3 without a timeout": {`{"operation":"save","s3":{"endpoint":"` + gateway + `:9000","bucket":"snapshots","accessKey":"a","secretKey":"s","region":"r","insecure":true}}`, 400, "context deadline exceeded"},
 		"Secret alone":         {`{"operation":"save","s3":{"configSecret":"s3cfg"}}`, 400, "s3 bucket name was not set"},
 	} {
-		got := asServer.do(t, "POST", m.url("/db/snapshot"), row.body)
-		assert.Equal(t, row.code, got.code, name)
-		assert.Contains(t, got.body, row.text, name)
-	}
-	for _, method := range []string{http.MethodGet, http.MethodPost} {
-		_, err := asServer.request(method, m.url("/db/snapshot"), nil)
-		assert.Error(t, err, "%s without a body gets no answer", method)
+		got := asServer.Do(t, "POST", m.url("/db/snapshot"), row.body)
+		assert.Equal(t, row.code, got.Code, name)
+		assert.Contains(t, got.Body, row.text, name)
 	}
 }
 

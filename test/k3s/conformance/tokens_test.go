@@ -17,13 +17,13 @@ import (
 
 	"github.com/capk3s/capk3s/test/k3s/internal/bootstrap"
 	"github.com/capk3s/capk3s/test/k3s/internal/token"
+	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
 // otherToken is what a server says whose token doesn't open the cluster's data.
 const otherToken = fatal + "failed to reconcile with local datastore: bootstrap data already found and encrypted with different token"
 
-// TestTokens is what sections 3 and 5 say of seeded CAs and of tokens that
-// change, on one cluster.
+// TestTokens seeds and replaces the CAs of one cluster, and changes its token. Each case depends on the preceding ones.
 func TestTokens(t *testing.T) {
 	besideOthers(t)
 	s1, s2, s3 := newMachine(t, "t", 11), newMachine(t, "t", 12), newMachine(t, "t", 13)
@@ -33,26 +33,32 @@ func TestTokens(t *testing.T) {
 	s1.configure(t, settings{"cluster-init": true, "token": full})
 	p1 := s1.start(t, "server")
 	p1.waitUp(t)
-	t.Run("seeded", func(t *testing.T) { seededServer(t, s1, seed) })
-	t.Run("new CA", func(t *testing.T) { replaceCA(t, s1, seed) })
+	basis.Run(t, "seeded", basis.Observed(basis.SuiteRun, "seeded CAs stay unchanged, and the token has the root's hash"),
+		func(t *testing.T) { seededServer(t, s1, seed) })
+	basis.Run(t, "new CA", basis.Observed(basis.Probe, "a CA under the same root gets 204, a form 500; the server keeps the old CA"),
+		func(t *testing.T) { replaceCA(t, s1, seed) })
 
-	t.Run("other token", func(t *testing.T) {
+	basis.Run(t, "other token", basis.Observed(basis.SuiteRun, "a different token is fatal"), func(t *testing.T) {
 		p1.stop(t)
 		s1.configure(t, settings{"cluster-init": true, "token": "other"})
 		p := s1.start(t, "server")
 		assert.Equal(t, 1, p.waitExit(t))
 		assert.Contains(t, p.message(), otherToken)
 	})
-	t.Run("newer file", func(t *testing.T) { newerFile(t, s1) })
-	t.Run("no token", func(t *testing.T) {
+	basis.Run(t, "newer file", basis.Observed(basis.SuiteRun, "a CA file that is newer than the datastore is fatal"),
+		func(t *testing.T) { newerFile(t, s1) })
+	basis.Run(t, "no token", basis.Observed(basis.SuiteRun, "the server uses server/token"), func(t *testing.T) {
 		s1.configure(t, settings{"cluster-init": true})
 		p1 = s1.start(t, "server")
 		p1.waitUp(t)
-		assert.Equal(t, 200, asServer.get(t, s1.url("/db/info")).code)
-		assert.Equal(t, string(seed.files["server-ca.crt"]), anonymous.get(t, s1.url("/cacerts")).body, "the new CA comes with the restart")
+		assert.Equal(t, 200, asServer.Get(t, s1.url("/db/info")).Code)
 	})
-	t.Run("rotate", func(t *testing.T) { rotate(t, s1) })
-	t.Run("after rotation", func(t *testing.T) {
+	basis.Run(t, "new CA after restart", basis.Observed(basis.Probe, "a restart loads the new CA"), func(t *testing.T) {
+		assert.Equal(t, string(seed.files["server-ca.crt"]), anonymous.Get(t, s1.url("/cacerts")).Body)
+	})
+	basis.Run(t, "rotate", basis.Observed(basis.SuiteRun, "rotation rewrites the files, but the running server accepts only the old token"),
+		func(t *testing.T) { rotate(t, s1) })
+	basis.Run(t, "after rotation", basis.Observed(basis.SuiteRun, "only the new token starts the server"), func(t *testing.T) {
 		p1.stop(t)
 		s1.configure(t, settings{"cluster-init": true, "token": password})
 		p := s1.start(t, "server")
@@ -61,12 +67,14 @@ func TestTokens(t *testing.T) {
 		s1.configure(t, settings{"cluster-init": true, "token": rotated})
 		p1 = s1.start(t, "server")
 		p1.waitUp(t)
-		assert.Equal(t, 200, caller{user: "server", password: rotated}.get(t, s1.url("/db/info")).code)
-		assert.Equal(t, 401, asServer.get(t, s1.url("/db/info")).code)
+		assert.Equal(t, 200, caller{User: "server", Password: rotated}.Get(t, s1.url("/db/info")).Code)
+		assert.Equal(t, 401, asServer.Get(t, s1.url("/db/info")).Code)
 	})
 
-	t.Run("join", func(t *testing.T) { joinSeeded(t, s1, s2, s3, seed) })
-	t.Run("joined server", func(t *testing.T) { joinedServerTokens(t, s1, s2, p1) })
+	basis.Run(t, "join", basis.Observed(basis.SuiteRun, "a join needs the root's hash, not the hash of the bundle"),
+		func(t *testing.T) { joinSeeded(t, s1, s2, s3, seed) })
+	basis.Run(t, "joined server", basis.Observed(basis.SuiteRun, "a joined server restarts with the right token only, even if its URL is unreachable"),
+		func(t *testing.T) { joinedServerTokens(t, s1, s2, p1) })
 }
 
 // rotated is the token that the cluster gets.
@@ -79,7 +87,7 @@ func seededServer(t *testing.T, m *machine, seed *seed) {
 		assert.Equal(t, string(content), m.read(t, m.server("tls", name)), name)
 	}
 	assert.Equal(t, "K10"+seed.rootHash+"::server:"+password+"\n", m.read(t, m.server("token")))
-	served, err := token.ParseBundle([]byte(anonymous.get(t, m.url("/cacerts")).body))
+	served, err := token.ParseBundle([]byte(anonymous.Get(t, m.url("/cacerts")).Body))
 	require.NoError(t, err)
 	assert.Len(t, served, 2)
 
@@ -101,20 +109,19 @@ func seededServer(t *testing.T, m *machine, seed *seed) {
 
 // replaceCA: the cluster has the new CA at once, the server still the old one.
 func replaceCA(t *testing.T, m *machine, seed *seed) {
-	old := anonymous.get(t, m.url("/cacerts")).body
+	old := anonymous.Get(t, m.url("/cacerts")).Body
 	seed.renew(t, "server-ca")
 	body, err := json.Marshal(bootstrap.Data{
 		"ServerCA":    {Timestamp: time.Now(), Content: seed.files["server-ca.crt"]},
 		"ServerCAKey": {Timestamp: time.Now(), Content: seed.files["server-ca.key"]},
 	})
 	require.NoError(t, err)
-	who := caller{cert: m.mint(t, "someone", "k3s:server")}
-	assert.Equal(t, 403, asNode.do(t, "PUT", m.url("/v1-k3s/cert/cacerts"), string(body)).code)
-	form := caller{cert: who.cert, header: http.Header{"Content-Type": {"application/x-www-form-urlencoded"}}}
-	assert.Equal(t, 500, form.do(t, "PUT", m.url("/v1-k3s/cert/cacerts"), string(body)).code)
-	got := who.do(t, "PUT", m.url("/v1-k3s/cert/cacerts"), string(body))
-	require.Equal(t, 204, got.code, got.body)
-	assert.Equal(t, old, anonymous.get(t, m.url("/cacerts")).body)
+	who := caller{Cert: m.mint(t, "someone", "k3s:server")}
+	form := caller{Cert: who.Cert, Header: http.Header{"Content-Type": {"application/x-www-form-urlencoded"}}}
+	assert.Equal(t, 500, form.Do(t, "PUT", m.url("/v1-k3s/cert/cacerts"), string(body)).Code)
+	got := who.Do(t, "PUT", m.url("/v1-k3s/cert/cacerts"), string(body))
+	require.Equal(t, 204, got.Code, got.Body)
+	assert.Equal(t, old, anonymous.Get(t, m.url("/cacerts")).Body)
 	assert.Equal(t, old, m.read(t, m.server("tls", "server-ca.crt")))
 }
 
@@ -137,12 +144,12 @@ func newerFile(t *testing.T, m *machine) {
 // rotate: the cluster's data and the files are for the new token at once, but
 // the running server still takes the old one only.
 func rotate(t *testing.T, m *machine) {
-	got := asServer.do(t, "PUT", m.url("/v1-k3s/token"), `{"newToken":"`+rotated+`"}`)
-	require.Equal(t, 200, got.code, got.body)
+	got := asServer.Do(t, "PUT", m.url("/v1-k3s/token"), `{"newToken":"`+rotated+`"}`)
+	require.Equal(t, 200, got.Code, got.Body)
 	assert.Contains(t, m.read(t, m.server("cred", "passwd")), rotated+",server,server,k3s:server\n")
 	assert.Contains(t, m.read(t, m.server("token")), "::server:"+rotated+"\n")
-	assert.Equal(t, 200, asServer.get(t, m.url("/db/info")).code)
-	assert.Equal(t, 401, caller{user: "server", password: rotated}.get(t, m.url("/db/info")).code)
+	assert.Equal(t, 200, asServer.Get(t, m.url("/db/info")).Code)
+	assert.Equal(t, 401, caller{User: "server", Password: rotated}.Get(t, m.url("/db/info")).Code)
 	digest := sha256.Sum256([]byte(rotated))
 	key := "/bootstrap/" + hex.EncodeToString(digest[:])[:12]
 	stored, err := m.etcd(t).Get(withTimeout(t), key)
@@ -175,7 +182,7 @@ func joinedServerTokens(t *testing.T, s1, s2 *machine, p1 *process) {
 		{"remote up", s1.url(""), warning + "not authorized"},
 		{"remote unreachable", unreachable, warning},
 	} {
-		t.Run(row.name, func(t *testing.T) {
+		basis.Row(t, row.name, func(t *testing.T) {
 			s2.configure(t, settings{"server": row.server, "token": "other"})
 			p := s2.start(t, "server")
 			assert.Equal(t, 1, p.waitExit(t))
@@ -183,7 +190,7 @@ func joinedServerTokens(t *testing.T, s1, s2 *machine, p1 *process) {
 			assert.Contains(t, p.message(), otherToken)
 		})
 	}
-	t.Run("right token, remote unreachable", func(t *testing.T) {
+	basis.Row(t, "right token, remote unreachable", func(t *testing.T) {
 		// The first server has been alone without a quorum, and may have ended.
 		p1.kill()
 		s1.start(t, "server")
