@@ -9,11 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/cluster-api/util/test/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -282,12 +285,34 @@ func TestDecide_BeginsWithTheSnapshotInsteadOfAnEmptyCluster(t *testing.T) {
 
 // The record in the cache may be an older one, whose server was given up.
 func TestCreateMachine_MakesNoServerForARestoreThatIsOver(t *testing.T) {
-	s := newScope(0)
-	s.controlPlane = envtest.ControlPlane(envtest.Cluster(env.Namespace(t), "c1"))
-	env.Create(t, s.controlPlane)
+	f := newFixture(t)
+	s, err := f.readScope(t.Context(), f.cluster, f.controlPlane)
+	require.NoError(t, err)
 	record(t, s, &initialization.Record{Machine: "mr", Restore: &initialization.Restore{Snapshot: "/snapshot-1"}})
-	r := &Reconciler{Client: env.Client, APIReader: env.Client, Recorder: events.NewFakeRecorder(1)}
-	assert.NoError(t, r.createMachine(t.Context(), s, &creation{name: "mr", snapshot: "/snapshot-1"}))
+	server := &creation{name: "mr", snapshot: "/snapshot-1"}
+	objects := func() (names []string) {
+		for _, kind := range []schema.GroupVersionKind{
+			clusterv1.GroupVersion.WithKind("Machine"),
+			bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind),
+			builder.InfrastructureGroupVersion.WithKind(builder.GenericInfrastructureMachineKind),
+		} {
+			list := &metav1.PartialObjectMetadataList{}
+			list.SetGroupVersionKind(kind)
+			require.NoError(t, env.Client.List(t.Context(), list, client.InNamespace(f.cluster.Namespace)))
+			for _, object := range list.Items {
+				names = append(names, kind.Kind+"/"+object.Name)
+			}
+		}
+		return names
+	}
+
+	require.NoError(t, f.createMachine(t.Context(), s, server))
+	require.Empty(t, objects())
+
+	require.NoError(t, env.Client.Update(t.Context(), s.controlPlane))
+	require.NoError(t, f.createMachine(t.Context(), s, server))
+	assert.Equal(t, []string{"Machine/mr", "KThreesConfig/mr", "GenericInfrastructureMachine/mr"}, objects(),
+		"the same call creates the server once the API server has the record")
 }
 
 // The snapshot is older than the end of one worker.
