@@ -96,7 +96,8 @@ func (s *scope) machineToDelete(outdated collections.Machines) *clusterv1.Machin
 }
 
 // inFullestDomain are the Machines in failure domains that hold no servers any more, or else those in the domain with
-// the most servers.
+// the most servers. It returns those of all domains that are tied, because Cluster API would break the tie at random in
+// each reconcile.
 func (s *scope) inFullestDomain(eligible collections.Machines) collections.Machines {
 	domains := s.controlPlaneDomains()
 	if len(domains) == 0 {
@@ -109,7 +110,12 @@ func (s *scope) inFullestDomain(eligible collections.Machines) collections.Machi
 	if gone := eligible.Filter(collections.Not(collections.InFailureDomains(names...))); len(gone) > 0 {
 		return gone
 	}
-	return eligible.Filter(collections.InFailureDomains(failuredomains.PickMost(context.Background(), domains, s.active(), eligible)))
+	load := func(domain string) [2]int {
+		inDomain := collections.InFailureDomains(domain)
+		return [2]int{len(eligible.Filter(inDomain)), len(s.active().Filter(inDomain))}
+	}
+	most := load(failuredomains.PickMost(context.Background(), domains, s.active(), eligible))
+	return eligible.Filter(func(machine *clusterv1.Machine) bool { return load(machine.Spec.FailureDomain) == most })
 }
 
 // nextFailureDomain is the failure domain with the fewest up-to-date Machines; empty when the cluster has none.
