@@ -51,3 +51,9 @@ func dataKept(s *scope) string {
 		"(clusterctl k3s restore %s -n %s --from SNAPSHOT --discard-current-data), before K3s deletes it for new ones",
 		controlplanev1.AllowInitAnnotation, s.cluster.Name, s.cluster.Namespace)
 }
+
+// servesRecordedCluster reports whether the endpoint is known not to serve a different cluster than the recorded one. With
+// embedded etcd that needs the member list, because the UID is read only after it.
+func servesRecordedCluster(s *scope) bool {
+	return len(failed(s, membersKnown, clusterUIDKnown, dataKept)) == 0
+}

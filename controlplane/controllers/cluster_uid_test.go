@@ -79,6 +79,30 @@ func TestDecide_DeletesNoServerWhileAnotherClusterMayAnswer(t *testing.T) {
 	}
 }
 
+// The Machine has no member in an empty cluster, so it looks as if it had left etcd.
+func TestDecide_HoldsADeletingMachineWhileADifferentClusterMayBeReachable(t *testing.T) {
+	for name, tc := range map[string]struct {
+		uid   types.UID
+		waits string
+	}{
+		"the same cluster":    {uid: "a"},
+		"a different cluster": {uid: "b", waits: controlplanev1.AllowInitAnnotation},
+		"an unknown cluster":  {waits: "kube-system"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScope(3)
+			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"served":true,"clusterUID":"a"}`)
+			s.workload.clusterUID = tc.uid
+			delete(s.workload.nodes, "m1")
+			removeMemberOf(s, "m1")
+			markDeleting(s, "m1")
+			p := decide(s)
+			assert.Equal(t, tc.waits == "", len(p.release) == 1, "whether the Machine is released")
+			assert.Contains(t, joined(p), tc.waits)
+		})
+	}
+}
+
 func TestReadClusterUID(t *testing.T) {
 	s := newScope(1)
 	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(env.Client, client.ObjectKeyFromObject(s.cluster))}

@@ -54,6 +54,10 @@ func planEtcdRemoval(s *scope, p *plan) {
 		}
 		return
 	}
+	if failures := failed(s, clusterUIDKnown, dataKept); len(failures) > 0 {
+		p.waitFor(removeMember, failures...)
+		return
+	}
 	// K3s' progress shows on the Node, which is watched, but also in etcd's members, which are not.
 	p.requeue(pollMembers)
 	for _, machine := range waiting {
@@ -110,7 +114,8 @@ func mayRelease(s *scope, machine *clusterv1.Machine) bool {
 	if !s.embeddedEtcd() || !s.served() || initialization.ReinitAllowed(s.controlPlane) && len(s.active()) == 0 && !s.workload.ready {
 		return true
 	}
-	if s.workload.nodesErr != nil || s.workload.membersErr != nil {
+	// A different cluster has no member of this Machine either, but the Machine's disk may hold the data.
+	if s.workload.nodesErr != nil || !servesRecordedCluster(s) {
 		return false
 	}
 	// K3s itself drops a member that never started. Once etcd has no member of the Machine any more it doesn't matter
