@@ -80,10 +80,14 @@ func planCARotation(s *scope, p *plan) {
 	switch {
 	case p.record != nil || s.certificates == nil || !s.workload.ready:
 	case s.certificates.Rotates(record.Certificates):
-		// New servers may refuse the former kubeconfig.
-		if s.kubeconfigErr == nil && newCAsAccepted(s) == "" {
+		// New servers may refuse the former kubeconfig. CAs that are sent to a different cluster never reach the recorded one.
+		if s.kubeconfigErr == nil && newCAsAccepted(s) == "" && servesRecordedCluster(s) {
 			p.replaceCAs(s, record)
 		}
+	case len(record.FormerCAs) > 0 && initialization.ReinitAllowed(s.controlPlane) && membersKnown(s) == "" && !servesRecordedCluster(s):
+		// The user accepts a different cluster during a rotation. It started with the CAs from its first server's bootstrap data.
+		record.ClusterUID = s.workload.clusterUID
+		p.replaceCAs(s, record)
 	case len(record.FormerCAs) == 0 || len(s.withFormerCAs()) > 0:
 	case s.workload.formerCAs || s.workload.formerCAsErr != nil:
 		p.requeue(pollUnreachable)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -95,6 +96,46 @@ func TestDecide_GivesK3sNewCAsOnlyWhenItCanBeReachedAfterwards(t *testing.T) {
 			assert.False(t, p.giveCAs)
 			assert.Nil(t, p.record, "what the servers use stays on record")
 			assert.Empty(t, s.outdated())
+		})
+	}
+}
+
+func TestDecide_SendsNewCAsOnlyToTheRecordedOrAcceptedCluster(t *testing.T) {
+	for name, tc := range map[string]struct {
+		uid                  types.UID
+		membersErr           error
+		sentBefore, accepted bool
+		sends                bool
+	}{
+		"the same cluster":                           {uid: "a", sends: true},
+		"a different cluster":                        {uid: "b"},
+		"the UID can't be read":                      {},
+		"the members can't be read":                  {membersErr: errors.New("down")},
+		"a different cluster during the rollout":     {uid: "b", sentBefore: true},
+		"an accepted cluster during the rollout":     {uid: "b", sentBefore: true, accepted: true, sends: true},
+		"an accepted cluster with an unknown UID":    {sentBefore: true, accepted: true, sends: true},
+		"a needless permission during the rollout":   {uid: "a", sentBefore: true, accepted: true},
+		"a permission while the members are unknown": {membersErr: errors.New("down"), sentBefore: true, accepted: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newRotation(t)
+			s.workload.clusterUID = "a"
+			recorded := s.record()
+			if tc.sentBefore {
+				recorded = *decide(s).record
+			}
+			recorded.ClusterUID = "a"
+			record(t, s, &recorded)
+			s.workload.clusterUID, s.workload.membersErr = tc.uid, tc.membersErr
+			if tc.accepted {
+				setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
+			}
+			p := decide(s)
+			require.Equal(t, tc.sends, p.giveCAs)
+			if tc.sends {
+				assert.Equal(t, tc.uid, p.record.ClusterUID)
+				assert.Equal(t, tc.accepted, p.endReinit)
+			}
 		})
 	}
 }
