@@ -158,6 +158,9 @@ func lossRefusal(s *scope, machine *clusterv1.Machine) *refusal.Error {
 		// part goes only if nothing is known that keeps another one from taking its place.
 		checks = append(checks, noServerStarting, noReplacementOwed, tokenAvailable, certificatesAvailable, templateExists, noRecentFailure)
 	}
+	if !s.embeddedEtcd() && s.isHealthy(machine) {
+		checks = append(checks, enoughServersReady)
+	}
 	if failures := failed(s, checks...); len(failures) > 0 {
 		return refusal.New(controlplanev1.RemediationDeferredReason, "%s", failures[0])
 	}
@@ -198,6 +201,15 @@ func noReplacementOwed(s *scope) string {
 	}
 	if len(serving) < s.replicas() {
 		return "the replacement of another server comes first"
+	}
+	return ""
+}
+
+// enoughServersReady keeps a working server of an external datastore until the servers without a ready Node are replaced.
+// Otherwise a spec with which no server starts would cost one working server after another.
+func enoughServersReady(s *scope) string {
+	if len(s.active().Filter(s.isHealthy)) < s.replicas() {
+		return "Waiting for the servers without a ready Node to recover or be replaced"
 	}
 	return ""
 }
