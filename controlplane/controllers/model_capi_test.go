@@ -44,7 +44,9 @@ func (m *model) stepClusterAPI() {
 			m.finishDeletion(s)
 		}
 	}
-	m.servers = slices.DeleteFunc(m.servers, func(s *modelServer) bool { return s.machine == nil && s.node == nil && !s.isMember() })
+	m.servers = slices.DeleteFunc(m.servers, func(s *modelServer) bool {
+		return s.machine == nil && s.node == nil && !s.isMember() && !m.original.knows(s)
+	})
 	if m.initializedAt.IsZero() || m.connected() {
 		m.checkHealth()
 	}
@@ -66,6 +68,9 @@ func (m *model) provision(s *modelServer) {
 		}
 		s.bootsAt = m.now.Add(30*time.Second + m.within(time.Minute))
 		s.machine.Spec.Bootstrap.DataSecretName = ptr.To(s.name)
+		if m.pki != nil {
+			s.bootstrapCAs = m.pki.inSecrets
+		}
 		m.controller.wake()
 	}
 	m.setCondition(s.machine, clusterv1.MachineBootstrapConfigReadyCondition, metav1.ConditionTrue, clusterv1.MachineBootstrapConfigReadyReason)
@@ -109,10 +114,14 @@ func (m *model) startDeletion(s *modelServer) {
 func (m *model) finishDeletion(s *modelServer) {
 	_, held := s.machine.Annotations[controlplanev1.PreTerminateHookAnnotation]
 	othersActive := slices.ContainsFunc(m.servers, (*modelServer).isActive)
+	// Cluster API doesn't drain the last servers of a control plane. To drain any other, it must reach the cluster.
+	drained := func() bool {
+		return !s.machine.Status.NodeRef.IsDefined() || !othersActive || m.connected() && (s.node == nil || m.chance(6))
+	}
 	switch {
+	case m.external && s.stopsAt.IsZero() && !drained():
 	case held:
-		// Nobody drains the last servers of a control plane. Others have to be reached.
-		if !s.machine.Status.NodeRef.IsDefined() || !othersActive || m.connected() && (s.node == nil || m.chance(6)) {
+		if drained() {
 			m.setCondition(s.machine, clusterv1.MachineDeletingCondition, metav1.ConditionTrue, clusterv1.MachineDeletingWaitingForPreTerminateHookReason)
 		}
 	case s.role != noRole && s.stopsAt.IsZero():

@@ -4,14 +4,17 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	utilrand "k8s.io/apimachinery/pkg/util/rand"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 // modelStep is how far the time of a model moves at once.
@@ -25,6 +28,8 @@ type model struct {
 	story  []string
 	// broken is the first invariant that was broken.
 	broken string
+	// reached are the situations that have occurred in this cluster.
+	reached map[situation]bool
 
 	servers []*modelServer
 	created int
@@ -35,14 +40,32 @@ type model struct {
 	leaseHolder  *modelServer
 	leaseExpires time.Time
 
+	// uid is the UID of Namespace kube-system; empty until the cluster is initialized. clusters counts the UIDs.
+	uid      types.UID
+	clusters int
+	// original is the cluster with the data while the first server runs an empty one; otherwise nil.
+	original *originalCluster
+
+	// external reports whether the servers use an external datastore instead of the embedded etcd.
+	external           bool
+	datastoreDownUntil time.Time
+
+	// pki is nil in a cluster whose CAs are never rotated.
+	pki *modelPKI
+
 	// The management cluster. Without a MachineHealthCheck the user looks after unhealthy Machines.
 	cluster       *clusterv1.Cluster
 	controlPlane  *controlplanev1.KThreesControlPlane
 	initializedAt time.Time
 	healthCheck   bool
 	controller    modelController
+	// parsedRecord caches the result of record for the annotation value recordText.
+	parsedRecord initialization.Record
+	recordText   string
 
 	// What went wrong, and what users did about it.
+	possibleFaults    []func(*model)
+	injecting         bool // the story marks its lines as faults
 	faults            int
 	disconnectedUntil time.Time
 	unreliable        bool // some new servers never become healthy, and the operator is stopped in between
@@ -65,6 +88,12 @@ type modelServer struct {
 	lostAt        time.Time
 	defect        defect
 	kubeletBackAt time.Time
+	switchedOff   bool
+	// disk counts the replacements of the server's disk.
+	disk int
+
+	// bootstrapCAs are the CAs from which the bootstrap data was rendered, and cas are those that K3s loaded at its last start.
+	bootstrapCAs, cas modelCAs
 
 	membership  membership
 	memberSince time.Time
@@ -104,10 +133,31 @@ func newModel(seed int) *model {
 		controlPlane:   s.controlPlane,
 		controller:     modelController{awake: true},
 		brokenVersions: map[string]defect{},
+		reached:        map[situation]bool{},
+		possibleFaults: slices.Clone(modelFaults),
 	}
 	m.controlPlane.Annotations = map[string]string{}
 	m.healthCheck = !m.chance(4)
+	if m.chance(5) {
+		m.useExternalDatastore()
+	} else {
+		m.possibleFaults = append(m.possibleFaults, etcdFaults...)
+	}
+	if m.chance(3) {
+		m.useFailureDomains()
+	}
+	if m.chance(4) {
+		m.useRealCAs()
+	}
 	return m
+}
+
+// record returns the initialization record of the control plane; empty if there is none. The caller must not change it.
+func (m *model) record() *initialization.Record {
+	if text := m.controlPlane.Annotations[controlplanev1.InitializedAnnotation]; text != m.recordText {
+		m.recordText, m.parsedRecord = text, (&scope{controlPlane: m.controlPlane}).record()
+	}
+	return &m.parsedRecord
 }
 
 // step lets everybody do what is due.
@@ -120,7 +170,7 @@ func (m *model) step() {
 
 // runs reports whether K3s runs on a server.
 func (m *model) runs(s *modelServer) bool {
-	if s.role == noRole || !s.lostAt.IsZero() || m.now.Before(s.bootsAt) {
+	if s.role == noRole || s.switchedOff || !s.lostAt.IsZero() || m.now.Before(s.bootsAt) {
 		return false
 	}
 	return s.defect != keepsFailing || int(m.now.Sub(s.bootsAt).Minutes())%2 == 0
@@ -133,7 +183,8 @@ func (s *modelServer) isActive() bool {
 
 func (s *modelServer) address() string { return s.name + ".example" }
 
-func (s *modelServer) memberName() string { return s.name + "-64d24546" }
+// memberName changes with the disk, because K3s generates the suffix and stores it in the data directory.
+func (s *modelServer) memberName() string { return s.name + "-64d2454" + strconv.Itoa(s.disk) }
 
 // server is the one with that name; nil when it has no part left.
 func (m *model) server(name string) *modelServer {
@@ -156,6 +207,9 @@ func (m *model) within(longest time.Duration) time.Duration {
 
 // tell adds to the story, which ends when an invariant is broken.
 func (m *model) tell(format string, args ...any) {
+	if m.injecting {
+		format += " (fault)"
+	}
 	if m.broken == "" {
 		m.story = append(m.story, fmt.Sprintf("%9s  ", m.now.Sub(testTime))+fmt.Sprintf(format, args...))
 	}

@@ -30,17 +30,21 @@ var modelFaults = []func(*model){
 	(*model).upgrade,
 	(*model).breakSpec,
 	(*model).restore,
+}
+
+// etcdFaults are the additional faults of a cluster with embedded etcd.
+var etcdFaults = []func(*model){
 	(*model).restoreSnapshot,
 	(*model).loseAllServers,
+	(*model).replaceDiskOfFirstServer,
 }
 
 // injectFault lets a random fault happen, if it can now.
 func (m *model) injectFault() {
 	before := len(m.story)
-	modelFaults[m.random.IntN(len(modelFaults))](m)
-	for i := before; i < len(m.story); i++ {
-		m.story[i] += " (fault)"
-	}
+	m.injecting = true
+	m.possibleFaults[m.random.IntN(len(m.possibleFaults))](m)
+	m.injecting = false
 	if len(m.story) > before {
 		m.faults++
 	}
@@ -50,24 +54,36 @@ func (m *model) injectFault() {
 func (m *model) endFaults() {
 	m.tell("the faults end")
 	m.unreliable = false
-	m.disconnectedUntil = m.now
+	m.disconnectedUntil, m.datastoreDownUntil = m.now, m.now
 	for _, s := range m.servers {
 		s.kubeletBackAt = m.now
-		if m.runs(s) && s.registered && s.node == nil {
-			m.tell("the user restarts K3s on %s, which has no Node", s.name)
-			s.bootsAt, s.registered = m.now, false
-		}
 	}
+	m.restartServersWithoutNode()
 	if m.brokenVersions[m.controlPlane.Spec.Version] != "" {
 		m.upgrade()
 	}
 }
 
-// anyServer is one whose infrastructure machine exists, or nil.
+// restartServersWithoutNode is how users get back a Node that they deleted.
+func (m *model) restartServersWithoutNode() {
+	for _, s := range m.servers {
+		if m.runs(s) && s.registered && s.node == nil {
+			m.tell("the user restarts K3s on %s, which has no Node", s.name)
+			s.restart(m.now)
+		}
+	}
+}
+
+// restart starts K3s again at the given time. It then loads the CAs and registers its Node.
+func (s *modelServer) restart(at time.Time) {
+	s.bootsAt, s.registered, s.cas = at, false, modelCAs{}
+}
+
+// anyServer returns a server whose infrastructure machine exists and is switched on, or nil.
 func (m *model) anyServer() *modelServer {
 	var existing []*modelServer
 	for _, s := range m.servers {
-		if s.role != noRole && s.lostAt.IsZero() {
+		if s.role != noRole && s.lostAt.IsZero() && !s.switchedOff {
 			existing = append(existing, s)
 		}
 	}
@@ -79,6 +95,10 @@ func (m *model) anyServer() *modelServer {
 
 // canLose reports whether etcd keeps its quorum without a server. A cluster that never served may be lost.
 func (m *model) canLose(s *modelServer) bool {
+	if m.original != nil && s == m.original.first {
+		// It is, or is about to be, the only voter of the empty cluster.
+		return false
+	}
 	all, others := 0, 0
 	for _, other := range m.servers {
 		if other.membership == voter {
@@ -112,7 +132,7 @@ func (m *model) rebootAllServers() {
 
 func (m *model) reboot(s *modelServer) {
 	if m.runs(s) {
-		s.bootsAt, s.registered = m.now.Add(20*time.Second+m.within(5*time.Minute)), false
+		s.restart(m.now.Add(20*time.Second + m.within(5*time.Minute)))
 		m.tell("%s reboots until %s", s.name, s.bootsAt.Sub(testTime))
 	}
 }
@@ -173,7 +193,7 @@ func (m *model) deleteNode() {
 	m.tell("the user deletes Node %s", s.name)
 	s.node.deleting = true
 	hasLostNode := func(other *modelServer) bool {
-		return other.membership == voter && other.registered && other.node == nil
+		return other.hasDatastore() && other.registered && other.node == nil
 	}
 	if !slices.ContainsFunc(m.servers, hasLostNode) && m.chance(4) {
 		m.tell("the user takes the finalizers off Node %s", s.name)
@@ -183,7 +203,11 @@ func (m *model) deleteNode() {
 
 func (m *model) scale() {
 	replicas, surge := []int32{1, 3, 5}[m.random.IntN(3)], int32(1)
-	if replicas > 1 && m.chance(3) {
+	if m.external {
+		// Without etcd the number may be even.
+		replicas = 1 + m.random.Int32N(4)
+	}
+	if replicas >= 3 && m.chance(3) {
 		surge = 0
 	}
 	m.controlPlane.Spec.Replicas = ptr.To(replicas)
@@ -236,7 +260,7 @@ func (m *model) restore() {
 
 // loseAllServers is a fire. The user asks for the data of a snapshot, if there can be one.
 func (m *model) loseAllServers() {
-	if !m.served || !m.chance(2) {
+	if !m.served || m.original != nil || !m.chance(2) {
 		return
 	}
 	for _, s := range m.servers {
@@ -254,7 +278,7 @@ func (m *model) restoreSnapshot() {
 	underWay := func(s *modelServer) bool {
 		return s.role == restores && s.isActive() && s.lostAt.IsZero() && s.defect == ""
 	}
-	if !m.served || slices.ContainsFunc(m.servers, underWay) {
+	if !m.served || m.original != nil || slices.ContainsFunc(m.servers, underWay) {
 		return
 	}
 	m.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "/snapshot", RequestedAt: metav1.NewTime(m.now)}
@@ -265,6 +289,8 @@ func (m *model) restoreSnapshot() {
 // followHint is a user who reads what the control plane waits for. The first server of a cluster that never served, or that
 // is being restored, may be gone, and only the user can know that.
 func (m *model) followHint() {
+	m.recoverFromEmptyCluster()
+	m.deleteDeadServersOfDatastore()
 	hint := strings.Join(m.controller.waitsFor(), " ")
 	for _, s := range m.servers {
 		if s.isActive() && (!s.lostAt.IsZero() || s.defect != "") && strings.Contains(hint, "if Machine "+s.name+" can't start") {

@@ -3,9 +3,11 @@ package controllers
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 const (
@@ -25,6 +27,8 @@ const (
 	learner
 	voter
 	formerMember
+	// onDatastore is a server that has started on an external datastore. It has no etcd member.
+	onDatastore
 )
 
 func (s *modelServer) isMember() bool { return s.membership == learner || s.membership == voter }
@@ -65,7 +69,11 @@ func (m *model) voters() (all, running int) {
 	return all, running
 }
 
+// hasQuorum reports whether the datastore accepts requests.
 func (m *model) hasQuorum() bool {
+	if m.external {
+		return !m.now.Before(m.datastoreDownUntil)
+	}
 	all, running := m.voters()
 	return running > all/2
 }
@@ -76,15 +84,25 @@ func (m *model) serves() bool {
 }
 
 func (m *model) runsAPIServer(s *modelServer) bool {
-	return s.membership == voter && s.defect == "" && m.runs(s)
+	return s.hasDatastore() && s.defect == "" && m.runs(s)
+}
+
+// hasDatastore reports whether a server votes in etcd or has started on the external datastore.
+func (s *modelServer) hasDatastore() bool {
+	return s.membership == voter || s.membership == onDatastore
 }
 
 // stepK3s is what the servers do.
 func (m *model) stepK3s() {
 	for _, s := range m.servers {
-		if s.membership == notYetMember && m.runs(s) {
+		switch {
+		case s.membership != notYetMember || !m.runs(s):
+		case m.external:
+			m.startOnDatastore(s)
+		default:
 			m.startEtcd(s)
 		}
+		m.loadCAs(s)
 	}
 	if !m.hasQuorum() {
 		return
@@ -99,6 +117,10 @@ func (m *model) stepK3s() {
 		m.registerNode(s)
 		m.reportNode(s)
 	}
+	if m.external {
+		m.finishNodeDeletions()
+		return
+	}
 	m.removeMembers()
 }
 
@@ -110,18 +132,30 @@ func (m *model) startEtcd(s *modelServer) {
 	switch {
 	case s.defect == neverJoins:
 	case s.role == initializes:
-		m.checkInitialization()
+		if m.original == nil {
+			m.checkInitialization()
+		}
 		for _, other := range m.servers {
 			other.membership, other.node = formerMember, nil
 		}
 		s.membership, s.memberSince = voter, m.now
-		m.tell("%s initializes the cluster", s.name)
+		m.initializeDatastore(s)
 	case s.role == restores:
 		m.startFromSnapshot(s)
 	case m.hasQuorum() && !slices.ContainsFunc(m.servers, closed):
 		s.membership, s.memberSince = learner, m.now
 		m.tell("%s joins etcd", s.name)
 	}
+}
+
+// initializeDatastore creates a new cluster in an empty datastore, with the CAs from the server's bootstrap data.
+func (m *model) initializeDatastore(s *modelServer) {
+	m.clusters++
+	m.uid = types.UID("cluster-" + strconv.Itoa(m.clusters))
+	if m.pki != nil {
+		m.pki.stored, m.pki.initial = s.bootstrapCAs, s.bootstrapCAs
+	}
+	m.tell("%s initializes %s", s.name, m.uid)
 }
 
 // startFromSnapshot waits while another server answers. The Nodes of all servers are in the snapshot.
@@ -137,10 +171,11 @@ func (m *model) startFromSnapshot(s *modelServer) {
 	s.membership, s.memberSince = voter, m.now
 	m.restores++
 	m.tell("%s starts from the snapshot", s.name)
+	m.restoreCAs()
 }
 
 // answers reports whether a server answers at the endpoint, be it without its quorum.
-func (m *model) answers(s *modelServer) bool { return s.membership == voter && m.runs(s) }
+func (m *model) answers(s *modelServer) bool { return s.hasDatastore() && m.runs(s) }
 
 // advanceLearner is the duty of etcd's leader.
 func (m *model) advanceLearner(s *modelServer) {
@@ -160,7 +195,7 @@ func (m *model) advanceLearner(s *modelServer) {
 func (m *model) registerNode(s *modelServer) {
 	switch {
 	case !m.runsAPIServer(s):
-	case s.node != nil && s.node.member == "" && m.chance(3):
+	case !m.external && s.node != nil && s.node.member == "" && m.chance(3):
 		s.node.member = s.memberName()
 	case s.node == nil && !s.registered && m.now.Sub(s.memberSince) >= kubeletAfter:
 		s.node, s.registered = &modelNode{name: s.name}, true
@@ -186,7 +221,7 @@ func (m *model) reportNode(s *modelServer) {
 		s.node.ready.set(corev1.ConditionUnknown, m.now)
 	}
 	switch {
-	case m.now.Unix()%15 != 0:
+	case m.external || m.now.Unix()%15 != 0:
 	case runs:
 		s.node.isVoter.set(corev1.ConditionTrue, m.now)
 	default:

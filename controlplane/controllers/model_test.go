@@ -3,15 +3,16 @@ package controllers
 import (
 	"fmt"
 	"os"
+	"runtime/debug"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/test/totals"
 )
 
@@ -33,21 +34,63 @@ const (
 	tooFewVoters  = "the control plane deletes a healthy server while another one is missing"
 	secondCluster = "a second cluster is initialized"
 	neverSettles  = "the cluster doesn't become what the spec wants"
+
+	dataDeleted       = "a server with the data is deleted while an empty cluster is reachable"
+	rotationEndsEarly = "a CA rotation is recorded as complete while a server uses previous CAs"
+	cannotJoin        = "a server can't join because its token doesn't match the cluster's root CA"
+	unusableCAs       = "the control plane can't use the CAs in its Secrets"
+	lastServerDeleted = "the control plane deletes the last working server of an external datastore"
+	etcdWorkPlanned   = "the control plane plans work on etcd in a cluster with an external datastore"
+	foreignCAs        = "a server without the cluster's CAs starts on an empty external datastore"
+	wrongDomain       = "a server is placed outside the failure domains of the control plane"
+	unevenSpread      = "the control plane spreads the servers less evenly over the failure domains than it could"
 )
 
-// TestDecide_KeepsSimulatedClustersAlive lets random faults happen to clusters. MODEL_RUNS is the number of clusters;
-// MODEL_SEED chooses a single one and prints its story.
+// situation is a state that the simulation must reach, or the invariants about it would hold vacuously.
+type situation string
+
+const (
+	emptyClusterWithDataElsewhere situation = "an empty cluster is reachable while other servers have the data"
+	remediationInEmptyCluster     situation = "a server with the data is due for remediation in an empty cluster"
+	deletionInEmptyCluster        situation = "a server with the data is being deleted in an empty cluster"
+	originalClusterRecovered      situation = "the user brings back the original cluster"
+	emptyClusterAccepted          situation = "the user accepts an empty cluster"
+	rotationCompleted             situation = "a CA rotation completes"
+	rotationRetried               situation = "a request with new CAs fails"
+	snapshotWithPreviousCAs       situation = "a snapshot with previous CAs is restored"
+	datastoreServerDeleted        situation = "the control plane deletes a server of an external datastore"
+	datastoreOutlivedServers      situation = "a server starts on an external datastore that has no other server left"
+	placedAmongUnevenDomains      situation = "a server is placed while the failure domains are uneven"
+	removedAmongUnevenDomains     situation = "a healthy server is removed while the failure domains are uneven"
+)
+
+var situations = []situation{
+	emptyClusterWithDataElsewhere, remediationInEmptyCluster, deletionInEmptyCluster, originalClusterRecovered, emptyClusterAccepted,
+	rotationCompleted, rotationRetried, snapshotWithPreviousCAs,
+	datastoreServerDeleted, datastoreOutlivedServers,
+	placedAmongUnevenDomains, removedAmongUnevenDomains,
+}
+
+// TestDecide_KeepsSimulatedClustersAlive injects random faults into simulated clusters; [parseSeeds] lists the environment
+// variables that select them. It must not run in parallel with other tests, because it seeds the global generator of
+// Machine names.
 func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
-	first, runs := 0, numberFromEnv(t, "MODEL_RUNS", 1000)
-	if os.Getenv("MODEL_SEED") != "" {
-		first, runs = numberFromEnv(t, "MODEL_SEED", 0), 1
-	}
+	seeds, err := parseSeeds(os.Getenv)
+	require.NoError(t, err)
+	// Printed at once, so that the seeds are known even after a timeout.
+	fmt.Printf("simulating clusters with %s\n", seeds)
+	// The heap is small and short-lived, so the default setting spends a fifth of the time on garbage collection.
+	defer debug.SetGCPercent(debug.SetGCPercent(800))
+
 	faults, permissions, restores := 0, 0, 0
-	told := map[string]bool{"": runs > 1}
-	for seed := first; seed < first+runs; seed++ {
-		m := newModel(seed)
-		m.run()
+	reached := map[situation]int{}
+	told := map[string]bool{"": seeds.runs > 1}
+	for seed := seeds.first; seed < seeds.first+seeds.runs; seed++ {
+		m := simulate(seed)
 		faults, permissions, restores = faults+m.faults, permissions+m.permissions, restores+m.restores
+		for s := range m.reached {
+			reached[s]++
+		}
 		if !told[m.broken] {
 			told[m.broken] = true
 			t.Log(m.report(seed))
@@ -56,19 +99,35 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 			t.Errorf("seed %d: %s; it waits: %s", seed, m.broken, strings.Join(m.controller.waitsFor(), "; "))
 		}
 	}
-	totals.Print("simulated clusters", "%d, with %d faults; users had to allow another initialization %d times; %d were restored from a snapshot",
-		runs, faults, permissions, restores)
+	totals.Print("simulated clusters", "%d from seed %d, with %d faults; users had to allow another initialization %d times; %d were restored from a snapshot",
+		seeds.runs, seeds.first, faults, permissions, restores)
+
+	// A shorter run may miss a rare situation by chance.
+	if seeds.runs >= defaultModelRuns {
+		for _, s := range situations {
+			t.Logf("%5d clusters: %s", reached[s], s)
+			assert.Positive(t, reached[s], "no cluster reached this situation: %s", s)
+		}
+	}
 }
 
-func numberFromEnv(t *testing.T, name string, fallback int) int {
-	t.Helper()
-	text := os.Getenv(name)
-	if text == "" {
-		return fallback
+// A failure can be investigated only if its seed repeats it. Keys are random, and so is the order of maps.
+func TestSimulate_RepeatsTheStoryOfASeed(t *testing.T) {
+	for seed := range 40 {
+		require.Equal(t, simulate(seed).story, simulate(seed).story, "seed %d", seed)
 	}
-	number, err := strconv.Atoi(text)
-	require.NoError(t, err, "%s must be a number", name)
-	return number
+}
+
+// simulate runs the cluster of one seed to its end. A panic is passed on with the seed.
+func simulate(seed int) *model {
+	defer func() {
+		if reason := recover(); reason != nil {
+			panic(fmt.Sprintf("MODEL_SEED=%d: %v", seed, reason))
+		}
+	}()
+	m := newModel(seed)
+	m.run()
+	return m
 }
 
 // report is the story of a cluster, with what the control plane waits for at its end.
@@ -94,12 +153,17 @@ func (m *model) run() {
 		if m.chance(2) {
 			pause = m.within(time.Minute)
 		}
-		for end := m.now.Add(pause); m.broken == "" && m.now.Before(end); {
-			m.step()
-		}
+		m.pause(pause)
 	}
 	m.endFaults()
 	m.settle()
+}
+
+// pause lets time pass without new faults.
+func (m *model) pause(length time.Duration) {
+	for end := m.now.Add(length); m.broken == "" && m.now.Before(end); {
+		m.step()
+	}
 }
 
 // settle goes on until the cluster has been as the spec wants it for a while.
@@ -133,7 +197,7 @@ func (m *model) isSettled() bool {
 		}
 		servers++
 	}
-	return servers == m.replicas()
+	return servers == m.replicas() && m.hasRecordedCluster() && m.hasRequestedCAs()
 }
 
 func (m *model) fail(reason string) {
@@ -143,14 +207,16 @@ func (m *model) fail(reason string) {
 	}
 }
 
-// isKnownHealthy reports whether the control plane must know by now that a server votes.
+// isKnownHealthy reports whether the control plane must know by now that a server works. With an external datastore, a
+// ready Node is the only evidence of that.
 func (m *model) isKnownHealthy(s *modelServer) bool {
-	return m.served && s.node != nil && m.runsAPIServer(s) && m.now.Sub(s.bootsAt) > noticedAfter
+	return m.served && s.node != nil && m.runsAPIServer(s) && m.now.Sub(s.bootsAt) > noticedAfter &&
+		(!m.external || s.node.ready.status == corev1.ConditionTrue && m.now.Sub(s.node.ready.since) > noticedAfter)
 }
 
 // seemsHealthy reports whether the control plane may still believe that a server votes.
 func (m *model) seemsHealthy(s *modelServer) bool {
-	return s.membership == voter && s.defect == "" && (s.lostAt.IsZero() || m.now.Sub(s.lostAt) <= noticedAfter)
+	return s.hasDatastore() && s.defect == "" && (s.lostAt.IsZero() || m.now.Sub(s.lostAt) <= noticedAfter)
 }
 
 // checkDeletion is for a Machine that the control plane has chosen to delete.
@@ -161,7 +227,16 @@ func (m *model) checkDeletion(chosen *modelServer) {
 			healthy++
 		}
 	}
-	if m.isKnownHealthy(chosen) && healthy < m.replicas() {
+	if m.external && m.served {
+		m.reached[datastoreServerDeleted] = true
+	}
+	switch {
+	case m.original.hasData(chosen):
+		m.fail(dataDeleted)
+	case !m.isKnownHealthy(chosen):
+	case m.external && healthy == 1:
+		m.fail(lastServerDeleted)
+	case healthy < m.replicas():
 		m.fail(tooFewVoters)
 	}
 }
@@ -188,12 +263,12 @@ func (m *model) checkTermination(s *modelServer) {
 	if m.served && !m.isRestoring() && s.membership == voter && s.defect == "" {
 		m.fail(stillMember)
 	}
+	if m.original.hasData(s) {
+		m.fail(dataDeleted)
+	}
 }
 
-func (m *model) isRestoring() bool {
-	record, err := initialization.RecordOf(m.controlPlane)
-	return err == nil && record != nil && record.Restores()
-}
+func (m *model) isRestoring() bool { return m.record().Restores() }
 
 // checkInitialization is for a server that initializes the cluster. What never served may be lost, if it is gone.
 func (m *model) checkInitialization() {
