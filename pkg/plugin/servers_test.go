@@ -1,87 +1,80 @@
 package plugin_test
 
 import (
-	"crypto/tls"
 	"net"
 	"net/http"
-	"net/http/httptest"
-	"sync"
+	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
-// servers pretends to be a cluster's servers behind their endpoint, as far as they are asked about a token.
+// servers is a fake K3s cluster at the endpoint of a fixture. Tests change its settings before start.
 type servers struct {
-	*httptest.Server
+	listener net.Listener
+	k3s      *fakek3s.Cluster
 
-	// token and agentToken are what they accept of servers and workers, and accepted their answer to servers.
 	token, agentToken string
-	accepted          int
+	files             fakek3s.Files
 
-	// bundle is the CAs that they show, and ca the one that signed what they serve with.
-	bundle []byte
-	ca     tls.Certificate
+	// impostor serves TLS with a certificate from a different CA than the one that /cacerts returns.
+	impostor bool
+	// starting sends requests with a token to a second server that is still starting.
+	starting bool
 
-	mu   sync.Mutex
-	sent []string
+	sentToken atomic.Bool
 }
 
 // newServersFixture is a Cluster with its Secrets, whose servers don't run yet.
 func newServersFixture(t *testing.T) (*fixture, *servers) {
 	t.Helper()
-	s := &servers{accepted: http.StatusMethodNotAllowed}
-	s.Server = httptest.NewUnstartedServer(http.HandlerFunc(s.answer))
-	t.Cleanup(s.Close)
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = listener.Close() })
 	f := newFixture(t, func(c *clusterv1.Cluster) {
-		c.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "127.0.0.1", Port: int32(s.Listener.Addr().(*net.TCPAddr).Port)} //nolint:gosec // a port
+		c.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "127.0.0.1", Port: int32(listener.Addr().(*net.TCPAddr).Port)} //nolint:gosec // a port
 	})
 	f.createSecrets(t)
-	s.token, s.agentToken, s.bundle = f.token.Server, f.token.Agent, f.certificates.ServerCABundle()
-	pair, _ := f.certificates.Pair(certs.ServerCA)
-	var err error
-	s.ca, err = pair.TLS()
-	require.NoError(t, err)
+	s := &servers{listener: listener, token: f.token.Server, agentToken: f.token.Agent, files: fakek3s.Files{}}
+	for _, file := range f.certificates.SeedFiles() {
+		s.files[strings.TrimPrefix(file.Path, "server/tls/")] = file.Content
+	}
 	return f, s
 }
 
 func (s *servers) start(t *testing.T) {
 	t.Helper()
-	s.TLS = &tls.Config{ClientAuth: tls.RequestClientCert, Certificates: []tls.Certificate{servingCertificate(t, s.ca)}, MinVersion: tls.VersionTLS12}
-	s.StartTLS()
-}
-
-func (s *servers) answer(w http.ResponseWriter, r *http.Request) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	user, password, sent := r.BasicAuth()
-	if sent {
-		s.sent = append(s.sent, password)
+	newCluster := func(files fakek3s.Files) *fakek3s.Cluster {
+		cluster := fakek3s.New(fakek3s.Options{})
+		require.NoError(t, cluster.Init(fakek3s.Config{Name: "s1", Token: s.token, AgentToken: s.agentToken, Files: files}))
+		return cluster
 	}
-	switch {
-	case r.URL.Path == "/cacerts":
-		_, _ = w.Write(s.bundle)
-	case !sent:
-		w.WriteHeader(http.StatusForbidden)
-	case user == "server" && password != s.token, user == "node" && password != s.agentToken:
-		w.WriteHeader(http.StatusUnauthorized)
-	case user == "server" && r.URL.Path == "/v1-k3s/token":
-		w.WriteHeader(s.accepted)
-	case user == "node" && r.URL.Path == "/v1-k3s/config":
-		w.WriteHeader(http.StatusOK)
-	default:
-		w.WriteHeader(http.StatusForbidden)
+	s.k3s = newCluster(s.files)
+	forTLS, forTokens := s.k3s, s.k3s
+	if s.impostor {
+		forTLS = newCluster(nil)
 	}
+	if s.starting {
+		forTokens = newCluster(s.files)
+		forTokens.SetPhase(fakek3s.Listening)
+	}
+	t.Cleanup(forTLS.ServeThrough(s.listener, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if _, _, hasToken := r.BasicAuth(); hasToken {
+			s.sentToken.Store(true)
+			forTokens.ServeHTTP(w, r)
+			return
+		}
+		s.k3s.ServeHTTP(w, r)
+	})))
 }
 
 // requireSent checks that the token was sent, or was not.
 func (s *servers) requireSent(t *testing.T, wanted bool) {
 	t.Helper()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	assert.Equal(t, wanted, len(s.sent) > 0, "whether the token was sent")
+	assert.Equal(t, wanted, s.sentToken.Load(), "whether the token was sent")
 }

@@ -2,8 +2,6 @@ package plugin_test
 
 import (
 	"context"
-	"encoding/json"
-	"net/http"
 	"testing"
 	"time"
 
@@ -57,20 +55,11 @@ func TestSnapshots_ListsThemWithTheTokenThatTheyNeed(t *testing.T) {
 
 func TestSnapshots_SavesOneThroughTheSupervisor(t *testing.T) {
 	f, servers := newServersFixture(t)
-	servers.Config.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		request := struct {
-			Operation string
-			Name      []string
-		}{}
-		assert.NoError(t, json.NewDecoder(r.Body).Decode(&request))
-		assert.Equal(t, "save", request.Operation)
-		assert.NotEmpty(t, r.TLS.PeerCertificates)
-		assert.Equal(t, []string{"k3s:server"}, r.TLS.PeerCertificates[0].Subject.Organization)
-		_ = json.NewEncoder(w).Encode(map[string]any{"created": []string{request.Name[0] + "-s1-1"}})
-	})
 	servers.start(t)
 	result, ran := runJSON[struct{ Name, Bucket string }](t, f, "snapshots", "c", "--save")
 	assert.Zero(t, ran.code, ran.err)
-	assert.Equal(t, "on-demand-s1-1", result.Name)
+	assert.Regexp(t, `^on-demand-s1-\d+$`, result.Name)
+	assert.Equal(t, []string{result.Name}, servers.k3s.Snapshots())
+	servers.requireSent(t, false) // K3s authorized the client certificate.
 	assert.Contains(t, f.run(t, "snapshots", "c", "--save").out, "on the disk of a server")
 }

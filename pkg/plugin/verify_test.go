@@ -2,9 +2,7 @@ package plugin_test
 
 import (
 	"context"
-	"net/http"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -86,18 +84,15 @@ func TestVerify_AsksTheServers(t *testing.T) {
 			code: 1, reason: "CertificatesInvalid", says: "Secret c-ca can't be used",
 		},
 		"another CA": {
-			change: func(t *testing.T, _ *fixture, s *servers) {
-				s.ca = newAuthority(t, time.Now().Add(time.Hour))
-				s.bundle = bundleOf(s.ca)
-			},
-			code: 1, reason: "OtherCA", says: "another CA than the one in Secret c-ca",
+			change: func(_ *testing.T, _ *fixture, s *servers) { s.files = nil },
+			code:   1, reason: "OtherCA", says: "another CA than the one in Secret c-ca",
 		},
 		"a server that shows our CA and has another": {
-			change: func(t *testing.T, _ *fixture, s *servers) { s.ca = newAuthority(t, time.Now().Add(time.Hour)) },
+			change: func(_ *testing.T, _ *fixture, s *servers) { s.impostor = true },
 			code:   2, says: "certificate signed by unknown authority",
 		},
 		"no server": {
-			change: func(_ *testing.T, _ *fixture, s *servers) { s.Close() },
+			change: func(t *testing.T, _ *fixture, s *servers) { require.NoError(t, s.listener.Close()) },
 			down:   true,
 			code:   2, says: "the control plane endpoint must be reachable from here",
 		},
@@ -109,7 +104,7 @@ func TestVerify_AsksTheServers(t *testing.T) {
 			code: 2, says: "no control plane endpoint yet",
 		},
 		"a server that starts": {
-			change: func(_ *testing.T, _ *fixture, s *servers) { s.accepted = http.StatusServiceUnavailable },
+			change: func(_ *testing.T, _ *fixture, s *servers) { s.starting = true },
 			code:   2, says: "answered 503", sent: true,
 		},
 	}
@@ -138,7 +133,7 @@ func TestVerify_AsksTheServers(t *testing.T) {
 			result.Reason, result.Message = "", ""
 			assert.Equal(t, verification{
 				Namespace: f.cluster.Namespace, Cluster: "c", Secret: "c-token", CASecret: "c-ca",
-				Endpoint: s.Listener.Addr().String(), Valid: tc.code == 0,
+				Endpoint: s.listener.Addr().String(), Valid: tc.code == 0,
 			}, result)
 		})
 	}

@@ -4,21 +4,22 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"hash/fnv"
 	"net/http"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/snapshot"
+	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
 var k3sProvider = provider{
@@ -30,49 +31,64 @@ var k3sProvider = provider{
 		{name: "k3s-control-plane", file: "capk3s-manager", args: []string{"--controllers=controlplane"}},
 	},
 	reconnect: 5 * time.Second,
-	boot:      bootK3s, serve: serveK3s, nodeWritten: removeMember,
+	boot:      bootK3s, endpoint: k3sEndpoint, nodeWritten: removeMember,
+}
+
+func k3sEndpoint(w *workload, api http.Handler) http.Handler {
+	w.k3s = fakek3s.New(fakek3s.Options{API: http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		if !serveSnapshotKind(rw, r) {
+			api.ServeHTTP(rw, r)
+		}
+	})})
+	return w.k3s
 }
 
 // bootK3s starts a server that joins etcd at once.
 func bootK3s(ctx context.Context, f *fleet, w *workload, machine *clusterv1.Machine) error {
-	ca, err := f.secret(ctx, w.name, "-ca")
+	config, err := k3sConfig(ctx, f, w.name, machine.Name)
 	if err != nil {
 		return err
 	}
-	err = w.register(ctx, machine, func(node *corev1.Node) {
-		node.Labels[k3s.ControlPlaneLabel], node.Labels[k3s.EtcdLabel] = "true", "true"
-		node.Annotations = map[string]string{k3s.EtcdNodeNameAnnotation: node.Name + "-0a1b2c3d"}
-		node.Status.Conditions = append(node.Status.Conditions, corev1.NodeCondition{
-			Type: k3s.EtcdIsVoterCondition, Status: corev1.ConditionTrue, LastHeartbeatTime: metav1.Now(),
-		})
-	})
-	if err != nil {
+	if err := w.register(ctx, machine, fakek3s.MarkServerNode); err != nil {
 		return err
 	}
-	return w.answerAs(apiServer, ca)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	switch running := w.k3s.Running(); {
+	case len(running) == 0:
+		return w.k3s.Init(config)
+	case slices.Contains(running, machine.Name):
+		return nil
+	}
+	return w.k3s.Join(config)
+}
+
+// k3sConfig reads a server's token and CAs from the cluster's Secrets. Copied clusters have no first server whose bootstrap
+// data could provide them.
+func k3sConfig(ctx context.Context, f *fleet, cluster, server string) (fakek3s.Config, error) {
+	token, err := f.secret(ctx, cluster, "-token")
+	if err != nil {
+		return fakek3s.Config{}, err
+	}
+	set, err := certs.Lookup(ctx, f.env.Client, client.ObjectKey{Namespace: namespace, Name: cluster})
+	if err != nil {
+		return fakek3s.Config{}, fmt.Errorf("reading the CAs of cluster %s: %w", cluster, err)
+	}
+	files := fakek3s.Files{}
+	for _, file := range set.SeedFiles() {
+		files[strings.TrimPrefix(file.Path, "server/tls/")] = file.Content
+	}
+	return fakek3s.Config{Name: server, Token: string(token.Data["value"]), AgentToken: string(token.Data["agent-token"]), Files: files}, nil
 }
 
 // snapshotsPath is where K3s lists snapshots.
 const snapshotsPath = "/apis/k3s.cattle.io/v1"
 
-// serveK3s is the supervisor's API, and K3s' own kind, of which there are no objects.
-func serveK3s(w *workload, rw http.ResponseWriter, r *http.Request) bool {
+// serveSnapshotKind serves ETCDSnapshotFile without objects, because the in-memory API has no CRDs. It reports false for
+// other requests.
+func serveSnapshotKind(rw http.ResponseWriter, r *http.Request) bool {
 	var answer any
 	switch r.URL.Path {
-	case "/readyz", "/ping":
-		answer = "ok"
-	case "/v1-k3s/token":
-		http.Error(rw, "", http.StatusMethodNotAllowed) // The token is right.
-		return true
-	case "/v1-k3s/config":
-		answer = struct{}{}
-	case "/db/info":
-		members, err := w.members(r.Context())
-		if err != nil {
-			http.Error(rw, err.Error(), http.StatusInternalServerError)
-			return true
-		}
-		answer = map[string]any{"members": members}
 	case snapshotsPath:
 		answer = metav1.APIResourceList{GroupVersion: snapshot.Kind.GroupVersion().String(), APIResources: []metav1.APIResource{
 			{Name: "etcdsnapshotfiles", Kind: snapshot.Kind.Kind, Verbs: metav1.Verbs{"list", "watch"}},
@@ -94,40 +110,17 @@ func serveK3s(w *workload, rw http.ResponseWriter, r *http.Request) bool {
 	return true
 }
 
-// members are the Nodes that K3s says are in etcd.
-func (w *workload) members(ctx context.Context) ([]k3s.Member, error) {
-	// The memory has what was patched as unstructured objects, which it doesn't put into a list of Nodes.
-	nodes := &unstructured.UnstructuredList{}
-	nodes.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("NodeList"))
-	if err := w.client.List(ctx, nodes); err != nil {
-		return nil, fmt.Errorf("listing the Nodes of cluster %s: %w", w.name, err)
-	}
-	var members []k3s.Member
-	for i := range nodes.Items {
-		if name := nodes.Items[i].GetAnnotations()[k3s.EtcdNodeNameAnnotation]; name != "" {
-			members = append(members, k3s.Member{ID: number(name), Name: name, PeerURLs: []string{"https://" + nodes.Items[i].GetName() + ":2380"}})
-		}
-	}
-	return members, nil
-}
-
-// removeMember does what K3s does on the annotation of a Node.
+// removeMember handles the remove annotation of a Node. The server stops with its member, because the simulated
+// infrastructure does not report deleted machines.
 func removeMember(ctx context.Context, w *workload, name string) {
 	node := &corev1.Node{}
-	if err := w.client.Get(ctx, client.ObjectKey{Name: name}, node); err != nil || node.Annotations[k3s.EtcdRemoveAnnotation] != "true" {
+	if err := w.client.Get(ctx, client.ObjectKey{Name: name}, node); err != nil || !w.k3s.ReconcileNode(node) {
 		return
 	}
-	node.Annotations[k3s.EtcdRemovedNodeNameAnnotation] = k3s.EtcdMemberName(node)
-	delete(node.Annotations, k3s.EtcdRemoveAnnotation)
-	delete(node.Annotations, k3s.EtcdNodeNameAnnotation)
-	_ = w.client.Update(ctx, node) // a heartbeat came between; the operator asks again
-}
-
-// number makes an ID of a name.
-func number(name string) uint64 {
-	hash := fnv.New32a()
-	_, _ = hash.Write([]byte(name))
-	return uint64(hash.Sum32())
+	if !slices.Contains(w.k3s.Members(), fakek3s.MemberName(name)) {
+		w.k3s.Kill(name)
+	}
+	_ = w.client.Update(ctx, node) // After a conflict with a heartbeat, the operator asks again.
 }
 
 // watchNothing answers a watch of a kind without objects.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"hash/fnv"
 	"net/http"
 	"strconv"
 	"time"
@@ -27,7 +28,7 @@ var kubeadmProvider = provider{
 	},
 	reconnect: 30 * time.Second,
 	boot:      bootKubeadm,
-	serve:     func(*workload, http.ResponseWriter, *http.Request) bool { return false },
+	endpoint:  func(_ *workload, api http.Handler) http.Handler { return api },
 	nodeWritten: func(ctx context.Context, w *workload, node string) {
 		if apierrors.IsNotFound(w.client.Get(ctx, client.ObjectKey{Name: node}, &corev1.Node{})) {
 			for _, component := range components {
@@ -74,6 +75,13 @@ func bootKubeadm(ctx context.Context, f *fleet, w *workload, machine *clusterv1.
 		}
 	}
 	return w.answerAs(apiServer, ca)
+}
+
+// number derives the ID of an etcd member from a name.
+func number(name string) uint64 {
+	hash := fnv.New32a()
+	_, _ = hash.Write([]byte(name))
+	return uint64(hash.Sum32())
 }
 
 func staticPod(component, node string) *corev1.Pod {

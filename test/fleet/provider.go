@@ -24,8 +24,8 @@ type provider struct {
 
 	// boot starts the server of a Machine.
 	boot func(context.Context, *fleet, *workload, *clusterv1.Machine) error
-	// serve answers what its servers have beside the Kubernetes API, and reports false for that.
-	serve func(*workload, http.ResponseWriter, *http.Request) bool
+	// endpoint sets up the servers of a new cluster in front of its Kubernetes API, and returns their handler.
+	endpoint func(w *workload, api http.Handler) http.Handler
 	// nodeWritten is what its servers do when somebody has changed or deleted a Node.
 	nodeWritten func(ctx context.Context, w *workload, node string)
 }

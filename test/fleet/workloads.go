@@ -27,6 +27,8 @@ import (
 	inmemoryruntime "sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/runtime"
 	"sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/server/api"
 	"sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/server/etcd"
+
+	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
 // workloads are the endpoints of many clusters, each at a port of its own. Their Kubernetes APIs are those of Cluster API's
@@ -54,6 +56,9 @@ type workload struct {
 	link     *link
 	client   inmemoryruntime.Client
 	provider provider
+	endpoint http.Handler
+	// k3s serves the endpoint of a K3s cluster. It is nil for kubeadm, which uses certificates.
+	k3s *fakek3s.Cluster
 
 	mu sync.Mutex
 	// certificates are by the name that clients ask for. Who asks for none gets the API server's.
@@ -101,13 +106,25 @@ func (w *workloads) add(name string, p provider) (port int32, err error) {
 	}
 	address := l.Addr().(*net.TCPAddr)
 	w.memory.AddResourceGroup(name)
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.byPort[portOf(address.String())] = &workload{
+	added := &workload{
 		name: name, link: l, client: w.memory.GetResourceGroup(name).GetClient(), provider: p, certificates: map[string]*tls.Certificate{},
 	}
+	added.endpoint = p.endpoint(added, w.apiOf(added))
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.byPort[portOf(address.String())] = added
 	go func() { _ = w.server.ServeTLS(l, "", "") }()
 	return int32(address.Port), nil //nolint:gosec // a port
+}
+
+// apiOf returns the Kubernetes API of a cluster, which tells the provider about changed Nodes.
+func (w *workloads) apiOf(cluster *workload) http.Handler {
+	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		w.api.ServeHTTP(rw, r)
+		if node, ok := strings.CutPrefix(r.URL.Path, "/api/v1/nodes/"); ok && r.Method != http.MethodGet {
+			cluster.provider.nodeWritten(r.Context(), cluster, node)
+		}
+	})
 }
 
 func portOf(address string) string { return address[strings.LastIndexByte(address, ':')+1:] }
@@ -139,6 +156,9 @@ func (w *workloads) certificate(hello *tls.ClientHelloInfo) (*tls.Certificate, e
 	if err != nil {
 		return nil, err
 	}
+	if found.k3s != nil {
+		return found.k3s.Certificate(hello)
+	}
 	found.mu.Lock()
 	defer found.mu.Unlock()
 	for _, name := range []string{hello.ServerName, apiServer} {
@@ -162,11 +182,8 @@ func (w *workloads) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 		http.Error(rw, err.Error(), http.StatusNotFound)
 	case strings.HasPrefix(r.Header.Get("Content-Type"), "application/grpc"):
 		w.etcd.ServeHTTP(rw, r)
-	case !found.provider.serve(found, rw, r):
-		w.api.ServeHTTP(rw, r)
-		if node, ok := strings.CutPrefix(r.URL.Path, "/api/v1/nodes/"); ok && r.Method != http.MethodGet {
-			found.provider.nodeWritten(r.Context(), found, node)
-		}
+	default:
+		found.endpoint.ServeHTTP(rw, r)
 	}
 }
 

@@ -146,12 +146,6 @@ func (s *fixture) settled(servers, workers int) error {
 	return nil
 }
 
-func (w *workload) size() int {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return len(w.members)
-}
-
 func (s *fixture) infraMachines() *unstructured.UnstructuredList {
 	l := &unstructured.UnstructuredList{}
 	l.SetAPIVersion(builder.InfrastructureGroupVersion.String())

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
-	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
 const (
@@ -150,7 +150,7 @@ func registerNode(ctx context.Context, servers *workload, machine *clusterv1.Mac
 		ObjectMeta: metav1.ObjectMeta{Name: machine.Name, Labels: map[string]string{workloadLabel: servers.id}},
 		Spec:       corev1.NodeSpec{ProviderID: providerPrefix + machine.Name},
 	}
-	status := corev1.NodeStatus{
+	node.Status = corev1.NodeStatus{
 		NodeInfo: corev1.NodeSystemInfo{KubeletVersion: machine.Spec.Version},
 		Conditions: []corev1.NodeCondition{
 			{Type: corev1.NodeReady, Status: corev1.ConditionTrue},
@@ -160,12 +160,9 @@ func registerNode(ctx context.Context, servers *workload, machine *clusterv1.Mac
 		},
 	}
 	if util.IsControlPlaneMachine(machine) {
-		node.Labels[k3s.ControlPlaneLabel], node.Labels[k3s.EtcdLabel] = "true", "true"
-		node.Annotations = map[string]string{k3s.EtcdNodeNameAnnotation: memberOf(machine.Name)}
-		status.Conditions = append(status.Conditions, corev1.NodeCondition{
-			Type: k3s.EtcdIsVoterCondition, Status: corev1.ConditionTrue, LastHeartbeatTime: metav1.Now(),
-		})
+		fakek3s.MarkServerNode(node)
 	}
+	status := *node.Status.DeepCopy()
 	if err := env.Client.Create(ctx, node); err != nil && !apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("creating Node %s: %w", node.Name, err)
 	}
@@ -183,14 +180,9 @@ func removeEtcdMember(ctx context.Context, req ctrl.Request) (ctrl.Result, error
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	servers := all.of(ctx, node.Labels[workloadLabel])
-	if servers == nil || node.Annotations[k3s.EtcdRemoveAnnotation] != "true" {
+	before := node.DeepCopy()
+	if servers == nil || !servers.k3s.ReconcileNode(node) {
 		return ctrl.Result{}, nil
 	}
-	member := k3s.EtcdMemberName(node)
-	servers.removeMember(member)
-	before := node.DeepCopy()
-	delete(node.Annotations, k3s.EtcdRemoveAnnotation)
-	delete(node.Annotations, k3s.EtcdNodeNameAnnotation)
-	node.Annotations[k3s.EtcdRemovedNodeNameAnnotation] = member
 	return ctrl.Result{}, client.IgnoreNotFound(env.Client.Patch(ctx, node, client.MergeFrom(before)))
 }

@@ -118,16 +118,6 @@ func (s *fixture) awaitServersKeys(step func()) {
 	})
 }
 
-// key is that of a CA, by the suffix of its Secret.
-func (w *workload) key(suffix string) string {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if suffix == "-sa" {
-		return string(w.files["service.key"])
-	}
-	return string(w.files[caFiles[suffix]+".key"])
-}
-
 // deleteAsOlderProvider makes a Machine one that the existing provider was deleting: with its hook, and not with ours.
 func (s *fixture) deleteAsOlderProvider(name string) {
 	s.Helper()

@@ -80,13 +80,11 @@ func (s *fixture) usesStoredCAs() error {
 	if conditions.GetReason(cp, controlplanev1.CertificatesAvailableCondition) != clusterv1.AvailableReason {
 		return fmt.Errorf("conditions: %s", summary(cp))
 	}
-	s.servers.mu.Lock()
-	defer s.servers.mu.Unlock()
-	if s.servers.stored != nil {
-		return fmt.Errorf("%v were started with other CAs", s.servers.former)
+	if previous := s.servers.k3s.WithPreviousCAs(); len(previous) > 0 {
+		return fmt.Errorf("%v were started with other CAs", previous)
 	}
-	for suffix, file := range caFiles {
-		if secret := secrets[s.name+suffix]; len(secret) != 2 || string(secret["tls.key"]) != string(s.servers.files[file+".key"]) {
+	for suffix := range caFiles {
+		if secret := secrets[s.name+suffix]; len(secret) != 2 || string(secret["tls.key"]) != s.servers.key(suffix) {
 			return fmt.Errorf("Secret %s%s has the keys %v, or another CA than the servers", s.name, suffix, slices.Sorted(maps.Keys(secret)))
 		}
 	}

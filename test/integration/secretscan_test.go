@@ -65,10 +65,9 @@ func (s *fixture) requireNoSecretsLeaked() {
 		require.NoError(s, err)
 		said += string(text)
 	}
-	s.servers.mu.Lock()
-	defer s.servers.mu.Unlock()
+	serverToken, agentToken := s.servers.k3s.Tokens()
 	guard := secretscan.New()
-	for _, secret := range []string{s.servers.token, s.servers.agent} {
+	for _, secret := range []string{serverToken, agentToken} {
 		guard.LearnToken(s.name, secret)
 	}
 	require.Empty(s, guard.Find(said))

@@ -1,21 +1,20 @@
 package integration
 
 import (
-	"encoding/json"
+	"context"
 	"errors"
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -24,6 +23,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
 // TestSnapshots follows a cluster through an upgrade, which needs a snapshot, and a rotation of the token that the snapshot
@@ -91,45 +91,20 @@ func snapshotCRD() *apiextensionsv1.CustomResourceDefinition {
 	}
 }
 
-// saveSnapshot answers POST /db/snapshot.
-func (w *workload) saveSnapshot(rw http.ResponseWriter, r *http.Request) any {
-	request := struct {
-		Operation string
-		Name      []string
-	}{}
-	if err := json.NewDecoder(r.Body).Decode(&request); err != nil || w.diskFull {
-		rw.WriteHeader(http.StatusInternalServerError)
-		return nil
-	}
-	if request.Operation != "save" {
-		return map[string]any{}
-	}
-	w.snapshots++
-	node := strings.TrimSuffix(w.members[0].Name, memberOf(""))
-	name := fmt.Sprintf("%s-%s-%d", request.Name[0], node, time.Now().Unix())
-	file := &unstructured.Unstructured{Object: map[string]any{
-		"spec":   map[string]any{"snapshotName": name, "nodeName": node, "location": "file:///snapshots/" + name},
-		"status": map[string]any{"readyToUse": true, "size": "1", "creationTime": time.Now().UTC().Format(time.RFC3339)},
-	}}
-	file.SetGroupVersionKind(snapshot.Kind)
-	file.SetName("local-" + name)
-	file.SetLabels(map[string]string{workloadLabel: w.id})
-	file.SetAnnotations(map[string]string{"etcd.k3s.cattle.io/snapshot-token-hash": k3s.TokenHash(w.token)})
-	if err := env.Client.Create(r.Context(), file); err != nil {
-		rw.WriteHeader(http.StatusInternalServerError)
-		return nil
-	}
-	return map[string]any{"created": []string{name}}
+// snapshotObjects keeps the ETCDSnapshotFiles of one workload cluster in the API server of env.
+type snapshotObjects struct {
+	workload string
 }
 
-func (w *workload) setDiskFull(full bool) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.diskFull = full
+func (s snapshotObjects) Create(ctx context.Context, object fakek3s.SnapshotObject) error {
+	metav1.SetMetaDataLabel(&object.ObjectMeta, workloadLabel, s.workload)
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&object)
+	if err != nil {
+		return err
+	}
+	return env.Client.Create(ctx, &unstructured.Unstructured{Object: content})
 }
 
-func (w *workload) savedSnapshots() int {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.snapshots
+func (snapshotObjects) Delete(ctx context.Context, object fakek3s.SnapshotObject) error {
+	return env.Client.Delete(ctx, &metav1.PartialObjectMetadata{TypeMeta: object.TypeMeta, ObjectMeta: object.ObjectMeta})
 }

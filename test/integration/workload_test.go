@@ -1,10 +1,7 @@
 package integration
 
 import (
-	"cmp"
 	"context"
-	"crypto/tls"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -15,180 +12,69 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
 
-	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/test/envtest/authority"
+	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
-// workload pretends to be the servers of one K3s cluster behind their endpoint: the supervisor's API is answered here,
-// the Kubernetes API is that of env, where a label keeps the clusters' Nodes apart.
+// workload boots the machines of one cluster into a fake K3s, and records what they did.
 type workload struct {
 	id       string
 	port     int32
 	listener net.Listener
-	proxy    *httputil.ReverseProxy
+	k3s      *fakek3s.Cluster
 
 	mu sync.Mutex
 	// firstServers are the Machines that were told to initialize the cluster, in that order.
 	firstServers []string
-	// restored are those that started from a snapshot, in that order.
+	// restored are the Machines that started from a snapshot, in that order.
 	restored []string
-	// refused are those that wanted to join and could not.
+	// refused are the Machines whose join or restore was rejected.
 	refused []string
-	// files are the servers' CA files by their path below server/tls.
-	files   map[string][]byte
-	token   string
-	agent   string
-	members []k3s.Member
-	running map[string]bool
-	// lost are the machines that ended while they were members.
+	// lost are the Machines that were killed while they were etcd members.
 	lost []string
-	rotation
-
-	// snapshots counts those that were saved; while the disk is full, none is.
-	snapshots int
-	diskFull  bool
+	// saved is the snapshot that restores use. Nil means a snapshot of the current state.
+	saved *fakek3s.Backup
 }
 
-var errDown = errors.New("no server runs")
-
-// newWorkload listens at the endpoint of a cluster of which no server runs yet.
+// newWorkload listens at the endpoint of a cluster in which no server is running yet.
 func newWorkload(t testing.TB, id string) *workload {
 	t.Helper()
-	w := &workload{id: id, running: map[string]bool{}}
-	var err error
-	w.listener, err = net.Listen("tcp", "127.0.0.1:0")
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
-	w.port = int32(w.listener.Addr().(*net.TCPAddr).Port) //nolint:gosec // a port
+	w := &workload{
+		id: id, listener: listener, port: int32(listener.Addr().(*net.TCPAddr).Port), //nolint:gosec // a port
+		k3s: fakek3s.New(fakek3s.Options{API: workloadAPI(t, id), Snapshots: snapshotObjects{workload: id}}),
+	}
+	t.Cleanup(w.k3s.Serve(w.listener))
+	return w
+}
+
+// workloadAPI forwards to the API server of env, where a label separates the Nodes and snapshots of the clusters.
+func workloadAPI(t testing.TB, id string) http.Handler {
+	t.Helper()
 	transport, err := rest.TransportFor(env.Config)
 	require.NoError(t, err)
 	api, err := url.Parse(env.Config.Host)
 	require.NoError(t, err)
-	w.proxy = &httputil.ReverseProxy{
+	return &httputil.ReverseProxy{
 		Transport:     transport,
 		FlushInterval: -1,
+		ErrorLog:      discardLog,
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(api)
 			r.Out.Header.Del("Authorization")
 			if r.In.URL.Path == "/api/v1/nodes" || r.In.URL.Path == snapshotsPath {
 				query := r.In.URL.Query()
-				query.Set("labelSelector", strings.Trim(query.Get("labelSelector")+","+workloadLabel+"="+w.id, ","))
+				query.Set("labelSelector", strings.Trim(query.Get("labelSelector")+","+workloadLabel+"="+id, ","))
 				r.Out.URL.RawQuery = query.Encode()
 			}
 		},
 		ErrorHandler: func(rw http.ResponseWriter, _ *http.Request, _ error) { rw.WriteHeader(http.StatusBadGateway) },
 	}
-	server := &http.Server{
-		Handler: w, ReadHeaderTimeout: time.Minute, ErrorLog: discardLog,
-		TLSConfig: &tls.Config{
-			MinVersion: tls.VersionTLS12,
-			ClientAuth: tls.RequestClientCert,
-			GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
-				w.mu.Lock()
-				defer w.mu.Unlock()
-				if len(w.running) == 0 {
-					return nil, errDown
-				}
-				w.handshakes++
-				return w.authorities[w.handshakes%len(w.authorities)].serving, nil
-			},
-		},
-	}
-	go func() { _ = server.ServeTLS(w.listener, "", "") }()
-	t.Cleanup(func() { _ = server.Close() })
-	return w
-}
-
-// ServeHTTP answers as a K3s server does.
-func (w *workload) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if len(w.running) == 0 {
-		http.Error(rw, errDown.Error(), http.StatusServiceUnavailable)
-		return
-	}
-	switch r.URL.Path {
-	case "/cacerts":
-		_, _ = rw.Write(w.files["server-ca.crt"])
-	case "/readyz":
-		_, _ = rw.Write([]byte("ok"))
-	case "/db/info":
-		w.forServers(rw, r, func() any { return map[string]any{"members": w.members} })
-	case "/db/snapshot":
-		w.forServers(rw, r, func() any { return w.saveSnapshot(rw, r) })
-	case "/v1-k3s/token":
-		w.forServers(rw, r, func() any {
-			rw.WriteHeader(http.StatusMethodNotAllowed)
-			return nil
-		})
-	case "/v1-k3s/cert/cacerts":
-		w.forServers(rw, r, func() any { return w.replaceCAs(rw, r) })
-	case "/v1-k3s/config":
-		w.forWorkers(rw, r)
-	case "/v1-k3s/server-bootstrap":
-		w.forServers(rw, r, func() any {
-			if _, _, byToken := r.BasicAuth(); byToken {
-				return w.bootstrap(w.storedCAs())
-			}
-			return w.bootstrap(w.files)
-		})
-	default:
-		if !slices.Contains(w.groups(r), "system:masters") {
-			http.Error(rw, "forbidden", http.StatusForbidden)
-			return
-		}
-		w.mu.Unlock()
-		defer w.mu.Lock() // For the deferred unlock.
-		w.proxy.ServeHTTP(rw, r)
-	}
-}
-
-func (w *workload) forServers(rw http.ResponseWriter, r *http.Request, answer func() any) {
-	user, password, basic := r.BasicAuth()
-	switch {
-	case basic && (user != k3s.ServerUser || password != w.token):
-		http.Error(rw, "not authorized", http.StatusUnauthorized)
-	case !basic && !slices.Contains(w.groups(r), "k3s:server"):
-		http.Error(rw, "forbidden", http.StatusForbidden)
-	default:
-		_ = json.NewEncoder(rw).Encode(answer())
-	}
-}
-
-// forWorkers answers who knows the workers' token.
-func (w *workload) forWorkers(rw http.ResponseWriter, r *http.Request) {
-	user, password, _ := r.BasicAuth()
-	if user != k3s.NodeUser || password != w.workersToken() {
-		http.Error(rw, "not authorized", http.StatusUnauthorized)
-		return
-	}
-	_, _ = rw.Write([]byte("{}"))
-}
-
-// workersToken is the servers' unless workers have their own.
-func (w *workload) workersToken() string { return cmp.Or(w.agent, w.token) }
-
-// bootstrapFiles are the files of /v1-k3s/server-bootstrap by their keys there.
-var bootstrapFiles = map[string]string{
-	"ServerCA": "server-ca.crt", "ServerCAKey": "server-ca.key",
-	"ClientCA": "client-ca.crt", "ClientCAKey": "client-ca.key",
-	"ETCDServerCA": "etcd/server-ca.crt", "ETCDServerCAKey": "etcd/server-ca.key",
-	"ETCDPeerCA": "etcd/peer-ca.crt", "ETCDPeerCAKey": "etcd/peer-ca.key",
-	"RequestHeaderCA": "request-header-ca.crt", "RequestHeaderCAKey": "request-header-ca.key",
-	"ServiceKey": "service.key",
-}
-
-func (w *workload) bootstrap(files map[string][]byte) k3s.Bootstrap {
-	answer := k3s.Bootstrap{"PasswdFile": {Content: []byte(fmt.Sprintf("%s,server,server,k3s:server\n%s,node,node,k3s:agent\n", w.token, w.workersToken()))}}
-	for key, file := range bootstrapFiles {
-		if content := files[file]; content != nil {
-			answer[key] = k3s.BootstrapFile{Content: content}
-		}
-	}
-	return answer
 }
 
 // boot starts a machine with its bootstrap data. An error means that the machine must try again.
@@ -197,126 +83,110 @@ func (w *workload) boot(machine string, server bool, data []byte) error {
 	if err != nil {
 		return err
 	}
+	config := fakek3s.Config{Name: machine, Token: boot.token, AgentToken: boot.agentToken, Files: boot.files}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	switch {
-	case w.running[machine]:
+	switch running := w.k3s.Running(); {
+	case slices.Contains(running, machine):
 		return nil
+	case boot.restores && len(running) > 0:
+		return fmt.Errorf("machine %s waits: a server is reachable at the endpoint", machine)
 	case boot.restores:
-		if err := w.restore(machine, boot); err != nil {
-			return err
-		}
+		err = w.restore(config)
 	case boot.init:
 		w.firstServers = append(w.firstServers, machine)
-		if err := w.initialize(boot); err != nil {
-			return err
-		}
-	case len(w.running) == 0:
-		return errDown
-	case !w.accepts(boot, server):
+		return w.k3s.Init(config)
+	case server:
+		err = w.k3s.Join(config)
+	default:
+		err = w.k3s.JoinAgent(boot.token)
+	}
+	if err != nil && !errors.Is(err, fakek3s.ErrNoServer) {
 		w.refused = append(w.refused, machine)
-		return fmt.Errorf("machine %s may not join", machine)
 	}
-	w.running[machine] = true
-	if server {
-		w.members = append(w.members, k3s.Member{ID: uint64(len(w.members) + 1), Name: memberOf(machine), PeerURLs: []string{"https://" + machine + ":2380"}})
+	return err
+}
+
+// restore starts the cluster from its snapshot. The API still has the previous Nodes.
+func (w *workload) restore(config fakek3s.Config) error {
+	from := w.k3s.Backup()
+	if w.saved != nil {
+		from = *w.saved
 	}
+	if err := w.k3s.Restore(config, from); err != nil {
+		return err
+	}
+	w.restored = append(w.restored, config.Name)
 	return nil
 }
 
-func memberOf(machine string) string { return machine + "-0a1b2c3d" }
-
-// accepts checks a full token as K3s does.
-func (w *workload) accepts(boot *bootData, server bool) bool {
-	hash, _, password, err := k3s.ParseToken(boot.token)
-	ours, hashErr := k3s.CAHash(w.files["server-ca.crt"])
-	if err != nil || hashErr != nil || hash != ours {
-		return false
-	}
-	if server {
-		return password == w.token
-	}
-	return password == w.workersToken()
+// save takes the snapshot that later restores use.
+func (w *workload) save() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.saved = new(w.k3s.Backup())
 }
 
-func (w *workload) initialize(boot *bootData) error {
-	_, _, password, err := k3s.ParseToken(boot.token)
-	if err != nil {
-		return err
-	}
-	w.token, w.agent, w.files, w.members = password, boot.agentToken, boot.files, nil
-	return w.serve()
-}
-
-// restore has the cluster start again from its snapshot, with one member. The API still has its Nodes.
-func (w *workload) restore(machine string, boot *bootData) error {
-	if len(w.running) > 0 {
-		return fmt.Errorf("machine %s waits: a server answers at the endpoint", machine)
-	}
-	if !w.accepts(boot, true) {
-		w.refused = append(w.refused, machine)
-		return fmt.Errorf("machine %s can't read the snapshot with its token", machine)
-	}
-	w.restored, w.members = append(w.restored, machine), nil
-	return w.restoreCAs()
-}
-
-// kill ends a machine. Its etcd member stays, as that of a machine whose power failed.
+// kill stops a machine for good. Its etcd member remains, as after a power failure.
 func (w *workload) kill(machine string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	delete(w.running, machine)
-	if slices.ContainsFunc(w.members, func(m k3s.Member) bool { return m.Name == memberOf(machine) }) {
+	w.k3s.Kill(machine)
+	if slices.Contains(w.k3s.Members(), fakek3s.MemberName(machine)) {
 		w.lost = append(w.lost, machine)
 	}
-	w.endRotation(machine)
 }
 
-// stop ends all servers at once, as a power failure does, until the returned function starts them again.
-func (w *workload) stop() (start func()) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	running := w.running
-	w.running = map[string]bool{}
-	return func() {
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		w.running = running
-	}
-}
+// stop stops all servers at once, until the returned function starts them again.
+func (w *workload) stop() (start func()) { return w.k3s.Stop() }
 
-// lose ends all servers for good.
+// lose stops all servers for good.
 func (w *workload) lose() { _ = w.stop() }
 
-// removeMember does what K3s does on the Node's annotation.
-func (w *workload) removeMember(name string) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.members = slices.DeleteFunc(w.members, func(m k3s.Member) bool { return m.Name == name })
-}
-
-// rotate is "k3s token rotate". Running servers refuse the new token until the returned function restarts them with it
-// in their config.yaml.
+// rotate is "k3s token rotate". Running servers refuse the new token until the returned function restarts them.
 func (w *workload) rotate(token string) (restart func()) {
+	w.k3s.RotateToken(token)
 	return func() {
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		w.token = token
+		if err := w.k3s.Restart(); err != nil {
+			panic(err) // The servers have started with these CAs before.
+		}
 	}
 }
 
-// dropWorkersToken has workers use the servers' token from now on.
-func (w *workload) dropWorkersToken() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.agent = ""
+// rotateCAs is "k3s certificate rotate-ca --force" and a restart of all servers. The CAs are keyed by Secret suffix.
+func (w *workload) rotateCAs(cas map[string]*authority.CA) error {
+	files := fakek3s.Files{}
+	for suffix, ca := range cas {
+		files[caFiles[suffix]+".crt"], files[caFiles[suffix]+".key"] = ca.Cert, ca.Key
+	}
+	if err := w.k3s.ReplaceCAs(files, true); err != nil {
+		return err
+	}
+	return w.k3s.Restart()
 }
 
+// dropWorkersToken makes workers use the server token.
+func (w *workload) dropWorkersToken() { w.k3s.SetAgentToken("") }
+
 func (w *workload) currentToken() string {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.token
+	token, _ := w.k3s.Tokens()
+	return token
 }
+
+// key returns the private key that the servers use, by the suffix of its Secret.
+func (w *workload) key(suffix string) string {
+	if suffix == "-sa" {
+		return string(w.k3s.Files()["service.key"])
+	}
+	return string(w.k3s.Files()[caFiles[suffix]+".key"])
+}
+
+// size is the number of etcd members.
+func (w *workload) size() int { return len(w.k3s.Members()) }
+
+func (w *workload) setDiskFull(full bool) { w.k3s.SetDiskFull(full) }
+
+func (w *workload) savedSnapshots() int { return w.k3s.SavedSnapshots() }
 
 func (w *workload) history() (firstServers, refused []string) {
 	w.mu.Lock()
