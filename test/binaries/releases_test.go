@@ -139,6 +139,10 @@ type workstation struct {
 // newWorkstation returns a linux/amd64 machine. All releases are published, and their checksums are pinned.
 func newWorkstation(t *testing.T) *workstation {
 	t.Helper()
+	// Go's test cache tracks only the files that the test process itself opens.
+	for _, name := range []string{"../../Makefile", "../../hack/make/tools.mk", "binaries.mk", "download.mk", "download.sh", "build.sh"} {
+		readFile(t, name)
+	}
 	w := &workstation{
 		t: t, cache: t.TempDir(), pins: filepath.Join(t.TempDir(), "checksums.txt"), commands: t.TempDir(), path: os.Getenv("PATH"),
 		files: map[string][]byte{},
