@@ -11,6 +11,9 @@ MAKEFLAGS += --no-builtin-rules --no-print-directory
 export CGO_ENABLED := $(if $(findstring -race,$(GO_TEST_FLAGS)),1,0)
 export GOFLAGS := $(strip $(filter-out -trimpath -buildvcs=%,$(GOFLAGS)) -trimpath -buildvcs=false)
 
+# A test that lacks a program fails under make. With a plain "go test" it is skipped; see test/programs.
+export CAPK3S_NO_SKIP := 1
+
 # Programs that are built here or that the tests need live outside the checkout,
 # so that a clean clone finds them again.
 CAPK3S_CACHE ?= $${XDG_CACHE_HOME:-$$HOME/.cache}/capk3s
@@ -24,4 +27,4 @@ include $(filter-out hack/make/tools.mk,$(sort $(wildcard hack/make/*.mk)))
 
 .PHONY: help
 help: ## Show this list
-	@awk 'BEGIN {FS = ":.*## "} /^[a-z][a-z0-9-]*:.*## / {printf "  %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST) | sort
+	@awk 'BEGIN {FS = ":.*## "} /^[a-z][a-z0-9-]*:.*## / {printf "  %-18s %s\n", $$1, $$2}' $(MAKEFILE_LIST) | sort

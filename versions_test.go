@@ -34,6 +34,7 @@ func TestMain(m *testing.M) { envtest.Main(m, &env) }
 
 // cluster-api-k3s stored its objects in v1beta2.
 func TestManager_ConvertsAndMigratesWhatIsStoredInAnOlderVersion(t *testing.T) {
+	env.Require(t)
 	ctx, port := context.Background(), freePort(t)
 	storeIn(t, "v1beta2", nil)
 	objects := oldObjects(t, env.Namespace(t))

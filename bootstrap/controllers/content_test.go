@@ -49,6 +49,7 @@ func (f *fixture) createSecrets() {
 }
 
 func TestReconcile_SettingsFromSecretsReachServersOnly(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	f.createSecrets()
 	server := f.machine("server", bootstrapv1.RoleJoin, withSpec(everySecret))
@@ -71,6 +72,7 @@ func TestReconcile_SettingsFromSecretsReachServersOnly(t *testing.T) {
 }
 
 func TestReconcile_SnapshotsWithCredentials(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	f.createSecrets()
 	config := f.machine("server", bootstrapv1.RoleJoin, withSpec(func(s *bootstrapv1.KThreesConfigSpec) {
@@ -86,6 +88,7 @@ func TestReconcile_SnapshotsWithCredentials(t *testing.T) {
 
 // Each Secret is waited for, by its name and the field that names it.
 func TestReconcile_WaitsForEachSecret(t *testing.T) {
+	t.Parallel()
 	withS3 := func(s *bootstrapv1.KThreesConfigSpec) {
 		s.ServerConfig.EtcdSnapshots.S3 = bootstrapv1.SnapshotS3Spec{Bucket: "b", Secret: bootstrapv1.SecretReference{Name: "s3"}}
 	}
@@ -127,6 +130,7 @@ func TestReconcile_WaitsForEachSecret(t *testing.T) {
 }
 
 func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct {
 		change func(*bootstrapv1.KThreesConfigSpec)
 		want   string
@@ -217,6 +221,7 @@ func incompressible(size int) string {
 
 // Whoever corrects one field is told of the next.
 func TestReconcile_EachThingThatIsWrongHasAnEvent(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	config := f.machine("m", bootstrapv1.RoleInit, withSpec(func(s *bootstrapv1.KThreesConfigSpec) {
 		s.Files = []bootstrapv1.File{
@@ -234,6 +239,7 @@ func TestReconcile_EachThingThatIsWrongHasAnEvent(t *testing.T) {
 }
 
 func TestReconcile_IgnitionIsNamedInTheSecret(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	config := f.machine("m", bootstrapv1.RoleInit, withSpec(func(s *bootstrapv1.KThreesConfigSpec) { s.Format = bootstrapv1.Ignition }))
 	f.mustReconcile(config)
@@ -247,6 +253,7 @@ func TestReconcile_IgnitionIsNamedInTheSecret(t *testing.T) {
 }
 
 func TestReconcile_CompressedCloudConfig(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	config := f.machine("m", bootstrapv1.RoleInit, withSpec(func(s *bootstrapv1.KThreesConfigSpec) {
 		s.Compression = bootstrapv1.CompressionGzip
@@ -262,6 +269,7 @@ func TestReconcile_CompressedCloudConfig(t *testing.T) {
 }
 
 func TestReconcile_WarnsOfDataThatAreTooBig(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", "worker", withSpec(func(s *bootstrapv1.KThreesConfigSpec) {
 		s.Files = []bootstrapv1.File{{Path: "/f", ContentFrom: sourceOf("big", "key")}}

@@ -19,6 +19,7 @@ import (
 
 // A webhook or a policy may quote the Secret in its own words, which therefore don't appear.
 func TestReconcile_SaysWhoDeniesTheDataSecret(t *testing.T) {
+	env.Require(t)
 	for name, tt := range map[string]struct {
 		deny func(*fixture)
 		want string
@@ -55,6 +56,7 @@ func TestReconcile_SaysWhoDeniesTheDataSecret(t *testing.T) {
 
 // After a restore the Secret has lost its owner and the config its status, and a policy may keep the Secret as it is.
 func TestReconcile_ARunningMachineStaysReadyWhenItsDataSecretCantBeChanged(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.used("m", "worker")
 	secret := f.secret(config)

@@ -29,6 +29,7 @@ func (f *fixture) lockIsHeld() bool {
 }
 
 func TestReconcile_OnlyOneServerInitializesTheCluster(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	first, second := f.machine("first", bootstrapv1.RoleInit), f.machine("second", bootstrapv1.RoleInit)
 	f.mustReconcile(first)
@@ -49,6 +50,7 @@ func TestReconcile_OnlyOneServerInitializesTheCluster(t *testing.T) {
 
 // Thousands of configs are reconciled again every ten minutes.
 func TestReconcile_FirstServerLooksForItsLockOnlyOnce(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	first := f.machine("first", bootstrapv1.RoleInit)
 	f.mustReconcile(first)
@@ -74,6 +76,7 @@ func TestReconcile_FirstServerLooksForItsLockOnlyOnce(t *testing.T) {
 
 // The lock is gone, the cluster's status too, but another Machine has bootstrap data.
 func TestReconcile_NeverASecondInitAfterARestore(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	first := f.used("first", bootstrapv1.RoleInit)
 	require.NoError(t, env.Client.DeleteAllOf(ctx, &corev1.ConfigMap{}, client.InNamespace(f.cluster.Namespace)))
@@ -88,6 +91,7 @@ func TestReconcile_NeverASecondInitAfterARestore(t *testing.T) {
 }
 
 func TestReconcile_FirstServersLockPassesOnWhenItsMachineIsGone(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	first := f.machine("first", bootstrapv1.RoleInit)
 	f.mustReconcile(first)
@@ -102,6 +106,7 @@ func TestReconcile_FirstServersLockPassesOnWhenItsMachineIsGone(t *testing.T) {
 
 // A config that was restored before it had data: the cluster lives, so it joins.
 func TestReconcile_DataOfAnUnusedInitBecomeAJoinOnceTheClusterLives(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	config := f.machine("m", bootstrapv1.RoleInit)
 	f.mustReconcile(config)
@@ -119,6 +124,7 @@ func TestReconcile_DataOfAnUnusedInitBecomeAJoinOnceTheClusterLives(t *testing.T
 // All servers were lost for good, and the user let the cluster be initialized again. That Cluster API remembers the old
 // one is no obstacle.
 func TestReconcile_InitializesAgainWhenAHumanAllowedIt(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", bootstrapv1.RoleReinit)
 	f.mustReconcile(config)
@@ -128,6 +134,7 @@ func TestReconcile_InitializesAgainWhenAHumanAllowedIt(t *testing.T) {
 }
 
 func TestReconcile_LockIsFreeAfterARefusal(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	config := f.machine("m", bootstrapv1.RoleInit, func(_ *clusterv1.Machine, c *bootstrapv1.KThreesConfig) {
 		c.Spec.Files = []bootstrapv1.File{{Path: "/f", Content: "!", Encoding: bootstrapv1.Base64}}
@@ -139,6 +146,7 @@ func TestReconcile_LockIsFreeAfterARefusal(t *testing.T) {
 
 // Whichever write fails, the next pass completes the work: one Secret, one first server.
 func TestReconcile_CrashBetweenAnyTwoWritesConverges(t *testing.T) {
+	t.Parallel()
 	broken := errors.New("broken")
 	for _, verb := range []envtest.Verb{envtest.Create, envtest.Patch} {
 		for nth := 1; nth <= 3; nth++ {

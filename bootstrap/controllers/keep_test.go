@@ -55,6 +55,7 @@ func (f *fixture) deleteSecret(config *bootstrapv1.KThreesConfig) {
 }
 
 func TestReconcile_NothingToDoWritesNothing(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.used("m", "worker")
 	for range 3 {
@@ -65,6 +66,7 @@ func TestReconcile_NothingToDoWritesNothing(t *testing.T) {
 }
 
 func TestReconcile_SpecChangesAfterwardsDontChangeTheData(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.used("m", "worker")
 	before := f.secret(config)
@@ -75,6 +77,7 @@ func TestReconcile_SpecChangesAfterwardsDontChangeTheData(t *testing.T) {
 }
 
 func TestReconcile_StatusIsRebuiltAfterAMove(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.used("m", "worker")
 	before := f.secret(config)
@@ -87,6 +90,7 @@ func TestReconcile_StatusIsRebuiltAfterAMove(t *testing.T) {
 
 // A restore in which the cluster's status is gone as well must not keep the config from having its status back.
 func TestReconcile_StatusIsRebuiltBeforeAnythingElseIsThere(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.used("m", "worker")
 	f.loseStatus(config)
@@ -98,6 +102,7 @@ func TestReconcile_StatusIsRebuiltBeforeAnythingElseIsThere(t *testing.T) {
 }
 
 func TestReconcile_OwnerReferenceIsPutRight(t *testing.T) {
+	t.Parallel()
 	stale := func(config *bootstrapv1.KThreesConfig) metav1.OwnerReference {
 		ref := *metav1.NewControllerRef(config, bootstrapv1.GroupVersion.WithKind("KThreesConfig"))
 		ref.UID = types.UID("stale")
@@ -141,6 +146,7 @@ func TestReconcile_OwnerReferenceIsPutRight(t *testing.T) {
 }
 
 func TestReconcile_ForeignSecretIsLeftAsItIs(t *testing.T) {
+	t.Parallel()
 	other := metav1.OwnerReference{APIVersion: "v1", Kind: "ConfigMap", Name: "other", UID: "other", Controller: ptr.To(true)}
 	tests := map[string]func(*corev1.Secret){
 		"another type":      func(s *corev1.Secret) { s.Type = corev1.SecretTypeOpaque },
@@ -174,6 +180,7 @@ func TestReconcile_ForeignSecretIsLeftAsItIs(t *testing.T) {
 
 // A crash between the Secret and the status.
 func TestReconcile_SecretThatNobodyUsedYetIsBroughtUpToDate(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", "worker")
 	f.mustReconcile(config)
@@ -194,6 +201,7 @@ func TestReconcile_SecretThatNobodyUsedYetIsBroughtUpToDate(t *testing.T) {
 }
 
 func TestReconcile_LostDataAreNotMadeAgain(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.used("m", "worker")
 	f.deleteSecret(config)
@@ -210,6 +218,7 @@ func TestReconcile_LostDataAreNotMadeAgain(t *testing.T) {
 }
 
 func TestReconcile_LostDataThatNobodyTookAreMadeAgain(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", "worker")
 	f.mustReconcile(config)
@@ -220,6 +229,7 @@ func TestReconcile_LostDataThatNobodyTookAreMadeAgain(t *testing.T) {
 
 // The cache may not know yet that the Machine took its data.
 func TestReconcile_AsksTheServerBeforeItWrites(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", "worker")
 	f.r.APIReader = changingReader{env.Client, func() { f.take(config) }}

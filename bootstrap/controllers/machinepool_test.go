@@ -60,6 +60,7 @@ func (f *fixture) usedPool(spec bootstrapv1.KThreesConfigSpec) (*clusterv1.Machi
 }
 
 func TestReconcile_MachinePoolJoinsWithItsVersion(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	pool := f.machinePool("")
 	config := f.poolConfig(pool, "p", bootstrapv1.KThreesConfigSpec{})
@@ -72,6 +73,7 @@ func TestReconcile_MachinePoolJoinsWithItsVersion(t *testing.T) {
 
 // A pool has new machines for as long as it lives: each joins with what is true by then.
 func TestReconcile_NextMachinesOfAPoolGetWhatIsNew(t *testing.T) {
+	t.Parallel()
 	spec := bootstrapv1.KThreesConfigSpec{Files: []bootstrapv1.File{
 		{Path: "/f", ContentFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "content", Key: "key"}}},
 	}}
@@ -142,6 +144,7 @@ func (f *fixture) rotate(secret *corev1.Secret) {
 }
 
 func TestReconcile_APoolWithNothingNewIsLeftAlone(t *testing.T) {
+	t.Parallel()
 	for name, spec := range map[string]bootstrapv1.KThreesConfigSpec{
 		"cloud-config": {AgentConfig: bootstrapv1.AgentConfig{NodeLabels: []string{"a=1", "b=2"}}},
 		"compressed":   {Compression: bootstrapv1.CompressionGzip},
@@ -162,6 +165,7 @@ func TestReconcile_APoolWithNothingNewIsLeftAlone(t *testing.T) {
 
 // What can't be made anew doesn't take away what is there.
 func TestReconcile_APoolKeepsItsDataUntilThereAreNewOnes(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	pool, config := f.usedPool(bootstrapv1.KThreesConfigSpec{})
 	before := f.secret(config)
@@ -191,6 +195,7 @@ func TestReconcile_APoolKeepsItsDataUntilThereAreNewOnes(t *testing.T) {
 
 // The pool names the data of the old config until the new one has its own.
 func TestReconcile_APoolCanTakeAnotherConfig(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	pool, _ := f.usedPool(bootstrapv1.KThreesConfigSpec{})
 	f.update(pool, func() { pool.Spec.Template.Spec.Bootstrap.ConfigRef.Name = "q" })

@@ -25,6 +25,7 @@ func bucket(_ *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
 
 // The cluster was initialized, and the Machines of its lost servers are still there.
 func TestReconcile_ARestoredServerStartsFromItsSnapshot(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	f.mustReconcile(f.machine("lost", bootstrapv1.RoleJoin))
 	config := f.machine("m", bootstrapv1.RoleRestore, restores("snapshot-1"), bucket)
@@ -41,6 +42,7 @@ func TestReconcile_ARestoredServerStartsFromItsSnapshot(t *testing.T) {
 }
 
 func TestReconcile_RefusesASnapshotThatTheMachineCouldNotRead(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	for name, tc := range map[string]struct {
 		snapshot string

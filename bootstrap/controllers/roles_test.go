@@ -18,6 +18,7 @@ import (
 )
 
 func TestReconcile_FirstServerInitializesTheCluster(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	config := f.machine("m", bootstrapv1.RoleInit)
 	f.mustReconcile(config)
@@ -48,6 +49,7 @@ func TestReconcile_FirstServerInitializesTheCluster(t *testing.T) {
 }
 
 func TestReconcile_OtherServersJoin(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", bootstrapv1.RoleJoin)
 	f.mustReconcile(config)
@@ -62,6 +64,7 @@ func TestReconcile_OtherServersJoin(t *testing.T) {
 }
 
 func TestReconcile_WorkersJoinWithoutTheServersSecrets(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", "worker", func(_ *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
 		config.Spec.ServerConfig.TLSSan = []string{"ignored"}
@@ -83,6 +86,7 @@ func TestReconcile_WorkersJoinWithoutTheServersSecrets(t *testing.T) {
 
 // The control plane reads it there when everything else is lost.
 func TestReconcile_AServersDataSecretHoldsACopyOfTheToken(t *testing.T) {
+	t.Parallel()
 	for _, format := range []bootstrapv1.Format{bootstrapv1.CloudConfig, bootstrapv1.Ignition} {
 		for order, want := range map[string]token.Token{
 			bootstrapv1.RoleInit: {Server: serverToken, Agent: agentToken},
@@ -106,6 +110,7 @@ func TestReconcile_AServersDataSecretHoldsACopyOfTheToken(t *testing.T) {
 }
 
 func TestReconcile_WorkersOfAClusterWithoutAgentTokenUseTheServers(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).initialize()
 	f.createCAs()
 	env.Create(t, envtest.Secret(f.cluster, "c-token", map[string]string{"value": serverToken}, f.verify))
@@ -119,6 +124,7 @@ func TestReconcile_WorkersOfAClusterWithoutAgentTokenUseTheServers(t *testing.T)
 }
 
 func TestReconcile_SecretIsWhatTheContractAsksFor(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", "worker")
 	f.mustReconcile(config)
@@ -132,6 +138,7 @@ func TestReconcile_SecretIsWhatTheContractAsksFor(t *testing.T) {
 }
 
 func TestReconcile_IPv6Endpoint(t *testing.T) {
+	t.Parallel()
 	for _, host := range []string{"fd12::250", "[fd12::250]"} {
 		t.Run(host, func(t *testing.T) {
 			f := newFixture(t).complete().initialize()
@@ -146,6 +153,7 @@ func TestReconcile_IPv6Endpoint(t *testing.T) {
 }
 
 func TestReconcile_FilesAndCommandsArrive(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	env.Create(t, envtest.Secret(f.cluster, "content", map[string]string{"key": "{{ v1.region }} from a Secret"}, opaque))
 	config := f.machine("m", "worker", func(_ *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
@@ -168,6 +176,7 @@ func TestReconcile_FilesAndCommandsArrive(t *testing.T) {
 const userDataLimit = 16384
 
 func TestReconcile_DataFitEverywhere(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete()
 	for _, role := range []string{"first-server", "joining-server", "worker"} {
 		require.LessOrEqual(t, userDataSize(f, role, bootstrapv1.KThreesConfigSpec{}), userDataLimit, role)

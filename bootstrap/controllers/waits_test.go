@@ -20,6 +20,7 @@ import (
 )
 
 func TestReconcile_WaitsAndSaysForWhat(t *testing.T) {
+	t.Parallel()
 	fromSecret := bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "content", Key: "key"}}
 	tests := map[string]struct {
 		prepare   func(*fixture) *bootstrapv1.KThreesConfig
@@ -140,6 +141,7 @@ func TestReconcile_WaitsAndSaysForWhat(t *testing.T) {
 }
 
 func TestReconcile_RefusesWhatCantBecomeBootstrapData(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct {
 		change  func(*clusterv1.Machine, *bootstrapv1.KThreesConfig)
 		message string
@@ -185,6 +187,7 @@ func TestReconcile_RefusesWhatCantBecomeBootstrapData(t *testing.T) {
 }
 
 func TestReconcile_UnusableTokenIsSaidAndNotShown(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).initialize()
 	f.createCAs()
 	env.Create(t, envtest.Secret(f.cluster, "c-token", map[string]string{"value": "K10" + serverToken}))
@@ -197,6 +200,7 @@ func TestReconcile_UnusableTokenIsSaidAndNotShown(t *testing.T) {
 
 // An error is never read as absence.
 func TestReconcile_ErrorsAreReturned(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", "worker")
 	f.mustReconcile(f.machine("other", "worker"))
@@ -216,6 +220,7 @@ func TestReconcile_ErrorsAreReturned(t *testing.T) {
 }
 
 func TestReconcile_CertificatesAndTokenAreNeverWritten(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	for _, order := range []string{bootstrapv1.RoleInit, bootstrapv1.RoleJoin, "worker"} {
 		f.mustReconcile(f.machine(order, order))
@@ -237,6 +242,7 @@ func TestReconcile_CertificatesAndTokenAreNeverWritten(t *testing.T) {
 }
 
 func TestReconcile_PausedDoesNothing(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	f.update(f.cluster, func() { f.cluster.Spec.Paused = ptr.To(true) })
 	config := f.machine("m", "worker")
@@ -256,6 +262,7 @@ func TestReconcile_PausedDoesNothing(t *testing.T) {
 
 // Events of a Machine, a Cluster or a Secret lead to configs whatever their labels are.
 func TestReconcile_LeavesConfigsOfAnotherInstanceAlone(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	f.r.WatchFilterValue = "mine"
 	config := f.machine("m", "worker")
@@ -271,6 +278,7 @@ func TestReconcile_LeavesConfigsOfAnotherInstanceAlone(t *testing.T) {
 }
 
 func TestReconcile_WithoutOwnerOrClusterWaitsQuietly(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	orphan := &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "orphan"}}
 	env.Create(t, orphan)
@@ -289,6 +297,7 @@ func TestReconcile_WithoutOwnerOrClusterWaitsQuietly(t *testing.T) {
 }
 
 func TestReconcile_AConfigThatIsDeletedMeanwhileIsNoError(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	config := f.machine("m", "worker")
 	// The first patch sets the condition Paused.

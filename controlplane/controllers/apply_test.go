@@ -17,6 +17,7 @@ import (
 )
 
 func TestReconcile_PropagatesMetadataInPlace(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.MachineTemplate.ObjectMeta = clusterv1.ObjectMeta{
 			Labels: map[string]string{"team": "a", "old": "1"}, Annotations: map[string]string{"note": "x", "gone": "1"},
@@ -50,6 +51,7 @@ func TestReconcile_PropagatesMetadataInPlace(t *testing.T) {
 
 // The API server loses the managed fields of what is written while the webhook for its versions is away.
 func TestReconcile_RemovesMetadataThoughManagedFieldsWereLost(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.MachineTemplate.ObjectMeta.Labels = map[string]string{"team": "a", "old": "1"}
 	})
@@ -71,6 +73,7 @@ func TestReconcile_RemovesMetadataThoughManagedFieldsWereLost(t *testing.T) {
 
 // Whoever was started with --watch-filter overlooks a server without the label.
 func TestReconcile_PassesTheWatchFilterLabelOn(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		metav1.SetMetaDataLabel(&cp.ObjectMeta, clusterv1.WatchLabel, "before")
 	})

@@ -104,6 +104,7 @@ func TestDecide_HoldsADeletingMachineWhileADifferentClusterMayBeReachable(t *tes
 }
 
 func TestReadClusterUID(t *testing.T) {
+	env.Require(t)
 	s := newScope(1)
 	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(env.Client, client.ObjectKeyFromObject(s.cluster))}
 	r.readClusterUID(t.Context(), s)

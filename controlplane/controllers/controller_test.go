@@ -27,6 +27,7 @@ import (
 )
 
 func TestReconcile_InitializesTheClusterWithOneServer(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Replicas = ptr.To[int32](3) })
 
 	f.run(t, 1)
@@ -62,6 +63,7 @@ func TestReconcile_InitializesTheClusterWithOneServer(t *testing.T) {
 
 // The Secret isn't ours and holds no kubeconfig: that is for its owner to mend, and no reason to keep servers waiting.
 func TestReconcile_AKubeconfigThatIsBrokenHoldsNothingUp(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	secret := envtest.Secret(f.cluster, f.cluster.Name+"-kubeconfig", map[string]string{"value": "no: [kubeconfig"})
 	env.Create(t, secret)
@@ -79,6 +81,7 @@ func TestReconcile_AKubeconfigThatIsBrokenHoldsNothingUp(t *testing.T) {
 }
 
 func TestReconcile_WritesNothingWhenNothingChanged(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 4)
 	f.counter.Reset()
@@ -88,6 +91,7 @@ func TestReconcile_WritesNothingWhenNothingChanged(t *testing.T) {
 
 // A rotation on the servers is no event.
 func TestReconcile_ComesBackToHaveTheTokenChecked(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
 	// Without Machines nothing else is waited for but the user.
@@ -101,6 +105,7 @@ func TestReconcile_ComesBackToHaveTheTokenChecked(t *testing.T) {
 }
 
 func TestReconcile_NeverInitializesASecondCluster(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
 	for _, machine := range f.listMachines(t) {
@@ -131,6 +136,7 @@ func TestReconcile_NeverInitializesASecondCluster(t *testing.T) {
 }
 
 func TestCreateMachine_BelievesThatThereIsNoServerOnlyFromTheAPIServer(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 1)
 	require.Len(t, f.listMachines(t), 1)
@@ -142,6 +148,7 @@ func TestCreateMachine_BelievesThatThereIsNoServerOnlyFromTheAPIServer(t *testin
 }
 
 func TestReconcile_LeavesTheControlPlanesOfAnotherInstanceAlone(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.WatchFilterValue = "this"
 	f.counter.Reset()
@@ -156,6 +163,7 @@ func TestReconcile_LeavesTheControlPlanesOfAnotherInstanceAlone(t *testing.T) {
 }
 
 func TestReconcile_OwnsItsMachinesAgainAfterARestore(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
 	machine := f.listMachines(t)[0]
@@ -169,6 +177,7 @@ func TestReconcile_OwnsItsMachinesAgainAfterARestore(t *testing.T) {
 }
 
 func TestReconcile_DeletesOnlyItsOwnStrays(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
 	s := &scope{cluster: f.cluster, controlPlane: f.controlPlane}
@@ -192,6 +201,7 @@ func TestReconcile_DeletesOnlyItsOwnStrays(t *testing.T) {
 }
 
 func TestReconcile_WritesNothingForAForeignCluster(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	before := f.cluster.DeepCopy()
 	f.cluster.Spec.ControlPlaneRef.Name = "another"
@@ -207,6 +217,7 @@ func TestReconcile_WritesNothingForAForeignCluster(t *testing.T) {
 }
 
 func TestReconcile_DoesNothingWhilePaused(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	before := f.cluster.DeepCopy()
 	f.cluster.Spec.Paused = ptr.To(true)
@@ -217,6 +228,7 @@ func TestReconcile_DoesNothingWhilePaused(t *testing.T) {
 }
 
 func TestReconcile_DeletionAlwaysEnds(t *testing.T) {
+	t.Parallel()
 	cases := []struct {
 		name   string
 		change func(*testing.T, *fixture)
@@ -253,6 +265,7 @@ func TestReconcile_DeletionAlwaysEnds(t *testing.T) {
 }
 
 func TestReconcile_SaysWhyAControlPlaneWithoutItsClusterStays(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
 	require.NoError(t, env.Client.Delete(context.Background(), f.cluster))
@@ -264,6 +277,7 @@ func TestReconcile_SaysWhyAControlPlaneWithoutItsClusterStays(t *testing.T) {
 }
 
 func TestReconcile_DeletesServersAfterWorkers(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
 	worker := envtest.Machine(f.cluster, "worker")
@@ -283,6 +297,7 @@ func TestReconcile_DeletesServersAfterWorkers(t *testing.T) {
 }
 
 func TestReconcile_LetsDeletingServersGoWithTheControlPlane(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
 	machine := f.listMachines(t)[0]
@@ -297,6 +312,7 @@ func TestReconcile_LetsDeletingServersGoWithTheControlPlane(t *testing.T) {
 }
 
 func TestOwnInfrastructureTemplate_MakesTheClusterAnOwner(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 1)
 	template := &unstructured.Unstructured{}
@@ -309,6 +325,7 @@ func TestOwnInfrastructureTemplate_MakesTheClusterAnOwner(t *testing.T) {
 
 // A workload cluster that doesn't answer is normal.
 func TestReconcile_UnreachableWorkloadIsNoError(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
 	for _, initialized := range []bool{false, true} {

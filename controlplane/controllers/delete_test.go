@@ -22,6 +22,7 @@ import (
 )
 
 func TestReconcile_WarnsOnceThatADatastoreOutlivesItsToken(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		datastore, bucket string
 		kind              corev1.SecretType
@@ -58,6 +59,7 @@ func TestReconcile_WarnsOnceThatADatastoreOutlivesItsToken(t *testing.T) {
 }
 
 func TestReconcile_DeletedControlPlaneWaitsForTheWorkersOfItsCluster(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		served          bool
 		serversLost     bool
@@ -100,6 +102,7 @@ func TestReconcile_DeletedControlPlaneWaitsForTheWorkersOfItsCluster(t *testing.
 
 // Its end lets that control plane go, while there still is a Cluster.
 func TestLabelledToControlPlane_WakesTheOneThatAServerBelongsTo(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 3)
 	machine := &f.listMachines(t)[0]

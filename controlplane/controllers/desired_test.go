@@ -115,6 +115,7 @@ func TestDesiredMachine_SaysWhatClusterAPIFillsIn(t *testing.T) {
 
 // Cluster API takes the date from the KThreesConfig, where cluster-api-k3s wrote none.
 func TestAnnotateExpiry_DatesTheCertificatesOfATakenOverServer(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		node  time.Time
 		known string

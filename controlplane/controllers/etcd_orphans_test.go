@@ -100,6 +100,7 @@ func TestDecide_RemovesAnOrphanMemberByAPlaceholderNode(t *testing.T) {
 }
 
 func TestAct_CreatesAPlaceholderOnlyForAMemberWithoutANode(t *testing.T) {
+	env.Require(t)
 	ctx := context.Background()
 	s := newScope(3)
 	r := &Reconciler{

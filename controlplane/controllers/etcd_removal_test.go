@@ -281,6 +281,7 @@ func TestDecide_LetsAllServersGoWhenTheUserSaysThatTheClusterIsLost(t *testing.T
 }
 
 func TestAct_AsksForARemovalOnlyOnTheNodeAsItIs(t *testing.T) {
+	env.Require(t)
 	ctx := context.Background()
 	s := newScope(3)
 	r := &Reconciler{
@@ -309,6 +310,7 @@ func TestAct_AsksForARemovalOnlyOnTheNodeAsItIs(t *testing.T) {
 }
 
 func TestReadEtcdLeaseHolder_AsksWhoRemovesMembersWhenOneHasToGo(t *testing.T) {
+	env.Require(t)
 	ctx := context.Background()
 	lease := &coordinationv1.Lease{
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: k3s.EtcdLease},
@@ -344,6 +346,7 @@ func TestReadEtcdLeaseHolder_AsksWhoRemovesMembersWhenOneHasToGo(t *testing.T) {
 }
 
 func TestReadEtcdLeaseHolder_NeedsNoAnswer(t *testing.T) {
+	env.Require(t)
 	s := newScope(3)
 	s.controlPlane.Spec.Replicas = ptr.To[int32](1)
 	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(env.Client, client.ObjectKeyFromObject(s.cluster))}

@@ -34,6 +34,7 @@ func standalone(f *fixture, change ...func(*clusterv1.Machine)) *clusterv1.Machi
 }
 
 func TestReconcile_AdoptsAServerWithoutAController(t *testing.T) {
+	t.Parallel()
 	cases := []struct {
 		name   string
 		change func(*clusterv1.Machine)
@@ -67,6 +68,7 @@ func TestReconcile_AdoptsAServerWithoutAController(t *testing.T) {
 }
 
 func TestReconcile_KeepsItsHandsOffMachinesThatCannotBeItsOwn(t *testing.T) {
+	t.Parallel()
 	cases := []struct {
 		name   string
 		change func(*clusterv1.Machine)
@@ -126,6 +128,7 @@ func TestReconcile_KeepsItsHandsOffMachinesThatCannotBeItsOwn(t *testing.T) {
 }
 
 func TestReconcile_TakesItsMachinesOverFromAnOlderLife(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
 	machine := f.listMachines(t)[0]
@@ -145,6 +148,7 @@ func TestReconcile_TakesItsMachinesOverFromAnOlderLife(t *testing.T) {
 }
 
 func TestAdopt_AsksTheAPIServerWhetherTheControlPlaneStillIs(t *testing.T) {
+	t.Parallel()
 	cases := []struct {
 		name   string
 		change func(*testing.T, *fixture)
@@ -168,6 +172,7 @@ func TestAdopt_AsksTheAPIServerWhetherTheControlPlaneStillIs(t *testing.T) {
 }
 
 func TestReconcile_ADeletingControlPlaneAdoptsNobody(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	env.Create(t, standalone(f))
 	require.NoError(t, env.Client.Delete(context.Background(), f.controlPlane))
@@ -179,6 +184,7 @@ func TestReconcile_ADeletingControlPlaneAdoptsNobody(t *testing.T) {
 
 // A tenant may name one in a Machine, which would get the cluster's labels then.
 func TestReadInfraObject_FindsNoneThatIsInNoNamespace(t *testing.T) {
+	env.Require(t)
 	ctx := context.Background()
 	group := builder.InfrastructureGroupVersion.Group
 	definition := &apiextensionsv1.CustomResourceDefinition{

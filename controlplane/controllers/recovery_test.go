@@ -23,6 +23,7 @@ import (
 // Whoever answers at the endpoint knows the cluster's CA, since K3s shows it to everybody. Only who has its key gets the
 // token.
 func TestRecoverCertificates_SendsTheTokenToTheClustersServersOnly(t *testing.T) {
+	t.Parallel()
 	expiry := time.Now().Add(time.Hour)
 	newCA := func(issuer *authority.CA) *authority.CA { return authority.New(t, issuer, authority.RSA(t), expiry) }
 	company := newCA(nil)

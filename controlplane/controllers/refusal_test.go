@@ -30,6 +30,7 @@ func (f *fixture) fail(t *testing.T) {
 
 // An admission policy or a quota may refuse Machines.
 func TestReconcile_TriesARefusedMachineAgainOnlyAfterAWhile(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	refusal := apierrors.NewForbidden(schema.GroupResource{Resource: "machines"}, "m", assert.AnError)
 	infraMachines := 0
@@ -56,6 +57,7 @@ func TestReconcile_TriesARefusedMachineAgainOnlyAfterAWhile(t *testing.T) {
 }
 
 func TestReconcile_SaysThatTheTemplateCanNotBeRead(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	refusal := apierrors.NewForbidden(schema.GroupResource{Resource: "templates"}, "t1", assert.AnError)
 	f.Client = interceptor.NewClient(env.Client, interceptor.Funcs{

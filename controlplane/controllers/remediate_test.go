@@ -27,6 +27,7 @@ func reportUnhealthy(t *testing.T, machine *clusterv1.Machine) {
 }
 
 func TestReconcile_ReplacesAFirstServerThatNeverComesUp(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.Remediation.MaxRetry = ptr.To[int32](1)
 	})

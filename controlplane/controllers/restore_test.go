@@ -285,6 +285,7 @@ func TestDecide_BeginsWithTheSnapshotInsteadOfAnEmptyCluster(t *testing.T) {
 
 // The record in the cache may be an older one, whose server was given up.
 func TestCreateMachine_MakesNoServerForARestoreThatIsOver(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	s, err := f.readScope(t.Context(), f.cluster, f.controlPlane)
 	require.NoError(t, err)

@@ -24,6 +24,7 @@ import (
 
 // cluster-api-k3s allowed all of this. Nothing may come of it but a condition.
 func TestReconcile_LivesWithASpecThatItsAPIRefuses(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		change func(spec map[string]any)
 		reason string
@@ -80,6 +81,7 @@ func (f *fixture) changeSettings(t *testing.T, change func(*bootstrapv1.ServerCo
 }
 
 func TestReconcile_ReplacesNoServerForASettingThatK3sIgnores(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 3)
 	require.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.SpecValidCondition))
@@ -102,6 +104,7 @@ func TestReconcile_ReplacesNoServerForASettingThatK3sIgnores(t *testing.T) {
 }
 
 func TestReconcile_MakesNoMachineOfASpecThatCantBeRendered(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.KThreesConfigSpec.ServerConfig.ExtraConfig = bootstrapv1.ExtraConfig{"--write-kubeconfig-mode": jsonValue{Raw: []byte(`"644"`)}}
 	})
@@ -119,6 +122,7 @@ func TestReconcile_MakesNoMachineOfASpecThatCantBeRendered(t *testing.T) {
 }
 
 func TestReconcile_MakesNoMachineWithALabelThatIsNone(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.MachineTemplate.ObjectMeta.Labels = map[string]string{"team": "a b"}
 	})
@@ -129,6 +133,7 @@ func TestReconcile_MakesNoMachineWithALabelThatIsNone(t *testing.T) {
 
 // Each new server would differ from the control plane, and be replaced by the next one.
 func TestReconcile_MakesNoMachineOfAConfigThatAPolicyChanges(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	changeConfigs(t, f.cluster.Namespace)
 	_, err := f.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)})

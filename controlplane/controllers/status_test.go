@@ -57,6 +57,7 @@ func TestReportReplicas_CountsConditions(t *testing.T) {
 }
 
 func TestWriteStatus_NeverMixesTwoStatuses(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	replicas := func(count int32) controlplanev1.KThreesControlPlaneStatus {
 		status := *f.controlPlane.Status.DeepCopy()

@@ -12,6 +12,7 @@ import (
 )
 
 func TestSupervisors_KeepAClientForAsLongAsItCanBeUsed(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 1)
 	s, err := f.readScope(context.Background(), f.cluster, f.controlPlane)
@@ -37,6 +38,7 @@ func TestSupervisors_KeepAClientForAsLongAsItCanBeUsed(t *testing.T) {
 
 // A snapshot from before a rotation brings the former CAs back, which may have a root of the user's.
 func TestTrustedServerCAs_HaveTheRootWhileServersMayUseFormerOnes(t *testing.T) {
+	t.Parallel()
 	s := newScope(1)
 	s.certificates = newCertificates(t)
 	bundle := string(s.certificates.ServerCABundle())

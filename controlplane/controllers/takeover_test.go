@@ -103,6 +103,7 @@ func TestConditions_NameTheRolloutThatClusterAPIK3sLeftUndone(t *testing.T) {
 
 // cluster-api-k3s gave a Machine, its KThreesConfig and its infrastructure machine three names.
 func TestReconcile_KeepsAKThreesConfigThatIsNotNamedAsItsMachine(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	machine := standalone(f, func(m *clusterv1.Machine) { m.Spec.Bootstrap.ConfigRef.Name = "config" })
 	// Cluster API hasn't made the Machine its owner yet.
@@ -119,6 +120,7 @@ func TestReconcile_KeepsAKThreesConfigThatIsNotNamedAsItsMachine(t *testing.T) {
 // Up to v0.4 cluster-api-k3s applied these metadata under the name that newer versions apply the spec under. What it owns stays
 // when another leaves it out.
 func TestReconcile_RemovesTheMetadataThatClusterAPIK3sApplied(t *testing.T) {
+	t.Parallel()
 	for name, applied := range map[string]map[string][]string{
 		"up to v0.4": {"capi-kthreescontrolplane": {"metadata", "labels", "old"}},
 		"newer":      {"capi-kthreescontrolplane": {"spec", "kept"}, "capi-kthreescontrolplane-metadata": {"metadata", "labels", "old"}},

@@ -16,6 +16,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/hack/checkout"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 var options = Options{Version: "v0.6.0", Image: "registry.example.com/k3s/operator"}
@@ -25,10 +27,12 @@ const here = runtime.GOOS + "/" + runtime.GOARCH
 
 // Two programs, since the order of a map may differ between runs only.
 func TestRelease_IsTheSameBytesEachTime(t *testing.T) {
-	program := filepath.Join(t.TempDir(), "release")
-	build := exec.Command("go", "build", "-o", program, "./cmd/release")
-	out, err := build.CombinedOutput()
-	require.NoError(t, err, "%s", out)
+	program := programs.Build(t, "release", "./cmd/release")
+	// That binary compiles the plugin, lists the operator's modules and reads the manifests.
+	programs.DependOn(t, "../../pkg/plugin/cmd/clusterctl-k3s")
+	programs.DependOn(t, "../..")
+	_, err := Build(options)
+	require.NoError(t, err)
 	var runs []map[string]string
 	for range 2 {
 		dir := filepath.Join(t.TempDir(), "made", "by", "it")

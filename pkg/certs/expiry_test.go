@@ -20,6 +20,7 @@ import (
 )
 
 func TestSet_ExpiresWithTheFirstCertificateOfAChain(t *testing.T) {
+	t.Parallel()
 	_, set := initializedFixture(t)
 	year := 365 * 24 * time.Hour
 	root, err := newCA("root", now, KeyPair{})
@@ -38,6 +39,7 @@ func TestSet_ExpiresWithTheFirstCertificateOfAChain(t *testing.T) {
 }
 
 func TestKubeconfigExpiry(t *testing.T) {
+	t.Parallel()
 	f := newKubeconfigFixture(t)
 	expiry := func() time.Time {
 		at, err := KubeconfigExpiry(context.Background(), env.Client, client.ObjectKeyFromObject(f.KubeconfigInput.Cluster))
@@ -54,6 +56,7 @@ func TestKubeconfigExpiry(t *testing.T) {
 // CAs of every kind that users bring are used as they are, and give the hash that K3s computes: of the file's bytes for
 // one certificate, of the root's DER for a chain.
 func TestReconcile_UsesEveryKindOfCA(t *testing.T) {
+	t.Parallel()
 	for name, newKey := range map[string]func(testing.TB) crypto.Signer{
 		"RSA": authority.RSA, "ECDSA P-256": newECDSA(elliptic.P256()), "ECDSA P-384": newECDSA(elliptic.P384()),
 	} {

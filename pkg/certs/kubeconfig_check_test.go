@@ -16,6 +16,7 @@ import (
 
 // A tenant who may write Secrets must not get at the operator's files by way of a kubeconfig.
 func TestKubeconfig_OfAUserMayNameNeitherFilesNorPrograms(t *testing.T) {
+	t.Parallel()
 	for field, tc := range map[string]struct{ cluster, user string }{
 		"":                      {cluster: "certificate-authority-data: eA==", user: "token: mine"},
 		"certificate-authority": {cluster: "certificate-authority: /ca.crt", user: "token: mine"},

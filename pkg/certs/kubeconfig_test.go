@@ -46,6 +46,7 @@ func (f *kubeconfigFixture) config(t *testing.T) *clientcmdapi.Config {
 }
 
 func TestReconcileKubeconfig_MakesTheSecretOfTheContract(t *testing.T) {
+	t.Parallel()
 	f := newKubeconfigFixture(t)
 	require.NoError(t, f.reconcile())
 
@@ -87,6 +88,7 @@ func TestReconcileKubeconfig_WritesNothingAndMakesNoKeyTheSecondTime(t *testing.
 }
 
 func TestReconcileKubeconfig_WaitsForTheEndpoint(t *testing.T) {
+	t.Parallel()
 	f := newKubeconfigFixture(t)
 	f.KubeconfigInput.Cluster.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{}
 	require.NoError(t, f.reconcile())
@@ -94,6 +96,7 @@ func TestReconcileKubeconfig_WaitsForTheEndpoint(t *testing.T) {
 }
 
 func TestReconcileKubeconfig_PutsIPv6InBrackets(t *testing.T) {
+	t.Parallel()
 	for _, host := range []string{"fd00::1", "[fd00::1]"} {
 		f := newKubeconfigFixture(t)
 		f.KubeconfigInput.Cluster.Spec.ControlPlaneEndpoint.Host = host
@@ -103,6 +106,7 @@ func TestReconcileKubeconfig_PutsIPv6InBrackets(t *testing.T) {
 }
 
 func TestReconcileKubeconfig_RenewsByPatch(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		arrange func(t *testing.T, f *kubeconfigFixture)
 		why     string
@@ -167,6 +171,7 @@ func TestReconcileKubeconfig_RenewsByPatch(t *testing.T) {
 
 // The old endpoint may work on until a server answers at the new one, whose name the certificates may lack.
 func TestReconcileKubeconfig_FollowsTheServersToANewEndpoint(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		hasName    bool
 		err        error
@@ -226,6 +231,7 @@ func (f *kubeconfigFixture) overwrite(t *testing.T, value string) {
 }
 
 func TestReconcileKubeconfig_LeavesTheUsersAlone(t *testing.T) {
+	t.Parallel()
 	for name, owns := range map[string]bool{"without owner": false, "to be deleted with the control plane": true} {
 		t.Run(name, func(t *testing.T) {
 			f := newKubeconfigFixture(t)
@@ -247,6 +253,7 @@ func TestReconcileKubeconfig_LeavesTheUsersAlone(t *testing.T) {
 
 // Of Cluster API's type it is deleted with the cluster, but what is in it stays the user's.
 func TestReconcileKubeconfig_KeepsTheContentOfTheUsersOwn(t *testing.T) {
+	t.Parallel()
 	f := newKubeconfigFixture(t)
 	const mine = `{kind: Config, clusters: [{name: c, cluster: {server: "https://bastion.example.org"}}], users: [{name: u, user: {token: mine}}],
 contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}`
@@ -262,6 +269,7 @@ contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}`
 
 // The existing provider's kubeconfig has no type and one year to live.
 func TestReconcileKubeconfig_InheritsAnOlderProvidersSecret(t *testing.T) {
+	t.Parallel()
 	f := newKubeconfigFixture(t)
 	require.NoError(t, f.reconcile())
 	made := f.read(t, "c-kubeconfig")
@@ -289,6 +297,7 @@ func TestReconcileKubeconfig_InheritsAnOlderProvidersSecret(t *testing.T) {
 }
 
 func TestReconcileKubeconfig_DoesNotOverwriteWhatIsNoKubeconfigAndNotOurs(t *testing.T) {
+	t.Parallel()
 	f := newKubeconfigFixture(t)
 	env.Create(t, envtest.Secret(f.KubeconfigInput.Cluster, "c-kubeconfig", map[string]string{"value": "no: [kubeconfig"}))
 	requireReason(t, f.reconcile(), controlplanev1.ForeignSecretReason, "c-kubeconfig")
@@ -296,6 +305,7 @@ func TestReconcileKubeconfig_DoesNotOverwriteWhatIsNoKubeconfigAndNotOurs(t *tes
 }
 
 func TestReconcileKubeconfig_PutsBackTheOwnerThatARestoreDropped(t *testing.T) {
+	t.Parallel()
 	f := newKubeconfigFixture(t)
 	require.NoError(t, f.reconcile())
 	before := f.read(t, "c-kubeconfig")
@@ -310,6 +320,7 @@ func TestReconcileKubeconfig_PutsBackTheOwnerThatARestoreDropped(t *testing.T) {
 }
 
 func TestReconcileKubeconfig_MakesItAgainWhenItWasDeleted(t *testing.T) {
+	t.Parallel()
 	f := newKubeconfigFixture(t)
 	require.NoError(t, f.reconcile())
 	require.NoError(t, env.Client.Delete(context.Background(), f.read(t, "c-kubeconfig")))
@@ -318,6 +329,7 @@ func TestReconcileKubeconfig_MakesItAgainWhenItWasDeleted(t *testing.T) {
 }
 
 func TestReconcileKubeconfig_ReturnsErrorsAndWritesNothing(t *testing.T) {
+	t.Parallel()
 	broken := apierrors.NewInternalError(context.DeadlineExceeded)
 	f := newKubeconfigFixture(t)
 	working := f.KubeconfigInput.Client.(client.WithWatch)

@@ -58,6 +58,7 @@ func TestReconcile_UsesTheUsersSet(t *testing.T) {
 }
 
 func TestReconcile_RefusesAnIncompleteSetBeforeTheCluster(t *testing.T) {
+	t.Parallel()
 	for name, purposes := range map[string][]Purpose{
 		"one":                  {ServerCA},
 		"the root alone":       {Root},
@@ -76,6 +77,7 @@ func TestReconcile_RefusesAnIncompleteSetBeforeTheCluster(t *testing.T) {
 }
 
 func TestReconcile_RefusesAUsersSecretAmongOurs(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.provide(t, func(s *corev1.Secret) { s.Labels[controlplanev1.ManagedLabel] = "" }, Root, ServerCA)
 	f.provide(t, asIs, ClientCA)
@@ -86,6 +88,7 @@ func TestReconcile_RefusesAUsersSecretAmongOurs(t *testing.T) {
 
 // A Secret of another operator that wants the same name.
 func TestReconcile_LeavesAForeignSecretByteForByte(t *testing.T) {
+	t.Parallel()
 	for name, change := range map[string]func(*corev1.Secret){
 		"controlled": func(s *corev1.Secret) {
 			s.Type = corev1.SecretTypeOpaque
@@ -113,6 +116,7 @@ func TestReconcile_LeavesAForeignSecretByteForByte(t *testing.T) {
 }
 
 func TestReconcile_SaysWhichSecretIsInvalid(t *testing.T) {
+	t.Parallel()
 	for name, data := range map[string]map[string]string{
 		"empty":            {},
 		"certificate only": {"tls.crt": "x"},
@@ -131,6 +135,7 @@ func TestReconcile_SaysWhichSecretIsInvalid(t *testing.T) {
 
 // Some programs want the certificate and its key in one file. K3s would show the key to everybody.
 func TestReconcile_RefusesAPrivateKeyAmongTheCertificates(t *testing.T) {
+	t.Parallel()
 	for _, purpose := range full {
 		t.Run(string(purpose), func(t *testing.T) {
 			f := newFixture(t)

@@ -21,6 +21,7 @@ import (
 )
 
 func TestReconcile_MakesTheSetOfANewCluster(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	set, err := f.reconcile()
 	require.NoError(t, err)
@@ -50,6 +51,7 @@ func TestReconcile_MakesTheSetOfANewCluster(t *testing.T) {
 }
 
 func TestSet_SeedsTheFirstServerWithoutTheRootKey(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	set, err := f.reconcile()
 	require.NoError(t, err)
@@ -91,6 +93,7 @@ func TestReconcile_WritesNothingAndMakesNoKeyTheSecondTime(t *testing.T) {
 }
 
 func TestReconcile_ParallelReconcilersAgreeOnOneSet(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	const reconcilers = 10
 	sets := make([]*Set, reconcilers)
@@ -109,6 +112,7 @@ func TestReconcile_ParallelReconcilersAgreeOnOneSet(t *testing.T) {
 }
 
 func TestReconcile_SignsWithTheRootThatAnotherReconcilerStoredFirst(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	root, err := newCA(rootProfile.commonName, now, KeyPair{})
 	require.NoError(t, err)
@@ -138,6 +142,7 @@ func requireOneRoot(t *testing.T, set *Set) {
 }
 
 func TestReconcile_FinishesASetAfterACrashBetweenAnyTwoWrites(t *testing.T) {
+	t.Parallel()
 	for nth := 1; nth <= len(known); nth++ {
 		t.Run(fmt.Sprintf("at write %d", nth), func(t *testing.T) {
 			f := newFixture(t)
@@ -195,6 +200,7 @@ func TestReconcile_MakesNothingForAnInitializedCluster(t *testing.T) {
 }
 
 func TestReconcile_PutsBackWhatALiveServerHolds(t *testing.T) {
+	t.Parallel()
 	f, set := initializedFixture(t)
 	f.drop(t, ServerCA, ServiceAccount)
 	serverCA, _ := set.Pair(ServerCA)
@@ -215,6 +221,7 @@ func TestReconcile_PutsBackWhatALiveServerHolds(t *testing.T) {
 }
 
 func TestReconcile_RefusesWhatAServerGivesIfItIsNotTheClusters(t *testing.T) {
+	t.Parallel()
 	f, set := initializedFixture(t)
 	f.drop(t, ServerCA, ClientCA)
 	other, err := newCA(rootProfile.commonName, now, KeyPair{})
@@ -229,6 +236,7 @@ func TestReconcile_RefusesWhatAServerGivesIfItIsNotTheClusters(t *testing.T) {
 }
 
 func TestReconcile_ReportsTheLossWhenNoServerCanBeAsked(t *testing.T) {
+	t.Parallel()
 	f, _ := initializedFixture(t)
 	f.drop(t, EtcdCA)
 	f.Recover = func(context.Context) (map[Purpose]KeyPair, error) { return nil, errors.New("port 54321 is closed") }
@@ -238,6 +246,7 @@ func TestReconcile_ReportsTheLossWhenNoServerCanBeAsked(t *testing.T) {
 }
 
 func TestReconcile_TakesOverFromAKThreesConfigAndAStaleOwner(t *testing.T) {
+	t.Parallel()
 	f, _ := initializedFixture(t)
 	stale := f.read(t, "c-ca")
 	stale.OwnerReferences[0].UID = "dead"
@@ -257,6 +266,7 @@ func TestReconcile_TakesOverFromAKThreesConfigAndAStaleOwner(t *testing.T) {
 }
 
 func TestReconcile_ReturnsTheSetThatAnotherControllerContests(t *testing.T) {
+	t.Parallel()
 	f, _ := initializedFixture(t)
 	for range 2 {
 		taken := f.read(t, "c-ca")
@@ -276,6 +286,7 @@ func TestReconcile_ReturnsTheSetThatAnotherControllerContests(t *testing.T) {
 }
 
 func TestReconcile_LeavesTheSecretsOfAnotherControlPlane(t *testing.T) {
+	t.Parallel()
 	f, _ := initializedFixture(t)
 	f.Cluster.Spec.ControlPlaneRef.Name = "other"
 	_, err := f.reconcile()
@@ -284,6 +295,7 @@ func TestReconcile_LeavesTheSecretsOfAnotherControlPlane(t *testing.T) {
 }
 
 func TestReconcile_ReturnsErrorsAndWritesNothing(t *testing.T) {
+	t.Parallel()
 	broken := apierrors.NewInternalError(errors.New("etcd is on fire"))
 	fail := func(c any, verb envtest.Verb, nth int) client.WithWatch {
 		return envtest.FailOn(c.(client.WithWatch), verb, nth, broken)
@@ -306,6 +318,7 @@ func TestReconcile_ReturnsErrorsAndWritesNothing(t *testing.T) {
 }
 
 func TestLookup_WaitsForTheWholeSet(t *testing.T) {
+	t.Parallel()
 	f, set := initializedFixture(t)
 	reader, requests := envtest.Count(env.Client)
 	key := client.ObjectKeyFromObject(f.Cluster)

@@ -28,6 +28,7 @@ func rotatingFixture(t *testing.T) (*fixture, *Set) {
 }
 
 func TestReconcile_RotatesTheCAsUnderTheirRoot(t *testing.T) {
+	t.Parallel()
 	f, former := rotatingFixture(t)
 	set, err := f.reconcile()
 	require.NoError(t, err)
@@ -73,6 +74,7 @@ func TestReconcile_RotatesTheCAsUnderTheirRoot(t *testing.T) {
 
 // During a rotation each side may have CAs of either set.
 func TestRotation_BothSetsAcceptEachOther(t *testing.T) {
+	t.Parallel()
 	f, former := rotatingFixture(t)
 	_, err := f.reconcile()
 	require.NoError(t, err)
@@ -96,6 +98,7 @@ func TestRotation_BothSetsAcceptEachOther(t *testing.T) {
 }
 
 func TestReconcile_GoesOnWithAnInterruptedRotation(t *testing.T) {
+	t.Parallel()
 	f, _ := rotatingFixture(t)
 	counting := f.Client
 	f.Client = envtest.Before(counting.(client.WithWatch), envtest.Patch, 3, func(envtest.Call) error { return context.DeadlineExceeded })
@@ -113,6 +116,7 @@ func TestReconcile_GoesOnWithAnInterruptedRotation(t *testing.T) {
 }
 
 func TestReconcile_RotatesOnlyWhatIsDue(t *testing.T) {
+	t.Parallel()
 	for name, change := range map[string]func(f *fixture){
 		"nothing is asked for":                      func(f *fixture) { f.RotateBefore = time.Time{} },
 		"they were created since":                   func(f *fixture) { f.RotateBefore = time.Now().Add(-time.Hour) },
@@ -130,6 +134,7 @@ func TestReconcile_RotatesOnlyWhatIsDue(t *testing.T) {
 
 // Without its label it isn't in the cache.
 func TestReconcile_FindsARootThatWasPutBackByHand(t *testing.T) {
+	t.Parallel()
 	f, set := initializedFixture(t)
 	root, _ := set.Pair(Root)
 	f.drop(t, Root)
@@ -149,6 +154,7 @@ func TestReconcile_FindsARootThatWasPutBackByHand(t *testing.T) {
 }
 
 func TestReconcile_SaysWhyTheCAsCanNotBeRotated(t *testing.T) {
+	t.Parallel()
 	unmark := func(name string) func(*testing.T, *fixture) {
 		return func(t *testing.T, f *fixture) {
 			secret := f.read(t, name)

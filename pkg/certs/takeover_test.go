@@ -15,6 +15,7 @@ import (
 
 // cluster-api-k3s made two or three CAs, and K3s the rest.
 func TestReconcile_CopiesWhatOnlyTheServersOfClusterAPIK3sHave(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		// etcd says what is in the Secret for etcd's CA, given the one that the servers use; no key: there is none.
 		etcd    func(t *testing.T, used KeyPair) KeyPair

@@ -24,6 +24,7 @@ import (
 // After a rotation, or the restore of an old backup, the Secrets hold other keys than the ones that the cluster was
 // initialized with.
 func TestReconcile_GivesOtherKeysToNobodyUntilTheServersUseThem(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		changed Purpose
 		answer  error
@@ -67,6 +68,7 @@ func TestReconcile_GivesOtherKeysToNobodyUntilTheServersUseThem(t *testing.T) {
 
 // A restore after the loss of everything has only copies of the Secrets.
 func TestReconcile_TakesTheKeysAsTheyAreForARestore(t *testing.T) {
+	t.Parallel()
 	f, _ := initializedFixture(t)
 	f.Fingerprints, f.answer, f.Unverifiable = nil, errors.New("no server"), true
 	_, err := f.reconcile()
@@ -77,6 +79,7 @@ func TestReconcile_TakesTheKeysAsTheyAreForARestore(t *testing.T) {
 }
 
 func TestReconcile_HoldsBackTheServerCAOfAnOldBackup(t *testing.T) {
+	t.Parallel()
 	f, _ := initializedFixture(t)
 	backup := f.read(t, "c-ca")
 	f.replace(t, ServerCA)
@@ -93,6 +96,7 @@ func TestReconcile_HoldsBackTheServerCAOfAnOldBackup(t *testing.T) {
 }
 
 func TestReconcile_AsksNoServerAboutKeysThatAreOnRecordOrUnused(t *testing.T) {
+	t.Parallel()
 	for name, arrange := range map[string]func(f *fixture){
 		"on record":           func(*fixture) {},
 		"a new root":          func(f *fixture) { f.replace(t, Root) },

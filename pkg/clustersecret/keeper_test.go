@@ -66,6 +66,7 @@ func foreignController(secret *corev1.Secret) {
 }
 
 func TestKeep_PatchesMetadataOnceAndThenNothing(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t, func(s *corev1.Secret) { s.Labels = map[string]string{"team": "a"} })
 
@@ -85,6 +86,7 @@ func TestKeep_PatchesMetadataOnceAndThenNothing(t *testing.T) {
 }
 
 func TestKeep_AnnotatesInTheSamePatch(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t, func(s *corev1.Secret) { s.Annotations = map[string]string{"team": "a", "old": "x"} })
 	f.Annotations = map[string]string{"new": "y", "old": "", "never": ""}
@@ -98,6 +100,7 @@ func TestKeep_AnnotatesInTheSamePatch(t *testing.T) {
 }
 
 func TestKeep_OnlyLabelsASecretOfAnotherType(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t, foreignController, func(s *corev1.Secret) { s.Type = corev1.SecretTypeOpaque; s.Labels = nil })
 
@@ -109,6 +112,7 @@ func TestKeep_OnlyLabelsASecretOfAnotherType(t *testing.T) {
 }
 
 func TestKeep_LeavesTheSecretOfAnotherCluster(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t, func(s *corev1.Secret) { s.Labels[clusterv1.ClusterNameLabel] = "other" })
 
@@ -121,6 +125,7 @@ func TestKeep_LeavesTheSecretOfAnotherCluster(t *testing.T) {
 
 // A cluster may be made again under the name of a deleted one before the garbage collector has come to its Secrets.
 func TestKeep_LeavesTheKeysOfADeletedClusterOfTheSameName(t *testing.T) {
+	t.Parallel()
 	ownedBy := func(name string) func(*corev1.Secret) {
 		return func(secret *corev1.Secret) {
 			reference := clustersecret.Reference(&controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Name: name, UID: "dead"}})
@@ -156,6 +161,7 @@ func TestKeep_LeavesTheKeysOfADeletedClusterOfTheSameName(t *testing.T) {
 }
 
 func TestKeep_PlansAnewAfterAConflict(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t)
 	human := metav1.OwnerReference{APIVersion: "v1", Kind: "ConfigMap", Name: "notes", UID: "u1"}
@@ -171,6 +177,7 @@ func TestKeep_PlansAnewAfterAConflict(t *testing.T) {
 }
 
 func TestKeep_WritesNothingWhenTheStaleCacheIsBehindItsOwnPatch(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	stale := f.secret(t)
 	_, err := f.EnsureMetadata(context.Background(), stale.DeepCopy())
@@ -184,6 +191,7 @@ func TestKeep_WritesNothingWhenTheStaleCacheIsBehindItsOwnPatch(t *testing.T) {
 
 // A foreign controller that takes the Secret back, with or without our annotation.
 func TestKeep_WritesAtMostOnceInTenMinutesAgainstAnotherController(t *testing.T) {
+	t.Parallel()
 	for name, takeBack := range map[string]func(*corev1.Secret){
 		"that keeps our annotation":      func(*corev1.Secret) {},
 		"that drops all it doesn't know": func(s *corev1.Secret) { s.Annotations, s.Labels = nil, nil },
@@ -224,6 +232,7 @@ func TestKeep_WritesAtMostOnceInTenMinutesAgainstAnotherController(t *testing.T)
 }
 
 func TestGet_AsksTheAPIServerBeforeItBelievesAbsence(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	_, err := f.Get(context.Background(), "s")
 	require.True(t, apierrors.IsNotFound(err))
@@ -237,6 +246,7 @@ func TestGet_AsksTheAPIServerBeforeItBelievesAbsence(t *testing.T) {
 }
 
 func TestMayGenerate(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		arrange func(t *testing.T, f *fixture)
 		why     string

@@ -93,6 +93,7 @@ func (b *backupFixture) lose(t *testing.T) {
 }
 
 func TestBackup_BringsBackTheClusterAndNothingElse(t *testing.T) {
+	t.Parallel()
 	b := newBackupFixture(t)
 	info, err := os.Stat(b.file)
 	require.NoError(t, err)
@@ -167,6 +168,7 @@ func TestBackup_AsksBeforeItRestores(t *testing.T) {
 
 // Metal3 installs a host anew that has neither a status nor this annotation.
 func TestBackup_KeepsMachinesOfMetal3Running(t *testing.T) {
+	t.Parallel()
 	b := newBackupFixture(t)
 	host := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{
 		"provisioning": map[string]any{"state": "provisioned"}, "hardware": map[string]any{"hostname": "m0"},
@@ -202,6 +204,7 @@ func managersOf(object client.Object) []string {
 }
 
 func TestBackup_LeavesOtherAndLivingClustersAlone(t *testing.T) {
+	t.Parallel()
 	for name, tt := range map[string]struct {
 		before func(*testing.T, *backupFixture)
 		says   string
@@ -230,6 +233,7 @@ func TestBackup_LeavesOtherAndLivingClustersAlone(t *testing.T) {
 }
 
 func TestBackup_CompletesAPausedClusterFromGit(t *testing.T) {
+	t.Parallel()
 	b := newBackupFixture(t)
 	b.lose(t)
 	saved := b.cluster.Spec
@@ -253,6 +257,7 @@ func TestBackup_CompletesAPausedClusterFromGit(t *testing.T) {
 }
 
 func TestBackup_NeedsAKey(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	directory := t.TempDir()
 	file, passphrase, wrong := filepath.Join(directory, "c.age"), filepath.Join(directory, "passphrase"), filepath.Join(directory, "wrong")
@@ -283,6 +288,7 @@ func TestBackup_NeedsAKey(t *testing.T) {
 
 // Anybody can encrypt a file with the public key.
 func TestBackup_RestoresNothingOutsideOfTheNamespace(t *testing.T) {
+	t.Parallel()
 	b := newBackupFixture(t)
 	private, err := os.ReadFile(b.identity)
 	require.NoError(t, err)
@@ -305,6 +311,7 @@ func TestBackup_RestoresNothingOutsideOfTheNamespace(t *testing.T) {
 }
 
 func TestBackup_WaitsForTheEndOfADeletion(t *testing.T) {
+	t.Parallel()
 	b := newBackupFixture(t)
 	b.cluster.Finalizers = []string{"test/keep"}
 	require.NoError(t, env.Client.Update(context.Background(), b.cluster))
@@ -315,6 +322,7 @@ func TestBackup_WaitsForTheEndOfADeletion(t *testing.T) {
 }
 
 func TestBackup_NeedsTheTokenAndAllCertificateAuthorities(t *testing.T) {
+	t.Parallel()
 	for _, secret := range []string{"c-token", "c-ca", "c-sa"} {
 		t.Run(secret, func(t *testing.T) {
 			f := newFixture(t)

@@ -12,6 +12,7 @@ import (
 )
 
 func TestCertificatesRotate_SetsRotateCAsAfterToNow(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	result, r := runJSON[change](t, f, "certificates", "rotate", "c")
 	require.Zero(t, r.code, r.err)
@@ -24,6 +25,7 @@ func TestCertificatesRotate_SetsRotateCAsAfterToNow(t *testing.T) {
 }
 
 func TestCertificatesRotate_RefusesWhatWouldHaveNoEffect(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	require.Zero(t, f.run(t, "rollout", "pause", "c").code)
 	r := f.run(t, "certificates", "rotate", "c")
@@ -32,6 +34,7 @@ func TestCertificatesRotate_RefusesWhatWouldHaveNoEffect(t *testing.T) {
 }
 
 func TestCertificatesRotate_WaitsForTheLastRotation(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.setCondition(t, metav1.Condition{
 		Type: controlplanev1.CertificatesAvailableCondition, Status: metav1.ConditionTrue, Reason: controlplanev1.CertificatesRotatingReason,

@@ -10,21 +10,17 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 func TestClusterctl_RunsThePlugin(t *testing.T) {
+	t.Parallel()
 	f, servers := newServersFixture(t)
 	servers.token = "another-one"
 	servers.start(t)
-	bin := t.TempDir()
-	build, err := exec.Command("go", "build", "-o", filepath.Join(bin, "clusterctl-k3s"), "./cmd/clusterctl-k3s").CombinedOutput()
-	require.NoError(t, err, string(build))
-
-	clusterctl := filepath.Join(env.Binaries(), "clusterctl")
-	if _, err := os.Stat(clusterctl); err != nil {
-		clusterctl, err = exec.LookPath("clusterctl")
-		require.NoError(t, err, "run make test-binaries")
-	}
+	clusterctl := programs.Require(t, "clusterctl")
+	bin := filepath.Dir(programs.Build(t, "clusterctl-k3s", "./cmd/clusterctl-k3s"))
 	run := func(args ...string) (string, int) {
 		cmd := exec.Command(clusterctl, append([]string{"k3s"}, args...)...)
 		cmd.Env = append(os.Environ(), "PATH="+bin, "KUBECONFIG="+f.kubeconfig, "XDG_CONFIG_HOME="+t.TempDir(), "CLUSTERCTL_DISABLE_VERSIONCHECK=true")

@@ -54,6 +54,7 @@ spec:
 }
 
 func TestDiff_SaysWhichMachinesAChangeReplaces(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	env.Create(t, envtest.Config(f.server(t, "m0", nil)))
 	now := time.Now().UTC().Format(time.RFC3339)
@@ -115,6 +116,7 @@ func TestDiff_SaysWhichMachinesAChangeReplaces(t *testing.T) {
 }
 
 func TestDiff_SaysWhichWorkersAChangeReplaces(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t)
 	workers := f.add(t, "c1", older).workers
 	env.Create(t, envtest.Machine(f.members["c1"].cluster, "w0", func(m *clusterv1.Machine) {
@@ -169,6 +171,7 @@ func TestDiff_SaysWhichWorkersAChangeReplaces(t *testing.T) {
 }
 
 func TestDiff_SaysHowManyMachinesAreDeleted(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.controlPlane.Spec.Replicas = ptr.To[int32](3)
 	require.NoError(t, env.Client.Update(context.Background(), f.controlPlane))
@@ -184,6 +187,7 @@ func TestDiff_SaysHowManyMachinesAreDeleted(t *testing.T) {
 }
 
 func TestDiff_SaysWhatIsWrong(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	env.Create(t, envtest.Cluster(f.cluster.Namespace, "topology", topologyOf(envtest.Version), func(c *clusterv1.Cluster) {
 		c.Spec.ControlPlaneRef.Name = f.controlPlane.Name

@@ -20,6 +20,7 @@ import (
 )
 
 func TestRestore_AsksFirst(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	assert.Contains(t, f.run(t, "restore", "c", "--from", "latest").err, "no snapshot of Cluster")
 	f.recordSnapshot(t)
@@ -35,6 +36,7 @@ func TestRestore_AsksFirst(t *testing.T) {
 }
 
 func TestRestore_FollowsTheRestoreToItsEnd(t *testing.T) {
+	t.Parallel()
 	for reason, code := range map[string]int{controlplanev1.RestoredReason: 0, controlplanev1.RestoreRefusedReason: 1} {
 		t.Run(reason, func(t *testing.T) {
 			f := newFixture(t)
@@ -61,6 +63,7 @@ func TestRestore_FollowsTheRestoreToItsEnd(t *testing.T) {
 }
 
 func TestRestore_OfManyTakesThoseThatAreLost(t *testing.T) {
+	t.Parallel()
 	living := newFixture(t)
 	living.setCondition(t, metav1.Condition{Type: controlplanev1.AvailableCondition, Status: metav1.ConditionTrue, Reason: "Available"})
 	living.recordSnapshot(t)
@@ -186,6 +189,7 @@ func answer(t *testing.T, typed string) {
 }
 
 func TestRestore_SaysThatItWaitsForTheOperator(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.recordSnapshot(t)
 	r := f.runWatched(t, "waiting for the operator", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "latest", "--yes")
@@ -193,6 +197,7 @@ func TestRestore_SaysThatItWaitsForTheOperator(t *testing.T) {
 }
 
 func TestRestore_IsShownAgainAndNotRepeated(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	last := controlplanev1.RestoreSpec{
 		Snapshot: "snapshot", RequestedAt: metav1.NewTime(time.Now().Add(-time.Minute).Truncate(time.Second)), DiscardCurrentData: ptr.To(true),
@@ -216,6 +221,7 @@ func TestRestore_IsShownAgainAndNotRepeated(t *testing.T) {
 }
 
 func TestRestore_GoesOnWithoutTheCommand(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.recordSnapshot(t)
 	f.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "latest", RequestedAt: metav1.Now()}
@@ -228,6 +234,7 @@ func TestRestore_GoesOnWithoutTheCommand(t *testing.T) {
 
 // A local time with a Z is one, and the operator waits for it, or has refused the request.
 func TestRestore_TakesThePlaceOfARequestOfTheFuture(t *testing.T) {
+	t.Parallel()
 	for _, args := range [][]string{{"c", "--from", "latest"}, {"--all", "--from", "latest"}} {
 		t.Run(args[0], func(t *testing.T) {
 			f := newFixture(t)
@@ -244,6 +251,7 @@ func TestRestore_TakesThePlaceOfARequestOfTheFuture(t *testing.T) {
 }
 
 func TestRestore_SaysThatAnotherOneIsUnderWay(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "other", RequestedAt: metav1.Now()}
 	require.NoError(t, env.Client.Update(context.Background(), f.controlPlane))

@@ -23,6 +23,7 @@ type change struct {
 }
 
 func TestRestart_SetsRolloutAfterToNow(t *testing.T) {
+	t.Parallel()
 	for _, name := range []string{
 		"c", "cluster/c", "kthreescontrolplane/c-control-plane", "k3cp/c-control-plane",
 		"KThreesControlPlane.controlplane.cluster.x-k8s.io/c-control-plane",
@@ -43,6 +44,7 @@ func TestRestart_SetsRolloutAfterToNow(t *testing.T) {
 }
 
 func TestRestart_AgainSetsALaterTime(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.controlPlane.Spec.Rollout.After = metav1.NewTime(time.Now().Add(-time.Hour))
 	require.NoError(t, env.Client.Update(context.Background(), f.controlPlane))
@@ -52,6 +54,7 @@ func TestRestart_AgainSetsALaterTime(t *testing.T) {
 }
 
 func TestRestart_OfATopologyIsWrittenToTheCluster(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(c *clusterv1.Cluster) {
 		c.Spec.Topology = clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: "class"}, Version: envtest.Version}
 	})
@@ -66,6 +69,7 @@ func TestRestart_OfATopologyIsWrittenToTheCluster(t *testing.T) {
 
 // Cluster API writes the time into the control plane in the version that the ClusterClass names. Older ones don't have the field.
 func TestRestart_OfAnOlderClassIsWrittenToTheControlPlane(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(c *clusterv1.Cluster) {
 		c.Spec.Topology = clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: "class"}, Version: envtest.Version}
 	})
@@ -84,6 +88,7 @@ func TestRestart_OfAnOlderClassIsWrittenToTheControlPlane(t *testing.T) {
 }
 
 func TestRestart_RefusesWhatWouldHaveNoEffect(t *testing.T) {
+	t.Parallel()
 	cases := map[string]struct {
 		change func(t *testing.T, f *fixture)
 		says   []string
@@ -134,6 +139,7 @@ func TestRestart_RefusesWhatWouldHaveNoEffect(t *testing.T) {
 }
 
 func TestPauseAndResume_KeepTheAnnotation(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	r := f.run(t, "rollout", "pause", "kthreescontrolplane/c-control-plane")
 	require.Zero(t, r.code, r.err)
@@ -157,6 +163,7 @@ func TestPauseAndResume_KeepTheAnnotation(t *testing.T) {
 }
 
 func TestResume_SaysThatTheClusterIsPaused(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
 	r := f.run(t, "rollout", "resume", "c")
 	assert.Equal(t, 2, r.code)

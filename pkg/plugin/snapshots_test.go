@@ -19,6 +19,7 @@ import (
 )
 
 func TestSnapshots_ListsThemWithTheTokenThatTheyNeed(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	assert.Contains(t, f.run(t, "snapshots", "c").out, "No snapshot of Cluster")
 
@@ -54,6 +55,7 @@ func TestSnapshots_ListsThemWithTheTokenThatTheyNeed(t *testing.T) {
 }
 
 func TestSnapshots_SavesOneThroughTheSupervisor(t *testing.T) {
+	t.Parallel()
 	f, servers := newServersFixture(t)
 	servers.start(t)
 	result, ran := runJSON[struct{ Name, Bucket string }](t, f, "snapshots", "c", "--save")

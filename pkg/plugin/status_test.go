@@ -56,6 +56,7 @@ func (s *status) secret(t *testing.T, name string) kept {
 }
 
 func TestStatus_ShowsServersWithTheirEtcdMembers(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.server(t, "m0", map[string]metav1.ConditionStatus{
 		"Ready": "True", "UpToDate": "True", controlplanev1.MachineEtcdMemberHealthyCondition: "True",
@@ -93,6 +94,7 @@ func TestStatus_ShowsServersWithTheirEtcdMembers(t *testing.T) {
 }
 
 func TestStatus_SaysOnceThatTheFirstServerBoots(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	booting := "the first server, Machine m0, is booting"
 	for conditionType, message := range map[string]string{
@@ -110,6 +112,7 @@ func TestStatus_SaysOnceThatTheFirstServerBoots(t *testing.T) {
 }
 
 func TestStatus_WithAnExternalDatastoreHasNoMembers(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.cluster = envtest.Cluster(f.cluster.Namespace, "external")
 	env.Create(t, f.cluster)
@@ -131,6 +134,7 @@ func TestStatus_WithAnExternalDatastoreHasNoMembers(t *testing.T) {
 }
 
 func TestStatus_ShowsWhoControlsTheSecretsAndWhenTheyExpire(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.createSecrets(t)
 	result, r := runJSON[status](t, f, "status", "c")
@@ -154,6 +158,7 @@ func TestStatus_ShowsWhoControlsTheSecretsAndWhenTheyExpire(t *testing.T) {
 }
 
 func TestStatus_ShowsWhatIsWrongInTheSecrets(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.createSecrets(t)
 	f.remove(t, "c-token")
@@ -182,6 +187,7 @@ func TestStatus_ShowsWhatIsWrongInTheSecrets(t *testing.T) {
 }
 
 func TestStatus_SaysThatTheControlPlaneIsPaused(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	assert.NotContains(t, f.run(t, "status", "c").out, "Paused")
 	require.Zero(t, f.run(t, "rollout", "pause", "c").code)
@@ -191,6 +197,7 @@ func TestStatus_SaysThatTheControlPlaneIsPaused(t *testing.T) {
 }
 
 func TestStatus_WritesNothing(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.createSecrets(t)
 	machine := f.server(t, "m0", nil)
@@ -210,6 +217,7 @@ func TestStatus_WritesNothing(t *testing.T) {
 }
 
 func TestStatus_NeedsNoAccessToSecrets(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	reader := f.limited(t, rbacv1.PolicyRule{APIGroups: []string{clusterv1.GroupVersion.Group, controlplanev1.GroupVersion.Group}, Resources: []string{"*"}, Verbs: []string{"get", "list"}})
 	r := reader.run(t, "status", "c")

@@ -20,6 +20,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin"
 	"github.com/capk3s/capk3s/test/clusterapik3s"
 	"github.com/capk3s/capk3s/test/envtest"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // takeover is what the tests read of the plan's JSON.
@@ -36,6 +38,7 @@ type takeover struct {
 
 // The API server is one that cluster-api-k3s runs on. What the servers say of the Secrets is in the end-to-end tests.
 func TestTakeoverPlan_SaysWhatTheOperatorWillDo(t *testing.T) {
+	t.Parallel()
 	older := startOlder(t)
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	require.NoError(t, os.WriteFile(kubeconfig, older.KubeConfig, 0o600))
@@ -118,6 +121,8 @@ func TestTakeoverPlan_SaysWhatTheOperatorWillDo(t *testing.T) {
 // startOlder starts an API server with the API of cluster-api-k3s alone.
 func startOlder(t *testing.T) *envtest.Env {
 	t.Helper()
+	programs.Require(t, "etcd")
+	programs.Require(t, "kube-apiserver")
 	crds, err := clusterapik3s.CRDs("*")
 	require.NoError(t, err)
 	older, err := envtest.Start(envtest.WithCRDs(append(crds, builder.GenericInfrastructureMachineCRD.DeepCopy())...))
@@ -136,6 +141,7 @@ func olderObject(cluster *clusterv1.Cluster, group, kind, name string, spec map[
 }
 
 func TestTakeoverPlan_NeedsAClusterOfK3s(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.cluster.Namespace = env.Namespace(t)
 	r := f.run(t, "takeover", "plan")

@@ -159,6 +159,7 @@ func (f *fleet) versions(t *testing.T, name string) []string {
 }
 
 func TestUpgrade_StopsWhenTooManyClustersFail(t *testing.T) {
+	// Not parallel: the command must finish its requests within its short --timeout.
 	f := newFleet(t, "c1", "c2", "c3", "c4", "c5")
 	f.broken = "c3"
 	f.startControllers(t)
@@ -174,6 +175,7 @@ func TestUpgrade_StopsWhenTooManyClustersFail(t *testing.T) {
 
 // Argo CD does that, too, and so does who sees that no server starts with it.
 func TestUpgrade_AcceptsThatSomebodyChangesTheVersionBack(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t, "c1")
 	done := make(chan struct{})
 	go func() {
@@ -194,6 +196,7 @@ func TestUpgrade_AcceptsThatSomebodyChangesTheVersionBack(t *testing.T) {
 
 // Each repetition would spread a broken version.
 func TestUpgrade_BeginsNothingBeforeWhatWasBegunIsHealthy(t *testing.T) {
+	// Not parallel: the command must finish its requests within its short --timeout.
 	f := newFleet(t, "c1", "c2", "c3")
 	f.broken = "c3"
 	f.startControllers(t)
@@ -209,6 +212,7 @@ func TestUpgrade_BeginsNothingBeforeWhatWasBegunIsHealthy(t *testing.T) {
 }
 
 func TestUpgrade_ContinuesAfterAnInterruption(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t, "c1", "c2", "c3")
 	ctx, interrupt := context.WithCancel(context.Background())
 	args := []string{"upgrade", "-l", "fleet=a", "--version", newer, "-o", "json", "--kubeconfig", f.kubeconfig, "-n", f.cluster.Namespace}
@@ -233,6 +237,7 @@ func TestUpgrade_ContinuesAfterAnInterruption(t *testing.T) {
 }
 
 func TestUpgrade_ChangesOnlyTheClusterOfATopology(t *testing.T) {
+	// Not parallel: the command must finish its requests within its short --timeout.
 	f := newFleet(t)
 	m := f.add(t, "c1", older, topologyOf(older))
 	_, r := runJSON[upgrade](t, f.fixture, "upgrade", "-l", "fleet=a", "--version", newer, "--timeout", "2s")
@@ -255,6 +260,7 @@ func topologyOf(version string) func(*clusterv1.Cluster) {
 }
 
 func TestUpgrade_DryRunListsWhatWouldHappen(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t, "next")
 	f.add(t, "done", newer)
 	f.add(t, "two-steps", "v1.34.5+k3s1")
@@ -282,6 +288,7 @@ func TestUpgrade_DryRunListsWhatWouldHappen(t *testing.T) {
 }
 
 func TestUpgrade_LeavesClustersThatAreDeletedOrPausedMeanwhile(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t, "paused", "deleted", "gone")
 	f.members["deleted"].cluster.Finalizers = []string{"test/keep"}
 	require.NoError(t, env.Client.Update(context.Background(), f.members["deleted"].cluster))
@@ -307,6 +314,7 @@ func TestUpgrade_LeavesClustersThatAreDeletedOrPausedMeanwhile(t *testing.T) {
 
 // Who pauses a cluster to see what is wrong with it doesn't want the version in the next one.
 func TestUpgrade_BeginsNoOtherWhenABrokenClusterIsPaused(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t, "c1", "c2")
 	f.broken = "c1"
 	f.startControllers(t)
@@ -327,6 +335,7 @@ func TestUpgrade_BeginsNoOtherWhenABrokenClusterIsPaused(t *testing.T) {
 }
 
 func TestUpgrade_APausedTopologyHasFailedOnlyInTheMiddle(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t)
 	for name, tc := range map[string]struct{ runs, state string }{
 		"paused when it was upgraded": {newer, "UpToDate"},
@@ -347,6 +356,7 @@ func TestUpgrade_APausedTopologyHasFailedOnlyInTheMiddle(t *testing.T) {
 }
 
 func TestUpgrade_TriesOutTheWorkersFirst(t *testing.T) {
+	t.Parallel()
 	f := newFleet(t, "c1")
 	f.fixture = f.limited(t,
 		rbacv1.PolicyRule{APIGroups: []string{clusterv1.GroupVersion.Group}, Resources: []string{"*"}, Verbs: []string{"get", "list"}},

@@ -17,6 +17,7 @@ type verification struct {
 }
 
 func TestVerify_AsksTheServers(t *testing.T) {
+	t.Parallel()
 	cases := map[string]struct {
 		change func(t *testing.T, f *fixture, s *servers)
 		down   bool

@@ -31,6 +31,7 @@ func TestVersion_ShowsTheProvidersThatRun(t *testing.T) {
 }
 
 func TestVersion_ShowsThePluginWithoutAManagementCluster(t *testing.T) {
+	t.Parallel()
 	r := newFixture(t).run(t, "version", "--kubeconfig-context", "nowhere")
 	assert.Equal(t, 2, r.code)
 	assert.Contains(t, r.out, "Plugin: devel")

@@ -16,6 +16,7 @@ import (
 )
 
 func TestReconcile_LetsTheClusterJudgeAnotherValue(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		accepted *token.Token
 		reason   string
@@ -46,6 +47,7 @@ func TestReconcile_LetsTheClusterJudgeAnotherValue(t *testing.T) {
 }
 
 func TestReconcile_LetsTheClusterJudgeAnotherTokenOfWorkers(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		secret map[string]string
 		agent  string // The workers' token that the servers accept; none of them answers if it is empty.
@@ -98,6 +100,7 @@ func TestReconcile_LetsTheClusterJudgeAnotherTokenOfWorkers(t *testing.T) {
 }
 
 func TestReconcile_KeepsMachinesFromATokenThatTheServersRefuse(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.create(t, map[string]string{"value": newToken})
@@ -134,6 +137,7 @@ func TestReconcile_KeepsMachinesFromATokenThatTheServersRefuse(t *testing.T) {
 
 // A value that somebody writes reaches no machine before the control plane has seen it.
 func TestReconcile_KeepsMachinesFromATokenThatNobodyCheckedYet(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.accepted = &token.Token{Server: oldToken, Agent: agentToken}
@@ -160,6 +164,7 @@ func TestReconcile_KeepsMachinesFromATokenThatNobodyCheckedYet(t *testing.T) {
 
 // The Secret stays as it is, and so do all bootstrap data.
 func TestReconcile_NoticesARotationOnTheServersWithinTenMinutes(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.create(t, map[string]string{"value": oldToken})
@@ -185,6 +190,7 @@ func TestReconcile_NoticesARotationOnTheServersWithinTenMinutes(t *testing.T) {
 }
 
 func TestReconcile_GoesOnWithAVerifiedTokenWhileNoServerAnswers(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.create(t, map[string]string{"value": oldToken})
 	_, err := f.reconcile()
@@ -206,6 +212,7 @@ func TestReconcile_GoesOnWithAVerifiedTokenWhileNoServerAnswers(t *testing.T) {
 }
 
 func TestReconcile_VerifiesATokenForOneServerCA(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.create(t, map[string]string{"value": oldToken})
@@ -231,6 +238,7 @@ func TestReconcile_VerifiesATokenForOneServerCA(t *testing.T) {
 }
 
 func TestReconcile_KeepsMachinesFromARefusedTokenOfTheUsersSecretToo(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.create(t, map[string]string{"value": newToken}, func(s *corev1.Secret) { s.Type = corev1.SecretTypeOpaque })
@@ -250,6 +258,7 @@ func TestReconcile_KeepsMachinesFromARefusedTokenOfTheUsersSecretToo(t *testing.
 
 // The restore of an older backup puts it back.
 func TestReconcile_LetsTheClusterJudgeATokenFromBeforeARotation(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.create(t, map[string]string{"value": oldToken})

@@ -21,6 +21,7 @@ import (
 
 // References as they were found in the field, and what must be there afterwards.
 func TestReconcile_KeepsTheOwnerReferences(t *testing.T) {
+	t.Parallel()
 	const configV1, configV3 = "bootstrap.cluster.x-k8s.io/v1beta1", "bootstrap.cluster.x-k8s.io/v1beta4"
 	human := ownerRef("v1", "ConfigMap", "notes", "b0b")
 	for name, tc := range map[string]struct {
@@ -96,6 +97,7 @@ func only(ours metav1.OwnerReference) []metav1.OwnerReference { return refs(ours
 func refs(r ...metav1.OwnerReference) []metav1.OwnerReference { return r }
 
 func TestReconcile_DoesNotFightAnotherController(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	vault := ownedBy(controllerRef("example.org/v1", "Vault", "v"))
 	f.create(t, map[string]string{"value": oldToken}, vault)
@@ -115,6 +117,7 @@ func TestReconcile_DoesNotFightAnotherController(t *testing.T) {
 }
 
 func TestReconcile_LeavesTheSecretOfAnotherControlPlane(t *testing.T) {
+	t.Parallel()
 	for name, change := range map[string]func(*clusterv1.Cluster){
 		"another name":     func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "other" },
 		"another kind":     func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Kind = "KubeadmControlPlane" },

@@ -22,6 +22,7 @@ import (
 )
 
 func TestReconcile_MakesATokenForANewCluster(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	made, err := f.reconcile()
 	require.NoError(t, err)
@@ -44,6 +45,7 @@ func TestReconcile_MakesATokenForANewCluster(t *testing.T) {
 }
 
 func TestReconcile_WritesNothingTheSecondTime(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	made, err := f.reconcile()
 	require.NoError(t, err)
@@ -60,6 +62,7 @@ func TestReconcile_WritesNothingTheSecondTime(t *testing.T) {
 }
 
 func TestReconcile_ParallelReconcilersAgreeOnOneToken(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	const reconcilers = 10
 	tokens := make([]*token.Token, reconcilers)
@@ -78,6 +81,7 @@ func TestReconcile_ParallelReconcilersAgreeOnOneToken(t *testing.T) {
 }
 
 func TestReconcile_NeverMakesATokenForAnInitializedCluster(t *testing.T) {
+	t.Parallel()
 	for name, arrange := range map[string]func(f *fixture){
 		"no copy":                                func(*fixture) {},
 		"bootstrap data without a copy":          func(f *fixture) { f.copies = []token.Token{{}} },
@@ -102,6 +106,7 @@ func TestReconcile_NeverMakesATokenForAnInitializedCluster(t *testing.T) {
 }
 
 func TestReconcile_MakesNoTokenWhileTheAPIServerKnowsMoreThanTheCache(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	env.Create(t, envtest.Machine(f.Cluster, "m", func(m *clusterv1.Machine) { m.Spec.Bootstrap.DataSecretName = ptr.To("m") }))
 	_, err := f.reconcile()
@@ -110,6 +115,7 @@ func TestReconcile_MakesNoTokenWhileTheAPIServerKnowsMoreThanTheCache(t *testing
 }
 
 func TestReconcile_PutsTheTokenOfTheBootstrapDataBack(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.copies = []token.Token{{Agent: "worker"}, {}, {Server: newToken}, {Server: newToken}, {Server: oldToken, Agent: agentToken}}
@@ -130,6 +136,7 @@ func TestReconcile_PutsTheTokenOfTheBootstrapDataBack(t *testing.T) {
 }
 
 func TestReconcile_WaitsForAServerBeforeItPutsATokenBack(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.copies = []token.Token{{Server: oldToken}}
@@ -146,6 +153,7 @@ func TestReconcile_WaitsForAServerBeforeItPutsATokenBack(t *testing.T) {
 
 // There is none before the snapshot was read, which takes the right token.
 func TestReconcile_WaitsForNoServerDuringARestore(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized, f.Unverifiable = true, true
 	f.copies = []token.Token{{Server: oldToken}, {Server: newToken}}
@@ -156,6 +164,7 @@ func TestReconcile_WaitsForNoServerDuringARestore(t *testing.T) {
 }
 
 func TestReconcile_PutsBackTheTokenThatALiveServerHolds(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.copies = []token.Token{{Server: oldToken}}
@@ -169,6 +178,7 @@ func TestReconcile_PutsBackTheTokenThatALiveServerHolds(t *testing.T) {
 }
 
 func TestReconcile_PutsBackTheWorkersTokenThatALiveServerHolds(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
 	f.copies = []token.Token{{Server: oldToken, Agent: newToken}}
@@ -181,6 +191,7 @@ func TestReconcile_PutsBackTheWorkersTokenThatALiveServerHolds(t *testing.T) {
 }
 
 func TestReconcile_LeavesAnInvalidTokenUntouched(t *testing.T) {
+	t.Parallel()
 	for name, data := range map[string]map[string]string{
 		"no value":                      {"other": "5ec2e7"},
 		"empty value":                   {"value": ""},
@@ -202,6 +213,7 @@ func TestReconcile_LeavesAnInvalidTokenUntouched(t *testing.T) {
 }
 
 func TestReconcile_UsesTheUsersSecret(t *testing.T) {
+	t.Parallel()
 	t.Run("of Cluster API's type: adopted", func(t *testing.T) {
 		f := newFixture(t)
 		f.create(t, map[string]string{"value": oldToken}, func(s *corev1.Secret) { s.Labels = nil })
@@ -238,6 +250,7 @@ func notFound() error { return apierrors.NewNotFound(corev1.Resource("secrets"),
 
 // An error is not an absence: it comes back, and nothing is written.
 func TestReconcile_ReturnsErrorsAndWritesNothing(t *testing.T) {
+	t.Parallel()
 	broken := apierrors.NewInternalError(errors.New("etcd is on fire"))
 	fail := func(c any, verb envtest.Verb, nth int) client.WithWatch {
 		return envtest.FailOn(c.(client.WithWatch), verb, nth, broken)
@@ -272,6 +285,7 @@ func TestReconcile_ReturnsErrorsAndWritesNothing(t *testing.T) {
 }
 
 func TestReconcile_CarriesOnAfterAFailedPatch(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	f.create(t, map[string]string{"value": oldToken})
 	working := f.Client
@@ -286,6 +300,7 @@ func TestReconcile_CarriesOnAfterAFailedPatch(t *testing.T) {
 }
 
 func TestReconcile_UsesWhatAConcurrentWriterLeft(t *testing.T) {
+	t.Parallel()
 	t.Run("value changed before our patch", func(t *testing.T) {
 		f := newFixture(t)
 		f.create(t, map[string]string{"value": oldToken})

@@ -17,6 +17,7 @@ import (
 )
 
 func TestKeepForSnapshots_KeepsEveryToken(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	ctx := context.Background()
 	for _, current := range []string{oldToken, newToken} {
@@ -40,6 +41,7 @@ func TestKeepForSnapshots_KeepsEveryToken(t *testing.T) {
 }
 
 func TestKeepForSnapshots_LeavesASecretOfTheUserAlone(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	secret := envtest.Secret(f.Cluster, token.SnapshotSecretName("c"), map[string]string{"mine": "x"})
 	env.Create(t, secret)
@@ -50,6 +52,7 @@ func TestKeepForSnapshots_LeavesASecretOfTheUserAlone(t *testing.T) {
 }
 
 func TestForSnapshots_FindsNoneForANewCluster(t *testing.T) {
+	t.Parallel()
 	f := newFixture(t)
 	kept, err := token.ForSnapshots(context.Background(), env.Client, client.ObjectKeyFromObject(f.Cluster))
 	require.NoError(t, err)

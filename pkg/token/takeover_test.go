@@ -53,6 +53,7 @@ func TestFromCopy_ReadsTheBootstrapDataOfClusterAPIK3s(t *testing.T) {
 
 // cluster-api-k3s makes a new token when the Secret is lost.
 func TestReconcile_CorrectsOnlyTheTokenThatClusterAPIK3sMadeAnew(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		arrange func(*fixture)
 		change  func(*testing.T, *corev1.Secret)

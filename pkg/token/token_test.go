@@ -39,6 +39,7 @@ func TestToken_ShowsNothing(t *testing.T) {
 }
 
 func TestLookup(t *testing.T) {
+	t.Parallel()
 	ctx := context.Background()
 	cluster := envtest.Cluster(env.Namespace(t), "c")
 	key := client.ObjectKeyFromObject(cluster)

@@ -17,6 +17,8 @@ import (
 	"syscall"
 
 	"github.com/capk3s/capk3s/test/environment"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 func main() {
@@ -27,7 +29,7 @@ func main() {
 }
 
 func run(args []string) error {
-	cache, err := environment.CacheDir()
+	cache, err := programs.CacheDir()
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/capk3s/capk3s/test/environment"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // greeting explains the shell and starts it; the shell's own files aren't read,
@@ -26,7 +28,7 @@ PS1='demo \w \$ '
 
 // shell opens a shell in the environment of a demo that runs.
 func shell(pidFile string) error {
-	cache, err := environment.CacheDir()
+	cache, err := programs.CacheDir()
 	if err != nil {
 		return err
 	}

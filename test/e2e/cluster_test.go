@@ -25,6 +25,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/environment"
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 const (
@@ -64,9 +66,8 @@ func newCluster(t testing.TB, name string, servers, workers int32) *cluster {
 // done in the namespace before.
 func newClusterAt(t testing.TB, at *environment.Management, name, version string, servers, workers int32, before ...func(*cluster)) *cluster {
 	t.Helper()
-	// go test takes the result of an earlier run while what a test asks the environment for is the same. It doesn't see
-	// the programs that the environment runs.
-	_ = os.Getenv("E2E_CHECKSUM")
+	// The management cluster was started in TestMain, where Go's test cache does not record the use of binaries.
+	programs.Require(t, "capk3s-manager")
 	ctx := context.Background()
 	c := &cluster{t: t, at: at, namespace: "e2e-" + name, name: name, version: version}
 	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})

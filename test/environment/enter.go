@@ -15,9 +15,10 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
-	"strings"
 	"sync/atomic"
 	"syscall"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // stageVariable tells a program how far into the environment it is.
@@ -102,7 +103,7 @@ func here() *Env {
 
 // open starts the environment's init in new namespaces and waits for it.
 func open(s settings) (int, error) {
-	if err := checkPrograms(); err != nil {
+	if err := CheckPrograms(); err != nil {
 		return 0, err
 	}
 	if _, err := find(s.pidFile); err == nil {
@@ -152,17 +153,15 @@ func explain(err error) error {
 	return fmt.Errorf("opening namespaces: %w", err)
 }
 
-func checkPrograms() error {
-	var missing []string
-	for _, program := range []string{"ip", "bwrap", "nsenter", "setsid", "cloud-init"} {
-		if _, err := exec.LookPath(program); err != nil {
-			missing = append(missing, program)
+// CheckPrograms returns an error unless the system programs that [Enter] needs, and the named binaries of the cache,
+// are present.
+func CheckPrograms(binaries ...string) error {
+	for _, name := range binaries {
+		if _, err := programs.Find(name); err != nil {
+			return err
 		}
 	}
-	if len(missing) > 0 {
-		return fmt.Errorf("missing on this machine: %s; \"make deps\" says how to get them", strings.Join(missing, ", "))
-	}
-	return nil
+	return programs.Installed("ip", "bwrap", "nsenter", "setsid", "cloud-init")
 }
 
 // wait passes signals on to the process until it ends, and returns its exit

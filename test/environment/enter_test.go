@@ -12,11 +12,14 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 var current *Env
 
 func TestMain(m *testing.M) {
+	programs.SkipAll(CheckPrograms("sandbox-manager"))
 	current = Enter(PIDFile(os.Getenv("ENVIRONMENT_TEST_PIDFILE")))
 	os.Exit(m.Run())
 }

@@ -23,6 +23,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 	"github.com/capk3s/capk3s/test/sandbox/machine"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // ManagementOptions say what a management cluster is to be like.
@@ -229,7 +231,7 @@ func (m *Management) writeKubeconfig(user, group string) (string, error) {
 
 // start runs a test program under the given name and waits until it is ready.
 func (m *Management) start(ctx context.Context, name, program string, env, args []string, ready func(context.Context) error) (*Process, error) {
-	path, err := Program(program)
+	path, err := programs.Find(program)
 	if err != nil {
 		return nil, err
 	}

@@ -20,13 +20,15 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // Pods is the part of Subnet that pods get their addresses from.
 var Pods = netip.MustParsePrefix("10.213.254.0/24")
 
-// programs are the test programs that stand for images.
-var programs = map[string]string{operatorImage: "capk3s-manager"}
+// imagePrograms are the test programs that stand for images.
+var imagePrograms = map[string]string{operatorImage: "capk3s-manager"}
 
 // secretsFolder is where a pod finds the credentials of its service account.
 const secretsFolder = "/var/run/secrets/kubernetes.io/serviceaccount"
@@ -98,11 +100,11 @@ func (m *Management) programOf(container *corev1.Container) (string, error) {
 		return path, nil
 	}
 	image, _, _ := strings.Cut(container.Image, ":")
-	name, found := programs[image]
+	name, found := imagePrograms[image]
 	if !found || len(container.Command) > 0 {
 		return "", fmt.Errorf("there is no program for image %s with command %q", container.Image, container.Command)
 	}
-	return Program(name)
+	return programs.Find(name)
 }
 
 // podEnvironment is what a kubelet sets for a container, as NAME=VALUE.

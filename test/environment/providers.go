@@ -24,11 +24,13 @@ import (
 	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/hack/release"
 	"github.com/capk3s/capk3s/test/clusterapik3s"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // run runs a test program to its end, as the management cluster's administrator.
 func (m *Management) run(ctx context.Context, stdin []byte, name string, args ...string) ([]byte, error) {
-	path, err := Program(name)
+	path, err := programs.Find(name)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +55,7 @@ func (m *Management) output(cmd *exec.Cmd) ([]byte, error) {
 func (m *Management) Shell(ctx context.Context, commands string) (string, error) {
 	folders := ""
 	for _, name := range []string{"kubectl", "clusterctl"} {
-		path, err := Program(name)
+		path, err := programs.Find(name)
 		if err != nil {
 			return "", err
 		}
@@ -141,7 +143,7 @@ func (m *Management) writeClusterctlConfig(core, repository string) error {
 
 // manifest finds the one file in the cache that matches the pattern.
 func manifest(pattern string) (string, error) {
-	cache, err := CacheDir()
+	cache, err := programs.CacheDir()
 	if err != nil {
 		return "", err
 	}

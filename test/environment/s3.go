@@ -8,6 +8,8 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // S3Bucket is the bucket that each object store has.
@@ -29,7 +31,7 @@ type S3 struct {
 
 // StartS3 starts an object store on a port of the environment's bridge.
 func (w *Env) StartS3(ctx context.Context, port int, secure bool) (*S3, error) {
-	path, err := Program("s3-server")
+	path, err := programs.Find("s3-server")
 	if err != nil {
 		return nil, err
 	}

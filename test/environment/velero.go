@@ -9,6 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // veleroNamespace holds Velero's objects.
@@ -64,7 +66,7 @@ func (m *Management) StartVelero(ctx context.Context) (*Process, error) {
 	if err := m.Apply(ctx, fmt.Appendf(nil, veleroObjects, folder)); err != nil {
 		return nil, err
 	}
-	plugin, err := Program("velero-plugins/velero-plugin-folder")
+	plugin, err := programs.Find("velero-plugins/velero-plugin-folder")
 	if err != nil {
 		return nil, err
 	}

@@ -5,7 +5,8 @@
 //
 //	func TestMain(m *testing.M) { envtest.Main(m, &env) }
 //
-// The programs are looked for in $KUBEBUILDER_ASSETS, then in $CAPK3S_CACHE/bin.
+// The API server starts when a test first calls [Env.Namespace] or [Env.Require], so the other tests of the package run
+// without it. Package programs finds the binaries.
 package envtest
 
 import (
@@ -18,6 +19,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -37,12 +39,13 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/hack/checkout"
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // startTimeout is generous: several packages start their servers at once on few cores.
 const startTimeout = 3 * time.Minute
 
-// Env is a running kube-apiserver.
+// Env is a kube-apiserver. Its fields, except Scheme, are nil until it has started.
 type Env struct {
 	// Config is an administrator's access to the API server.
 	Config *rest.Config
@@ -59,6 +62,12 @@ type Env struct {
 	envtest    *envtest.Environment
 	conversion *httptest.Server
 	guard      *guard
+
+	controllerManager controllerManager
+
+	options  options
+	once     sync.Once
+	startErr error
 }
 
 // Option changes how the environment starts.
@@ -86,26 +95,22 @@ func WithCRDs(crds ...*apiextensionsv1.CustomResourceDefinition) Option {
 	return func(o *options) { o.crds = append(o.crds, crds...) }
 }
 
-// Main starts an environment, stores it in env, runs the tests and ends the process with their exit code. Nothing
-// it started outlives the process.
+// Main stores an environment in env, runs the tests and ends the process with their exit code. Nothing that the
+// environment started outlives the process.
 func Main(m *testing.M, env **Env, opts ...Option) {
-	started, err := Start(opts...)
-	if err != nil {
-		fmt.Fprintf(os.Stderr, "starting the test environment: %v\n", err)
-		os.Exit(1)
-	}
-	*env = started
+	e := newEnv(opts)
+	*env = e
 
 	interrupts := make(chan os.Signal, 1)
 	signal.Notify(interrupts, os.Interrupt, syscall.SIGTERM)
 	go func() {
 		<-interrupts
-		_ = started.Stop()
+		_ = e.Stop()
 		os.Exit(130)
 	}()
 
 	code := m.Run()
-	if err := started.Stop(); err != nil {
+	if err := e.Stop(); err != nil {
 		fmt.Fprintf(os.Stderr, "stopping the test environment: %v\n", err)
 	}
 	os.Exit(code)
@@ -113,43 +118,77 @@ func Main(m *testing.M, env **Env, opts ...Option) {
 
 // Start starts an environment; the caller stops it. Tests use Main.
 func Start(opts ...Option) (*Env, error) {
-	var o options
+	e := newEnv(opts)
+	if err := e.ensureStarted(); err != nil {
+		return nil, err
+	}
+	return e, nil
+}
+
+func newEnv(opts []Option) *Env {
+	e := &Env{Scheme: scheme()}
 	for _, opt := range opts {
-		opt(&o)
+		opt(&e.options)
 	}
-	bin, err := ProgramDir("etcd", "kube-apiserver")
+	return e
+}
+
+// Require starts the API server unless it is running. Without the binaries it skips or fails the test; see
+// [programs.Skip].
+func (e *Env) Require(t testing.TB) {
+	t.Helper()
+	programs.Require(t, "etcd")
+	programs.Require(t, "kube-apiserver")
+	require.NoError(t, e.ensureStarted(), "starting the test environment")
+}
+
+func (e *Env) ensureStarted() error {
+	e.once.Do(func() {
+		if err := e.start(); err != nil {
+			e.startErr = errors.Join(err, e.stop())
+		}
+	})
+	return e.startErr
+}
+
+func (e *Env) start() error {
+	etcd, err := programs.Find("etcd")
 	if err != nil {
-		return nil, err
+		return err
 	}
-	crds, err := customResources(o)
+	apiServer, err := programs.Find("kube-apiserver")
 	if err != nil {
-		return nil, err
+		return err
 	}
-	environment := &envtest.Environment{
-		BinaryAssetsDirectory:    bin,
-		ControlPlaneStartTimeout: startTimeout,
+	crds, err := customResources(e.options)
+	if err != nil {
+		return err
 	}
+	environment := &envtest.Environment{BinaryAssetsDirectory: filepath.Dir(apiServer), ControlPlaneStartTimeout: startTimeout}
+	environment.ControlPlane.APIServer = &envtest.APIServer{Path: apiServer}
 	// An etcd that doesn't wait for the disk is faster, and the data ends with the test anyway.
-	environment.ControlPlane.Etcd = &envtest.Etcd{}
+	environment.ControlPlane.Etcd = &envtest.Etcd{Path: etcd}
 	environment.ControlPlane.Etcd.Configure().Append("unsafe-no-fsync", "true")
-	config, err := startOnOneProcessor(environment)
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("starting kube-apiserver: %w", err), environment.Stop())
+	e.envtest, e.conversion = environment, serveConversion(crds)
+	if e.Config, err = startOnOneProcessor(environment); err != nil {
+		return fmt.Errorf("starting kube-apiserver: %w", err)
 	}
-	env := &Env{Config: config, Scheme: scheme(), KubeConfig: environment.KubeConfig, envtest: environment, conversion: serveConversion(crds)}
-	env.Config.QPS = -1
-	if env.guard, err = newGuard(); err != nil {
-		return nil, errors.Join(err, environment.Stop())
+	e.Config.QPS, e.KubeConfig = -1, environment.KubeConfig
+	pids, err := childrenRunning(etcd, apiServer)
+	if err != nil {
+		return err
+	}
+	if e.guard, err = newGuard(pids...); err != nil {
+		return err
 	}
 	// Left to the environment, it would take the conversion away, since the older versions' types aren't in the scheme.
-	if _, err := envtest.InstallCRDs(config, envtest.CRDInstallOptions{CRDs: crds, MaxTime: startTimeout}); err != nil {
-		return nil, errors.Join(fmt.Errorf("installing the custom resource definitions: %w", err), env.Stop())
+	if _, err := envtest.InstallCRDs(e.Config, envtest.CRDInstallOptions{CRDs: crds, MaxTime: startTimeout}); err != nil {
+		return fmt.Errorf("installing the custom resource definitions: %w", err)
 	}
-	env.Client, err = client.NewWithWatch(env.Config, client.Options{Scheme: env.Scheme})
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("creating a client: %w", err), env.Stop())
+	if e.Client, err = client.NewWithWatch(e.Config, client.Options{Scheme: e.Scheme}); err != nil {
+		return fmt.Errorf("creating a client: %w", err)
 	}
-	return env, nil
+	return nil
 }
 
 // startOnOneProcessor starts the programs such that they use one processor each: they need less time for that, and
@@ -170,21 +209,30 @@ func startOnOneProcessor(environment *envtest.Environment) (*rest.Config, error)
 	return environment.Start()
 }
 
-// Binaries is the folder of the programs, kubectl among them.
-func (e *Env) Binaries() string { return e.envtest.BinaryAssetsDirectory }
-
-// Stop ends the processes of the environment.
+// Stop ends the processes of the environment, if it has started. It cannot be started afterwards.
 func (e *Env) Stop() error {
+	e.once.Do(func() { e.startErr = errors.New("the test environment was stopped") })
+	if e.startErr != nil {
+		return nil
+	}
+	return e.stop()
+}
+
+func (e *Env) stop() error {
+	if e.envtest == nil {
+		return nil
+	}
 	err := e.envtest.Stop()
 	e.conversion.Close()
 	e.guard.release()
 	return err
 }
 
-// Namespace creates a namespace for one test and returns its name. Without a controller manager nothing would ever
-// remove its content, so it is left.
+// Namespace calls [Env.Require], creates a namespace for one test and returns its name. Without a controller manager
+// nothing would ever remove its content, so it is left.
 func (e *Env) Namespace(t testing.TB) string {
 	t.Helper()
+	e.Require(t)
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
 	require.NoError(t, e.Client.Create(context.Background(), namespace))
 	return namespace.Name
@@ -214,37 +262,6 @@ func scheme() *apiruntime.Scheme {
 		utilruntime.Must(add(s))
 	}
 	return s
-}
-
-// ProgramDir returns the directory that holds all the programs.
-func ProgramDir(programs ...string) (string, error) {
-	dirs := []string{os.Getenv("KUBEBUILDER_ASSETS"), cache("bin")}
-	for _, dir := range dirs {
-		if dir != "" && hasAll(dir, programs) {
-			return dir, nil
-		}
-	}
-	return "", fmt.Errorf("%s not found in $KUBEBUILDER_ASSETS or %s: run make test-binaries", strings.Join(programs, ", "), dirs[1])
-}
-
-func hasAll(dir string, programs []string) bool {
-	for _, program := range programs {
-		if _, err := os.Stat(filepath.Join(dir, program)); err != nil {
-			return false
-		}
-	}
-	return true
-}
-
-func cache(sub string) string {
-	if dir := os.Getenv("CAPK3S_CACHE"); dir != "" {
-		return filepath.Join(dir, sub)
-	}
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		dir = os.TempDir()
-	}
-	return filepath.Join(dir, "capk3s", sub)
 }
 
 // moduleDir returns where the source of a module of the build list lies.

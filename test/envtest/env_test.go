@@ -46,6 +46,7 @@ func TestCount_TellsReadsFromWrites(t *testing.T) {
 }
 
 func TestFailOn_FailsOnlyTheNthCall(t *testing.T) {
+	env.Require(t)
 	ctx := context.Background()
 	broken := errors.New("broken")
 	c := envtest.FailOn(env.Client, envtest.List, 2, broken)

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -19,12 +20,6 @@ type guard struct {
 }
 
 func newGuard(pids ...int) (*guard, error) {
-	if len(pids) == 0 {
-		var err error
-		if pids, err = children(); err != nil {
-			return nil, err
-		}
-	}
 	args := []string{"-c", `cat >/dev/null; kill -KILL "$@"`, "guard"}
 	for _, pid := range pids {
 		args = append(args, strconv.Itoa(pid))
@@ -51,8 +46,9 @@ func (g *guard) release() {
 	_ = g.input.Close()
 }
 
-// children returns the processes that this process started and that still run.
-func children() ([]int, error) {
+// childrenRunning returns the child processes that run one of the binaries. Parallel tests may have other children,
+// whose process IDs are soon reused.
+func childrenRunning(binaries ...string) ([]int, error) {
 	lists, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/children", os.Getpid()))
 	if err != nil {
 		return nil, fmt.Errorf("listing child processes: %w", err)
@@ -68,7 +64,10 @@ func children() ([]int, error) {
 			if err != nil {
 				return nil, fmt.Errorf("reading %s: %w", list, err)
 			}
-			pids = append(pids, pid)
+			cmdline, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid)) // Empty if the child has ended.
+			if binary, _, _ := strings.Cut(string(cmdline), "\x00"); slices.Contains(binaries, binary) {
+				pids = append(pids, pid)
+			}
 		}
 	}
 	return pids, nil

@@ -23,7 +23,7 @@ import (
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
-	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 const (
@@ -71,7 +71,7 @@ func (u usage) add(other usage) usage {
 
 // newManager prepares a manager as it is released, but for leader election and its certificate.
 func (f *fleet) newManager(name, program string, args ...string) (*manager, error) {
-	programs, err := envtest.ProgramDir(program)
+	path, err := programs.Find(program)
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +83,7 @@ func (f *fleet) newManager(name, program string, args ...string) (*manager, erro
 	if err != nil {
 		return nil, fmt.Errorf("reading the address of the API server: %w", err)
 	}
-	m := &manager{name: name, program: filepath.Join(programs, program), log: log, api: cmp.Or(api.Host, f.env.Config.Host)}
+	m := &manager{name: name, program: path, log: log, api: cmp.Or(api.Host, f.env.Config.Host)}
 	var webhook string
 	for _, address := range []*string{&m.health, &m.diagnostics, &webhook} {
 		if *address, err = freeAddress(); err != nil {

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"os"
 	"testing"
 	"time"
 
@@ -12,7 +11,6 @@ import (
 
 // A hundred clusters at rest cost the management cluster nothing, though all their objects are reconciled once.
 func TestK3s_WritesNothingAtRest(t *testing.T) {
-	_ = os.Getenv("E2E_CHECKSUM") // What this test found of other programs isn't kept for these.
 	f, err := startFleet(t.Context(), k3sProvider, options{clusters: 100, created: 1, servers: 1, rest: 30 * time.Second, logs: t.TempDir()})
 	if f != nil {
 		t.Cleanup(func() { require.NoError(t, f.stop()) })

@@ -61,8 +61,10 @@ func local(path string) string { return "https://127.0.0.1:6443" + path }
 
 func (s *Server) anonymous() Caller { return Caller{Dial: s.Dial} }
 func (s *Server) asServer() Caller  { return Caller{Dial: s.Dial, User: "server", Password: Password} }
-func (s *Server) asNode() Caller    { return Caller{Dial: s.Dial, User: "node", Password: Password} }
-func (s *Server) asWrong() Caller   { return Caller{Dial: s.Dial, User: "server", Password: "wrong"} }
+
+func (s *Server) asNode() Caller { return Caller{Dial: s.Dial, User: "node", Password: Password} }
+
+func (s *Server) asWrong() Caller { return Caller{Dial: s.Dial, User: "server", Password: "wrong"} }
 
 // withCertificate is a caller with a client certificate from one of the server's CAs.
 func (s *Server) withCertificate(t *testing.T, ca, organization string) Caller {

@@ -51,6 +51,7 @@ floating-network-id = 00000000-0000-0000-0000-000000000000
 
 // The command that a server runs makes the Secret that the cloud controller manager reads, also a second time.
 func TestTemplates_CloudControllersGetTheirCredentials(t *testing.T) {
+	t.Parallel()
 	const folder = "/etc/cloud-controller-manager"
 	for name, want := range map[string]struct {
 		secret string

@@ -15,6 +15,8 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/test/envtest"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // onServer marks the commands of a page that run on a K3s server. What the emulator has there, the conformance suite
@@ -24,6 +26,7 @@ const onServer = "# on a server"
 // The commands in the page about the join token run as they stand there, one after the other, in a namespace with a cluster
 // named example. What they delete or need besides is what the page tells of.
 func TestDocs_CommandsForTheTokenRun(t *testing.T) {
+	t.Parallel()
 	ctx := context.Background()
 	cluster := envtest.Cluster(env.Namespace(t), "example")
 	env.Create(t, cluster, envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Name = "example-control-plane" }))
@@ -58,6 +61,7 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 
 // The commands that scale, upgrade and roll out run on a cluster as their page has it.
 func TestDocs_CommandsThatChangeAClusterRun(t *testing.T) {
+	t.Parallel()
 	for page, tt := range map[string]struct{ controlPlane, from, to string }{
 		"quick-start.md": {"example-control-plane", "v1.35.1+k3s1", "v1.36.3+k3s1"},
 		"operations.md":  {"my-cluster-control-plane", "v1.34.2+k3s1", "v1.35.1+k3s1"},
@@ -101,14 +105,21 @@ func shellBlocks(t *testing.T, path string) []string {
 
 func runShell(t *testing.T, namespace, directory, command string) string {
 	t.Helper()
+	env.Require(t)
 	kubeconfig := filepath.Join(directory, "kubeconfig")
 	require.NoError(t, os.WriteFile(kubeconfig, env.KubeConfig, 0o600))
 	shell := exec.Command("bash", "-eu", "-o", "pipefail", "-c", `kubectl() { command kubectl --namespace="$NAMESPACE" "$@"; }; `+command)
 	shell.Dir = directory
 	shell.Env = append(os.Environ(), "KUBECONFIG="+kubeconfig, "KUBECACHEDIR="+directory, "NAMESPACE="+namespace,
 		"TOKEN=0123456789abcdef", "AGENT_TOKEN=fedcba9876543210",
-		"PATH="+env.Binaries()+":"+os.Getenv("PATH"))
+		pathWith(t, "kubectl"))
 	output, err := shell.CombinedOutput()
 	require.NoErrorf(t, err, "%s\n%s", command, output)
 	return string(output)
+}
+
+// pathWith returns a PATH variable on which a shell finds the test binary.
+func pathWith(t *testing.T, program string) string {
+	t.Helper()
+	return "PATH=" + filepath.Dir(programs.Require(t, program)) + ":" + os.Getenv("PATH")
 }

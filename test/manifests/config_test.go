@@ -243,6 +243,7 @@ var datastoreConfigCases = []configCase{
 }
 
 func TestConfig_DatastoreIsCheckedOnCreate(t *testing.T) {
+	t.Parallel()
 	for _, k := range kinds {
 		namespace := env.Namespace(t)
 		for _, c := range datastoreConfigCases {
@@ -294,6 +295,7 @@ func dns(services []string, address string) func(*bootstrapv1.KThreesConfigSpec)
 }
 
 func TestConfig_IsCheckedOnCreateAndUpdate(t *testing.T) {
+	t.Parallel()
 	for _, k := range kinds {
 		namespace := env.Namespace(t)
 		for _, c := range configCases {

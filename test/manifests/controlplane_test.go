@@ -137,6 +137,7 @@ func extraDatastore(c *controlplanev1.KThreesControlPlane) {
 }
 
 func TestControlPlane_IsCheckedOnCreateAndUpdate(t *testing.T) {
+	t.Parallel()
 	namespace := env.Namespace(t)
 	for _, c := range controlPlaneCases {
 		t.Run(c.name, func(t *testing.T) {
@@ -203,6 +204,7 @@ var templateCases = []struct {
 }
 
 func TestControlPlaneTemplate_IsCheckedOnCreateAndUpdate(t *testing.T) {
+	t.Parallel()
 	namespace := env.Namespace(t)
 	for _, c := range templateCases {
 		t.Run(c.name, func(t *testing.T) {
@@ -219,6 +221,7 @@ func TestControlPlaneTemplate_IsCheckedOnCreateAndUpdate(t *testing.T) {
 var configTemplateRefusal = refusal{"spec.template", "a name of its own"}
 
 func TestConfigTemplate_RefusesOneNodeNameForAll(t *testing.T) {
+	t.Parallel()
 	template := kinds[1]
 	obj := template.object(env.Namespace(t))
 	template.config(obj).AgentConfig.NodeName = "worker"
@@ -228,6 +231,7 @@ func TestConfigTemplate_RefusesOneNodeNameForAll(t *testing.T) {
 }
 
 func TestControlPlane_DefaultsToOneReplica(t *testing.T) {
+	t.Parallel()
 	obj := controlPlane(env.Namespace(t))
 	obj.Spec.Replicas = nil
 	require.NoError(t, env.Client.Create(context.Background(), obj))
@@ -252,6 +256,7 @@ var scaleCases = []struct {
 }
 
 func TestControlPlane_IsCheckedOnScale(t *testing.T) {
+	t.Parallel()
 	namespace := env.Namespace(t)
 	for _, c := range scaleCases {
 		t.Run(c.name, func(t *testing.T) {
@@ -294,6 +299,7 @@ var datastoreCases = []struct {
 func nothing(*controlplanev1.KThreesControlPlane) {}
 
 func TestControlPlane_KeepsItsDatastore(t *testing.T) {
+	t.Parallel()
 	namespace := env.Namespace(t)
 	for _, c := range datastoreCases {
 		t.Run(c.name, func(t *testing.T) {

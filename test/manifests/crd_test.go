@@ -160,6 +160,7 @@ func stored(crd *apiextensionsv1.CustomResourceDefinition) *apiextensionsv1.Cust
 
 func getCRD(t *testing.T, kind string) *apiextensionsv1.CustomResourceDefinition {
 	t.Helper()
+	env.Require(t)
 	crd := &apiextensionsv1.CustomResourceDefinition{}
 	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKey{Name: crds[kind].name}, crd))
 	return crd

@@ -97,6 +97,7 @@ func criticalRefusal(field string) refusal {
 }
 
 func TestControlPlane_KeepsItsCriticalSettings(t *testing.T) {
+	t.Parallel()
 	absent := func(*bootstrapv1.ServerConfig) {}
 	namespace := env.Namespace(t)
 	for _, c := range criticalCases {
@@ -130,6 +131,7 @@ func TestControlPlane_KeepsItsCriticalSettings(t *testing.T) {
 // The profile encrypts Secrets unless the spec says otherwise, so it can come to a cluster only together with a word
 // on that.
 func TestControlPlane_ProfileKeepsTheEncryption(t *testing.T) {
+	t.Parallel()
 	namespace := env.Namespace(t)
 	type spec struct {
 		profile bootstrapv1.Profile
@@ -162,6 +164,7 @@ func TestControlPlane_ProfileKeepsTheEncryption(t *testing.T) {
 }
 
 func TestControlPlane_OtherSettingsMayChange(t *testing.T) {
+	t.Parallel()
 	obj := controlPlane(env.Namespace(t))
 	require.NoError(t, env.Client.Create(context.Background(), obj))
 	obj.Spec.KThreesConfigSpec.ServerConfig.TLSSan = []string{"api.example.org"}

@@ -15,6 +15,7 @@ import (
 // Cluster API's docker provider carries out a cloud-config itself, and of a file that is compressed and in base64 it
 // undoes only the latter.
 func TestTemplates_DockerMachinesGetFilesThatNeedNoUnpacking(t *testing.T) {
+	t.Parallel()
 	cluster := runningCluster(t)
 	for kind, unpacks := range map[string]bool{"DockerMachine": false, "DevMachine": false, "VSphereMachine": true} {
 		_, data := bootstrap(t, cluster, strings.ToLower(kind), bootstrapv1.KThreesConfigSpec{}, func(machine *clusterv1.Machine) {

@@ -12,6 +12,7 @@ import (
 
 // The Dockerfile copies everything that .dockerignore lets through.
 func TestDockerignore_LetsThroughWhatTheProgramIsBuiltFrom(t *testing.T) {
+	t.Parallel()
 	var patterns []string
 	for _, line := range readLines(t, "../../.dockerignore") {
 		if pattern, ok := strings.CutPrefix(line, "!"); ok {

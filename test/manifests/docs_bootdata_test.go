@@ -28,6 +28,8 @@ import (
 // What the API server can't judge, such as K3s' registries file, the bootstrap provider does: it makes data of every
 // configuration in the documentation, unless that names a Secret which the page doesn't show.
 func TestDocs_ConfigsBecomeBootstrapData(t *testing.T) {
+	t.Parallel()
+	env.Require(t)
 	made := 0
 	for _, page := range pages(t) {
 		for _, b := range blocksOf(t, page) {

@@ -17,6 +17,8 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/hack/release"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // foreignKinds are those of programs that aren't Cluster API's, which the API server doesn't know, and those that
@@ -90,7 +92,7 @@ func requireProviders(t *testing.T, config string) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "clusterctl.yaml")
 	require.NoError(t, os.WriteFile(path, []byte(config), 0o600))
-	known := string(outputOf(t, exec.Command(clusterctl(), "config", "repositories", "--config", path)))
+	known := string(outputOf(t, exec.Command(programs.Require(t, "clusterctl"), "config", "repositories", "--config", path)))
 	assert.Regexp(t, `(?m)^k3s +BootstrapProvider +https://\S+/ +`+release.BootstrapComponents, known)
 	assert.Regexp(t, `(?m)^k3s +ControlPlaneProvider +https://\S+/ +`+release.ControlPlaneComponents, known)
 }
@@ -100,7 +102,7 @@ var generation = regexp.MustCompile(`(?m)^clusterctl generate cluster [^|>\n]+`)
 
 // The commands run as they stand there, where the templates of a release are.
 func TestDocs_ClusterctlGeneratesWhatIsAccepted(t *testing.T) {
-	variables := []string{"PATH=" + env.Binaries() + ":" + os.Getenv("PATH"), "XDG_CONFIG_HOME=" + templateRepositories(t)}
+	variables := []string{pathWith(t, "clusterctl"), "XDG_CONFIG_HOME=" + templateRepositories(t)}
 	for name, value := range templateVariables {
 		variables = append(variables, name+"="+value)
 	}

@@ -17,6 +17,7 @@ import (
 
 // The policy for tenants refuses the kubeconfig of a cluster, and nothing else, and nobody else.
 func TestDocs_ThePolicyKeepsTenantsFromKubeconfigs(t *testing.T) {
+	env.Require(t)
 	ctx := context.Background()
 	for _, b := range blocksOf(t, "../../docs/operations.md") {
 		if strings.Contains(b.text, "ValidatingAdmissionPolicy") {

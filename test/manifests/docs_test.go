@@ -114,6 +114,8 @@ func constantsOf(t *testing.T, path string) []string {
 
 // The API server checks the samples as it would check a user's, unknown fields included.
 func TestSamples_AreAcceptedByTheAPIServer(t *testing.T) {
+	t.Parallel()
+	env.Require(t)
 	strict := client.WithFieldValidation(env.Client, "Strict")
 	paths, err := filepath.Glob("../../docs/samples/*.yaml")
 	require.NoError(t, err)

@@ -42,6 +42,7 @@ var extraConfigCases = []struct {
 }
 
 func TestExtraConfig_RefusedKeysSayWhatToWriteInstead(t *testing.T) {
+	t.Parallel()
 	for _, k := range kinds {
 		namespace := env.Namespace(t)
 		for _, c := range extraConfigCases {
@@ -65,6 +66,7 @@ func TestExtraConfig_RefusedKeysSayWhatToWriteInstead(t *testing.T) {
 
 // Every key is tried at once: the API server lists all that is wrong.
 func TestExtraConfig_RefusesWhatHasAnotherPlace(t *testing.T) {
+	t.Parallel()
 	for _, k := range kinds {
 		namespace := env.Namespace(t)
 		for _, parent := range []string{"serverConfig", "agentConfig"} {
@@ -91,6 +93,7 @@ func TestExtraConfig_RefusesWhatHasAnotherPlace(t *testing.T) {
 }
 
 func TestExtraConfig_KeepsOtherKeysAsTheyAre(t *testing.T) {
+	t.Parallel()
 	extra := bootstrapv1.ExtraConfig{
 		"pause-image":         apiextensionsv1.JSON{Raw: []byte(`"registry.example.org/pause:1"`)},
 		"etcd-s3":             apiextensionsv1.JSON{Raw: []byte(`true`)},

@@ -63,6 +63,7 @@ func TestManifests_FollowTheContractOfClusterctl(t *testing.T) {
 // The real API server checks the objects, and that pods as the Deployment makes them are allowed where Pod Security
 // Admission enforces the restricted standard.
 func TestManifests_AreAcceptedByTheAPIServer(t *testing.T) {
+	env.Require(t)
 	ctx := context.Background()
 	strict := client.WithFieldValidation(env.Client, metav1.FieldValidationStrict)
 	for _, provider := range providers {
@@ -151,6 +152,7 @@ func TestManifests_TheWebhookHasTheNamesOfClusterAPIK3s(t *testing.T) {
 
 // GitOps tools delete nothing if they don't prune, and cert-manager has written into the webhooks.
 func TestManifests_TakeTheWebhooksOfClusterAPIK3sAway(t *testing.T) {
+	env.Require(t)
 	ctx := context.Background()
 	for _, kind := range []string{"Mutating", "Validating"} {
 		t.Run(kind, func(t *testing.T) {

@@ -2,7 +2,6 @@ package manifests
 
 import (
 	"os/exec"
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -11,6 +10,8 @@ import (
 	k8slabels "k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // podMonitor is what of a PodMonitor decides from where Prometheus reads.
@@ -26,7 +27,7 @@ type podMonitor struct {
 func TestMonitoring_ReadsTheMetricsOfBothProviders(t *testing.T) {
 	monitor, namespace := podMonitor{}, env.Namespace(t)
 	strict := client.WithFieldValidation(env.Client, "Strict")
-	kubectl := exec.Command(filepath.Join(env.Binaries(), "kubectl"), "kustomize", "../../config/monitoring")
+	kubectl := exec.Command(programs.Require(t, "kubectl"), "kustomize", "../../config/monitoring")
 	for _, obj := range decode(t, outputOf(t, kubectl)) {
 		switch {
 		case obj.GetKind() == "PodMonitor":

@@ -19,6 +19,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // flavour is what a template must make of its infrastructure: docs/templates.md has the same in a table.
@@ -185,12 +187,10 @@ func generate(t *testing.T, namespace, file string) []*unstructured.Unstructured
 	content, err := yaml.Marshal(templateVariables)
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(config, content, 0o600))
-	return decode(t, outputOf(t, exec.Command(clusterctl(), "generate", "cluster", "example",
+	return decode(t, outputOf(t, exec.Command(programs.Require(t, "clusterctl"), "generate", "cluster", "example",
 		"--from", filepath.Join(templatesFolder, file), "--config", config, "--target-namespace", namespace,
 		"--kubernetes-version", "v1.36.3+k3s1", "--control-plane-machine-count", "3", "--worker-machine-count", "2")))
 }
-
-func clusterctl() string { return filepath.Join(env.Binaries(), "clusterctl") }
 
 // outputOf runs a command with clusterctl, which finds no configuration but what it is given.
 func outputOf(t *testing.T, cmd *exec.Cmd, variables ...string) []byte {

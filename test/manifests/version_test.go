@@ -46,6 +46,7 @@ var versionCases = []struct {
 }
 
 func TestControlPlane_VersionGoesUpByOneMinor(t *testing.T) {
+	t.Parallel()
 	namespace := env.Namespace(t)
 	for _, c := range versionCases {
 		t.Run(c.name, func(t *testing.T) {
@@ -71,6 +72,7 @@ func TestControlPlane_VersionGoesUpByOneMinor(t *testing.T) {
 
 // No K3s has written data yet, so that a mistake can be corrected in any direction.
 func TestControlPlane_VersionIsFreeUntilTheClusterServed(t *testing.T) {
+	t.Parallel()
 	for _, version := range []string{"v1.20.1+k3s1", "v2.0.0+k3s1"} {
 		obj := controlPlane(env.Namespace(t))
 		require.NoError(t, env.Client.Create(context.Background(), obj))
@@ -82,6 +84,7 @@ func TestControlPlane_VersionIsFreeUntilTheClusterServed(t *testing.T) {
 }
 
 func TestControlPlane_MalformedVersionIsNoDowngrade(t *testing.T) {
+	t.Parallel()
 	obj := controlPlane(env.Namespace(t))
 	require.NoError(t, env.Client.Create(context.Background(), obj))
 	obj.Status.Initialization.ControlPlaneInitialized = ptr.To(true)

@@ -20,6 +20,7 @@ import (
 
 // GitOps and ClusterClasses apply the same manifests again and again: a change each time would replace machines.
 func TestVersions_ManifestsOfClusterAPIK3sAreKeptAsTheyAre(t *testing.T) {
+	t.Parallel()
 	ctx := context.Background()
 	for _, version := range []string{"v1beta1", "v1beta2"} {
 		content, err := os.ReadFile(filepath.Join(checkout.Root(), "pkg/conversion/testdata", version+".yaml"))
@@ -52,6 +53,7 @@ func TestVersions_ManifestsOfClusterAPIK3sAreKeptAsTheyAre(t *testing.T) {
 
 // What the current version refuses doesn't keep an object that has it already from being changed elsewhere.
 func TestVersions_ObjectsThatWouldBeRefusedCanBeChanged(t *testing.T) {
+	t.Parallel()
 	ctx := context.Background()
 	old := decode(t, []byte(`
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
@@ -90,6 +92,7 @@ spec:
 // Whoever rewrites a manifest for the current version may take entries out of lists at the same time: with server-side apply
 // the entries of a list with keys would stay, since the older version has the list as a whole.
 func TestVersions_AManifestThatIsRewrittenLeavesNothingBehind(t *testing.T) {
+	t.Parallel()
 	namespace := env.Namespace(t)
 	obj := &unstructured.Unstructured{}
 	apply := func(manifest string) map[string]any {
@@ -140,6 +143,7 @@ spec:
 
 // The API server removes a field in the version that it was applied in. What the others convert to must not be left empty.
 func TestVersions_TheLastSettingCanBeTakenOutOfAnOlderManifest(t *testing.T) {
+	t.Parallel()
 	ctx := context.Background()
 	for _, settings := range []string{
 		`{serverConfig: {tlsSan: [a]}}`, `{serverConfig: {disableComponents: [traefik]}}`, `{agentConfig: {nodeLabels: [a=b]}}`,

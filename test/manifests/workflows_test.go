@@ -136,6 +136,7 @@ func readYAML[T any](t *testing.T, file string) T {
 }
 
 func TestDownloadK3s_KeepsOnlyWhatHasTheChecksum(t *testing.T) {
+	t.Parallel()
 	release, program := t.TempDir(), filepath.Join(t.TempDir(), "v1.36.3+k3s1")
 	write := func(name, content string) {
 		require.NoError(t, os.WriteFile(filepath.Join(release, name), []byte(content), 0o600))

@@ -14,6 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/test/environment"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // patience is how long a command may take to print what the page says.
@@ -37,7 +39,7 @@ func TestQuickStart_WorksWithWhatTheReleaseWorkflowPublishes(t *testing.T) {
 		assert.Regexp(t, `(?m)^`+command+`.*\b`+image+"@"+digest+`$`, signed)
 	}
 
-	cache, err := environment.CacheDir()
+	cache, err := programs.CacheDir()
 	require.NoError(t, err)
 	require.NoError(t, os.Mkdir(filepath.Join(releases, "kubernetes-sigs"), 0o755))
 	require.NoError(t, os.Symlink(filepath.Join(cache, "manifests/cluster-api"), filepath.Join(releases, "kubernetes-sigs/cluster-api")))

@@ -17,7 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/capk3s/capk3s/test/environment"
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // registry is where images are pushed to. It is a registry's name, too.
@@ -25,7 +25,7 @@ const registry = "localhost:5000"
 
 func startRegistry(t *testing.T) {
 	t.Helper()
-	path, err := environment.Program("registry")
+	path, err := programs.Find("registry")
 	require.NoError(t, err)
 	require.NoError(t, exec.CommandContext(t.Context(), path, "--port=5000").Start())
 	require.Eventually(t, func() bool {

@@ -21,6 +21,7 @@ func TestMain(m *testing.M) { envtest.Main(m, &env) }
 
 // What was said once is found when nobody says it any more.
 func TestWatch_HearsWhatObjectsSaidOnce(t *testing.T) {
+	env.Require(t)
 	g := New()
 	require.NoError(t, g.Watch(t.Context(), env.Config))
 	ctx := context.Background()

@@ -79,6 +79,7 @@ func tunnel(w http.ResponseWriter, r *http.Request) {
 
 // The real curl and wget, a mirror whose certificate is of a private CA, and a proxy.
 func TestScript_DownloadsByTLSAndThroughAProxy(t *testing.T) {
+	t.Parallel()
 	certificate, key, err := cert.GenerateSelfSignedCertKey(mirrorHost, []net.IP{net.ParseIP("127.0.0.1")}, nil)
 	require.NoError(t, err)
 	tests := map[string]struct {

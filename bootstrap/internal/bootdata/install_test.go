@@ -71,6 +71,7 @@ func TestScript_InstallsFromWhereTheSpecSays(t *testing.T) {
 
 // The install script labels K3s for SELinux only if it also installs the package with the policy.
 func TestScript_LabelsWhatTheInstallScriptDoesnt(t *testing.T) {
+	t.Parallel()
 	const skip = "INSTALL_K3S_SKIP_SELINUX_RPM"
 	for name, tt := range map[string]struct {
 		environment map[string]bootstrapv1.EnvironmentValue
@@ -95,6 +96,7 @@ func TestScript_LabelsWhatTheInstallScriptDoesnt(t *testing.T) {
 
 // Without curl, wget is told of the certificate authorities by its own file.
 func TestScript_WgetTrustsTheSameAuthorities(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(Worker)
 	c.Hide("curl")
 	c.Command("wget", "[ \"$1\" != --version ] || exec echo 'GNU Wget 1.21.3 built on linux-gnu.'; cp \"$WGETRC\" /root/wgetrc; echo 'true'")
@@ -106,6 +108,7 @@ func TestScript_WgetTrustsTheSameAuthorities(t *testing.T) {
 
 // BusyBox's wget can't be told of certificate authorities, and its error would be one of TLS.
 func TestScript_AsksForCurlWhereWgetKnowsNoAuthorities(t *testing.T) {
+	t.Parallel()
 	// Debian's crashes with -T.
 	const busyBox = `case "$*" in --version) echo "wget: unrecognized option '--version'" >&2; exit 1;; *-T*) exit 139;; esac; echo true`
 	for name, tt := range map[string]struct {
@@ -137,6 +140,7 @@ func TestScript_AsksForCurlWhereWgetKnowsNoAuthorities(t *testing.T) {
 
 // A K3s that isn't the one that was asked for is no success, and neither is a script that isn't.
 func TestScript_RefusesToInstallAnythingElse(t *testing.T) {
+	t.Parallel()
 	airGapped := bootstrapv1.InstallSpec{AirGapped: ptr.To(true)}
 	tests := map[string]struct {
 		install bootstrapv1.InstallSpec
@@ -191,6 +195,7 @@ func TestScript_RefusesToInstallAnythingElse(t *testing.T) {
 }
 
 func TestScript_ExportsTheProxies(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(JoiningServer)
 	m.Proxy = bootstrapv1.ProxySpec{HTTPProxy: "http://p:1", HTTPSProxy: "http://p:2", NoProxy: []string{"203.0.113.0/24", ".example.com"}}
 	m.PreCommands = []string{"env | grep -i proxy | sort >/root/before"}
@@ -208,6 +213,7 @@ func TestScript_ExportsTheProxies(t *testing.T) {
 
 // A command may take the address from a file with a password, as the documentation does.
 func TestScript_InstallsThroughTheProxyOfACommand(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(Worker)
 	m.Proxy.HTTPSProxy = "http://p:2"
 	c.Write("/root/proxy", "export HTTPS_PROXY=http://a:b@p:2 https_proxy=http://a:b@p:2", 0o600)
@@ -236,6 +242,7 @@ func TestEnvironment_NodesReachEachOtherWithoutTheProxy(t *testing.T) {
 }
 
 func TestScript_HardensTheMachineFirst(t *testing.T) {
+	t.Parallel()
 	for _, role := range []Role{FirstServer, Worker} {
 		t.Run(string(role), func(t *testing.T) {
 			c, m := computer.New(t), testMachine(role)

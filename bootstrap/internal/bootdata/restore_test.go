@@ -34,6 +34,7 @@ func TestPlan_RestoredServerStartsFromItsSnapshotOnly(t *testing.T) {
 }
 
 func TestRestore_TakesWhatSnapshotsThereAre(t *testing.T) {
+	t.Parallel()
 	const reset = "k3s server --server= --cluster-reset --cluster-reset-restore-path="
 	unpacked := dataDir + "/server/db/unpacked/snapshot"
 	for name, tc := range map[string]struct {
@@ -66,6 +67,7 @@ func TestRestore_TakesWhatSnapshotsThereAre(t *testing.T) {
 
 // An interrupted K3s ends well, too, and with what it leaves the next start would begin a new, empty cluster.
 func TestRestore_IsRepeatedUntilItIsComplete(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(RestoredServer)
 	m.Snapshot = "s"
 	write(t, c, m)
@@ -88,6 +90,7 @@ func TestRestore_IsRepeatedUntilItIsComplete(t *testing.T) {
 }
 
 func TestRestore_WaitsWhileAnotherServerAnswers(t *testing.T) {
+	t.Parallel()
 	for _, program := range []string{"curl", "wget"} {
 		c, m := computer.New(t), testMachine(RestoredServer)
 		m.Snapshot = "s"
@@ -115,6 +118,7 @@ func TestRestore_WaitsWhileAnotherServerAnswers(t *testing.T) {
 
 // K3s' unit has the proxy as a command of the user's exported it; the spec names it without the password.
 func TestRestore_KeepsTheProxyOfTheUnit(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(RestoredServer)
 	m.Snapshot = "s"
 	m.Proxy.HTTPSProxy = "http://proxy:3128"
@@ -129,6 +133,7 @@ func TestRestore_KeepsTheProxyOfTheUnit(t *testing.T) {
 
 // Later it is a server like the others: without its data it joins them.
 func TestScript_ForgetsTheSnapshotOnceK3sRuns(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(RestoredServer)
 	m.Snapshot, m.PostCommands = "s", []string{"test ! -e /etc/cluster-api/k3s/restore.sh"}
 	log, err := bootstrap(t, c, m)
@@ -140,6 +145,7 @@ func TestScript_ForgetsTheSnapshotOnceK3sRuns(t *testing.T) {
 }
 
 func TestScript_RestoresNothingWithoutSystemd(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(RestoredServer)
 	c.Hide("systemctl")
 	m.Snapshot = "s"

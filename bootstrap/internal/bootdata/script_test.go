@@ -11,6 +11,7 @@ import (
 
 // Whatever fails: no computer.Sentinel, a status that isn't zero, and a line in the log that says what it was.
 func TestScript_FailureIsVisible(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct {
 		prepare func(*computer.Computer, *Machine)
 		want    string
@@ -101,6 +102,7 @@ func TestScript_FailureIsVisible(t *testing.T) {
 }
 
 func TestScript_GoesOnAfterAFailureThatIsIgnored(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(Worker)
 	m.IgnoreFailures = true
 	m.PreCommands = []string{"WORD=set; false", `echo "$WORD" >/root/before`}
@@ -115,6 +117,7 @@ func TestScript_GoesOnAfterAFailureThatIsIgnored(t *testing.T) {
 }
 
 func TestScript_SettingsOfACommandEndWithIt(t *testing.T) {
+	t.Parallel()
 	for _, command := range []string{
 		"set -f", "set -eu", "set -C", "IFS=,", "set -a; IFS=,", "set -- a b", "umask 777", "trap 'exit 0' EXIT",
 		"mkdir() { false; }", "alias mkdir=false", "readonly boot_try=10", "cd $(mktemp -d) && rmdir $PWD",
@@ -132,6 +135,7 @@ func TestScript_SettingsOfACommandEndWithIt(t *testing.T) {
 }
 
 func TestScript_ExportsOfACommandLast(t *testing.T) {
+	t.Parallel()
 	for _, shell := range []string{"/bin/sh", "bash --posix"} {
 		t.Run(shell, func(t *testing.T) {
 			c, m := computer.New(t), testMachine(Worker)
@@ -152,6 +156,7 @@ func TestScript_ExportsOfACommandLast(t *testing.T) {
 
 // OpenRC says that a service runs as soon as its process does; whether K3s is up is asked of its own API.
 func TestScript_OpenRC(t *testing.T) {
+	t.Parallel()
 	for role, want := range map[Role]struct{ service, kubeconfig string }{
 		JoiningServer: {"k3s", "/var/lib/rancher/k3s/server/cred/admin.kubeconfig"},
 		Worker:        {"k3s-agent", "/var/lib/rancher/k3s/agent/kubelet.kubeconfig"},
@@ -173,6 +178,7 @@ func TestScript_OpenRC(t *testing.T) {
 
 // What a reboot relies on is on the disk before.
 func TestScript_SurvivesAPowerLoss(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(Worker)
 	c.Command("sync", `for file in /var/lib/cloud/scripts/per-boot/k3s-bootstrap /root/installed /etc/cluster-api/k3s/started; do
 	test ! -e "$file" || echo "${file##*/}"
@@ -184,6 +190,7 @@ done >>/root/synced; echo >>/root/synced`)
 }
 
 func TestScript_BeginsNoSecondCluster(t *testing.T) {
+	t.Parallel()
 	for _, program := range []string{"curl", "wget"} {
 		c, m := computer.New(t), testMachine(FirstServer)
 		c.Hide("curl")
@@ -210,6 +217,7 @@ esac`)
 
 // The endpoint may be out of reach until somebody corrects a firewall.
 func TestScript_WaitsForAWorkerUntilItJoins(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(Worker)
 	m.PostCommands = []string{"touch /root/reached"}
 	c.Command("systemctl", `test "$1" != is-active || { echo >>/root/asked; test $(wc -l </root/asked) -gt 400; }`)
@@ -221,6 +229,7 @@ func TestScript_WaitsForAWorkerUntilItJoins(t *testing.T) {
 
 // A reboot may have started it, and it may be a member of etcd.
 func TestScript_DisablesNoK3sOfItsOwn(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(JoiningServer)
 	m.PreCommands = []string{"test -e /root/second"}
 	c.Command("systemctl", `echo "$*" >>/root/systemctl`)
@@ -234,6 +243,7 @@ func TestScript_DisablesNoK3sOfItsOwn(t *testing.T) {
 
 // A download that stands still is an attempt that failed.
 func TestScript_BoundsEachAttempt(t *testing.T) {
+	t.Parallel()
 	for name, tt := range map[string]struct {
 		prepare func(*computer.Computer)
 		limit   string
@@ -258,6 +268,7 @@ func TestScript_BoundsEachAttempt(t *testing.T) {
 }
 
 func TestScript_NeedsNoTimeout(t *testing.T) {
+	t.Parallel()
 	c := computer.New(t)
 	c.Hide("timeout")
 	log, err := bootstrap(t, c, testMachine(Worker))

@@ -16,6 +16,7 @@ import (
 )
 
 func TestBoot_SetsTheSentinelOnceK3sIsUp(t *testing.T) {
+	t.Parallel()
 	c := computer.New(t)
 	c.Command("systemctl", `
 echo "$*" >>/root/systemctl
@@ -34,6 +35,7 @@ test "$1" != is-active || test "$(grep -c is-active /root/systemctl)" -ge 3`)
 }
 
 func TestBoot_WorkerStartsTheAgent(t *testing.T) {
+	t.Parallel()
 	c := computer.New(t)
 	log, err := c.Boot(render(t, testMachine(bootdata.Worker)))
 	require.NoError(t, err, log)
@@ -45,6 +47,7 @@ func TestBoot_WorkerStartsTheAgent(t *testing.T) {
 
 // Nothing is downloaded: the script comes with files, the binary and the images are in the machine's image.
 func TestBoot_AirGappedWithAScriptThatFilesBring(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(bootdata.Worker)
 	packed, err := bootdata.Compress([]byte("echo \"$INSTALL_K3S_SKIP_DOWNLOAD $*\" >/root/installed\n"))
 	require.NoError(t, err)
@@ -64,6 +67,7 @@ func TestBoot_AirGappedWithAScriptThatFilesBring(t *testing.T) {
 
 // What is there keeps its mode: appending to it shows nobody its content.
 func TestBoot_AppendsWithoutChangingWhoMayRead(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(bootdata.Worker)
 	c.Write("/etc/closed", "secret\n", 0o640)
 	m.Files = []bootdata.File{
@@ -81,6 +85,7 @@ func TestBoot_AppendsWithoutChangingWhoMayRead(t *testing.T) {
 
 // cloud-init writes files before it mounts disks. Without its certificate authorities, a server would make others.
 func TestBoot_MountedDisksHideNoFile(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(bootdata.FirstServer)
 	c.Command("mount", "rm -rf /var/lib/rancher; mkdir /var/lib/rancher")
 	m.CAFiles = []bootdata.File{bootdata.SecretFile("/var/lib/rancher/k3s/server/tls/server-ca.crt", []byte("CA"))}
@@ -95,6 +100,7 @@ func TestBoot_MountedDisksHideNoFile(t *testing.T) {
 
 // cloud-init drops a document that it can't render, and calls that a success.
 func TestBoot_SaysWhichInstanceDataAreMissing(t *testing.T) {
+	t.Parallel()
 	expressions := []string{
 		"{{ ds.meta_data.no_such_thing }}", "{{ ds.no_such_group.no_such_thing }}", "{{ v1.no_such_thing.split('.')[0] }}",
 		"{{ ds.meta_data.no_such_thing[:8] }}", "{{ ds.no.such.no_such_thing | lower }}",
@@ -112,6 +118,7 @@ func TestBoot_SaysWhichInstanceDataAreMissing(t *testing.T) {
 
 // A reboot in the middle isn't the end, though cloud-init runs its data only once.
 func TestBoot_GoesOnAfterAReboot(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(bootdata.FirstServer)
 	c.Write("/etc/cloud/cloud.cfg", strings.Replace(c.Read("/etc/cloud/cloud.cfg"), "scripts-user]", "scripts-per-boot, scripts-user]", 1), 0o644)
 	m.Files = []bootdata.File{{Path: "/etc/more", Content: []byte("once\n"), Append: true}}
@@ -133,6 +140,7 @@ func TestBoot_GoesOnAfterAReboot(t *testing.T) {
 }
 
 func TestBoot_CloudInitSeesTheFailure(t *testing.T) {
+	t.Parallel()
 	c, m := computer.New(t), testMachine(bootdata.FirstServer)
 	m.PreCommands = []string{"exit 0"}
 	log, _ := c.Boot(render(t, m))

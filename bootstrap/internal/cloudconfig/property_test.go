@@ -20,6 +20,8 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/envtest/computer"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // text is what somebody writes, and what must arrive.
@@ -236,6 +238,7 @@ func seeds() []uint64 {
 // Bytes in are bytes on disk, whatever they are, but for the expressions over the instance data. Every second document
 // is compressed as a whole.
 func TestProperty_BytesArrive(t *testing.T) {
+	t.Parallel()
 	var specs, files, commands, settings int
 	for _, seed := range seeds() {
 		t.Run(fmt.Sprintf("CLOUDCONFIG_SEED=%d", seed), func(t *testing.T) {
@@ -295,9 +298,8 @@ func dropOwners(s *spec) {
 
 // The same spec without any expression needs no template, and is valid to cloud-init's own eye.
 func TestProperty_SchemaIsValid(t *testing.T) {
-	if _, err := exec.LookPath("cloud-init"); err != nil {
-		t.Skip("cloud-init isn't installed: apt-get install cloud-init")
-	}
+	t.Parallel()
+	programs.Skip(t, programs.Installed("cloud-init"))
 	m := testMachine(bootdata.FirstServer)
 	m.CAFiles = []bootdata.File{{Path: "/var/lib/rancher/k3s/server/tls/server-ca.crt", Content: bytes.Repeat([]byte("line\n"), 500)}}
 	m.Files = []bootdata.File{{Path: "/binary", Content: []byte{0, 255}, Owner: "a:b", Append: true, Permissions: "0600"}, {Path: "/empty"}}

@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -15,6 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // commandOf returns what systemd does at a boot with a unit, as one command of a shell.
@@ -104,9 +105,7 @@ func randomBytes(random *rand.Rand, n int) []byte {
 // ignitionValidate builds the program ignition-validate and returns what runs it: a warning is a failure too.
 func ignitionValidate(t *testing.T) func(*testing.T, []byte) {
 	t.Helper()
-	program := filepath.Join(t.TempDir(), "ignition-validate")
-	out, err := exec.Command("go", "build", "-o", program, "github.com/coreos/ignition/v2/validate").CombinedOutput()
-	require.NoError(t, err, string(out))
+	program := programs.Build(t, "ignition-validate", "github.com/coreos/ignition/v2/validate")
 	return func(t *testing.T, config []byte) {
 		t.Helper()
 		validate := exec.Command(program, "-")

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 // Computer is a sandbox in which the real cloud-init runs bootstrap data. The commands that reach out of a machine or
@@ -55,11 +57,7 @@ const installScript = `echo "$INSTALL_K3S_VERSION $INSTALL_K3S_SKIP_START $*" >>
 // New returns a computer that is about to boot for the first time. It skips the test where the programs are missing.
 func New(t *testing.T) *Computer {
 	t.Helper()
-	for _, program := range []string{"cloud-init", "bwrap"} {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("%s isn't installed: apt-get install cloud-init bubblewrap", program)
-		}
-	}
+	programs.Skip(t, programs.Installed("cloud-init", "bwrap"))
 	c := &Computer{t: t, dir: t.TempDir()}
 	c.Write("/etc/passwd", "root:x:0:0:root:/root:/bin/sh\ndaemon:x:1:1::/:/bin/false\n", 0o644)
 	c.Write("/etc/group", "root:x:0:\ndaemon:x:1:\n", 0o644)
@@ -152,7 +150,7 @@ func (c *Computer) Unveil(program string) {
 			return
 		}
 	}
-	c.t.Skipf("%s isn't installed: apt-get install %s", program, program)
+	programs.Skip(c.t, fmt.Errorf(`%s is not in /usr/bin: "make test" installs it, or names its package`, program))
 }
 
 // Hide takes a program away, wherever the computer or this machine has it.

@@ -16,6 +16,8 @@ import (
 
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/sandbox/machine"
+
+	"github.com/capk3s/capk3s/test/programs"
 )
 
 var here *environment.Env
@@ -24,6 +26,7 @@ var here *environment.Env
 const patience = 5 * time.Minute
 
 func TestMain(m *testing.M) {
+	programs.SkipAll(environment.CheckPrograms("sandbox-machine"))
 	here = environment.Enter()
 	os.Exit(m.Run())
 }
@@ -62,8 +65,7 @@ func newHost(t *testing.T) *machine.Host {
 	t.Helper()
 	host, err := here.Host()
 	require.NoError(t, err)
-	program, err := environment.Program("sandbox-machine")
-	require.NoError(t, err)
+	program := programs.Require(t, "sandbox-machine")
 	host.BinDir, host.AssetsDir, host.K3sBinary = t.TempDir(), "", ""
 	data, err := os.ReadFile(program)
 	require.NoError(t, err)
