@@ -76,6 +76,9 @@ type options struct {
 	burst             int
 	manager           flags.ManagerOptions
 	logs              *logs.Options
+
+	remoteConditionsGracePeriod time.Duration
+	restoreGracePeriod          time.Duration
 }
 
 const (
@@ -138,6 +141,10 @@ func parseFlags(args []string) (*options, error) {
 	fs.Float32Var(&o.clusterCacheQPS, "clustercache-client-qps", 20, "Queries per second to each workload cluster.")
 	fs.IntVar(&o.clusterCacheBurst, "clustercache-client-burst", 30, "Burst of queries to each workload cluster.")
 	fs.DurationVar(&o.syncPeriod, "sync-period", 10*time.Minute, "The period after which all objects are reconciled again.")
+	fs.DurationVar(&o.remoteConditionsGracePeriod, "remote-conditions-grace-period", controlplanecontrollers.DefaultRemoteConditionsGracePeriod,
+		"How long conditions keep their last known state while a workload cluster is unreachable. At least 2m.")
+	fs.DurationVar(&o.restoreGracePeriod, "restore-grace-period", controlplanecontrollers.DefaultRestoreGracePeriod,
+		"How long a workload cluster must be unreachable before a requested restore from a snapshot starts. At least 1m.")
 	fs.Float32Var(&o.qps, "kube-api-qps", 100, "Queries per second to the management cluster.")
 	fs.IntVar(&o.burst, "kube-api-burst", 200, "Burst of queries to the management cluster.")
 	flags.AddManagerOptions(fs, &o.manager)
@@ -273,6 +280,9 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 		ClusterCache:     clusterCache,
 		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("kthreescontrolplane"), mgr.GetLogger()),
 		WatchFilterValue: o.watchFilter,
+
+		RemoteConditionsGracePeriod: o.remoteConditionsGracePeriod,
+		RestoreGracePeriod:          o.restoreGracePeriod,
 	}).SetupWithManager(ctx, mgr, controllerOptions)
 	if err != nil {
 		return fmt.Errorf("adding the control plane provider: %w", err)

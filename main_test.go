@@ -6,6 +6,8 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -15,11 +17,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/yaml"
+	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/cluster-api/cmd/clusterctl/client/yamlprocessor"
 	"sigs.k8s.io/cluster-api/util/kubeconfig"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/config"
 
 	"github.com/capk3s/capk3s/hack/release"
 )
@@ -108,4 +113,28 @@ func argsIn(t *testing.T, components []byte) []string {
 			return deployment.Spec.Template.Spec.Containers[0].Args
 		}
 	}
+}
+
+func TestAddControllers_PassesTheGracePeriodsToTheControlPlane(t *testing.T) {
+	env.Require(t)
+	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
+	require.NoError(t, os.WriteFile(kubeconfig, env.KubeConfig, 0o600))
+	t.Setenv("KUBECONFIG", kubeconfig)
+	for _, flag := range []string{"--remote-conditions-grace-period", "--restore-grace-period"} {
+		t.Run(flag, func(t *testing.T) {
+			t.Cleanup(toolscache.ResetInformerNamesForTesting)
+			o, err := parseFlags([]string{flag + "=30s", "--controllers=controlplane", "--health-addr=0"})
+			require.NoError(t, err)
+			mgr, err := newManager(o)
+			require.NoError(t, err)
+			require.ErrorContains(t, addControllers(t.Context(), repeatable{mgr}, o), "set "+flag+" to at least")
+		})
+	}
+}
+
+// repeatable is a manager that accepts controller names which another manager of the process has used.
+type repeatable struct{ ctrl.Manager }
+
+func (repeatable) GetControllerOptions() config.Controller {
+	return config.Controller{SkipNameValidation: new(true)}
 }

@@ -155,7 +155,7 @@ func TestConditions_KeepWhatWasLastKnownForAWhile(t *testing.T) {
 	require.Equal(t, metav1.ConditionTrue, report())
 	s.workload.membersErr, s.workload.silent = errors.New("no answer in time"), s.now
 	assert.Equal(t, metav1.ConditionTrue, report(), "one question without an answer")
-	s.now = s.now.Add(lastKnownPeriod)
+	s.now = s.now.Add(DefaultRemoteConditionsGracePeriod)
 	assert.Equal(t, metav1.ConditionUnknown, report())
 }
 
@@ -188,6 +188,7 @@ func TestConditions_StayTrueWhileAServerJoins(t *testing.T) {
 
 // What expires is said 90 days ahead, while there is time for a rotation.
 func TestCertificatesCondition_SaysWhatExpiresSoon(t *testing.T) {
+	t.Parallel()
 	certificates := newCertificates(t)
 	untilCAs := certificates.Expiring(testTime.AddDate(100, 0, 0))[certs.ServerCA].Sub(testTime)
 	for name, tc := range map[string]struct {

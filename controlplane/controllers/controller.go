@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util"
@@ -60,6 +62,17 @@ type Reconciler struct {
 	// WatchFilterValue restricts the reconciler to objects with this value of the label
 	// cluster.x-k8s.io/watch-filter. Empty: all objects.
 	WatchFilterValue string
+
+	// Clock is the source of the current time. Nil means the system clock.
+	Clock clock.PassiveClock
+
+	// RemoteConditionsGracePeriod is how long conditions keep their last known state while a workload cluster is
+	// unreachable. Zero means [DefaultRemoteConditionsGracePeriod].
+	RemoteConditionsGracePeriod time.Duration
+
+	// RestoreGracePeriod is how long a workload cluster must be unreachable before a requested restore starts. Zero means
+	// [DefaultRestoreGracePeriod].
+	RestoreGracePeriod time.Duration
 
 	controller     capicontrollerutil.Controller
 	machineDeleter capicontrollerutil.ClientWithDeleteResponse

@@ -34,11 +34,6 @@ import (
 //
 // Every step follows from the record in the control plane's annotation, which is written before the step is done.
 
-// restoreSilence is how long a cluster must have been silent before another one takes its place. A restored cluster counts
-// its resource versions from the snapshot on again, and whoever kept a watch from before would hear of no change for
-// hours. After this time the cluster caches have dropped their connections, Cluster API's own among them, and list anew.
-const restoreSilence = time.Minute
-
 // discardPeriod is how long a request can have servers deleted that answer. It stays in manifests, and the record that it was
 // carried out is lost with the annotations when somebody replaces the object.
 const discardPeriod = time.Hour
@@ -77,8 +72,8 @@ func planRestore(s *scope, p *plan) bool {
 		p.abandon(first, record)
 	default:
 		failures := failed(s, mayRestore...)
-		if s.workload.connected || s.now.Sub(s.workload.silent) < restoreSilence {
-			failures = append(failures, "the connections to the former servers must have ended")
+		if s.workload.connected || s.now.Sub(s.workload.silent) < s.grace.restore {
+			failures = append(failures, fmt.Sprintf("the previous servers must be unreachable for %s, so that all connections to them are closed", s.grace.restore))
 		}
 		if len(failures) == 0 {
 			p.restoreTo(s, initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.snapshotOf(requested.Snapshot).Name})

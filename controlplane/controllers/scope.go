@@ -27,6 +27,7 @@ import (
 // scope is what one reconcile knows. It is filled before anything is decided.
 type scope struct {
 	now          time.Time
+	grace        gracePeriods
 	cluster      *clusterv1.Cluster
 	controlPlane *controlplanev1.KThreesControlPlane
 
@@ -68,7 +69,8 @@ type scope struct {
 // readScope reads the objects of the management cluster.
 func (r *Reconciler) readScope(ctx context.Context, cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane) (*scope, error) {
 	s := &scope{
-		now:           time.Now(),
+		now:           r.now(),
+		grace:         r.gracePeriods(),
 		cluster:       cluster,
 		controlPlane:  controlPlane,
 		configs:       map[string]*bootstrapv1.KThreesConfig{},

@@ -28,7 +28,8 @@ var testTime = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 // newScope is a scope of a settled control plane with so many healthy servers, named m0, m1, ...
 func newScope(servers int) *scope {
 	s := &scope{
-		now: testTime,
+		now:   testTime,
+		grace: (&Reconciler{}).gracePeriods(),
 		cluster: &clusterv1.Cluster{
 			ObjectMeta: metav1.ObjectMeta{Name: "c1", Namespace: "ns"},
 			Spec: clusterv1.ClusterSpec{

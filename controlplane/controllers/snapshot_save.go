@@ -115,6 +115,6 @@ func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 		if err != nil {
 			result = err.Error()
 		}
-		r.retries.add(owner, newSnapshot, result, time.Now())
+		r.retries.add(owner, newSnapshot, result, r.now())
 	}()
 }

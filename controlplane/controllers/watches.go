@@ -32,6 +32,9 @@ const controllerName = "kthreescontrolplane"
 // SetupWithManager adds the reconciler to a manager, with what it depends on: the objects it owns, its Cluster, every labelled
 // Secret, and the connection to the workload cluster. The Nodes are watched as soon as there is a connection.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
+	if err := r.gracePeriods().validate(); err != nil {
+		return err
+	}
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	toControlPlane := handler.EnqueueRequestsFromMapFunc(r.labelledToControlPlane)
 	b := capicontrollerutil.NewControllerManagedBy(mgr, log).

@@ -16,10 +16,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// lastKnownPeriod is how long conditions keep what was last known of a workload cluster that doesn't answer. It is that
-// of KubeadmControlPlane.
-const lastKnownPeriod = 5 * time.Minute
-
 // firstAnswerTimeout bounds the question whether the first server serves, which is asked often.
 const firstAnswerTimeout = time.Second
 
@@ -172,5 +168,5 @@ func (r *Reconciler) listNodes(ctx context.Context, cluster *clusterv1.Cluster, 
 
 // lastKnown reports whether the workload cluster has been silent for so short that conditions keep what they say.
 func (s *scope) lastKnown() bool {
-	return !s.workload.silent.IsZero() && s.now.Sub(s.workload.silent) < lastKnownPeriod
+	return !s.workload.silent.IsZero() && s.now.Sub(s.workload.silent) < s.grace.remoteConditions
 }
