@@ -52,17 +52,23 @@ func (s *fixture) backup() []*unstructured.Unstructured {
 func (s *fixture) wipe() {
 	s.Helper()
 	s.pause(true)
-	for _, object := range s.backup() {
-		require.NoError(s, client.IgnoreNotFound(s.env.Client.Delete(background, object, client.PropagationPolicy("Background"))))
-		err := s.env.Client.Patch(background, object, client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`)))
-		require.NoError(s, client.IgnoreNotFound(err))
-	}
+	s.deleteObjects()
 	s.await("the loss of everything", func() {}, func() error {
 		if left := s.backup(); len(left) > 0 {
 			return fmt.Errorf("%d objects, %s %s among them", len(left), left[0].GetKind(), left[0].GetName())
 		}
 		return nil
 	})
+}
+
+// deleteObjects deletes the objects of the cluster, and removes their finalizers.
+func (s *fixture) deleteObjects() {
+	s.Helper()
+	for _, object := range s.backup() {
+		require.NoError(s, client.IgnoreNotFound(s.env.Client.Delete(background, object, client.PropagationPolicy("Background"))))
+		err := s.env.Client.Patch(background, object, client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`)))
+		require.NoError(s, client.IgnoreNotFound(err))
+	}
 }
 
 // pause pauses the Cluster, or ends that, and waits until both providers have seen it.

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/test/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -34,16 +35,22 @@ type fixture struct {
 	name    string
 	servers *workload
 
+	// clock and workloads are those of the cluster's operator.
+	clock     skippingClock
+	workloads clustercache.ClusterCache
+
 	// secrets are the token and the CAs as they must stay, by name.
 	secrets map[string]map[string][]byte
 }
 
-// newFixture creates the objects of a cluster with one server.
+// newFixture creates the objects of a cluster with one server. No operator reconciles them yet.
 func newFixture(t testing.TB, change ...func(*clusterv1.Cluster)) *fixture {
 	t.Helper()
+	requireCore(t)
 	s := &fixture{TB: t, env: env, name: env.Namespace(t)}
 	s.servers = newWorkload(t, s.name)
 	all.add(s.servers)
+	t.Cleanup(s.deleteObjects) // Otherwise the shared controllers would keep retrying its endpoint.
 	t.Cleanup(s.requireNoSecretsLeaked)
 	s.create(change...)
 	return s

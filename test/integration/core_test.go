@@ -1,31 +1,24 @@
 package integration
 
 import (
-	"context"
 	"fmt"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/selection"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/rest"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/core/reconcilers/cluster"
 	"sigs.k8s.io/cluster-api/core/reconcilers/machine"
 	"sigs.k8s.io/cluster-api/core/setup"
 	"sigs.k8s.io/cluster-api/util/index"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
-
-	"github.com/capk3s/capk3s/test/envtest"
 )
 
 // reconnect is how soon a workload that didn't answer is tried again.
@@ -40,13 +33,24 @@ const (
 	connections = 100
 )
 
-// startCore runs Cluster API's Cluster and Machine controllers, the garbage collector and the pretended
-// infrastructure in a management cluster until the test ends, and returns the access to the workload clusters.
-func startCore(t testing.TB, management *envtest.Env) clustercache.ClusterCache {
+// core is Cluster API's core manager, which all tests share. It ends with the process.
+var core struct {
+	once      sync.Once
+	workloads clustercache.ClusterCache
+}
+
+// requireCore starts Cluster API's Cluster and Machine controllers, the garbage collector and the fake infrastructure
+// provider, unless they are running.
+func requireCore(t testing.TB) {
 	t.Helper()
-	management.StartControllerManager(t)
-	mgr := newManager(t, management, "core")
-	ctx, cancel := context.WithCancel(background)
+	env.StartControllerManager(t)
+	core.once.Do(func() { core.workloads = startCore(t) })
+	require.NotNil(t, core.workloads, "Cluster API's controllers failed to start in another test")
+}
+
+func startCore(t testing.TB) clustercache.ClusterCache {
+	t.Helper()
+	ctx, mgr := background, newManager(t, env.Config, "core")
 	require.NoError(t, index.AddDefaultIndexes(ctx, mgr))
 	secrets, err := setup.CreateSecretCachingClient(mgr)
 	require.NoError(t, err)
@@ -66,32 +70,27 @@ func startCore(t testing.TB, management *envtest.Env) clustercache.ClusterCache 
 		Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), ClusterCache: workloads, RemoteConditionsGracePeriod: grace,
 	}).SetupWithManager(ctx, mgr, options))
 	require.NoError(t, (&infrastructure{client: mgr.GetClient()}).setup(mgr))
-	start(t, ctx, cancel, mgr)
+	go func() { utilruntime.Must(mgr.Start(ctx)) }()
+	require.True(t, mgr.GetCache().WaitForCacheSync(ctx))
 	return workloads
-}
-
-func newManager(t testing.TB, management *envtest.Env, name string) ctrl.Manager {
-	t.Helper()
-	config := rest.CopyConfig(management.Config)
-	return newManagerWith(t, management, config, name)
 }
 
 // managers counts those that were made.
 var managers atomic.Int64
 
-// newManagerWith makes a manager with the caches that Cluster API's managers have, but for the data of Secrets.
-func newManagerWith(t testing.TB, management *envtest.Env, restConfig *rest.Config, name string, change ...func(*ctrl.Options)) ctrl.Manager {
+// newManager creates a manager with the caches that Cluster API's managers have, except that it keeps the data of Secrets.
+func newManager(t testing.TB, restConfig *rest.Config, name string, change ...func(*ctrl.Options)) ctrl.Manager {
 	t.Helper()
 	// Informers must have different names within a process.
 	name = fmt.Sprintf("%s-%d", name, managers.Add(1))
-	cacheOptions := setup.ManagerCacheOptions(management.Scheme, name, "", grace)
+	cacheOptions := setup.ManagerCacheOptions(env.Scheme, name, "", grace)
 	for object, options := range cacheOptions.ByObject {
 		options.Transform = nil
 		cacheOptions.ByObject[object] = options
 	}
 	skip := true
 	options := ctrl.Options{
-		Scheme:  management.Scheme,
+		Scheme:  env.Scheme,
 		Metrics: metricsserver.Options{BindAddress: "0"},
 		// Until controller-runtime 0.25 the other queue may hang when it ends (its issue 3538).
 		Controller: config.Controller{SkipNameValidation: &skip, UsePriorityQueue: new(bool)},
@@ -101,30 +100,11 @@ func newManagerWith(t testing.TB, management *envtest.Env, restConfig *rest.Conf
 	for _, f := range change {
 		f(&options)
 	}
-	mgr, err := ctrl.NewManager(restConfig, options)
+	mgr, err := ctrl.NewManager(rest.CopyConfig(restConfig), options)
 	require.NoError(t, err)
 	return mgr
 }
 
-// cachingSecrets is for benchmarks: Cluster API's managers ask the API server for each Secret, the operator doesn't.
-func cachingSecrets(o *ctrl.Options) {
-	labelled, _ := labels.NewRequirement(clusterv1.ClusterNameLabel, selection.Exists, nil)
-	o.Cache.ByObject = map[client.Object]cache.ByObject{&corev1.Secret{}: {Label: labels.NewSelector().Add(*labelled)}}
-	o.Client.Cache.DisableFor = []client.Object{&corev1.ConfigMap{}}
-}
-
 func reconnectSoon(workloads clustercache.ClusterCache) {
 	workloads.(interface{ SetConnectionCreationRetryInterval(time.Duration) }).SetConnectionCreationRetryInterval(reconnect)
-}
-
-// start runs a manager until the test ends or the context does.
-func start(t testing.TB, ctx context.Context, cancel func(), mgr ctrl.Manager) { //nolint:revive // t first, as everywhere in tests
-	t.Helper()
-	done := make(chan error, 1)
-	go func() { done <- mgr.Start(ctx) }()
-	t.Cleanup(func() {
-		cancel()
-		require.NoError(t, <-done)
-	})
-	require.True(t, mgr.GetCache().WaitForCacheSync(ctx))
 }

@@ -17,6 +17,7 @@ import (
 // A cluster's whole life goes well when any of the operator's writes fails, is done but its answer lost, or is the
 // last thing that a process does.
 func TestOperator_SurvivesAFaultAtEveryWrite(t *testing.T) {
+	t.Parallel()
 	atEveryWrite(t, "crash points tried", live)
 }
 

@@ -14,6 +14,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/capk3s/capk3s/test/totals"
 )
 
@@ -69,27 +71,28 @@ const apart = 4
 // It prints under the name how many did.
 func atEveryWrite(t *testing.T, name string, live func(o *operator, beginFaults func())) {
 	t.Helper()
-	workloads := startCore(t, env)
 	var points, processes atomic.Int64
 	t.Run("lives", func(t *testing.T) {
-		for round := range thoroughness {
+		for round := range thoroughness(t) {
 			for first := 1; first <= apart; first++ {
 				t.Run(fmt.Sprintf("round %d, from write %d", round, first), func(t *testing.T) {
 					t.Parallel()
-					o := newOperator(newFixture(t), workloads, &schedule{shift: round})
+					o := newOperator(newFixture(t), &schedule{shift: round})
 					o.Cleanup(func() {
 						if o.Failed() {
 							o.Logf("%d processes; faults: %v", o.processes, o.schedule.hits)
 						}
 					})
 					live(o, func() { o.schedule.begin(first, apart) })
+					require.GreaterOrEqual(t, len(o.schedule.hits), len(faults), "faults injected: each kind must occur in every life")
+					require.Greater(t, o.processes, 1, "processes of the operator")
 					points.Add(int64(len(o.schedule.hits)))
 					processes.Add(int64(o.processes))
 				})
 			}
 		}
 	})
-	totals.Print(name, "%d, with %d processes in %d lives of a cluster", points.Load(), processes.Load(), thoroughness*apart)
+	totals.Print(name, "%d, with %d processes in %d lives of a cluster", points.Load(), processes.Load(), thoroughness(t)*apart)
 }
 
 // next counts a write and says how it fails; empty when it doesn't.

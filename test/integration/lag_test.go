@@ -23,10 +23,10 @@ const lag = 2 * time.Second
 // TestLag_NoServerIsMadeOrDeletedTwice runs an operator whose cache of Machines lags, while the events of other objects
 // have it reconcile at once.
 func TestLag_NoServerIsMadeOrDeletedTwice(t *testing.T) {
-	startCore(t, env)
-	run(t, newManagerWith(t, env, env.Config, "operator", func(o *ctrl.Options) { o.Cache.NewInformer = lagging(o.Cache.NewInformer) }))
+	t.Parallel()
 	s := newFixture(t)
 	census := s.startCensus()
+	s.startManager(managerSettings{options: func(o *ctrl.Options) { o.Cache.NewInformer = lagging(o.Cache.NewInformer) }})
 	s.await("the first server", func() {}, func() error { return s.settled(1, 0) })
 	s.remember()
 	s.scale(3)

@@ -25,7 +25,7 @@ const maxTakeoverWrites = 30
 // A cluster of cluster-api-k3s goes on: the values that it uses stay, what only its servers have is copied into Secrets, and
 // no machine is replaced. Then it grows, and the old server leaves as any other.
 func TestOperator_TakesOverTheClustersOfTheExistingProvider(t *testing.T) {
-	workloads := startCore(t, env)
+	t.Parallel()
 	for version, tc := range map[string]struct {
 		servers int
 		others  []metav1.OwnerReference
@@ -38,7 +38,7 @@ func TestOperator_TakesOverTheClustersOfTheExistingProvider(t *testing.T) {
 	} {
 		t.Run(version, func(t *testing.T) {
 			t.Parallel()
-			o := newOperator(newFixture(t), workloads, &schedule{})
+			o := newOperator(newFixture(t), &schedule{})
 			o.settle("one server", 1)
 			o.scale(int32(tc.servers)) //nolint:gosec // a few
 			o.settle("the servers", tc.servers)

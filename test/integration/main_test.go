@@ -3,6 +3,7 @@
 package integration
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/cluster-api/util/test/builder"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -23,17 +25,14 @@ var env *envtest.Env
 var all = &fleet{clusters: map[string]*workload{}}
 
 // thoroughness multiplies the lives and the restores that are tried. At 5, every write meets every fault.
-var thoroughness = 1
+func thoroughness(t *testing.T) int {
+	t.Helper()
+	n, err := strconv.Atoi(cmp.Or(os.Getenv("INTEGRATION_THOROUGHNESS"), "1"))
+	require.True(t, err == nil && n >= 1, "INTEGRATION_THOROUGHNESS must be a positive integer")
+	return n
+}
 
 func TestMain(m *testing.M) {
-	if text := os.Getenv("INTEGRATION_THOROUGHNESS"); text != "" {
-		n, err := strconv.Atoi(text)
-		if err != nil || n < 1 {
-			fmt.Fprintln(os.Stderr, "INTEGRATION_THOROUGHNESS is a number from 1 on")
-			os.Exit(1)
-		}
-		thoroughness = n
-	}
 	ctrl.SetLogger(spoken.logger())
 	// Clusters mostly wait. The command line may say otherwise.
 	if err := flag.Set("test.parallel", "10"); err != nil {

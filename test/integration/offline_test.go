@@ -39,9 +39,8 @@ const (
 func BenchmarkOfflineClusters(b *testing.B) {
 	defer func(soon time.Duration) { reconnect = soon }(reconnect)
 	reconnect = 30 * time.Second // as in life
-	startCore(b, env)
-	run(b, newManagerWith(b, env, env.Config, "operator", cachingSecrets))
 	s := newFixture(b)
+	runManager(b, managerSettings{options: cachingSecrets})
 	s.awaitSettled(1, 0)
 	s.reportChanges(b, "alone")
 	s.createOffline(offlineClusters)
@@ -59,9 +58,7 @@ func (s *fixture) reportChanges(b *testing.B, when string) {
 		machines, err := s.env.Client.Watch(ctx, &clusterv1.MachineList{}, client.InNamespace(s.name))
 		require.NoError(s, err)
 		start := time.Now()
-		s.change(func(cp *controlplanev1.KThreesControlPlane) {
-			cp.Spec.MachineTemplate.ObjectMeta.Labels = map[string]string{"change": value}
-		})
+		s.label(value)
 		for event := range machines.ResultChan() {
 			if machine, ok := event.Object.(*clusterv1.Machine); ok && machine.Labels["change"] == value {
 				break

@@ -3,13 +3,11 @@ package integration
 import (
 	"context"
 	"net/http"
-	"testing"
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
-	"sigs.k8s.io/cluster-api/core/setup"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -25,8 +23,7 @@ import (
 // that knows nothing.
 type operator struct {
 	*fixture
-	workloads clustercache.ClusterCache
-	schedule  *schedule
+	schedule *schedule
 
 	process      *process
 	controlPlane reconcile.Reconciler
@@ -34,8 +31,9 @@ type operator struct {
 	processes    int
 }
 
-func newOperator(s *fixture, workloads clustercache.ClusterCache, faults *schedule) *operator {
-	o := &operator{fixture: s, workloads: workloads, schedule: faults}
+func newOperator(s *fixture, faults *schedule) *operator {
+	s.workloads = core.workloads
+	o := &operator{fixture: s, schedule: faults}
 	o.restart()
 	return o
 }
@@ -50,9 +48,9 @@ func (o *operator) restart() {
 	uncached, err := client.New(config, client.Options{Scheme: o.env.Scheme, Mapper: o.env.Client.RESTMapper()})
 	require.NoError(o, err)
 	recorder := &recorder{sink: spoken}
-	mgr := newManagerWith(o, o.env, config, "operator")
+	mgr := newManager(o, config, "operator")
 	controlPlane := &controlplanecontrollers.Reconciler{
-		Client: uncached, APIReader: uncached, ClusterCache: &silentSource{o.workloads}, Recorder: recorder,
+		Client: uncached, APIReader: uncached, ClusterCache: &silentSource{o.workloads}, Recorder: recorder, Clock: &o.clock,
 	}
 	require.NoError(o, controlPlane.SetupWithManager(background, mgr, controller.Options{}))
 	o.controlPlane = controlPlane
@@ -68,6 +66,9 @@ func (o *operator) step() {
 	o.reconcile(o.controlPlane, o.key())
 	for _, config := range list(o.fixture, &bootstrapv1.KThreesConfigList{}).Items {
 		o.reconcile(o.configs, client.ObjectKeyFromObject(&config))
+	}
+	if o.waitsForRestoreGracePeriod() == nil {
+		o.clock.skip(controlplanecontrollers.DefaultRestoreGracePeriod)
 	}
 }
 
@@ -85,25 +86,4 @@ type silentSource struct{ clustercache.ClusterCache }
 // GetClusterSource returns a source without events.
 func (s *silentSource) GetClusterSource(string, func(context.Context, client.Object) []ctrl.Request, ...clustercache.GetClusterSourceOption) source.Source {
 	return source.Func(func(context.Context, workqueue.TypedRateLimitingInterface[ctrl.Request]) error { return nil })
-}
-
-// run starts both providers in a management cluster as their binary does, until the test ends.
-func run(t testing.TB, mgr ctrl.Manager) {
-	t.Helper()
-	ctx, cancel := context.WithCancel(background)
-	workloads, err := clustercache.SetupWithManager(ctx, mgr, clustercache.Options{
-		SecretClient: mgr.GetClient(), Client: setup.ClusterCacheClientOptions("operator", 1000, 2000),
-	},
-		controller.Options{MaxConcurrentReconciles: connections})
-	require.NoError(t, err)
-	reconnectSoon(workloads)
-	recorder := &recorder{sink: spoken}
-	options := controller.Options{MaxConcurrentReconciles: concurrency}
-	require.NoError(t, (&controlplanecontrollers.Reconciler{
-		Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), ClusterCache: workloads, Recorder: recorder,
-	}).SetupWithManager(ctx, mgr, options))
-	require.NoError(t, (&bootstrapcontrollers.Reconciler{
-		Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder,
-	}).SetupWithManager(ctx, mgr, options))
-	start(t, ctx, cancel, mgr)
 }

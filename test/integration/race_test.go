@@ -3,6 +3,7 @@ package integration
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -32,8 +33,7 @@ const crowd = 50
 // There is one token, and one set of CAs, whoever was first, and every machine gets them: among many configs, an
 // operator that doesn't know yet that it leads no more, and a user.
 func TestRaces(t *testing.T) {
-	startCore(t, env)
-	run(t, newManager(t, env, "operator"))
+	t.Parallel()
 	var races, users atomic.Int64
 	t.Run("races", func(t *testing.T) {
 		t.Run("many configs while the token is made", func(t *testing.T) {
@@ -51,7 +51,7 @@ func TestRaces(t *testing.T) {
 			s.requireOneToken(crowd, false)
 			races.Add(1)
 		})
-		for i := range 3 * thoroughness {
+		for i := range 3 * thoroughness(t) {
 			secrets := len(keptSuffixes) - 1 - i%3
 			t.Run(fmt.Sprintf("a user makes the token when %d other Secrets are there, %d", secrets, i), func(t *testing.T) {
 				t.Parallel()
@@ -73,10 +73,42 @@ func TestRaces(t *testing.T) {
 	totals.Print("races run", "%d, of which a user won %d", races.Load(), users.Load())
 }
 
+// The races above end either way. Here a competitor acts exactly before or after the operator's request that creates the
+// token, so each order occurs in every run.
+func TestRaces_InEachOrder(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		// before and after are the competitor's steps. They report whether the user's token was stored.
+		before, after func(*fixture) bool
+		wantStatus    int
+		wantUser      bool
+	}{
+		"the user is first":            {before: (*fixture).createToken, wantStatus: http.StatusConflict, wantUser: true},
+		"the operator is first":        {after: (*fixture).createToken, wantStatus: http.StatusCreated},
+		"the previous leader is first": {before: func(s *fixture) bool { s.keepAsAFormerLeader(); return false }, wantStatus: http.StatusConflict},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newFixture(t)
+			s.addWorker(s.name + "-w0")
+			gate := newCreateGate(t.Context(), token.SecretName(s.name))
+			s.startManager(managerSettings{wrap: gate.wrap})
+
+			gate.awaitRequest(t)
+			byUser := tc.before != nil && tc.before(s)
+			require.Equal(t, tc.wantStatus, gate.open(), "the response to the operator's request")
+			byUser = byUser || tc.after != nil && tc.after(s)
+
+			require.Equal(t, tc.wantUser, byUser)
+			s.requireOneToken(1, byUser)
+		})
+	}
+}
+
 // newRace is a paused cluster with workers that wait for it.
 func newRace(t *testing.T, workers int) *fixture {
 	t.Helper()
-	s := newFixture(t, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
+	s := newManagedFixture(t, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
 	for i := range workers {
 		s.addWorker(fmt.Sprintf("%s-w%d", s.name, i))
 	}

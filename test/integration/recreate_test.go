@@ -17,12 +17,11 @@ import (
 // As "kubectl replace --force" does it: the new cluster is there before the garbage collector has come to the Secrets of
 // the old one, and before anybody has closed the connections to its servers.
 func TestRecreate_GivesAClusterKeysAndAFirstServerOfItsOwn(t *testing.T) {
-	startCore(t, env)
-	run(t, newManager(t, env, "operator"))
-	for range 3 * thoroughness {
+	t.Parallel()
+	for range 3 * thoroughness(t) {
 		t.Run("", func(t *testing.T) {
 			t.Parallel()
-			s := newFixture(t)
+			s := newManagedFixture(t)
 			s.awaitSettled(1, 0)
 			s.remember()
 			old := s.secrets

@@ -23,6 +23,7 @@ import (
 // All servers are lost, and whichever of the operator's writes fails: one server starts from the snapshot, the others join
 // it, and nothing is left of the old ones.
 func TestRestoreSnapshot_SurvivesAFaultAtEveryWrite(t *testing.T) {
+	t.Parallel()
 	atEveryWrite(t, "crash points of restores tried", func(o *operator, beginFaults func()) {
 		o.settle("one server", 1)
 		o.scale(3)
@@ -41,8 +42,7 @@ func TestRestoreSnapshot_SurvivesAFaultAtEveryWrite(t *testing.T) {
 
 // What users do, with an operator that runs as it does for them.
 func TestRestoreSnapshot(t *testing.T) {
-	startCore(t, env)
-	run(t, newManager(t, env, "operator"))
+	t.Parallel()
 	t.Run("cases", func(t *testing.T) {
 		for name, test := range map[string]func(*fixture){
 			"replaces a living control plane only by order": replacesALivingControlPlaneOnlyByOrder,
@@ -50,7 +50,7 @@ func TestRestoreSnapshot(t *testing.T) {
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				s := newFixture(t)
+				s := newManagedFixture(t)
 				s.awaitSettled(1, 0)
 				s.remember()
 				test(s)
@@ -69,6 +69,7 @@ func replacesALivingControlPlaneOnlyByOrder(s *fixture) {
 	require.Equal(s, before, s.machineNames())
 
 	s.requestRestore(true)
+	s.skipRestoreGracePeriod()
 	s.await("the restore", func() {}, s.restored)
 	s.awaitSettled(1, 0)
 	s.requireRestoredOnce(before)
@@ -78,7 +79,7 @@ func replacesALivingControlPlaneOnlyByOrder(s *fixture) {
 // one command restores both.
 func survivesTheLossOfTheManagementCluster(s *fixture) {
 	s.Helper()
-	other := newFixture(s.TB)
+	other := newManagedFixture(s.TB)
 	other.awaitSettled(1, 0)
 	other.remember()
 	clusters := []*fixture{s, other}
@@ -97,7 +98,11 @@ func survivesTheLossOfTheManagementCluster(s *fixture) {
 	for _, c := range clusters {
 		c.clusterctl("backup", "--restore", filepath.Join(directory, c.name), "--passphrase-file", passphrase, "--yes")
 	}
-	s.clusterctl("restore", "--selector", "site=burned", "--all-namespaces", "--from", "/srv/snapshot", "--yes")
+	wait := s.startClusterctl("restore", "--selector", "site=burned", "--all-namespaces", "--from", "/srv/snapshot", "--yes")
+	for _, c := range clusters {
+		c.skipRestoreGracePeriod()
+	}
+	wait()
 	for _, c := range clusters {
 		c.awaitSettled(1, 0)
 		c.requireRestoredOnce(lost[c])
@@ -107,12 +112,24 @@ func survivesTheLossOfTheManagementCluster(s *fixture) {
 // clusterctl runs "clusterctl k3s".
 func (s *fixture) clusterctl(args ...string) {
 	s.Helper()
+	s.startClusterctl(args...)()
+}
+
+// startClusterctl starts "clusterctl k3s", and returns a function that waits for it to succeed.
+func (s *fixture) startClusterctl(args ...string) (wait func()) {
+	s.Helper()
 	kubeconfig := filepath.Join(s.TempDir(), "kubeconfig")
 	require.NoError(s, os.WriteFile(kubeconfig, s.env.KubeConfig, 0o600))
-	out := &bytes.Buffer{}
-	code := plugin.Run(background, append(args, "--namespace", s.name, "--kubeconfig", kubeconfig), out, out)
-	s.Logf("clusterctl k3s %v:\n%s", args, out)
-	require.Zero(s, code)
+	out, exit := &bytes.Buffer{}, make(chan int, 1)
+	go func() {
+		exit <- plugin.Run(s.Context(), append(args, "--namespace", s.name, "--kubeconfig", kubeconfig), out, out)
+	}()
+	return func() {
+		s.Helper()
+		code := <-exit
+		s.Logf("clusterctl k3s %v:\n%s", args, out)
+		require.Zero(s, code)
+	}
 }
 
 func (s *fixture) machineNames() []string {

@@ -32,10 +32,9 @@ var restores = []struct {
 
 // What a restore, and the loss of a part, may not break.
 func TestRestore(t *testing.T) {
-	startCore(t, env)
-	run(t, newManager(t, env, "operator"))
+	t.Parallel()
 	var orders atomic.Int64
-	clusters := 3 * thoroughness
+	clusters := 3 * thoroughness(t)
 	t.Run("cases", func(t *testing.T) {
 		for seed := range uint64(clusters) {
 			t.Run(fmt.Sprintf("keeps the cluster in any order, seed %d", seed), func(t *testing.T) {
@@ -76,7 +75,7 @@ func keepsTheCluster(s *fixture, random *rand.Rand) (orders int) {
 // runningCluster is a cluster with a server and a worker.
 func runningCluster(t *testing.T) *fixture {
 	t.Helper()
-	s := newFixture(t)
+	s := newManagedFixture(t)
 	s.addWorker(s.name + "-w0")
 	s.awaitSettled(1, 1)
 	s.remember()

@@ -22,6 +22,7 @@ import (
 // Whichever of the operator's writes fails during a rotation: all servers are replaced by ones with the new CAs, which are
 // those in the Secrets, and meanwhile nobody is refused.
 func TestRotateCAs_SurvivesAFaultAtEveryWrite(t *testing.T) {
+	t.Parallel()
 	atEveryWrite(t, "crash points of rotations tried", func(o *operator, beginFaults func()) {
 		o.settle("one server", 1)
 		o.scale(3)
@@ -38,7 +39,8 @@ func TestRotateCAs_SurvivesAFaultAtEveryWrite(t *testing.T) {
 
 // A snapshot from before the rotation brings the former CAs back, which the Secrets don't have any more.
 func TestRotateCAs_GivesThemAgainAfterARestore(t *testing.T) {
-	o := newOperator(newFixture(t), startCore(t, env), &schedule{})
+	t.Parallel()
+	o := newOperator(newFixture(t), &schedule{})
 	o.settle("one server", 1)
 	o.remember()
 	before := o.machineNames()

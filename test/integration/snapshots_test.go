@@ -29,9 +29,8 @@ import (
 // TestSnapshots follows a cluster through an upgrade, which needs a snapshot, and a rotation of the token that the snapshot
 // needs.
 func TestSnapshots(t *testing.T) {
-	startCore(t, env)
-	run(t, newManager(t, env, "operator"))
-	s := newFixture(t)
+	t.Parallel()
+	s := newManagedFixture(t)
 	s.awaitSettled(1, 0)
 
 	s.servers.setDiskFull(true)

@@ -6,8 +6,6 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"k8s.io/client-go/rest"
 )
 
 // olderClusters is how many clusters of cluster-api-k3s are taken over at once.
@@ -15,10 +13,10 @@ const olderClusters = 100
 
 // BenchmarkTakeover measures how long the operator takes for all of them, and what the management cluster sees of it.
 func BenchmarkTakeover(b *testing.B) {
-	startCore(b, env)
+	requireCore(b)
 	clusters := make([]*fixture, olderClusters)
 	b.Run("creation", func(inner *testing.B) {
-		run(inner, newManagerWith(inner, env, env.Config, "operator", cachingSecrets))
+		runManager(inner, managerSettings{options: cachingSecrets})
 		for i := range clusters {
 			clusters[i] = newFixture(b)
 		}
@@ -32,8 +30,7 @@ func BenchmarkTakeover(b *testing.B) {
 
 	b.Run("takeover", func(inner *testing.B) {
 		var requests, writes atomic.Int64
-		config := rest.CopyConfig(env.Config)
-		config.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		count := func(next http.RoundTripper) http.RoundTripper {
 			return roundTripper(func(r *http.Request) (*http.Response, error) {
 				requests.Add(1)
 				if r.Method != http.MethodGet {
@@ -41,9 +38,9 @@ func BenchmarkTakeover(b *testing.B) {
 				}
 				return next.RoundTrip(r)
 			})
-		})
+		}
 		start := time.Now()
-		run(inner, newManagerWith(inner, env, config, "operator", cachingSecrets))
+		runManager(inner, managerSettings{wrap: count, options: cachingSecrets})
 		for _, s := range clusters {
 			s.awaitServersKeys(func() {})
 			s.awaitSettled(1, 0)
@@ -55,7 +52,3 @@ func BenchmarkTakeover(b *testing.B) {
 		inner.ReportMetric(0, "ns/op") // says nothing here
 	})
 }
-
-type roundTripper func(*http.Request) (*http.Response, error)
-
-func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }

@@ -26,6 +26,7 @@ type workload struct {
 	port     int32
 	listener net.Listener
 	k3s      *fakek3s.Cluster
+	endpoint freezer
 
 	mu sync.Mutex
 	// firstServers are the Machines that were told to initialize the cluster, in that order.
@@ -49,7 +50,8 @@ func newWorkload(t testing.TB, id string) *workload {
 		id: id, listener: listener, port: int32(listener.Addr().(*net.TCPAddr).Port), //nolint:gosec // a port
 		k3s: fakek3s.New(fakek3s.Options{API: workloadAPI(t, id), Snapshots: snapshotObjects{workload: id}}),
 	}
-	t.Cleanup(w.k3s.Serve(w.listener))
+	w.endpoint.next = w.k3s
+	t.Cleanup(w.k3s.ServeThrough(w.listener, &w.endpoint))
 	return w
 }
 
