@@ -22,7 +22,7 @@ import (
 // TestClusterctl_ManagesTheOperatorUnderALivingCluster upgrades, removes and installs the operator with clusterctl in a
 // management cluster of its own. The workload cluster must not notice.
 func TestClusterctl_ManagesTheOperatorUnderALivingCluster(t *testing.T) {
-	parallel(t, 4)
+	parallelCore(t, 4)
 	ctx := context.Background()
 	at := startManagement(t, 3, "clusterctl")
 	c := newClusterAt(t, at, "clusterctl", version, 1, 1)

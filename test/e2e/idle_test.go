@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build e2e && fleet
 
 package e2e
 
@@ -25,13 +25,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-const (
-	// settle is the time after which a cluster at rest has nothing left to do.
-	settle = 30 * time.Second
-
-	// idle is how long nothing may happen.
-	idle = 2 * time.Minute
-)
+// idle is how long the operator is observed. It exceeds the 90 seconds after which an unused connection is closed.
+const idle = 2 * time.Minute
 
 // requireIdle watches the operator for two minutes while all clusters are settled. One of them is reconciled meanwhile,
 // with nothing to do.
@@ -97,37 +92,6 @@ func (c *cluster) awaitReconcile() {
 		}
 		return nil
 	})
-}
-
-// awaitQuiet waits until the operator has written nothing for a while.
-func (c *cluster) awaitQuiet() {
-	c.t.Helper()
-	c.eventually("the operator to come to rest", func(context.Context) error {
-		if writes := c.operatorRequests(time.Now().Add(-settle), "create", "update", "patch", "delete"); len(writes) > 0 {
-			return fmt.Errorf("it still writes: %v", writes)
-		}
-		return nil
-	})
-}
-
-// operatorRequests reads the audit log for the operator's requests since a time, as "verb resource/name". The lease of
-// the active manager, which is renewed all the time, and what a reader of the metrics causes don't count.
-func (c *cluster) operatorRequests(since time.Time, verbs ...string) []string {
-	c.t.Helper()
-	log, err := c.at.ReadAuditLog()
-	require.NoError(c.t, err)
-	users := map[string]bool{}
-	for _, pod := range c.at.Operator() {
-		users[pod.User] = true
-	}
-	var requests []string
-	for _, request := range log {
-		if users[request.User.Username] && request.Received.After(since) && slices.Contains(verbs, request.Verb) &&
-			!slices.Contains([]string{"leases", "tokenreviews", "subjectaccessreviews"}, request.Object.Resource) {
-			requests = append(requests, request.Verb+" "+request.Object.Resource+"/"+request.Object.Name)
-		}
-	}
-	return requests
 }
 
 // metric reads one of the control plane provider's metrics, or with the begin of its labels some of its series: their

@@ -23,7 +23,7 @@ import (
 
 // The CAs are the user's own.
 func TestCluster_LivesThroughScalingLossAndDeletion(t *testing.T) {
-	parallel(t, 8)
+	parallelCore(t, 8)
 	var cas userCAs
 	c := newClusterAt(t, management, "life", version, 3, 2, func(c *cluster) { cas = c.createUserCAs() })
 	c.awaitSettled(3, 2)

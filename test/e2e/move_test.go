@@ -16,7 +16,7 @@ import (
 
 // TestMove_ThereAndBackChangesNothing moves a cluster to another management cluster and back with clusterctl.
 func TestMove_ThereAndBackChangesNothing(t *testing.T) {
-	parallel(t, 2)
+	parallelCore(t, 2)
 	other := startManagement(t, 2, "move")
 	c := newCluster(t, "move", 1, 1)
 	c.awaitSettled(1, 1)

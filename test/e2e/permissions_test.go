@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"testing"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -76,7 +77,7 @@ func checkPermissions(ctx context.Context, passed bool) ([]string, error) {
 		all = append(all, other...)
 	}
 	// A run of chosen tests says nothing of what isn't used.
-	judgeUnused := passed && flag.Lookup("test.run").Value.String() == "" && flag.Lookup("test.skip").Value.String() == ""
+	judgeUnused := passed && flag.Lookup("test.run").Value.String() == "" && flag.Lookup("test.skip").Value.String() == "" && !testing.Short()
 	var problems []string
 	for _, pod := range management.Operator() {
 		_, refused := usedBy(pod.User, log)

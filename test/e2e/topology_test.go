@@ -170,3 +170,16 @@ func (c *cluster) templates() []string {
 	slices.Sort(names)
 	return names
 }
+
+// awaitLabel waits until the servers' Machines have the label "test".
+func (c *cluster) awaitLabel(value string) {
+	c.t.Helper()
+	c.await("label "+value, 50*time.Millisecond, func(context.Context) error {
+		for _, machine := range c.servers() {
+			if machine.Labels["test"] != value {
+				return fmt.Errorf("Machine %s has no label yet", machine.Name)
+			}
+		}
+		return nil
+	})
+}

@@ -36,8 +36,17 @@ func newQueue() *queue {
 	return q
 }
 
-// parallel is t.Parallel for a test that takes about so many minutes.
+// parallel is t.Parallel for a test that takes about so many minutes. With -short, the test is skipped.
 func parallel(t *testing.T, minutes int) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip(`not a core scenario: "make test-e2e" runs it`)
+	}
+	parallelCore(t, minutes)
+}
+
+// parallelCore is parallel for a core scenario, which runs with -short, too. These count against the time budget of .ci/run.
+func parallelCore(t *testing.T, minutes int) {
 	t.Helper()
 	turns.update(func() { turns.expected++ })
 	t.Parallel()

@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"testing"
@@ -21,14 +22,14 @@ const (
 	// nextVersion is what the clusters are upgraded to.
 	nextVersion = "v1.36.3+k3s2"
 
-	// upgradeTime is several times what a cluster needs while other tests run.
-	upgradeTime = 6 * time.Minute
+	// brokenTimeout is the time limit in runs that reach the broken cluster. It only has to allow for changing the version.
+	brokenTimeout = 15 * time.Second
 )
 
 // TestUpgrade_StopsAtAClusterThatTheVersionBreaks upgrades four clusters with a command that a user would repeat. The first has
 // the version already. The machines of the third are air-gapped, and their image doesn't have it.
 func TestUpgrade_StopsAtAClusterThatTheVersionBreaks(t *testing.T) {
-	parallel(t, 9)
+	parallel(t, 4)
 	clusters := make([]*cluster, 4)
 	for i, from := range []string{nextVersion, version, version, version} {
 		clusters[i] = newClusterAt(t, management, fmt.Sprintf("waves-%d", i), from, 1, 0, func(c *cluster) {
@@ -36,7 +37,7 @@ func TestUpgrade_StopsAtAClusterThatTheVersionBreaks(t *testing.T) {
 				c.image = version
 			}
 		})
-		clusters[i].patch(get(clusters[i], &clusterv1.Cluster{}), `{"metadata":{"labels":{"upgrade":"waves"}}}`)
+		clusters[i].patch(get(clusters[i], &clusterv1.Cluster{}), fmt.Sprintf(`{"metadata":{"labels":{"upgrade":"waves","wave":"%d"}}}`, i))
 	}
 	for _, c := range clusters {
 		c.awaitSettled(1, 0)
@@ -45,9 +46,16 @@ func TestUpgrade_StopsAtAClusterThatTheVersionBreaks(t *testing.T) {
 	old, untouched := broken.serverNames(), last.controlPlane().Generation
 	stop := broken.startWriter()
 
-	states, code := upgradeWaves(t)
-	require.Equal(t, []string{"UpToDate", "UpToDate", "Failed", "Pending"}, states)
-	assert.Equal(t, 1, code)
+	states, code := upgradeWaves(t, "upgrade=waves,wave in (0,1)", patience)
+	require.Equal(t, []string{"UpToDate", "UpToDate"}, states)
+	assert.Zero(t, code)
+	// The first run starts the upgrade of the broken cluster. The second one finds its new server failed for good.
+	for range 2 {
+		states, code = upgradeWaves(t, "upgrade=waves", brokenTimeout)
+		require.Equal(t, []string{"UpToDate", "UpToDate", "Failed", "Pending"}, states)
+		assert.Equal(t, 1, code)
+		broken.awaitBootstrapFailure("the k3s on this machine isn't " + nextVersion)
+	}
 	assert.Equal(t, untouched, last.controlPlane().Generation)
 	assert.Subset(t, broken.serverNames(), old, "the old server stays")
 	require.NoError(t, broken.checkWorkload(t.Context(), 1, 0))
@@ -56,7 +64,7 @@ func TestUpgrade_StopsAtAClusterThatTheVersionBreaks(t *testing.T) {
 	broken.create(t.Context(), image)
 	broken.patch(broken.controlPlane(), fmt.Sprintf(`{"spec":{"machineTemplate":{"spec":{"infrastructureRef":{"name":%q}}}}}`, image.Name))
 	broken.releaseBootingServer()
-	states, code = upgradeWaves(t)
+	states, code = upgradeWaves(t, "upgrade=waves", patience)
 	require.Equal(t, []string{"UpToDate", "UpToDate", "UpToDate", "UpToDate"}, states)
 	assert.Zero(t, code)
 	for _, c := range clusters {
@@ -66,12 +74,29 @@ func TestUpgrade_StopsAtAClusterThatTheVersionBreaks(t *testing.T) {
 	broken.requireQuorumAllAlong()
 }
 
+// awaitBootstrapFailure waits until the bootstrap of a server has failed with the message.
+func (c *cluster) awaitBootstrapFailure(message string) {
+	c.t.Helper()
+	c.eventually("a failed bootstrap", func(context.Context) error {
+		for _, server := range c.servers() {
+			machine, err := c.at.Host.Open(c.namespace, server.Spec.InfrastructureRef.Name)
+			if err != nil {
+				return err
+			}
+			if log, err := machine.ReadFile("/var/log/cloud-init-output.log"); err == nil && bytes.Contains(log, []byte("FAILED: "+message)) {
+				return nil
+			}
+		}
+		return fmt.Errorf("no server has logged %q", message)
+	})
+}
+
 // upgradeWaves returns the state of each cluster in the order of their names, and the command's exit code.
-func upgradeWaves(t *testing.T) (states []string, code int) {
+func upgradeWaves(t *testing.T, selector string, timeout time.Duration) (states []string, code int) {
 	t.Helper()
 	var out, progress bytes.Buffer
 	code = plugin.Run(t.Context(), []string{
-		"upgrade", "--selector", "upgrade=waves", "--all-namespaces", "--version", nextVersion, "--timeout", upgradeTime.String(),
+		"upgrade", "--selector", selector, "--all-namespaces", "--version", nextVersion, "--timeout", timeout.String(),
 		"--output", "json", "--kubeconfig", management.Kubeconfig,
 	}, &out, &progress)
 	t.Logf("clusterctl k3s upgrade: exit code %d\n%s", code, &progress)

@@ -1,0 +1,52 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"bytes"
+	"context"
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/pkg/plugin"
+	"github.com/capk3s/capk3s/test/chaos"
+)
+
+// The end-to-end test of "make test". TestMain has installed the operator with clusterctl init.
+func TestSmoke_KeepsTheTokenThroughItsDeletionAndARollingRestart(t *testing.T) {
+	parallel(t, 2)
+	want := chaos.Cluster{Servers: 1, Workers: 1, Version: version}
+	c := newCluster(t, "smoke", 1, 1)
+	c.awaitSpec(want)
+	secret := c.tokenSecret()
+	token, servers, workers := secret.Data["value"], c.serverNames(), slices.Collect(maps.Keys(c.workers()))
+	require.NotEmpty(t, token)
+
+	require.NoError(t, c.at.Client.Delete(t.Context(), secret))
+	c.eventually("the restored token", func(ctx context.Context) error {
+		return c.at.Client.Get(ctx, client.ObjectKeyFromObject(secret), &corev1.Secret{})
+	})
+	c.requireSecretsKept(token)
+
+	c.throughout(token, func() {
+		var out bytes.Buffer
+		code := plugin.Run(t.Context(), []string{"rollout", "restart", c.name, "--namespace", c.namespace, "--kubeconfig", c.at.Kubeconfig}, &out, &out)
+		require.Zero(t, code, "%s", &out)
+		_, err := c.at.Clusterctl(t.Context(), "alpha", "rollout", "restart", "machinedeployment/"+c.name, "--namespace", c.namespace)
+		require.NoError(t, err)
+
+		c.awaitMachineGone(servers[0])
+		c.awaitReplaced(workers)
+		c.awaitSpec(want)
+	})
+
+	require.NoError(t, c.at.Client.Delete(t.Context(), get(c, &clusterv1.Cluster{})))
+	c.awaitGone()
+	c.requireNothingLeft()
+}
