@@ -15,7 +15,7 @@ generated() {
 	(cd "$1" && find bootstrap controlplane config docs test/sandbox \
 		-name 'zz_generated.*.go' -o -path '*/docs/api/*.md' -o -path '*/crd/bases/*.yaml' -o -path '*/rbac/*/role.yaml' \
 		-o -path 'config/templates/*.yaml')
-	printf '%s\n' README.md docs/development.md docs/support.md .github/workflows/test.yml
+	printf '%s\n' README.md docs/testing.md docs/support.md .github/workflows/{test,nightly}.yml
 }
 
 # Gone from the copy first, so that a file that nothing generates any more shows.

@@ -1,9 +1,11 @@
-# Checks and tests.
+# The linters and the test suites. tiers.mk combines them.
 
 # Go modules besides the root's that have code of this project.
 NESTED_MODULES := hack/image test/k3s test/velero test/capispecs test/monitoring test/fleet
 # Build tags of their tests.
 NESTED_TAGS := conformance,e2e
+# Build tags of the end-to-end tests, including the one that needs the machine to itself.
+FLEET_TAGS := e2e,fleet
 # Packages are tested two at a time: many start a kube-apiserver. The target lint has vetted them.
 GO_TEST := go test -vet=off -p 2 -timeout 60m $(GO_TEST_FLAGS)
 
@@ -11,61 +13,97 @@ GO_TEST := go test -vet=off -p 2 -timeout 60m $(GO_TEST_FLAGS)
 each_module = @for module in $(NESTED_MODULES); do \
 	(cd $$module && echo "in $$module: $(1)" && $(1)) || exit 1; done
 
-# One after the other, what is quickest to fail first. Each of them has work for two cores, but for the conformance tests:
-# those mostly wait, and beside others they would wait too long.
-.PHONY: test
-test: generate-check deps test-binaries ## Run every check and test
-	@$(MAKE) --jobs=1 lint test-unit conformance test-e2e
+.PHONY: lint lint-root lint-modules
+lint: lint-root lint-modules ## Run golangci-lint, with go vet in it, on every module, and actionlint on the workflows
 
-.PHONY: lint
-lint: $(GOLANGCI_LINT) $(ACTIONLINT) ## Run golangci-lint, with go vet in it, on every module, and actionlint on the workflows
+lint-root: $(GOLANGCI_LINT) $(ACTIONLINT) ## Lint the root module and the workflows
 	$(ACTIONLINT) -shellcheck= -pyflakes= .github/workflows/*.yml
-	$(GOLANGCI_LINT) run --allow-serial-runners --build-tags e2e ./...
+	$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(FLEET_TAGS) ./...
+
+lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
+
+SUITES := test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
+	test-capi-specs chaos conformance
 
 # The fragment of the binaries decides at parse time what to build; from here on
 # the tests are told where it all is.
-test-unit test-e2e test-release test-fleet test-capi-specs chaos conformance bench: export KUBEBUILDER_ASSETS := $(or $(KUBEBUILDER_ASSETS),$(BIN))
+$(SUITES) bench: export KUBEBUILDER_ASSETS := $(or $(KUBEBUILDER_ASSETS),$(BIN))
 
 # Dozens of kube-apiservers start in the tests, and memory is cheaper than their time.
-test-unit test-e2e test-release test-capi-specs chaos conformance: export GOGC ?= 400
+$(filter-out test-fleet,$(SUITES)): export GOGC ?= 400
 
 # The K3s that servers run in place of the emulator; empty for none. Tests start in the directory of their package.
 K3S_BINARY ?=
 export override K3S_BINARY := $(abspath $(K3S_BINARY))
 
-# How much the tests tried. What a package that passes prints, go test doesn't show; one that didn't run again, since
-# nothing changed, has left it there.
-test-unit test-e2e: export CAPK3S_TOTALS = $(CAPK3S_CACHE)/totals/$@
-show_totals = @cat $(CAPK3S_CACHE)/totals/$@/* || true
+# How much the tests tried. go test hides the output of a package that passes, so the tests also write these totals
+# into files, which outlive a cached result.
+$(SUITES): export CAPK3S_TOTALS = $(CAPK3S_CACHE)/totals/$@
+show_totals = @cat $(CAPK3S_TOTALS)/* 2>/dev/null || true
 
-# The longest first, so that it doesn't run alone at the end.
-.PHONY: test-unit
-test-unit: deps test-binaries ## Run the tests of all packages, those against a real kube-apiserver included
-	$(GO_TEST) ./test/integration ./...
-	$(call each_module,$(GO_TEST) ./...)
+# $(call depending_on,FILES): a prefix for go test that invalidates cached results when the files change. Go's test
+# cache cannot see the binaries that a test runs, or the files that they read; see test/programs.
+depending_on = PROGRAMS_CHECKSUM="$$(find -H $(1) -type f 2>/dev/null | sort -u | xargs sha256sum | sha256sum) $(K3S_BINARY)"
+THIRD_PARTY_BINARIES = $(foreach name,etcd kube-apiserver kube-controller-manager kubectl clusterctl,$(BIN)/$(name) $(KUBEBUILDER_ASSETS)/$(name))
+ENVIRONMENT_INPUTS = $(BIN) $(KUBEBUILDER_ASSETS) $(CAPK3S_CACHE)/manifests config docs/samples test/sandbox/config metadata.yaml $(K3S_BINARY)
+
+# The packages of the root module that test the test environment and the release tool. A package that is not listed
+# here belongs to "make test".
+HARNESS_PACKAGES := ./test/environment/... ./test/sandbox/... ./hack/release/...
+PRODUCT_PACKAGES = $(filter-out $(shell go list -e $(HARNESS_PACKAGES) ./test/integration),$(shell go list -e ./...))
+
+.PHONY: test-unit test-product test-integration test-harness
+test-unit: test-product test-integration test-harness ## Run the tests of all packages, those against a real kube-apiserver included
+
+test-product: test-deps demo-binaries ## Run the unit and envtest suites of the product, the simulation, and the tests of the docs
+	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) $(GO_TEST) $(PRODUCT_PACKAGES)
 	$(show_totals)
+
+test-integration: test-deps demo-binaries ## Run both providers against Cluster API's controllers and a fake K3s
+	@$(call depending_on,$(THIRD_PARTY_BINARIES)) $(GO_TEST) ./test/integration
+	$(show_totals)
+
+test-harness: deps test-binaries ## Run the tests of the test environment, the release tool and the other modules
+	@$(call depending_on,$(ENVIRONMENT_INPUTS)) $(GO_TEST) $(HARNESS_PACKAGES)
+	$(call each_module,$(GO_TEST) ./...)
+
+.PHONY: test-plain
+test-plain: ## Check that "go test ./..." passes without the binaries, as in a fresh clone
+	empty=$$(mktemp -d) && trap 'rm -rf $$empty' EXIT && \
+		CAPK3S_CACHE=$$empty KUBEBUILDER_ASSETS= CAPK3S_NO_SKIP= CI= $(GO_TEST) ./...
 
 GO_TEST_E2E := go test -vet=off -tags e2e
 
-# Of what the tests run or apply, which go test doesn't see: an old result must not stand for a changed program.
-E2E_INPUTS = $(BIN) $(KUBEBUILDER_ASSETS) $(CAPK3S_CACHE)/manifests config docs/samples test/sandbox/config metadata.yaml $(K3S_BINARY)
-E2E_CHECKSUM = $$(find -H $(E2E_INPUTS) -type f | sort -u | xargs sha256sum | sha256sum) $(K3S_BINARY)
+# $(call e2e,FLAGS): runs end-to-end tests. They limit their own parallelism, and each step has its own time limit,
+# which is enough where a real K3s sets the pace.
+e2e = @$(call depending_on,$(ENVIRONMENT_INPUTS)) $(GO_TEST_E2E) -timeout $(if $(K3S_BINARY),0,120m) -parallel 99 $(1) $(GO_TEST_FLAGS) ./test/e2e
 
-# The tests themselves keep to a few at a time. Each has limits of its own, which is enough where K3s sets the pace.
-.PHONY: test-e2e
-test-e2e: deps test-binaries ## Run the end-to-end tests in the test environment (K3S_BINARY=/path/to/k3s uses a real K3s)
-	E2E_CHECKSUM="$(E2E_CHECKSUM)" $(GO_TEST_E2E) -timeout $(if $(K3S_BINARY),0,120m) -parallel 99 $(GO_TEST_FLAGS) ./test/e2e/...
+.PHONY: test-smoke test-e2e-core test-e2e
+test-smoke: test-deps demo-binaries ## Run one end-to-end test: create a cluster, delete its token, restart it, delete it
+	$(call e2e,-run '^TestSmoke_')
 	$(show_totals)
 
-# These two aren't a part of "test", which everybody waits for. Each push runs them beside it.
+test-e2e-core: test-deps demo-binaries ## Run the core end-to-end scenarios
+	$(call e2e,-short)
+	$(show_totals)
+
+test-e2e: deps test-binaries ## Run all end-to-end tests (K3S_BINARY=/path/to/k3s uses a real K3s)
+	$(call e2e)
+	$(show_totals)
+
 .PHONY: test-release
 test-release: deps test-binaries ## Release the operator into a local registry, and run the commands of the quick start with it
 	$(GO_TEST_E2E) -count=1 -timeout 30m $(GO_TEST_FLAGS) ./test/quickstart
 
 .PHONY: test-fleet
-test-fleet: deps test-binaries ## Check that a hundred clusters at rest cause no write
-	E2E_CHECKSUM="$(E2E_CHECKSUM)" go -C test/fleet test -vet=off -tags e2e -timeout 30m $(GO_TEST_FLAGS) ./...
+test-fleet: deps test-binaries ## Check that clusters at rest cause no write, connection or key generation
+	$(call e2e,-tags $(FLEET_TAGS) -run '^TestFleet_')
+	@$(call depending_on,$(ENVIRONMENT_INPUTS)) go -C test/fleet test -vet=off -tags e2e -timeout 30m $(GO_TEST_FLAGS) ./...
+
+.PHONY: simulation
+simulation: ## Run the simulation alone (MODEL_RUNS=1000 MODEL_FIRST_SEED=0, or random)
+	go test -vet=off -count=1 -v -timeout 0 -run Simulated $(GO_TEST_FLAGS) ./controlplane/controllers
 
 SPECS ?= 50
 
@@ -76,7 +114,7 @@ property: deps ## Boot random bootstrap data and compare each byte, and say how 
 # Empty: all of them.
 FOCUS ?=
 
-# Not a part of "test": it takes as long as all end-to-end tests, which have what matters most of it.
+# In no tier: it takes as long as all end-to-end tests, which cover its main scenarios. The nightly workflow runs it.
 .PHONY: test-capi-specs
 test-capi-specs: deps test-binaries ## Run Cluster API's own specs in the test environment (FOCUS='QuickStart$$' for some of them)
 	cd test/capispecs && $(GO_TEST_E2E) -count=1 -timeout 0 -v $(GO_TEST_FLAGS) . -ginkgo.focus='$(FOCUS)'
@@ -88,11 +126,11 @@ SEED ?= 0
 chaos: deps test-binaries ## Run random operations on a cluster (OPS=20 SEED=0, which is a random one; K3S_BINARY= uses a real K3s)
 	$(GO_TEST_E2E) -count=1 -timeout 0 -v -run '^TestChaos_' $(GO_TEST_FLAGS) ./test/e2e/... -chaos.operations $(OPS) -chaos.seed $(SEED)
 
-# As E2E_CHECKSUM.
+# As PROGRAMS_CHECKSUM.
 K3S_CHECKSUM = $$(cat $(BIN)/s3-server $(or $(K3S_BINARY),$(BIN)/k3s-emulator $(KUBEBUILDER_ASSETS)/kube-apiserver) | sha256sum)
 
 .PHONY: conformance
-conformance: deps test-binaries ## Compare the K3s emulator, or K3S_BINARY=/path/to/k3s, with what K3s does
+conformance: deps test-binaries ## Run the conformance cases against the K3s emulator, or K3S_BINARY=/path/to/k3s
 	cd test/k3s && K3S_CHECKSUM="$(K3S_CHECKSUM)" go test -vet=off -tags conformance -parallel 3 -timeout $(if $(K3S_BINARY),0,30m) $(GO_TEST_FLAGS) ./conformance/...
 
 .PHONY: bench

@@ -130,8 +130,11 @@ $(VELERO_CRDS):
 	@source=$(call moduledir,github.com/vmware-tanzu/velero,../velero) && \
 		for crd in $$source/config/crd/v1/bases/*.yaml $$source/config/crd/v2alpha1/bases/*.yaml; do echo ---; cat $$crd; done > $@.tmp && mv $@.tmp $@
 
-.PHONY: deps demo-deps
-deps: ## Check for the system programs that the tests need; install them with apt when root
+.PHONY: deps test-deps demo-deps
+deps: ## Check for the system programs that all suites need; install them with apt when root
+	@$(BINARIES)/deps.sh all
+
+test-deps: ## The same for "make test" and .ci/run, which need no PostgreSQL
 	@$(BINARIES)/deps.sh test
 
 demo-deps:

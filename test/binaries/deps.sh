@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks for the system programs that the demo needs, or all tests: deps.sh demo|test.
+# Checks for the system programs that the demo, "make test" or all suites need: deps.sh demo|test|all.
 # When run as root on a machine with apt, installs what is missing; otherwise says what
 # to do.
 set -eu
@@ -12,7 +12,7 @@ missing=""
 for entry in $needed; do
 	command -v "${entry%%:*}" >/dev/null 2>&1 || missing="$missing ${entry##*:}"
 done
-[ "$1" = demo ] || ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || missing="$missing postgresql"
+[ "$1" != all ] || ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || missing="$missing postgresql"
 [ -e /etc/ssl/certs/ca-certificates.crt ] || missing="$missing ca-certificates"
 
 [ -n "$missing" ] || exit 0

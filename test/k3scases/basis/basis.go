@@ -1,7 +1,7 @@
 // Package basis records the evidence for each K3s conformance case: an observation of a real K3s, or K3s' source.
 //
 // Every case runs through [Run], which requires a [Mark]. The tests of this package read the source of the cases. They fail
-// for a subtest or an assertion outside a marked case, and when docs/test-doubles.md does not list the derived cases.
+// for a subtest or an assertion outside a marked case, and when docs/testing.md does not list the derived cases.
 package basis
 
 import (

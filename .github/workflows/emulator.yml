@@ -1,0 +1,24 @@
+# The conformance suite runs no operator, so its result against the emulator changes only with these files.
+name: Emulator
+
+on:
+  push:
+    branches: [main]
+    paths: [test/k3s/**, test/k3scases/**, test/binaries/**]
+  pull_request:
+    paths: [test/k3s/**, test/k3scases/**, test/binaries/**]
+
+permissions:
+  contents: read
+
+jobs:
+  conformance:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: sudo make deps
+    - run: make conformance

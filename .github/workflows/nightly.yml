@@ -1,0 +1,83 @@
+name: Nightly
+
+on:
+  schedule:
+  - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+env:
+  GO_TEST_FLAGS: -count=1 # The restored Go cache holds test results, too.
+
+jobs:
+  all:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: sudo make deps
+    - run: make test-all
+
+  race:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: sudo make deps
+    - run: make test-product test-integration GO_TEST_FLAGS='-race -count=1'
+
+  # Every write of the operator meets every kind of fault.
+  fault-matrix:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: sudo make deps
+    - run: make test-integration INTEGRATION_THOROUGHNESS=5
+
+  # Each test prints its seed, with which a failure can be repeated.
+  random-seeds:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: sudo make deps
+    - run: make simulation MODEL_FIRST_SEED=random MODEL_RUNS=20000
+    - run: make property SPECS=200
+    - run: make chaos SEED=0
+
+  cluster-api-specs:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: sudo make deps
+    - run: make test-capi-specs
+
+  released-k3s:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: sudo make deps
+    - run: make test-e2e K3S_VERSION=v1.36.3+k3s1

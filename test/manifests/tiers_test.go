@@ -1,0 +1,62 @@
+package manifests
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestTiers_QuickTierNeedsNeitherVeleroNorPostgreSQL(t *testing.T) {
+	t.Parallel()
+	quick, all := dryRun(t, "test"), dryRun(t, "test-all")
+	for _, heavy := range []string{"cmd/velero", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet"} {
+		assert.NotContains(t, quick, heavy)
+		assert.Contains(t, all, heavy)
+	}
+	for _, included := range []string{"generate-check.sh", "golangci-lint run", "/pkg/token", "/controlplane/controllers", "TestSmoke_"} {
+		assert.Contains(t, quick, included)
+	}
+}
+
+// dryRun returns the commands that make would run for a target on a new machine.
+func dryRun(t *testing.T, target string) string {
+	t.Helper()
+	fragments, err := filepath.Glob("../../hack/make/*.mk")
+	require.NoError(t, err)
+	for _, fragment := range fragments {
+		require.FileExists(t, fragment) // Go's test cache records the files that the test itself touches.
+	}
+	cmd := exec.Command("make", "--dry-run", "--directory=../..", target, "CAPK3S_CACHE="+t.TempDir(), "KUBEBUILDER_ASSETS=")
+	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "MAKELEVEL=")
+	out, err := cmd.CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	return string(out)
+}
+
+func TestStages_ReportsEachStageAndStopsAtAFailure(t *testing.T) {
+	t.Parallel()
+	script, err := filepath.Abs("../../hack/make/stages.sh")
+	require.NoError(t, err)
+	require.FileExists(t, script)
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "Makefile"), []byte("good: ; @true\nbad: ; @false\nlate: ; @touch late.ran\n"), 0o600))
+	run := func(stages ...string) (string, error) {
+		cmd := exec.Command(script, stages...)
+		cmd.Dir, cmd.Env = dir, []string{"PATH=" + os.Getenv("PATH")}
+		out, err := cmd.CombinedOutput()
+		return string(out), err
+	}
+
+	out, err := run("good", "bad", "late")
+	require.Error(t, err, out)
+	assert.Regexp(t, `(?m)^  good +0 min \d\d s  ok\n  bad +0 min \d\d s  FAILED\n  late .* not run\n  total +0 min`, out)
+	assert.NoFileExists(t, filepath.Join(dir, "late.ran"))
+
+	out, err = run("good", "late")
+	require.NoError(t, err, out)
+	assert.FileExists(t, filepath.Join(dir, "late.ran"))
+}
