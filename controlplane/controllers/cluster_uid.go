@@ -4,30 +4,24 @@ import (
 	"context"
 	"fmt"
 
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // A first server that starts again with an empty disk finds its bootstrap data, and initializes another cluster with the same
 // keys at the same endpoint. KubeVirt has it do so when the virtual machine of an only server is deleted. All looks healthy
 // then, while K3s deletes one good snapshot after the other for those of the empty cluster.
 
-// readClusterUID reads by what the cluster that answers is told from others. An error means that it isn't known.
-func (r *Reconciler) readClusterUID(ctx context.Context, s *scope) {
+// readClusterUID reads the UID that identifies the cluster behind the endpoint. It stays empty after an error.
+//
+// It uses the connection that has just listed the etcd members. The cluster cache can stay connected to a server that was
+// removed from etcd and cannot read, and that server's Machine is not released until the UID is known.
+func readClusterUID(ctx context.Context, s *scope, supervisor *k3s.Supervisor) {
 	if s.workload.membersErr != nil {
 		return
 	}
-	// Uncached: a cache would watch all Namespaces.
-	workloadClient, err := r.ClusterCache.GetUncachedClient(ctx, client.ObjectKeyFromObject(s.cluster))
-	if err != nil {
-		return
-	}
-	namespace := &corev1.Namespace{}
-	if err := workloadClient.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, namespace); err == nil {
-		s.workload.clusterUID = namespace.UID
+	if uid, err := supervisor.ClusterUID(ctx); err == nil {
+		s.workload.clusterUID = uid
 	}
 }
 

@@ -1,6 +1,11 @@
 package controllers
 
 import (
+	"context"
+	"io"
+	"net"
+	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -8,11 +13,16 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
 func TestDecide_KnowsTheClusterByItsUID(t *testing.T) {
@@ -103,10 +113,39 @@ func TestDecide_HoldsADeletingMachineWhileADifferentClusterMayBeReachable(t *tes
 	}
 }
 
-func TestReadClusterUID(t *testing.T) {
-	env.Require(t)
+// A server keeps running after its etcd member is removed, with an API server that passes health probes but cannot read. The
+// cluster cache stays connected to it until its Machine is released, and that needs the UID.
+func TestReadWorkload_ReadsTheUIDWhileTheClusterCacheUsesARemovedServer(t *testing.T) {
+	t.Parallel()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
 	s := newScope(1)
-	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(env.Client, client.ObjectKeyFromObject(s.cluster))}
-	r.readClusterUID(t.Context(), s)
-	assert.NotEmpty(t, s.workload.clusterUID)
+	input := newCertificatesInput(t)
+	s.now, input.Now = time.Now(), time.Now()
+	s.certificates, err = certs.Reconcile(t.Context(), input)
+	require.NoError(t, err)
+	s.cluster.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "127.0.0.1", Port: int32(listener.Addr().(*net.TCPAddr).Port)} //nolint:gosec // a port
+
+	api := http.NewServeMux()
+	api.HandleFunc("GET /api/v1/namespaces/kube-system", func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = io.WriteString(w, `{"metadata":{"uid":"a"}}`)
+	})
+	servers, files := fakek3s.New(fakek3s.Options{API: api}), fakek3s.Files{}
+	for _, file := range s.certificates.SeedFiles() {
+		files[strings.TrimPrefix(file.Path, "server/tls/")] = file.Content
+	}
+	require.NoError(t, servers.Init(fakek3s.Config{Name: "m0", Token: "token", Files: files}))
+	t.Cleanup(servers.Serve(listener))
+
+	removed := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
+		Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
+			return context.DeadlineExceeded
+		},
+	}).Build()
+	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(removed, client.ObjectKeyFromObject(s.cluster), controllerName+"-nodes")}
+	s.workload = workload{}
+	r.readWorkload(t.Context(), s)
+
+	require.NoError(t, s.workload.membersErr)
+	assert.EqualValues(t, "a", s.workload.clusterUID)
 }

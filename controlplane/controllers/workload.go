@@ -116,7 +116,7 @@ func (r *Reconciler) askWorkload(ctx context.Context, s *scope) {
 	if w.membersErr = supervisorErr; w.membersErr == nil {
 		w.members, w.membersErr = supervisor.Members(ctx)
 	}
-	r.readClusterUID(ctx, s)
+	readClusterUID(ctx, s, supervisor)
 	r.readEtcdLeaseHolder(ctx, s)
 	r.readSnapshots(ctx, s)
 	if record := s.record(); record.Restores() && w.nodesErr == nil {

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 const (
@@ -195,6 +196,20 @@ func (s *Supervisor) HasNode(ctx context.Context) error {
 		return errors.New("kube-apiserver answers, but there is no Node yet")
 	}
 	return nil
+}
+
+// ClusterUID returns the UID of Namespace kube-system, which changes when a cluster starts with an empty datastore. The client
+// certificate must also be an administrator's.
+func (s *Supervisor) ClusterUID(ctx context.Context) (types.UID, error) {
+	body, err := s.getWithRetry(ctx, s.withCert, "/api/v1/namespaces/"+metav1.NamespaceSystem, nil)
+	if err != nil {
+		return "", err
+	}
+	namespace := &metav1.PartialObjectMetadata{}
+	if err := json.Unmarshal(body, namespace); err != nil {
+		return "", fmt.Errorf("decoding Namespace %s: %w", metav1.NamespaceSystem, err)
+	}
+	return namespace.UID, nil
 }
 
 // Members lists the etcd members. An answer proves that etcd has its quorum.
