@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"sync"
 	"testing"
 
@@ -76,11 +77,20 @@ func (c *cluster) keepsakesWith(suffixes ...string) keepsakes {
 	for i := range secrets.Items {
 		k.names = append(k.names, secrets.Items[i].Name)
 	}
-	for _, machine := range c.machines() {
-		k.machines[machine.Name] = machine.Spec.ProviderID + " " + machine.Status.NodeRef.Name
-	}
 	nodes, _, err := c.nodesAndMembers(context.Background())
 	require.NoError(c.t, err)
+	// Cluster API sets the reference some time after the Node is ready.
+	c.eventually("the Machines' Node references", func(context.Context) error {
+		clear(k.machines)
+		for _, machine := range c.machines() {
+			hasNode := slices.ContainsFunc(nodes, func(node corev1.Node) bool { return node.Name == machine.Spec.InfrastructureRef.Name })
+			if hasNode && !machine.Status.NodeRef.IsDefined() {
+				return fmt.Errorf("Machine %s has none yet", machine.Name)
+			}
+			k.machines[machine.Name] = machine.Spec.ProviderID + " " + machine.Status.NodeRef.Name
+		}
+		return nil
+	})
 	for i := range nodes {
 		k.nodes[nodes[i].Name] = nodes[i].UID
 	}
