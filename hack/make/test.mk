@@ -51,7 +51,9 @@ ENVIRONMENT_INPUTS = $(BIN) $(KUBEBUILDER_ASSETS) $(CAPK3S_CACHE)/manifests conf
 # The packages of the root module that test the test environment and the release tool. A package that is not listed
 # here belongs to "make test".
 HARNESS_PACKAGES := ./test/environment/... ./test/sandbox/... ./hack/release/...
-PRODUCT_PACKAGES = $(filter-out $(shell go list -e $(HARNESS_PACKAGES) ./test/integration),$(shell go list -e ./...))
+# go test starts packages in this order. The slowest come first, so that none of them runs alone at the end.
+PRODUCT_PACKAGES = ./pkg/plugin ./test/manifests ./controlplane/controllers ./bootstrap/controllers \
+	$(filter-out $(shell go list -e $(HARNESS_PACKAGES) ./test/integration),$(shell go list -e ./...))
 
 .PHONY: test-unit test-product test-integration test-harness
 test-unit: test-product test-integration test-harness ## Run the tests of all packages, those against a real kube-apiserver included
