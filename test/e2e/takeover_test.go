@@ -28,7 +28,7 @@ import (
 // TestTakeover_AClusterOfClusterAPIK3sLivesOn takes a cluster from cluster-api-k3s to the operator, back and there again, with
 // the commands of the documentation. It keeps its machines, token and CAs, and grows on.
 func TestTakeover_AClusterOfClusterAPIK3sLivesOn(t *testing.T) {
-	parallelCore(t, 4)
+	parallel(t, 4)
 	at := startManagement(t, 7, "takeover", func(o *environment.ManagementOptions) { o.ClusterAPIK3s = true })
 	c := newOlderCluster(t, at, "older")
 	before, specs := c.keepsakesWith("token", "ca", "cca", "etcd"), c.olderSpecs()
