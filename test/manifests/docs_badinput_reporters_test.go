@@ -68,7 +68,8 @@ var (
 )
 
 func provokeRejection(t *testing.T, in input) string {
-	err := env.Client.Create(t.Context(), &bootstrapv1.KThreesConfig{ObjectMeta: meta(env.Namespace(t)), Spec: parseSpec(t, in.spec)})
+	config := &bootstrapv1.KThreesConfig{ObjectMeta: meta(env.Namespace(t)), Spec: parseSpec(t, in.spec)}
+	err := env.Client.Create(t.Context(), config)
 	require.Truef(t, apierrors.IsInvalid(err), "the KThreesConfig must be rejected as invalid: %v", err)
 	return err.Error()
 }
@@ -134,6 +135,7 @@ func controlPlaneCondition(reason string) reporter {
 // labelSandboxTemplateCRD adds the contract label, as kustomize does. The reconciler reads it to resolve the reference.
 func labelSandboxTemplateCRD(t *testing.T) {
 	t.Helper()
+	env.Require(t)
 	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "sandboxmachinetemplates.infrastructure.cluster.x-k8s.io"}}
 	label := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"cluster.x-k8s.io/v1beta2":"v1beta1"}}}`))
 	require.NoError(t, env.Client.Patch(t.Context(), crd, label))
