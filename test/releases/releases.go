@@ -1,0 +1,37 @@
+// Package releases gives tests the released versions of this project: their source, their binaries and release files,
+// and the objects that they stored.
+package releases
+
+// Release is a released version of this project.
+type Release struct {
+	// Version is the version that clusterctl installs, for example v0.6.0.
+	Version string
+	// Commit is the full hash of the released commit.
+	Commit string
+	// APIVersion is the version in which the release stores its kinds, for example v1beta4.
+	APIVersion string
+}
+
+// All returns every release, oldest first. Add each new release here.
+func All() []Release {
+	return []Release{
+		{Version: "v0.1.0", Commit: "0c1b13d0bd0ba7aafc0da2f2792eba03ddf725fa", APIVersion: "v1beta3"},
+		{Version: "v0.6.0", Commit: "7623560401f4ecd1dea2d5e6f053fc34921c9fff", APIVersion: "v1beta4"},
+	}
+}
+
+// Latest returns the newest release.
+func Latest() Release {
+	all := All()
+	return all[len(all)-1]
+}
+
+// Get returns the release with the given version, and whether there is one.
+func Get(version string) (Release, bool) {
+	for _, r := range All() {
+		if r.Version == version {
+			return r, true
+		}
+	}
+	return Release{}, false
+}
