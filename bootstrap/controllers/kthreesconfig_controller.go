@@ -22,6 +22,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -252,7 +253,7 @@ func (r *Reconciler) takeInitLock(ctx context.Context, s *scope) error {
 // releaseInitLock is for the machine that initialized the cluster, once the cluster is there. A server without a role was
 // made by cluster-api-k3s, which may leave its lock. ConfigMaps aren't cached, so the API server is asked only once.
 func (r *Reconciler) releaseInitLock(ctx context.Context, s *scope) error {
-	if !s.owner.controlPlane || s.config.Annotations[bootstrapv1.BootstrapRoleAnnotation] == bootstrapv1.RoleJoin ||
+	if !s.owner.controlPlane || legacy.BootstrapRole(s.config) == bootstrapv1.RoleJoin ||
 		!conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition) {
 		return nil
 	}

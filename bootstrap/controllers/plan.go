@@ -7,6 +7,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -59,7 +60,7 @@ func endpointIsKnown(s *scope) *refusal.Error {
 // initialize it again, or to restore it, which needs the user, holds all the same.
 func chooseRole(s *scope) (bootdata.Role, error) {
 	initialized := conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition)
-	assigned := s.config.Annotations[bootstrapv1.BootstrapRoleAnnotation]
+	assigned := legacy.BootstrapRole(s.config)
 	switch {
 	case s.owner.controlPlane && assigned == bootstrapv1.RoleReinit:
 		return bootdata.FirstServer, nil

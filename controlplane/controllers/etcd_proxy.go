@@ -12,7 +12,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/legacy"
 )
 
 // etcdProxy is the name of what the servers of cluster-api-k3s apply at each start from a manifest on their disk: K3s'
@@ -56,5 +56,5 @@ func (r *Reconciler) removeEtcdProxy(ctx context.Context, s *scope, released *cl
 // isOlderProviders reports whether cluster-api-k3s made a server: it assigned no role.
 func (s *scope) isOlderProviders(machine *clusterv1.Machine) bool {
 	config := s.configs[machine.Name]
-	return config != nil && config.Annotations[bootstrapv1.BootstrapRoleAnnotation] == ""
+	return config != nil && legacy.BootstrapRole(config) == ""
 }

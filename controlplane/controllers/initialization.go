@@ -14,6 +14,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -73,7 +74,7 @@ func planInit(s *scope, p *plan) {
 		return
 	}
 	config := s.configs[machine.Name]
-	if config == nil || config.Annotations[bootstrapv1.BootstrapRoleAnnotation] != "" {
+	if config == nil || legacy.BootstrapRole(config) != "" {
 		return
 	}
 	switch state := s.state(); {
@@ -178,7 +179,8 @@ func planRecord(s *scope, p *plan) {
 		return
 	}
 	state, record := s.state(), s.record()
-	changed := false
+	// v0.1.0 did not record this fact, and the annotation from which it is derived is about to be removed.
+	changed := legacy.RecordOf(s.controlPlane).Abandoned
 	switch first := s.machines[state.Machine]; {
 	case first != nil && !record.Abandoned && p.deletes(first):
 		record.Abandoned, changed = true, true

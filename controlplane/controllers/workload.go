@@ -11,7 +11,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -168,7 +168,7 @@ func (r *Reconciler) listNodes(ctx context.Context, cluster *clusterv1.Cluster, 
 	w.nodes = make(map[string]*corev1.Node, len(servers.Items))
 	for i := range servers.Items {
 		node := &servers.Items[i]
-		if _, placeholder := node.Labels[controlplanev1.PlaceholderNodeLabel]; placeholder {
+		if legacy.IsPlaceholderNode(node) {
 			w.placeholder = node
 			continue
 		}

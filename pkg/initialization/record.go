@@ -10,6 +10,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/legacy"
 )
 
 // Record is what is written down about the initialization of a cluster: the value of an annotation of its
@@ -68,6 +69,8 @@ func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) (*Record, error)
 	if err := json.Unmarshal([]byte(value), record); err != nil {
 		return nil, errBroken
 	}
+	old := legacy.RecordOf(controlPlane)
+	record.Reinit, record.Served, record.Abandoned = record.Reinit || old.Reinit, record.Served || old.Served, record.Abandoned || old.Abandoned
 	return record, nil
 }
 

@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -86,7 +87,7 @@ func (r *reconciler) use(ctx context.Context, secret *corev1.Secret) (*Token, er
 	if err != nil {
 		return nil, err
 	}
-	signature, unverified := r.verify(ctx, token, secret.Annotations[controlplanev1.TokenVerifiedAnnotation])
+	signature, unverified := r.verify(ctx, token, secret)
 	if unverified != nil && unverified.Reason == controlplanev1.TokenDriftedReason && clustersecret.HoldsOlderProvidersData(secret) {
 		restored, err := r.restore(ctx, secret)
 		if err == nil {
@@ -123,8 +124,8 @@ func (r *reconciler) annotate(signature string) {
 
 // verify returns the signature that the Secret shall have in place of the current one, and an error while machines may
 // not be given the token.
-func (r *reconciler) verify(ctx context.Context, token *Token, current string) (string, *refusal.Error) {
-	signature := token.Signature(r.ServerCA)
+func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Secret) (string, *refusal.Error) {
+	signature, current := token.Signature(r.ServerCA), secret.Annotations[controlplanev1.TokenVerifiedAnnotation]
 	if signature == "" {
 		return current, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"the token in Secret %s can't be verified without the server CA; the condition CertificatesAvailable says what is wrong with that", r.name())
@@ -143,7 +144,7 @@ func (r *reconciler) verify(ctx context.Context, token *Token, current string) (
 		return signature, nil
 	case unverified.Reason == controlplanev1.TokenDriftedReason:
 		return "", unverified
-	case verified:
+	case verified || legacy.TokenWasVerified(r.ControlPlane, secret, token.Server):
 		// What was right when a server was last asked goes on being used.
 		r.Checks.Set(signature, struct{}{}, r.Now, retry)
 		return signature, nil

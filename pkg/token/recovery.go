@@ -5,8 +5,7 @@ import (
 	"encoding/csv"
 	"errors"
 
-	"sigs.k8s.io/yaml"
-
+	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -18,40 +17,16 @@ const copyKey = "token"
 func (t Token) Copy() map[string][]byte { return t.data(copyKey) }
 
 // FromCopy returns the token in the data of a server's bootstrap data Secret; Server is empty if there is none.
-// cluster-api-k3s kept no copy beside the bootstrap data, which hold the token themselves.
+// v0.1.0 and cluster-api-k3s kept no copy, so their token is read from the bootstrap data itself.
 func FromCopy(data map[string][]byte) Token {
-	server, kept := data[copyKey]
-	if !kept {
-		return Token{Server: fromCloudConfig(data[serverKey])}
+	if server, kept := data[copyKey]; kept {
+		return Token{Server: string(server), Agent: string(data[agentKey])}
 	}
-	return Token{Server: string(server), Agent: string(data[agentKey])}
-}
-
-// fromCloudConfig returns the token in the settings that a cloud-config of cluster-api-k3s writes; empty when it can't be
-// read.
-func fromCloudConfig(data []byte) string {
-	var document struct {
-		Files []struct {
-			Path    string `json:"path"`
-			Content string `json:"content"`
-		} `json:"write_files"`
+	server, agent, err := legacy.TokensIn(data[serverKey])
+	if err != nil || k3s.ValidateToken(server) != nil {
+		return Token{}
 	}
-	if yaml.Unmarshal(data, &document) != nil {
-		return ""
-	}
-	for _, file := range document.Files {
-		var settings struct {
-			Token string `json:"token"`
-		}
-		if file.Path != "/etc/rancher/k3s/config.yaml" || yaml.Unmarshal([]byte(file.Content), &settings) != nil {
-			continue
-		}
-		// A token that names a user may be a worker's, and isn't of cluster-api-k3s.
-		if k3s.ValidateToken(settings.Token) == nil {
-			return settings.Token
-		}
-	}
-	return ""
+	return Token{Server: server, Agent: agent}
 }
 
 // FromPasswdFile returns the token in the password file of a K3s server, which the supervisor gives to other servers

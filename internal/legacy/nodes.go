@@ -1,0 +1,17 @@
+package legacy
+
+import (
+	corev1 "k8s.io/api/core/v1"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+)
+
+// standInLabel is v0.1.0's name of [controlplanev1.PlaceholderNodeLabel].
+const standInLabel = "controlplane.cluster.x-k8s.io/k3s-stand-in"
+
+// IsPlaceholderNode reports whether any release created the Node to make K3s remove an etcd member.
+func IsPlaceholderNode(node *corev1.Node) bool {
+	_, current := node.Labels[controlplanev1.PlaceholderNodeLabel]
+	_, old := node.Labels[standInLabel]
+	return current || old
+}

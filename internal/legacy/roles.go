@@ -1,0 +1,21 @@
+package legacy
+
+import bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+
+// orderAnnotation is v0.1.0's name of [bootstrapv1.BootstrapRoleAnnotation].
+const orderAnnotation = "bootstrap.cluster.x-k8s.io/k3s-order"
+
+var roleOfOrder = map[string]string{
+	"init":      bootstrapv1.RoleInit,
+	"init-anew": bootstrapv1.RoleReinit,
+	"join":      bootstrapv1.RoleJoin,
+}
+
+// BootstrapRole returns the role that any release assigned to a KThreesConfig, as a value of
+// [bootstrapv1.BootstrapRoleAnnotation]. It is empty if no role was assigned.
+func BootstrapRole(config *bootstrapv1.KThreesConfig) string {
+	if role := config.Annotations[bootstrapv1.BootstrapRoleAnnotation]; role != "" {
+		return role
+	}
+	return roleOfOrder[config.Annotations[orderAnnotation]]
+}
