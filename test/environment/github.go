@@ -50,12 +50,12 @@ func (w *Env) ServeReleases(folder string) (variables string, err error) {
 	if err != nil {
 		return "", fmt.Errorf("starting the environment's GitHub: %w", err)
 	}
-	go func() { _ = http.Serve(listener, releases(folder)) }() // never returns
+	go func() { _ = http.Serve(listener, releasesHandler(folder)) }() // never returns
 	trusted := filepath.Join(dir, "ca.crt")
 	return "SSL_CERT_FILE=" + trusted + " CURL_CA_BUNDLE=" + trusted + " GOPROXY=https://proxy.golang.org", nil
 }
 
-func releases(folder string) http.Handler {
+func releasesHandler(folder string) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{owner}/{repository}/releases/download/{version}/{file}", func(w http.ResponseWriter, r *http.Request) {
 		http.ServeFile(w, r, filepath.Join(folder, r.PathValue("owner"), r.PathValue("repository"), r.PathValue("version"), r.PathValue("file")))

@@ -21,10 +21,9 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/test/releases"
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 	"github.com/capk3s/capk3s/test/sandbox/machine"
-
-	"github.com/capk3s/capk3s/test/programs"
 )
 
 // ManagementOptions say what a management cluster is to be like.
@@ -44,6 +43,9 @@ type ManagementOptions struct {
 	// ClusterAPIK3s has clusterctl install cluster-api-k3s and not the operator,
 	// whose processes are left to the caller then.
 	ClusterAPIK3s bool
+	// Release, if not nil, is installed and run in place of the checkout's operator,
+	// which clusterctl then offers as an upgrade to NextOperatorVersion.
+	Release *releases.Build
 	// Install has clusterctl install the providers; default from a repository
 	// of local files.
 	Install func(context.Context, *Management) error
@@ -231,7 +233,7 @@ func (m *Management) writeKubeconfig(user, group string) (string, error) {
 
 // start runs a test program under the given name and waits until it is ready.
 func (m *Management) start(ctx context.Context, name, program string, env, args []string, ready func(context.Context) error) (*Process, error) {
-	path, err := programs.Find(program)
+	path, err := managementProgram(program)
 	if err != nil {
 		return nil, err
 	}

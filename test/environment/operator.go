@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
 	"path/filepath"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,16 +17,22 @@ import (
 
 	"github.com/capk3s/capk3s/hack/release"
 	"github.com/capk3s/capk3s/test/clusterapik3s"
+	"github.com/capk3s/capk3s/test/releases"
 )
 
 // OperatorVersion is the version of the operator that a management cluster
-// starts with; NextOperatorVersion can be upgraded to.
+// starts with; NextOperatorVersion can be upgraded to. Both are built from the
+// checkout. NextOperatorVersion must be higher than every release, or clusterctl
+// does not offer it as an upgrade.
 const (
 	OperatorVersion     = "v0.6.0"
 	NextOperatorVersion = "v0.6.1"
 )
 
-const operatorImage = "ghcr.io/capk3s/capk3s"
+const operatorImage = releases.Image
+
+// operatorProviders are clusterctl's names for the two providers.
+var operatorProviders = []string{"bootstrap-k3s", "control-plane-k3s"}
 
 // The Deployments of the two providers.
 var (
@@ -44,6 +51,14 @@ const (
 // clusterctl.
 func (m *Management) writeRepositories() error {
 	versions := []string{OperatorVersion, NextOperatorVersion}
+	if released := m.options.Release; released != nil {
+		versions = versions[1:]
+		for _, provider := range operatorProviders {
+			if err := os.CopyFS(m.path(filepath.Join(operatorRepository, provider, released.Version)), os.DirFS(released.FilesDir)); err != nil {
+				return fmt.Errorf("copying the files of release %s: %w", released.Version, err)
+			}
+		}
+	}
 	if m.options.ClusterAPIK3s {
 		// "clusterctl upgrade apply" takes the newest, and "clusterctl move" needs the same in the other management cluster.
 		versions = versions[:1]
@@ -53,7 +68,7 @@ func (m *Management) writeRepositories() error {
 		if err != nil {
 			return err
 		}
-		for _, provider := range []string{"bootstrap-k3s", "control-plane-k3s"} {
+		for _, provider := range operatorProviders {
 			if err := files.WriteTo(m.path(filepath.Join(operatorRepository, provider, version))); err != nil {
 				return err
 			}

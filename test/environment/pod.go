@@ -52,8 +52,8 @@ func (m *Management) startPod(ctx context.Context, key client.ObjectKey, more []
 		return nil, fmt.Errorf("reading Deployment %s: %w", key.Name, err)
 	}
 	spec := deployment.Spec.Template.Spec
-	if len(spec.Containers) != 1 || len(spec.InitContainers) > 0 || len(spec.Volumes) != 1 {
-		return nil, fmt.Errorf("running Deployment %s: only pods with one container and the certificate of a webhook can be run", key.Name)
+	if len(spec.Containers) != 1 || len(spec.InitContainers) > 0 || len(spec.Volumes) > 1 {
+		return nil, fmt.Errorf("running Deployment %s: only pods with one container and no volume besides a webhook certificate can be run", key.Name)
 	}
 	container := &spec.Containers[0]
 	program, err := m.programOf(container)
@@ -69,9 +69,13 @@ func (m *Management) startPod(ctx context.Context, key client.ObjectKey, more []
 	if err != nil {
 		return nil, err
 	}
-	certificate, err := m.serveWebhook(ctx, pod, key.Namespace)
-	if err != nil {
-		return nil, fmt.Errorf("running Deployment %s: %w", key.Name, err)
+	// Release v0.1.0 has no webhook.
+	if len(spec.Volumes) == 1 {
+		certificate, err := m.serveWebhook(ctx, pod, key.Namespace)
+		if err != nil {
+			return nil, fmt.Errorf("running Deployment %s: %w", key.Name, err)
+		}
+		more = append([]string{"--webhook-cert-dir=" + certificate}, more...)
 	}
 	network := strings.Join([]string{"pod", m.options.Name, key.Name}, "_")
 	if err := makePodNetwork(ctx, network, pod.Address); err != nil {
@@ -87,7 +91,7 @@ func (m *Management) startPod(ctx context.Context, key client.ObjectKey, more []
 		"sh", "-c", `mount --bind "$0" ` + secretsFolder + ` && exec env -i "$@"`, credentials,
 	}
 	args = append(append(args, environment...), program)
-	args = append(append(append(args, container.Args...), "--webhook-cert-dir="+certificate), more...)
+	args = append(append(args, container.Args...), more...)
 	pod.Process = &Process{Name: key.Name, path: ip, args: args, restarts: true, ready: func(ctx context.Context) error {
 		return errors.Join(probe(ctx, pod, container, container.ReadinessProbe), probe(ctx, pod, container, container.LivenessProbe))
 	}}
@@ -98,6 +102,9 @@ func (m *Management) startPod(ctx context.Context, key client.ObjectKey, more []
 func (m *Management) programOf(container *corev1.Container) (string, error) {
 	if path := m.options.Images[container.Image]; path != "" {
 		return path, nil
+	}
+	if released := m.options.Release; released != nil && container.Image == operatorImage+":"+released.Version {
+		return released.Operator, nil
 	}
 	image, _, _ := strings.Cut(container.Image, ":")
 	name, found := imagePrograms[image]

@@ -3,6 +3,7 @@ package environment
 import (
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"time"
 
@@ -34,6 +35,21 @@ func (w *Env) Host() (*machine.Host, error) {
 		Subnet:       Subnet,
 		RestartDelay: restartDelay,
 	}, nil
+}
+
+// managementProgram returns the path of a management cluster's binary. If CAPK3S_MANAGEMENT_KUBERNETES names a
+// directory, kube-apiserver and kube-controller-manager come only from there, so a test cannot pass on a different
+// version than the requested one.
+func managementProgram(name string) (string, error) {
+	dir := os.Getenv("CAPK3S_MANAGEMENT_KUBERNETES")
+	if dir == "" || (name != "kube-apiserver" && name != "kube-controller-manager") {
+		return programs.Find(name)
+	}
+	path, err := exec.LookPath(filepath.Join(dir, name))
+	if err != nil {
+		return "", fmt.Errorf("finding %s in CAPK3S_MANAGEMENT_KUBERNETES: %w", name, err)
+	}
+	return path, nil
 }
 
 // realK3s is the absolute path of the binary that K3S_BINARY names; empty for none.

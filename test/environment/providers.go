@@ -117,6 +117,9 @@ func installFromFiles(ctx context.Context, m *Management) error {
 	if m.options.ClusterAPIK3s {
 		repository, k3s = clusterAPIK3sRepository, clusterapik3s.Version
 	}
+	if m.options.Release != nil {
+		k3s = m.options.Release.Version
+	}
 	if err := m.writeClusterctlConfig(components, repository); err != nil {
 		return err
 	}

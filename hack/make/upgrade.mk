@@ -1,0 +1,18 @@
+# The end-to-end tests of upgrades from released versions. test/releases lists the releases. These targets need the
+# whole Git history.
+
+UPGRADE_TAGS := e2e,upgrade
+
+.PHONY: release-binaries
+release-binaries:
+	go run ./test/releases/cmd/build
+
+.PHONY: test-upgrade
+test-upgrade: test-deps demo-binaries release-binaries ## Upgrade each released version to this checkout with clusterctl, under a running cluster
+	$(call e2e,-tags $(UPGRADE_TAGS) -run '^TestUpgradeFromRelease_')
+	$(show_totals)
+
+.PHONY: release-fixtures
+release-fixtures: test-deps demo-binaries release-binaries ## Replace a release's fixtures in test/releases/testdata (RELEASE=v0.6.0)
+	@[ -n '$(RELEASE)' ] || { echo 'RELEASE is not set. Name a release, for example RELEASE=v0.6.0.' >&2; exit 2; }
+	go test -vet=off -tags $(UPGRADE_TAGS) -count=1 -timeout 60m -run '^TestCaptureFixtures$$' ./test/e2e -capture $(RELEASE)

@@ -1,0 +1,84 @@
+package releases
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/capk3s/capk3s/hack/checkout"
+)
+
+// The files in [Release.FixturesDir]. testdata/README.md describes them.
+const (
+	ObjectsFile    = "objects.yaml"
+	NodesFile      = "nodes.yaml"
+	BackupFile     = "backup.age"
+	PassphraseFile = "passphrase.txt"
+)
+
+// The namespace and name of the Cluster in the fixtures. Its control plane has the same name.
+const (
+	FixtureNamespace = "released"
+	FixtureCluster   = "example"
+)
+
+// Fixtures are the state that a release wrote for a running cluster with three servers and one worker.
+type Fixtures struct {
+	// Objects are the cluster's objects and Secrets in the management cluster, in the release's API version, with
+	// their UIDs, owner references, managed fields and status. Owners come before the objects that they own.
+	Objects []unstructured.Unstructured
+	// Nodes are the Nodes of the workload cluster.
+	Nodes []corev1.Node
+	// Backup is the path of the file that the release's "clusterctl k3s backup" wrote, and Passphrase is the path for
+	// --passphrase-file. Both are empty if the release has no such command.
+	Backup, Passphrase string
+}
+
+// FixturesDir returns the directory of the release's fixtures in the checkout.
+func (r Release) FixturesDir() string {
+	return filepath.Join(checkout.Root(), "test", "releases", "testdata", r.Version)
+}
+
+// Fixtures loads the release's fixtures. It needs no Git history, and the caller may change the result.
+func (r Release) Fixtures() (*Fixtures, error) {
+	dir := r.FixturesDir()
+	objects, nodes := &unstructured.UnstructuredList{}, &corev1.NodeList{}
+	if err := errors.Join(readYAML(filepath.Join(dir, ObjectsFile), objects), readYAML(filepath.Join(dir, NodesFile), nodes)); err != nil {
+		return nil, fmt.Errorf("loading the fixtures of release %s: %w", r.Version, err)
+	}
+	fixtures := &Fixtures{Objects: objects.Items, Nodes: nodes.Items}
+	if r.HasBackup() {
+		fixtures.Backup, fixtures.Passphrase = filepath.Join(dir, BackupFile), filepath.Join(dir, PassphraseFile)
+	}
+	return fixtures, nil
+}
+
+// HasBackup reports whether the release's plugin has the backup command.
+func (r Release) HasBackup() bool { return r.Version != "v0.1.0" }
+
+// OfKind returns the objects of one kind, in the order of [Fixtures.Objects].
+func (f *Fixtures) OfKind(kind string) []unstructured.Unstructured {
+	var objects []unstructured.Unstructured
+	for _, object := range f.Objects {
+		if object.GetKind() == kind {
+			objects = append(objects, object)
+		}
+	}
+	return objects
+}
+
+func readYAML[T unstructured.UnstructuredList | corev1.NodeList](path string, into *T) error {
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	if err := yaml.Unmarshal(content, into); err != nil {
+		return fmt.Errorf("decoding %s: %w", path, err)
+	}
+	return nil
+}
