@@ -41,6 +41,7 @@ func (f Files) addPlugin(o Options) error {
 		if err != nil {
 			return fmt.Errorf("reading the plugin for %s: %w", platform, err)
 		}
+		f[plainPluginFile(platform)] = content
 		if f[name], err = archive(platform, content); err != nil {
 			return fmt.Errorf("packing the plugin for %s: %w", platform, err)
 		}

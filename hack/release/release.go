@@ -76,7 +76,11 @@ func (f Files) WriteTo(directory string) error {
 		return fmt.Errorf("making the release's directory: %w", err)
 	}
 	for name, content := range f {
-		if err := os.WriteFile(filepath.Join(directory, name), content, 0o644); err != nil {
+		mode := os.FileMode(0o644)
+		if isPlainPlugin(name) {
+			mode = 0o755
+		}
+		if err := os.WriteFile(filepath.Join(directory, name), content, mode); err != nil {
 			return fmt.Errorf("writing the release: %w", err)
 		}
 	}

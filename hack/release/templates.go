@@ -20,5 +20,6 @@ func (f Files) addTemplates() error {
 			return fmt.Errorf("reading a template: %w", err)
 		}
 	}
+	f.addPreviousClass()
 	return nil
 }

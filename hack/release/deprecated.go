@@ -1,0 +1,35 @@
+package release
+
+import (
+	_ "embed" // for the ClusterClass
+	"slices"
+	"strings"
+)
+
+// previousClass is the ClusterClass k3s exactly as v0.1.0 published it. It must not follow the current class: that one uses
+// different infrastructure kinds, so applying it over the existing class would be rejected or would replace Machines.
+//
+//go:embed deprecated/clusterclass-k3s.yaml
+var previousClass []byte
+
+// addPreviousClass publishes clusterclass-k3s.yaml, the file name of v0.1.0. It holds the class k3s for the templates of that
+// release. It also holds the class k3s-docker, because the documented commands apply this file and then use
+// cluster-template-docker-topology.yaml, which now names that class.
+func (f Files) addPreviousClass() {
+	const header = "# Deprecated: use clusterclass-k3s-docker.yaml. This file has that class, and the class k3s of v0.1.0.\n"
+	f["clusterclass-k3s.yaml"] = slices.Concat([]byte(header), previousClass, []byte("---\n"), f["clusterclass-k3s-docker.yaml"])
+}
+
+// plainPluginFile is the name under which v0.1.0 published the plugin for a platform, without an archive.
+func plainPluginFile(platform string) string {
+	name := pluginName + "-" + strings.ReplaceAll(platform, "/", "-")
+	if strings.HasPrefix(platform, "windows/") {
+		name += ".exe"
+	}
+	return name
+}
+
+// isPlainPlugin reports whether a release file is a binary of the plugin, which must be executable.
+func isPlainPlugin(name string) bool {
+	return strings.HasPrefix(name, pluginName+"-") && !strings.HasSuffix(name, ".tar.gz")
+}
