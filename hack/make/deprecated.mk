@@ -1,0 +1,13 @@
+# Targets of earlier releases. They stay for the scripts that call them.
+
+.PHONY: docker-build
+docker-build: ## Deprecated, use image-push: build the image with Docker (IMAGE=, TAG=, PLATFORMS=, DOCKER_ARGS=--push)
+	docker buildx build --platform $(PLATFORMS) --tag $(IMAGE):$(TAG) $(DOCKER_ARGS) .
+
+.PHONY: test-peer
+test-peer: test-capi-specs ## Deprecated, use test-capi-specs (FOCUS=)
+
+.PHONY: vet
+vet: ## Deprecated, use lint: run go vet on every module
+	go vet -tags $(FLEET_TAGS) ./...
+	$(call each_module,go vet -tags $(NESTED_TAGS) ./...)
