@@ -19,6 +19,10 @@ updates:
   groups:
     kubernetes: # have to change together
       patterns: ["k8s.io/*", "sigs.k8s.io/*"]
+- package-ecosystem: gomod
+  directories: [/test/binaries/kubernetes-oldest]
+  schedule: {interval: weekly}
+  open-pull-requests-limit: 0 # It changes only when Cluster API drops this version of Kubernetes.
 - package-ecosystem: github-actions
   directory: /
   schedule: {interval: weekly}

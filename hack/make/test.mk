@@ -18,13 +18,13 @@ lint: lint-root lint-modules ## Run golangci-lint, with go vet in it, on every m
 
 lint-root: $(GOLANGCI_LINT) $(ACTIONLINT) ## Lint the root module and the workflows
 	$(ACTIONLINT) -shellcheck= -pyflakes= .github/workflows/*.yml
-	$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(FLEET_TAGS) ./...
+	$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(FLEET_TAGS),upgrade ./...
 
 lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
 SUITES := test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
-	test-capi-specs chaos conformance
+	test-smoke-oldest test-upgrade release-fixtures test-capi-specs chaos conformance
 
 # The fragment of the binaries decides at parse time what to build; from here on
 # the tests are told where it all is.
@@ -81,8 +81,15 @@ GO_TEST_E2E := go test -vet=off -tags e2e
 # which is enough where a real K3s sets the pace.
 e2e = @$(call depending_on,$(ENVIRONMENT_INPUTS)) $(GO_TEST_E2E) -timeout $(if $(K3S_BINARY),0,120m) -parallel 99 $(1) $(GO_TEST_FLAGS) ./test/e2e
 
-.PHONY: test-smoke test-e2e-core test-e2e
+.PHONY: test-smoke test-smoke-oldest test-e2e-core test-e2e
 test-smoke: test-deps demo-binaries ## Run one end-to-end test: create a cluster, delete its token, restart it, delete it
+	$(call e2e,-run '^TestSmoke_')
+	$(show_totals)
+
+# The workload cluster keeps the newer Kubernetes.
+test-smoke-oldest: export CAPK3S_MANAGEMENT_KUBERNETES := $(OLDEST_KUBERNETES_DIR)
+test-smoke-oldest: ENVIRONMENT_INPUTS += $(OLDEST_KUBERNETES_DIR)
+test-smoke-oldest: test-deps demo-binaries oldest-kubernetes ## Run the smoke test on the oldest supported management cluster
 	$(call e2e,-run '^TestSmoke_')
 	$(show_totals)
 

@@ -17,6 +17,7 @@ minor = $(word 2,$(subst ., ,$(1)))
 moduledir = $$(cd $(BINARIES)/$(2) && go mod download $(1) && go list -m -f '{{.Dir}}' $(1))
 
 KUBERNETES_VERSION := $(call pinned,k8s.io/kubernetes,kubernetes)
+OLDEST_KUBERNETES_VERSION := $(call pinned,k8s.io/kubernetes,kubernetes-oldest)
 ETCD_VERSION := $(call pinned,go.etcd.io/etcd/server/v3,etcd)
 CAPI_VERSION := $(call pinned,sigs.k8s.io/cluster-api,capi)
 # Velero has a module with code of this project, outside this folder.
@@ -30,8 +31,9 @@ include $(BINARIES)/download.mk
 # clusterctl refuses to work with it.
 version_flags = -X $(1).gitVersion=$(2) -X $(1).gitMajor=1 -X $(1).gitMinor=$(call minor,$(2)) \
 	-X $(1).gitTreeState=clean
-KUBERNETES_LDFLAGS = $(call version_flags,k8s.io/component-base/version,$(KUBERNETES_VERSION)) \
-	$(call version_flags,k8s.io/client-go/pkg/version,$(KUBERNETES_VERSION))
+kubernetes_ldflags = $(call version_flags,k8s.io/component-base/version,$(1)) \
+	$(call version_flags,k8s.io/client-go/pkg/version,$(1))
+KUBERNETES_LDFLAGS = $(call kubernetes_ldflags,$(KUBERNETES_VERSION))
 CAPI_LDFLAGS = $(call version_flags,sigs.k8s.io/cluster-api/version,$(CAPI_VERSION))
 
 KUBERNETES_STAMP := $(TEST_STAMPS)/kubernetes-$(KUBERNETES_VERSION)
@@ -129,6 +131,8 @@ $(VELERO_CRDS):
 	@mkdir -p $(@D)
 	@source=$(call moduledir,github.com/vmware-tanzu/velero,../velero) && \
 		for crd in $$source/config/crd/v1/bases/*.yaml $$source/config/crd/v2alpha1/bases/*.yaml; do echo ---; cat $$crd; done > $@.tmp && mv $@.tmp $@
+
+include $(BINARIES)/oldest.mk
 
 .PHONY: deps test-deps demo-deps
 deps: ## Check for the system programs that all suites need; install them with apt when root

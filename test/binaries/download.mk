@@ -13,13 +13,14 @@ BUILD_FROM_SOURCE ?=
 DOWNLOAD_TIMEOUT ?= 10
 DOWNLOAD_CHECKSUMS := $(BINARIES)/checksums.txt
 
-# $(call download_or,PROJECT,VERSION,BINARIES): shell text that installs the binaries. The rest of the recipe line runs
-# only if the download is unavailable (status 3) or turned off.
+# $(call download_or,PROJECT,VERSION,BINARIES[,DIRECTORY]): shell text that installs the binaries, by default in BIN.
+# The rest of the recipe line runs only if the download is unavailable (status 3) or turned off.
 download_or = $(if $(filter-out 0,$(BUILD_FROM_SOURCE)),,\
-	$(BINARIES)/download.sh install $(DOWNLOAD_CHECKSUMS) $(DOWNLOAD_TIMEOUT) $(1) $(2) $(BIN) $(3); \
+	$(BINARIES)/download.sh install $(DOWNLOAD_CHECKSUMS) $(DOWNLOAD_TIMEOUT) $(1) $(2) $(or $(4),$(BIN)) $(3); \
 	status=$$?; [ $$status = 3 ] || exit $$status;)
 
 .PHONY: pin-downloads
 pin-downloads: ## Pin the published checksums of Kubernetes, etcd and golangci-lint after a version change
 	@$(BINARIES)/download.sh pin $(DOWNLOAD_CHECKSUMS) $(DOWNLOAD_TIMEOUT) \
-		Kubernetes $(KUBERNETES_VERSION) etcd $(ETCD_VERSION) golangci-lint $(GOLANGCI_LINT_VERSION)
+		Kubernetes $(KUBERNETES_VERSION) etcd $(ETCD_VERSION) golangci-lint $(GOLANGCI_LINT_VERSION) \
+		Kubernetes $(OLDEST_KUBERNETES_VERSION)

@@ -17,7 +17,7 @@ import (
 func (p project) downloaded(arch string) map[string]string {
 	files := map[string]string{p.target: ""}
 	for _, binary := range p.binaries {
-		files["bin/"+binary] = p.released(binary, arch)
+		files[p.installed(binary)] = p.released(binary, arch)
 	}
 	return files
 }
@@ -26,7 +26,7 @@ func (p project) downloaded(arch string) map[string]string {
 func (p project) built() map[string]string {
 	files := map[string]string{p.target: ""}
 	for _, binary := range p.binaries {
-		files["bin/"+binary] = compiled
+		files[p.installed(binary)] = compiled
 	}
 	return files
 }
@@ -72,7 +72,7 @@ func TestDownload_InstallsTheReleaseForThePlatform(t *testing.T) {
 				assert.Equal(t, "downloading "+p.name+" "+p.version+"\n", out)
 				assert.Equal(t, p.downloaded(arch), w.cached())
 				for _, binary := range p.binaries {
-					assert.NoError(t, exec.Command(filepath.Join(w.cache, "bin", binary)).Run())
+					assert.NoError(t, exec.Command(filepath.Join(w.cache, p.installed(binary))).Run())
 				}
 			})
 		})
@@ -84,7 +84,7 @@ func TestDownload_ReplacesThePreviousVersionByRename(t *testing.T) {
 		w.installPreviousVersion(p)
 		// A running process keeps its file, as this hard link does. Writing in place would change it.
 		running := filepath.Join(t.TempDir(), "running")
-		require.NoError(t, os.Link(filepath.Join(w.cache, "bin", p.binaries[0]), running))
+		require.NoError(t, os.Link(filepath.Join(w.cache, p.installed(p.binaries[0])), running))
 		before := readFile(t, running)
 
 		out, err := w.install(p)

@@ -3,6 +3,7 @@ package binaries
 import (
 	"archive/tar"
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"crypto/sha256"
 	"crypto/sha512"
@@ -32,16 +33,20 @@ type project struct {
 	// variable is the make variable with the base URL. target is the make target, relative to the cache.
 	variable, target string
 
+	// directory is where the binaries are installed, relative to the cache; empty means bin.
+	directory string
+
 	// archive and checksums are relative to the base URL. inside is the directory of the binaries in the archive.
 	archive, checksums, inside string
 }
 
-// projects returns Kubernetes, etcd and golangci-lint, at the versions in the go.mod files.
+// projects returns Kubernetes, etcd, golangci-lint and the oldest Kubernetes, at the versions in the go.mod files.
 func projects(t *testing.T) []project {
 	t.Helper()
 	kubernetes := requiredVersion(t, "kubernetes/go.mod", "k8s.io/kubernetes")
 	etcd := requiredVersion(t, "etcd/go.mod", "go.etcd.io/etcd/server/v3")
 	lint := requiredVersion(t, "../../hack/lint/go.mod", "github.com/golangci/golangci-lint/v2")
+	oldest := requiredVersion(t, "kubernetes-oldest/go.mod", "k8s.io/kubernetes")
 	lintName := "golangci-lint-" + strings.TrimPrefix(lint, "v")
 	return []project{{
 		name: "Kubernetes", version: kubernetes, binaries: []string{"kube-apiserver", "kube-controller-manager", "kubectl"},
@@ -61,6 +66,12 @@ func projects(t *testing.T) []project {
 		archive:   lint + "/" + lintName + "-linux-ARCH.tar.gz",
 		checksums: lint + "/" + lintName + "-checksums.txt",
 		inside:    lintName + "-linux-ARCH",
+	}, {
+		name: "Kubernetes", version: oldest, binaries: []string{"kube-apiserver", "kube-controller-manager"},
+		variable: "KUBERNETES_RELEASES", target: "stamps/oldest-kubernetes-" + oldest, directory: "kubernetes-oldest",
+		archive:   oldest + "/kubernetes-server-linux-ARCH.tar.gz",
+		checksums: oldest + "/kubernetes-server-linux-ARCH.tar.gz.sha512",
+		inside:    "kubernetes/server/bin",
 	}}
 }
 
@@ -70,6 +81,9 @@ func requiredVersion(t *testing.T, goMod, module string) string {
 	require.NotNilf(t, match, "%s does not require %s", goMod, module)
 	return match[1]
 }
+
+// installed returns the path of one of the project's binaries, relative to the cache.
+func (p project) installed(binary string) string { return cmp.Or(p.directory, "bin") + "/" + binary }
 
 func forArch(text, arch string) string { return strings.ReplaceAll(text, "ARCH", arch) }
 
@@ -114,7 +128,7 @@ shift 2
 [ "$1" != -ldflags ] || shift 2
 for package; do
 	case $output in
-	*/) echo compiled >"$output${package##*/}" ;;
+	*/) mkdir -p "$output" && echo compiled >"$output${package##*/}" ;;
 	*) mkdir -p "${output%/*}" && echo compiled >"$output" ;;
 	esac
 done
@@ -140,7 +154,7 @@ type workstation struct {
 func newWorkstation(t *testing.T) *workstation {
 	t.Helper()
 	// Go's test cache tracks only the files that the test process itself opens.
-	for _, name := range []string{"../../Makefile", "../../hack/make/tools.mk", "binaries.mk", "download.mk", "download.sh", "build.sh"} {
+	for _, name := range []string{"../../Makefile", "../../hack/make/tools.mk", "binaries.mk", "download.mk", "oldest.mk", "download.sh", "build.sh"} {
 		readFile(t, name)
 	}
 	w := &workstation{
@@ -167,6 +181,7 @@ func newWorkstation(t *testing.T) *workstation {
 	}
 	w.pin(pins.String())
 	w.command("go", compiler)
+	w.command("micromamba", "#!/bin/sh\nexit 1\n") // The real one would reach the network.
 	w.platform("Linux x86_64")
 	return w
 }
@@ -231,7 +246,9 @@ func (w *workstation) uninstall(name string) {
 			}
 		}
 	}
-	require.NoError(w.t, os.Remove(filepath.Join(links, name)))
+	for _, directory := range []string{links, w.commands} {
+		require.NoError(w.t, os.RemoveAll(filepath.Join(directory, name)))
+	}
 	w.path = links
 }
 

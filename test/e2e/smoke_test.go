@@ -11,16 +11,21 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/discovery"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/pkg/plugin"
 	"github.com/capk3s/capk3s/test/chaos"
+	"github.com/capk3s/capk3s/test/totals"
 )
 
 // The end-to-end test of "make test". TestMain has installed the operator with clusterctl init.
 func TestSmoke_KeepsTheTokenThroughItsDeletionAndARollingRestart(t *testing.T) {
 	parallel(t, 2)
+	server, err := discovery.NewDiscoveryClientForConfigOrDie(management.Config).ServerVersion()
+	require.NoError(t, err)
+	totals.Print("smoke", "the management cluster runs Kubernetes %s", server.GitVersion)
 	want := chaos.Cluster{Servers: 1, Workers: 1, Version: version}
 	c := newCluster(t, "smoke", 1, 1)
 	c.awaitSpec(want)

@@ -73,8 +73,13 @@ func TestDependabot_KnowsEveryGoModule(t *testing.T) {
 		}
 		return err
 	}))
-	require.Equal(t, "gomod", config.Updates[0].Ecosystem)
-	assert.ElementsMatch(t, modules, config.Updates[0].Directories)
+	var known []string
+	for _, update := range config.Updates {
+		if update.Ecosystem == "gomod" {
+			known = append(known, update.Directories...)
+		}
+	}
+	assert.ElementsMatch(t, modules, known)
 }
 
 func TestBugForm_AsksForWhatThePluginKnows(t *testing.T) {
@@ -98,9 +103,12 @@ func TestDocs_SupportedVersionsAreThoseOfTheTests(t *testing.T) {
 		k3s = append(k3s, minorVersion.FindString(strings.TrimPrefix(version, "v")))
 	}
 	for row, want := range map[string][]string{
-		"K3s":                                  k3s,
-		"Cluster API":                          {requiredMinor(t, "../binaries/capi/go.mod", "sigs.k8s.io/cluster-api")},
-		"Kubernetes in the management cluster": {requiredMinor(t, "../binaries/kubernetes/go.mod", "k8s.io/kubernetes")},
+		"K3s":         k3s,
+		"Cluster API": {requiredMinor(t, "../binaries/capi/go.mod", "sigs.k8s.io/cluster-api")},
+		"Kubernetes in the management cluster": {
+			requiredMinor(t, "../binaries/kubernetes-oldest/go.mod", "k8s.io/kubernetes"),
+			requiredMinor(t, "../binaries/kubernetes/go.mod", "k8s.io/kubernetes"),
+		},
 	} {
 		found := false
 		for _, line := range readLines(t, "../../docs/support.md") {
