@@ -1,6 +1,10 @@
-# Which contract of Cluster API each release series follows. clusterctl refuses
-# a version whose series isn't listed, the installed one included: up to 0.5 they
-# are those of cluster-api-k3s, from which it can upgrade.
+# The Cluster API contract of each release series. clusterctl refuses a version
+# whose series is not listed, including the installed version. Series 0.1 to 0.5
+# are cluster-api-k3s', which clusterctl can upgrade to this operator.
+#
+# This project's v0.1.0 shares series 0.1, although its contract is v1beta2. That
+# does not affect its upgrade: clusterctl checks only the contract of the target
+# version of a provider that it upgrades.
 apiVersion: clusterctl.cluster.x-k8s.io/v1alpha3
 kind: Metadata
 releaseSeries:

@@ -17,11 +17,27 @@ jobs:
     timeout-minutes: 240
     steps:
     - uses: actions/checkout@v6
+      with: {fetch-depth: 0} # The released commits are built from the history.
     - uses: actions/setup-go@v6
       with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make test-all
+
+  # "make test-all" has these stages too, but stops at the first failure.
+  compatibility:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+    - uses: actions/checkout@v6
+      with: {fetch-depth: 0}
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: sudo make deps
+    - run: make test-upgrade
+    - run: make test-smoke-oldest
+      if: ${{ !cancelled() }}
 
   race:
     runs-on: ubuntu-24.04

@@ -45,8 +45,25 @@ func installRelease(t *testing.T, n int, release releases.Release, namespace str
 	requireImage(t, at, release.Version)
 	c := &releasedCluster{t: t, release: build, cluster: &cluster{t: t, at: at, namespace: namespace, name: releases.FixtureCluster, version: version}}
 	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
-	t.Cleanup(c.remove)
+	t.Cleanup(c.cleanUp)
 	return c
+}
+
+// cleanUp deletes the cluster. A failed upgrade may leave no operator that could do that, so after a failure it deletes
+// only the machines.
+func (c *releasedCluster) cleanUp() {
+	if !c.t.Failed() {
+		c.remove()
+		return
+	}
+	c.at.Sandbox.Stop()
+	machines, err := c.at.Host.List()
+	require.NoError(c.t, err)
+	for _, machine := range machines {
+		if machine.Namespace() == c.namespace {
+			require.NoError(c.t, machine.Delete(context.Background()))
+		}
+	}
 }
 
 // sharesShell reports whether the release ran all preK3sCommands in one shell.
