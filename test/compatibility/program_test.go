@@ -55,7 +55,7 @@ func TestProgram_CompilesAgainstTheFirstRelease(t *testing.T) {
 func TestPrograms_OfTheFirstReleaseRunWithTheCurrentPackages(t *testing.T) {
 	t.Parallel()
 	namespace := env.Namespace(t)
-	startManager(t, filepath.Join(sourceOf(t, firstRelease()), "main.go"), namespace)
+	startManager(t, filepath.Join(sourceOf(t, firstRelease()), "main.go"))
 	cluster, template := createInfrastructure(t, namespace)
 
 	config, requests := rest.CopyConfig(env.Config), map[string]bool{}
@@ -89,13 +89,13 @@ type roundTripper func(*http.Request) (*http.Response, error)
 func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
 // startManager compiles a main.go with the packages of the working tree, and runs it until the test ends.
-func startManager(t *testing.T, source, namespace string) {
+func startManager(t *testing.T, source string) {
 	t.Helper()
 	programs.DependOn(t, root)
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	require.NoError(t, os.WriteFile(kubeconfig, env.KubeConfig, 0o600))
 	manager := exec.CommandContext(t.Context(), programs.Build(t, "manager", source),
-		"--kubeconfig="+kubeconfig, "--namespace="+namespace, "--health-addr=0", "--diagnostics-address=0", "--insecure-diagnostics")
+		"--kubeconfig="+kubeconfig, "--health-addr=0", "--diagnostics-address=0", "--insecure-diagnostics")
 	manager.Stdout, manager.Stderr = t.Output(), t.Output()
 	require.NoError(t, manager.Start())
 	t.Cleanup(func() { _ = manager.Wait() }) // The end of the test's context kills it.

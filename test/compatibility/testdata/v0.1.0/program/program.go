@@ -72,7 +72,7 @@ func CheckFirstServer(ctx context.Context, c client.Client, cluster *clusterv1.C
 		return err
 	}
 	if len(configs.Items) != 1 || configs.Items[0].Status.DataSecretName == "" {
-		return fmt.Errorf("no single KThreesConfig has bootstrap data: %v", configs.Items)
+		return fmt.Errorf("no single KThreesConfig has bootstrap data; found %d", len(configs.Items))
 	}
 	data := &corev1.Secret{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: configs.Items[0].Status.DataSecretName}, data); err != nil {
