@@ -56,10 +56,11 @@ func owned(secret *corev1.Secret, config *bootstrapv1.KThreesConfig) *corev1.Sec
 }
 
 // writeDataSecret creates the Secret with the bootstrap data, or brings one up to date that no machine has used.
-func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, content map[string][]byte) error {
+func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, in *inputs, content map[string][]byte) error {
 	if s.secret != nil {
 		wanted := owned(s.secret, s.config)
 		wanted.Data = content
+		in.annotatePoolData(s, wanted)
 		if err := r.patchSecret(ctx, s, wanted); err != nil {
 			return err
 		}
@@ -73,6 +74,7 @@ func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, content map[
 		Type: clusterv1.ClusterSecretType,
 		Data: content,
 	}, s.config)
+	in.annotatePoolData(s, secret)
 	if err := r.Client.Create(ctx, secret); err != nil {
 		return writeError(secret.Name, err)
 	}

@@ -67,7 +67,7 @@ type Reconciler struct {
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions;customresourcedefinitions/status,verbs=patch,resourceNames=kthreesconfigs.bootstrap.cluster.x-k8s.io;kthreesconfigtemplates.bootstrap.cluster.x-k8s.io
 
 // Reconcile makes the bootstrap data of one KThreesConfig as soon as everything that they need is there. Those of a
-// Machine are made once; those of a MachinePool, whose next machine may boot at any time, are kept up to date.
+// Machine are made once; those of a MachinePool, whose next machine may boot at any time, are rendered again when their inputs change.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	s, err := r.read(ctx, req.NamespacedName)
 	if err != nil || s == nil {
@@ -160,12 +160,16 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 	if err != nil {
 		return err
 	}
-	content, err := r.makeContent(ctx, s, role)
+	in, err := r.readInputs(ctx, s, role)
 	if err != nil {
 		return err
 	}
-	if s.owner.kind == machinePoolKind && s.holds(content) {
-		return r.patchSecret(ctx, s, owned(s.secret, s.config))
+	content, err := in.secretData(s, role)
+	if err != nil {
+		return err
+	}
+	if s.owner.kind == machinePoolKind && in.poolIsCurrent(s, content) {
+		return r.writeDataSecret(ctx, s, in, s.secret.Data)
 	}
 	if err := r.confirmUnused(ctx, s); err != nil {
 		return err
@@ -182,7 +186,7 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 	if s.secret != nil {
 		written = "DataSecretUpdated"
 	}
-	if err := r.writeDataSecret(ctx, s, content); err != nil {
+	if err := r.writeDataSecret(ctx, s, in, content); err != nil {
 		return err
 	}
 	setDataSecret(s.config, s.config.Name)
@@ -195,13 +199,9 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 	return nil
 }
 
-// makeContent returns the content of the Secret with the bootstrap data of a machine of that role: the data, their
+// secretData returns the content of the Secret with the bootstrap data of a machine of that role: the data, their
 // format, and, for a server, a copy of the token it joins with. The same inputs give the same bytes.
-func (r *Reconciler) makeContent(ctx context.Context, s *scope, role bootdata.Role) (map[string][]byte, error) {
-	in, err := r.readInputs(ctx, s, role)
-	if err != nil {
-		return nil, err
-	}
+func (in *inputs) secretData(s *scope, role bootdata.Role) (map[string][]byte, error) {
 	machine, err := in.machine(s, role)
 	if err != nil {
 		return nil, err

@@ -1,9 +1,6 @@
 package controllers
 
 import (
-	"bytes"
-	"maps"
-
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	corev1 "k8s.io/api/core/v1"
@@ -25,9 +22,4 @@ type scope struct {
 func (s *scope) settled() bool {
 	return s.owner.kind == machineKind &&
 		(s.owner.dataSecretName != "" || (s.config.Status.DataSecretName != "" && s.secret != nil))
-}
-
-// holds reports whether the Secret has this content already.
-func (s *scope) holds(content map[string][]byte) bool {
-	return s.secret != nil && maps.EqualFunc(s.secret.Data, content, bytes.Equal)
 }

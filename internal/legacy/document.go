@@ -28,29 +28,55 @@ type document struct {
 	// gzipped reports that the data is compressed as a whole, and templated that cloud-init renders it with Jinja.
 	gzipped, templated bool
 
-	// json is the whole document, with sorted keys.
-	json []byte
-
 	// files are the entries of write_files or storage.files, in order.
 	files []file
+
+	// rest is everything else, as JSON with sorted keys.
+	rest []byte
 }
+
+// object is a JSON object whose values are not decoded.
+type object map[string]json.RawMessage
 
 // file has the fields of both formats.
 type file struct {
 	Path string `json:"path"`
 
-	// Encoding and Content are those of a cloud-config.
+	// Encoding and Content belong to a cloud-config.
 	Encoding string `json:"encoding"`
 	Content  string `json:"content"`
 
-	// Contents is that of an Ignition config.
+	// Contents belongs to an Ignition config.
 	Contents resource `json:"contents"`
+
+	// entry is the whole entry as JSON with sorted keys, and attributes the same without the content.
+	entry, attributes []byte
 }
 
 // resource is content in an Ignition config.
 type resource struct {
 	Source      string `json:"source"`
 	Compression string `json:"compression"`
+}
+
+// UnmarshalJSON decodes an entry of write_files or storage.files.
+func (f *file) UnmarshalJSON(entry []byte) (err error) {
+	type plain file
+	var fields object
+	if err := errors.Join(json.Unmarshal(entry, (*plain)(f)), json.Unmarshal(entry, &fields)); err != nil {
+		return err
+	}
+	// In an Ignition config, append holds the content. In a cloud-config it is a flag.
+	var appended []resource
+	if json.Unmarshal(fields["append"], &appended) == nil && len(appended) == 1 && f.Contents.Source == "" {
+		f.Contents, fields["append"] = appended[0], json.RawMessage("true")
+	}
+	delete(fields, "content")
+	delete(fields, "contents")
+	delete(fields, "encoding")
+	f.entry = bytes.Clone(entry)
+	f.attributes, err = json.Marshal(fields)
+	return err
 }
 
 func parseDocument(data []byte) (*document, error) {
@@ -63,20 +89,31 @@ func parseDocument(data []byte) (*document, error) {
 	}
 	doc.templated = bytes.HasPrefix(data, []byte("## template: jinja\n"))
 	// Ignition's JSON is YAML too.
-	if doc.json, err = yaml.YAMLToJSON(data); err != nil {
+	if data, err = yaml.YAMLToJSON(data); err != nil || doc.split(data) != nil {
 		return nil, errFormat
 	}
-	var parsed struct {
-		WriteFiles []file `json:"write_files"`
-		Storage    struct {
-			Files []file `json:"files"`
-		} `json:"storage"`
-	}
-	if json.Unmarshal(doc.json, &parsed) != nil {
-		return nil, errFormat
-	}
-	doc.files = append(parsed.WriteFiles, parsed.Storage.Files...)
 	return doc, nil
+}
+
+// split sets files and rest from the document as JSON.
+func (d *document) split(data []byte) (err error) {
+	var top, storage object
+	if err := json.Unmarshal(data, &top); err != nil {
+		return err
+	}
+	files := top["write_files"]
+	delete(top, "write_files")
+	if json.Unmarshal(top["storage"], &storage) == nil && files == nil {
+		files = storage["files"]
+		delete(storage, "files")
+		if top["storage"], err = json.Marshal(storage); err != nil {
+			return err
+		}
+	}
+	if d.rest, err = json.Marshal(top); err != nil || files == nil {
+		return err
+	}
+	return json.Unmarshal(files, &d.files)
 }
 
 // unescapeJinja restores the text that the operator escaped in a template.

@@ -1,0 +1,60 @@
+package legacy
+
+import (
+	"bytes"
+	"slices"
+)
+
+// Files that the operator writes regardless of the user's settings, and that differ between releases.
+const (
+	scriptPath = "/etc/cluster-api/k3s/bootstrap.sh"
+
+	// mountsPath is missing from the data of v0.1.0.
+	mountsPath = "/etc/systemd/system/k3s-agent.service.d/10-mounts.conf"
+
+	// sharedShellPath makes the user's commands share a shell. The script of v0.1.0 always did that, that of v0.6.0 never.
+	sharedShellPath = "/etc/cluster-api/k3s/shared.sh"
+)
+
+// SameWorker reports whether a worker's bootstrap data from v0.1.0 or v0.6.0 has the same inputs as newly rendered data: both
+// differ only in the operator's own scripts. Those releases did not record the inputs. Unreadable data equals nothing.
+//
+// When the operator adds a file of its own to the data of every worker, ignore it here.
+func SameWorker(stored, rendered []byte) bool {
+	a, err := parseDocument(stored)
+	if err != nil {
+		return false
+	}
+	b, err := parseDocument(rendered)
+	return err == nil && a.gzipped == b.gzipped && a.templated == b.templated && a.sharesShell() == b.sharesShell() &&
+		bytes.Equal(a.rest, b.rest) && slices.EqualFunc(a.withoutScripts(), b.withoutScripts(), sameFile)
+}
+
+func (d *document) has(path string) bool {
+	return slices.ContainsFunc(d.files, func(f file) bool { return f.Path == path })
+}
+
+// sharesShell reports whether a worker has commands that share a shell.
+func (d *document) sharesShell() bool {
+	hasCommands := d.has("/etc/cluster-api/k3s/preK3sCommands/000") || d.has("/etc/cluster-api/k3s/postK3sCommands/000")
+	return hasCommands && (d.has(sharedShellPath) || !d.has(mountsPath))
+}
+
+func (d *document) withoutScripts() []file {
+	return slices.DeleteFunc(slices.Clone(d.files), func(f file) bool {
+		return f.Path == scriptPath || f.Path == mountsPath || f.Path == sharedShellPath
+	})
+}
+
+// sameFile compares decoded contents, because the output of a compressor can change with the version of Go.
+func sameFile(a, b file) bool {
+	if bytes.Equal(a.entry, b.entry) {
+		return true
+	}
+	first, err := a.decode()
+	if err != nil {
+		return false
+	}
+	second, err := b.decode()
+	return err == nil && bytes.Equal(first, second) && bytes.Equal(a.attributes, b.attributes)
+}
