@@ -30,7 +30,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
-	"sigs.k8s.io/controller-runtime/pkg/webhook"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	bootstrapcontrollers "github.com/capk3s/capk3s/bootstrap/controllers"
@@ -48,15 +47,6 @@ const gcPercent = 50
 
 // connectRetry is how soon a workload cluster that didn't answer is tried again.
 const connectRetry = 5 * time.Second
-
-const (
-	// maxVerbosity is the highest log level. From the next one on, client-go logs what it sends and receives, with tokens
-	// and keys.
-	maxVerbosity = 7
-
-	// verbosityPath is where the diagnostics endpoint changes the log level.
-	verbosityPath = "/debug/flags/v"
-)
 
 // options are the program's flags.
 type options struct {
@@ -81,6 +71,9 @@ type options struct {
 
 	remoteConditionsGracePeriod time.Duration
 	restoreGracePeriod          time.Duration
+
+	// webhookRequested reports that a flag of the webhook was given, and verbosityCapped that a log level was lowered.
+	webhookRequested, verbosityCapped bool
 }
 
 const (
@@ -106,6 +99,9 @@ func run() error {
 		return fmt.Errorf("setting up logging: %w", err)
 	}
 	ctrl.SetLogger(klog.Background())
+	if opts.verbosityCapped {
+		klog.Warning(verbosityWarning)
+	}
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
 	}
@@ -142,7 +138,7 @@ func parseFlags(args []string) (*options, error) {
 	fs.StringVar(&o.healthAddr, "health-addr", ":9440", "The address of the health probes.")
 	fs.IntVar(&o.webhookPort, "webhook-port", 9443, "The port of the webhook that converts objects between the API versions. 0: none, for CRDs with the current version alone.")
 	fs.StringVar(&o.webhookCertDir, "webhook-cert-dir", "/tmp/k8s-webhook-server/serving-certs/",
-		"The directory of the webhook's certificate, as tls.crt and tls.key.")
+		"The directory of the webhook's certificate, as tls.crt and tls.key. The webhook starts when both exist.")
 	fs.IntVar(&o.concurrency, "concurrency", 10, "The number of objects of a kind that are reconciled at once.")
 	fs.Float32Var(&o.clusterCacheQPS, "clustercache-client-qps", 20, "Queries per second to each workload cluster.")
 	fs.IntVar(&o.clusterCacheBurst, "clustercache-client-burst", 30, "Burst of queries to each workload cluster.")
@@ -166,34 +162,9 @@ func parseFlags(args []string) (*options, error) {
 			return nil, fmt.Errorf("--controllers: %q is unknown; use %s or %s", name, bootstrapControllers, controlPlaneControllers)
 		}
 	}
-	highest := o.logs.Verbosity
-	for _, file := range o.logs.VModule {
-		highest = max(highest, file.Verbosity)
-	}
-	if err := checkVerbosity(highest); err != nil {
-		return nil, err
-	}
+	o.webhookRequested = fs.Changed("webhook-port") || fs.Changed("webhook-cert-dir")
+	o.verbosityCapped = capVerbosity(o.logs)
 	return o, nil
-}
-
-// checkVerbosity refuses a log level with which secrets would be logged.
-func checkVerbosity(level logsv1.VerbosityLevel) error {
-	if level > maxVerbosity {
-		return fmt.Errorf("log level %d would write tokens and private keys into the log; use at most %d, in --vmodule too", level, maxVerbosity)
-	}
-	return nil
-}
-
-// setVerbosity changes the log level of the running program.
-func setVerbosity(value string) (string, error) {
-	var level logsv1.VerbosityLevel
-	if err := logsv1.VerbosityLevelPflag(&level).Set(value); err != nil {
-		return "", fmt.Errorf("reading the log level: %w", err)
-	}
-	if err := checkVerbosity(level); err != nil {
-		return "", err
-	}
-	return logs.GlogSetter(value)
 }
 
 func newScheme() (*runtime.Scheme, error) {
@@ -222,6 +193,7 @@ func newManager(o *options) (ctrl.Manager, error) {
 	}
 	config := ctrl.GetConfigOrDie()
 	config.QPS, config.Burst, config.UserAgent = o.qps, o.burst, managerName
+	webhookServer := newWebhookServer(o, tlsOptions)
 	mgr, err := ctrl.NewManager(config, ctrl.Options{
 		Scheme:                     scheme,
 		LeaderElection:             o.leaderElect,
@@ -232,7 +204,7 @@ func newManager(o *options) (ctrl.Manager, error) {
 		RetryPeriod:                &o.retryPeriod,
 		HealthProbeBindAddress:     o.healthAddr,
 		Metrics:                    *diagnostics,
-		WebhookServer:              webhook.NewServer(webhook.Options{Port: o.webhookPort, CertDir: o.webhookCertDir, TLSOpts: tlsOptions}),
+		WebhookServer:              webhookServer,
 		Cache:                      cacheOptions,
 		Client: client.Options{Cache: &client.CacheOptions{
 			DisableFor: []client.Object{&corev1.ConfigMap{}},
@@ -243,6 +215,7 @@ func newManager(o *options) (ctrl.Manager, error) {
 	if err != nil {
 		return nil, fmt.Errorf("making the manager: %w", err)
 	}
+	webhookServer.crds = mgr.GetAPIReader()
 	for _, add := range []func(string, healthz.Checker) error{mgr.AddHealthzCheck, mgr.AddReadyzCheck} {
 		if err := add("ping", healthz.Ping); err != nil {
 			return nil, fmt.Errorf("adding the health probes: %w", err)

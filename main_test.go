@@ -19,6 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	toolscache "k8s.io/client-go/tools/cache"
+	logsv1 "k8s.io/component-base/logs/api/v1"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/cluster-api/cmd/clusterctl/client/yamlprocessor"
 	"sigs.k8s.io/cluster-api/util/kubeconfig"
@@ -54,16 +55,25 @@ func TestParseFlags_NamesTheProvidersThereAre(t *testing.T) {
 }
 
 // With higher levels client-go would log the Secrets that it reads and writes.
-func TestParseFlags_RefusesLogLevelsThatShowSecrets(t *testing.T) {
-	for _, args := range [][]string{
-		{"--v=8"}, {"-v", "10"}, {"--vmodule=request=8"}, {"--v=2", "--vmodule=*=1,r*=9"}, {"--v=8", "--logging-format=json"},
+func TestParseFlags_CapsLogLevelsThatShowSecrets(t *testing.T) {
+	for _, tc := range []struct {
+		args   []string
+		levels []logsv1.VerbosityLevel
+		capped bool
+	}{
+		{[]string{"--v=8"}, []logsv1.VerbosityLevel{7}, true},
+		{[]string{"-v", "10", "--logging-format=json"}, []logsv1.VerbosityLevel{7}, true},
+		{[]string{"--v=2", "--vmodule=*=1,r*=9"}, []logsv1.VerbosityLevel{2, 1, 7}, true},
+		{[]string{"--v=7", "--vmodule=request=7"}, []logsv1.VerbosityLevel{7, 7}, false},
 	} {
-		_, err := parseFlags(args)
-		assert.ErrorContains(t, err, "use at most 7", "%v", args)
-	}
-	for _, args := range [][]string{{"--v=7", "--vmodule=request=7"}, {"--v=7", "--logging-format=json"}} {
-		_, err := parseFlags(args)
-		assert.NoError(t, err, "%v", args)
+		o, err := parseFlags(tc.args)
+		require.NoError(t, err, "%v", tc.args)
+		levels := []logsv1.VerbosityLevel{o.logs.Verbosity}
+		for _, file := range o.logs.VModule {
+			levels = append(levels, file.Verbosity)
+		}
+		assert.Equal(t, tc.levels, levels, "%v", tc.args)
+		assert.Equal(t, tc.capped, o.verbosityCapped, "%v", tc.args)
 	}
 }
 
@@ -72,18 +82,23 @@ func TestManager_KeepsItsLogLevelBelowThoseThatShowSecrets(t *testing.T) {
 	require.NoError(t, err)
 	_, diagnostics, err := serverOptions(o)
 	require.NoError(t, err)
-	put := func(level string) int {
+	put := func(level string) *httptest.ResponseRecorder {
 		answer := httptest.NewRecorder()
 		diagnostics.ExtraHandlers["/debug/flags/v"].ServeHTTP(answer, httptest.NewRequest(http.MethodPut, "/debug/flags/v", strings.NewReader(level)))
-		return answer.Code
+		return answer
 	}
-	for _, level := range []string{"8", "100", "4294967295", "-1", "x"} {
-		assert.Equal(t, http.StatusBadRequest, put(level), level)
+	for _, level := range []string{"4294967295", "-1", "x"} {
+		assert.Equal(t, http.StatusBadRequest, put(level).Code, level)
+		assert.False(t, klog.V(1).Enabled())
+	}
+	for _, level := range []string{"7", "8", "100"} {
+		answer := put(level)
+		assert.Equal(t, http.StatusOK, answer.Code, level)
+		assert.Equal(t, level != "7", strings.Contains(answer.Body.String(), "Lowered the log level to 7"), level)
+		assert.True(t, klog.V(7).Enabled())
 		assert.False(t, klog.V(8).Enabled())
+		assert.Equal(t, http.StatusOK, put("0").Code)
 	}
-	assert.Equal(t, http.StatusOK, put("7"))
-	assert.True(t, klog.V(7).Enabled())
-	assert.Equal(t, http.StatusOK, put("0"))
 
 	o.manager.InsecureDiagnostics = true
 	_, diagnostics, err = serverOptions(o)

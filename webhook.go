@@ -1,0 +1,109 @@
+package main
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/klog/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/healthz"
+	"sigs.k8s.io/controller-runtime/pkg/webhook"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+)
+
+// certificatePoll is the interval at which a missing webhook certificate is looked for.
+const certificatePoll = time.Second
+
+// webhookServer starts the webhook once its certificate exists, and lets the manager run until then. The Deployment of v0.1.0
+// has no certificate.
+type webhookServer struct {
+	webhook.Server
+
+	options *options
+
+	// crds reads CustomResourceDefinitions. It must be set before the manager starts.
+	crds client.Reader
+
+	certificateFound atomic.Bool
+}
+
+func newWebhookServer(o *options, tlsOptions []func(*tls.Config)) *webhookServer {
+	return &webhookServer{options: o, Server: webhook.NewServer(webhook.Options{Port: o.webhookPort, CertDir: o.webhookCertDir, TLSOpts: tlsOptions})}
+}
+
+// Start waits for the certificate, then serves until the context ends. An invalid certificate is an error.
+func (s *webhookServer) Start(ctx context.Context) error {
+	if !s.hasCertificate() {
+		klog.Warningf("Waiting for the webhook's certificate in %s. Until it exists, objects are not converted between API versions: "+
+			"only %s works, and objects that are stored in an older version cannot be read. Install the components of this release, "+
+			"or set --webhook-port=0 if the CRDs have no older version", s.options.webhookCertDir, bootstrapv1.GroupVersion.Version)
+		exists := func(context.Context) (bool, error) { return s.hasCertificate(), nil }
+		if wait.PollUntilContextCancel(ctx, certificatePoll, false, exists) != nil {
+			return nil //nolint:nilerr // The manager is stopping.
+		}
+	}
+	s.certificateFound.Store(true)
+	return s.Server.Start(ctx)
+}
+
+// hasCertificate is false while a file is missing or empty. Other problems are left to the server, which reports them.
+func (s *webhookServer) hasCertificate() bool {
+	for _, name := range []string{corev1.TLSCertKey, corev1.TLSPrivateKeyKey} {
+		info, err := os.Stat(filepath.Join(s.options.webhookCertDir, name))
+		if errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {
+			return false
+		}
+	}
+	return true
+}
+
+// StartedChecker returns a readiness check that passes if the webhook serves, or if it has no certificate and is not needed.
+func (s *webhookServer) StartedChecker() healthz.Checker {
+	serves := s.Server.StartedChecker()
+	return func(request *http.Request) error {
+		if s.certificateFound.Load() {
+			return serves(request)
+		}
+		// The directory exists if the Deployment mounts a volume for the certificate.
+		if _, err := os.Stat(s.options.webhookCertDir); err == nil || s.options.webhookRequested {
+			return fmt.Errorf("waiting for the webhook's certificate in %s", s.options.webhookCertDir)
+		}
+		return s.checkStoredVersions(request.Context())
+	}
+}
+
+// checkStoredVersions returns an error if the controllers need the webhook to read their objects.
+func (s *webhookServer) checkStoredVersions(ctx context.Context) error {
+	var names []string
+	if s.options.runs(bootstrapControllers) {
+		names = append(names, "kthreesconfigs."+bootstrapv1.GroupVersion.Group, "kthreesconfigtemplates."+bootstrapv1.GroupVersion.Group)
+	}
+	if s.options.runs(controlPlaneControllers) {
+		names = append(names, "kthreescontrolplanes."+controlplanev1.GroupVersion.Group, "kthreescontrolplanetemplates."+controlplanev1.GroupVersion.Group)
+	}
+	for _, name := range names {
+		crd := &apiextensionsv1.CustomResourceDefinition{}
+		if err := s.crds.Get(ctx, client.ObjectKey{Name: name}, crd); err != nil {
+			return fmt.Errorf("reading CustomResourceDefinition %s: %w", name, err)
+		}
+		older := slices.ContainsFunc(crd.Status.StoredVersions, func(version string) bool { return version != bootstrapv1.GroupVersion.Version })
+		if older && crd.Spec.Conversion != nil && crd.Spec.Conversion.Strategy == apiextensionsv1.WebhookConverter {
+			return fmt.Errorf("waiting for the webhook's certificate in %s, because %s has objects in an older API version", s.options.webhookCertDir, name)
+		}
+	}
+	return nil
+}
