@@ -31,6 +31,9 @@ type status struct {
 	Secrets      []kept             `json:"secrets"`
 	Conditions   []metav1.Condition `json:"conditions"`
 
+	// Custody is the same as Secrets, under the key that v0.1.0 printed.
+	Custody []kept `json:"custody"`
+
 	now time.Time
 }
 
@@ -96,7 +99,7 @@ func (s *subject) status(ctx context.Context, now time.Time) (*status, error) {
 			Desired: s.controlPlane.Spec.Replicas, Current: s.controlPlane.Status.Replicas, Ready: s.controlPlane.Status.ReadyReplicas,
 			Available: s.controlPlane.Status.AvailableReplicas, UpToDate: s.controlPlane.Status.UpToDateReplicas,
 		},
-		Servers: servers, Etcd: etcdOf(s.controlPlane, servers, external), Secrets: secrets,
+		Servers: servers, Etcd: etcdOf(s.controlPlane, servers, external), Secrets: secrets, Custody: secrets,
 		Conditions: append([]metav1.Condition{}, s.controlPlane.Status.Conditions...),
 		now:        now,
 	}, nil

@@ -33,8 +33,8 @@ type status struct {
 		Healthy, Message        string
 		Members, HealthyMembers int
 	}
-	Secrets    []kept
-	Conditions []metav1.Condition
+	Secrets, Custody []kept
+	Conditions       []metav1.Condition
 }
 
 type kept struct {
@@ -139,6 +139,7 @@ func TestStatus_ShowsWhoControlsTheSecretsAndWhenTheyExpire(t *testing.T) {
 	f.createSecrets(t)
 	result, r := runJSON[status](t, f, "status", "c")
 	require.Zero(t, r.code, r.err)
+	assert.Equal(t, result.Secrets, result.Custody, "the key that v0.1.0 printed")
 	year := 365 * 24 * time.Hour
 	inOneYear, inTenYears, inThirtyYears := time.Now().Add(year), time.Now().Add(10*year), time.Now().Add(30*year)
 	for name, expiry := range map[string]*time.Time{
