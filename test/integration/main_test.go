@@ -48,7 +48,7 @@ func options() []envtest.Option {
 		builder.GenericInfrastructureMachineCRD.DeepCopy(),
 		builder.GenericInfrastructureMachineTemplateCRD.DeepCopy(),
 		snapshotCRD(),
-	)}
+	), envtest.WithCRDDirectory("test/sandbox/config/crd/bases")}
 }
 
 var background = context.Background()
