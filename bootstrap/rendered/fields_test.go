@@ -35,6 +35,7 @@ files:
 preK3sCommands: [a]
 postK3sCommands: [a]
 commandFailurePolicy: Ignore
+commandShell: Shared
 serverConfig:
   kubeAPIServerArg: [a=b]
   kubeControllerManagerArgs: [a=b]
@@ -124,6 +125,7 @@ var defaults = map[string]any{
 	"install.artifactURL":                            "https://github.com/k3s-io/k3s/releases/download",
 	"files.owner":                                    "root:root",
 	"files.permissions":                              "0644",
+	"commandShell":                                   "Separate",
 	"commandFailurePolicy":                           "Fail",
 	"serverConfig.bindAddress":                       "0.0.0.0",
 	"serverConfig.httpsListenPort":                   6443,

@@ -43,6 +43,18 @@ const (
 	IgnoreCommandFailure CommandFailurePolicy = "Ignore"
 )
 
+// CommandShell says whether the user's commands share a shell.
+// +kubebuilder:validation:Enum=Separate;Shared
+type CommandShell string
+
+const (
+	// SeparateCommandShell runs each command in a new shell; it is the default.
+	SeparateCommandShell CommandShell = "Separate"
+
+	// SharedCommandShell runs all commands in the shell of the bootstrap script.
+	SharedCommandShell CommandShell = "Shared"
+)
+
 // KThreesConfigSpec is what a user may say about a K3s node. The K3s version is not part of it: the Machine's
 // or MachinePool's version decides.
 // +kubebuilder:validation:XValidation:rule="!has(self.compression) || !has(self.format) || self.format == 'cloud-config'",message="compression is for the format cloud-config: remove it"
@@ -91,6 +103,12 @@ type KThreesConfigSpec struct {
 	// without export. It is set for objects that are written in the API versions v1beta1 and v1beta2.
 	// +optional
 	CommandFailurePolicy CommandFailurePolicy `json:"commandFailurePolicy,omitempty"`
+
+	// commandShell says whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
+	// get only the exported variables and the working directory of a command. With Shared they also get its functions, options
+	// and other variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+	// +optional
+	CommandShell CommandShell `json:"commandShell,omitempty"`
 
 	// preK3sCommands run in order before K3s is installed; a command that fails stops the bootstrap.
 	// +optional
@@ -155,7 +173,7 @@ type KThreesConfigInitializationStatus struct {
 // +kubebuilder:resource:path=kthreesconfigs,shortName=k3c,scope=Namespaced,categories=cluster-api
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status
-// +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1beta4"
+// +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1beta3_v1beta4"
 // +kubebuilder:printcolumn:name="Cluster",type="string",JSONPath=".metadata.labels['cluster\\.x-k8s\\.io/cluster-name']",description="Cluster"
 // +kubebuilder:printcolumn:name="Ready",type="string",JSONPath=`.status.conditions[?(@.type=="Ready")].status`,description="Bootstrap data is ready"
 // +kubebuilder:printcolumn:name="Paused",type="string",JSONPath=`.status.conditions[?(@.type=="Paused")].status`,description="Reconciliation paused",priority=10
@@ -225,7 +243,7 @@ type KThreesConfigTemplateResource struct {
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:path=kthreesconfigtemplates,shortName=k3ct,scope=Namespaced,categories=cluster-api
 // +kubebuilder:storageversion
-// +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1beta4"
+// +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1beta3_v1beta4"
 // +kubebuilder:printcolumn:name="ClusterClass",type="string",JSONPath=`.metadata.ownerReferences[?(@.kind=="ClusterClass")].name`,description="Name of the ClusterClass owning this template"
 // +kubebuilder:printcolumn:name="Cluster",type="string",JSONPath=`.metadata.ownerReferences[?(@.kind=="Cluster")].name`,description="Name of the Cluster owning this template"
 // +kubebuilder:printcolumn:name="Age",type="date",JSONPath=".metadata.creationTimestamp",description="Time since creation"

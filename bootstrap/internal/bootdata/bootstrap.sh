@@ -70,11 +70,16 @@ boot_check_rendered() {
 }
 
 # Each command has a shell of its own, whose settings end with it: only what it exports and where it goes lasts.
+# shared.sh exists if the commands share this shell instead.
 boot_commands() {
 	for boot_file in "$boot_dir/$1"/*; do
 		[ -e "$boot_file" ] || continue
 		boot_command=$1/${boot_file##*/}
 		boot_say "running $boot_command"
+		if [ -e "$boot_dir/shared.sh" ]; then
+			. "$boot_dir/shared.sh"
+			continue
+		fi
 		rm -f "$boot_dir/exports"
 		(
 			# Without a trap, bash replaces this shell by the last program that the file runs.

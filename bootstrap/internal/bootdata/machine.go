@@ -36,6 +36,9 @@ var scriptSource []byte
 
 var script = compact(scriptSource)
 
+//go:embed shared.sh
+var sharedShellSource []byte
+
 // plainPath are paths that mean the same to systemd, to a shell and to K3s, without quotes.
 var plainPath = regexp.MustCompile(`^(/[A-Za-z0-9_.-]+)+$`)
 
@@ -107,6 +110,9 @@ type Machine struct {
 
 	// IgnoreFailures goes on after a command of the user's that fails.
 	IgnoreFailures bool
+
+	// SharedShell runs the commands in the shell of the bootstrap script, instead of a subshell for each.
+	SharedShell bool
 
 	// PlainFiles says that nobody would unpack the files of a cloud-config, so that they aren't compressed.
 	PlainFiles bool
@@ -199,6 +205,9 @@ func (m Machine) ownFiles() ([]File, error) {
 	files = append(files, m.joinFiles()...)
 	if environment := m.environment(); environment != "" {
 		files = append(files, SecretFile(Dir+"/environment", []byte(environment)))
+	}
+	if m.SharedShell && len(m.PreCommands)+len(m.PostCommands) > 0 {
+		files = append(files, SecretFile(Dir+"/shared.sh", compact(sharedShellSource)))
 	}
 	files = append(files, commandFiles(Dir+"/preK3sCommands", m.PreCommands, m.IgnoreFailures)...)
 	files = append(files, m.snapshotDirFiles()...)

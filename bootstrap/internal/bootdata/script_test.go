@@ -68,6 +68,16 @@ func TestScript_FailureIsVisible(t *testing.T) {
 			},
 			"FAILED: /etc/cluster-api/k3s/postK3sCommands/000 has an expression over instance data that this machine doesn't have", 0,
 		},
+		"command in a shared shell": {
+			func(_ *computer.Computer, m *Machine) {
+				m.SharedShell, m.PreCommands = true, []string{"true", "(exit 7)", "touch /root/reached"}
+			},
+			"FAILED: preK3sCommands/001 ended with status 7", 0,
+		},
+		"command that exits a shared shell": {
+			func(_ *computer.Computer, m *Machine) { m.SharedShell, m.PreCommands = true, []string{"exit 0"} },
+			"FAILED: ended early, with status 0", 0,
+		},
 		"command that exits": {
 			func(_ *computer.Computer, m *Machine) { m.PreCommands = []string{"exit 0"} },
 			"FAILED: ended early, with status 0", 0,

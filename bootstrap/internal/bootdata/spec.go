@@ -13,6 +13,7 @@ func FromSpec(spec *bootstrapv1.KThreesConfigSpec) Machine {
 		PreCommands:    spec.PreK3sCommands,
 		PostCommands:   spec.PostK3sCommands,
 		IgnoreFailures: spec.CommandFailurePolicy == bootstrapv1.IgnoreCommandFailure,
+		SharedShell:    spec.CommandShell == bootstrapv1.SharedCommandShell,
 	}
 }
 
