@@ -1,12 +1,9 @@
 package controllers
 
 import (
-	"cmp"
 	"maps"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilrand "k8s.io/apimachinery/pkg/util/rand"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/feature"
@@ -162,31 +159,4 @@ func desiredConfig(s *scope, c *creation, name string) *bootstrapv1.KThreesConfi
 		},
 		Spec: *s.controlPlane.Spec.KThreesConfigSpec.DeepCopy(),
 	}
-}
-
-const (
-	// defaultNameTemplate names Machines when spec.machineNaming says nothing.
-	defaultNameTemplate = "{{ .kthreesControlPlane.name }}-{{ .random }}"
-
-	// randomLength is the length of .random.
-	randomLength = 5
-
-	// maxNameLength is the longest host name and label value.
-	maxNameLength = 63
-)
-
-// machineName makes a name for a new Machine. A name that is too long keeps its beginning and gets a random end.
-func machineName(cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane) string {
-	template := cmp.Or(controlPlane.Spec.MachineNaming.Template, defaultNameTemplate)
-	random := utilrand.String(randomLength)
-	// The API allows spaces only around the variables.
-	name := strings.NewReplacer(
-		"{{.cluster.name}}", cluster.Name,
-		"{{.kthreesControlPlane.name}}", controlPlane.Name,
-		"{{.random}}", random,
-	).Replace(strings.ReplaceAll(template, " ", ""))
-	if len(name) > maxNameLength {
-		name = name[:maxNameLength-randomLength] + random
-	}
-	return name
 }

@@ -35,6 +35,7 @@
 //	server_health.go   whether a server is ready, dead or on its way up, and the version that it runs
 //	uptodate.go        which Machines are out of date
 //	desired.go         how a Machine should be
+//	machine_name.go    the name of a new Machine
 //	apply.go           what changes in place
 //	ownership.go       whose Machines these are
 //	status.go          the status

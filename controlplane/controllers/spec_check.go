@@ -14,6 +14,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/outdated"
 )
 
 // checkSpec says what the user has to correct in the spec, before a server is made of it: settings that K3s ignores because
@@ -34,6 +35,7 @@ func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 	}
 	ignored, invalid := rendered.Check(&s.controlPlane.Spec.KThreesConfigSpec, s.controlPlane.Spec.Version)
 	add(controlplanev1.SettingsIgnoredReason, ignored...)
+	add(controlplanev1.SettingsIgnoredReason, expiryDaysProblem(s)...)
 	add(controlplanev1.ReplicasInvalidReason, replicasProblem(s)...)
 	// The name is part of the message, so it must not be a random one. The metadata are what a Machine gets.
 	config := desiredConfig(s, &creation{}, s.controlPlane.Name)
@@ -46,7 +48,7 @@ func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 	if refused != nil && !apierrors.IsInvalid(refused) {
 		return fmt.Errorf("trying out whether a KThreesConfig can be made for KThreesControlPlane %s: %w", s.controlPlane.Name, refused)
 	}
-	for _, err := range []error{refused, invalid} {
+	for _, err := range []error{refused, invalid, checkNaming(s.cluster, s.controlPlane)} {
 		if err != nil {
 			add(controlplanev1.SpecInvalidReason, apiMessage(err))
 		}
@@ -67,6 +69,16 @@ func replicasProblem(s *scope) []string {
 		return []string{fmt.Sprintf("spec.replicas is %d, and with the embedded etcd the number must be odd: correct it before the next change of the spec, and before clusterctl move or a restore of the objects", replicas)}
 	}
 	return nil
+}
+
+// expiryDaysProblem reports a value of certificatesExpiryDays that is not used.
+func expiryDaysProblem(s *scope) []string {
+	wanted, used := s.controlPlane.Spec.Rollout.Before.CertificatesExpiryDays, outdated.ExpiryDays(&s.controlPlane.Spec)
+	if wanted == used {
+		return nil
+	}
+	return []string{fmt.Sprintf("spec.rollout.before.certificatesExpiryDays is %d, which would replace every new server at once, "+
+		"so %d is used. Set it to at most %d", wanted, used, controlplanev1.MaxCertificatesExpiryDays)}
 }
 
 // specValid waits for the user when no server can be made of the spec, or none that could join.

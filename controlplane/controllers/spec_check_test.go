@@ -22,7 +22,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// cluster-api-k3s allowed all of this. Nothing may come of it but a condition.
+// Older API versions allow all of this. Nothing may come of it but a condition.
 func TestReconcile_LivesWithASpecThatItsAPIRefuses(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
@@ -43,6 +43,15 @@ func TestReconcile_LivesWithASpecThatItsAPIRefuses(t *testing.T) {
 		"a version that is no release": {
 			func(spec map[string]any) { spec["version"] = "v1.36.3" }, controlplanev1.SpecInvalidReason, "v1.36.3",
 		},
+		"a Go template for names": {func(spec map[string]any) {
+			spec["machineNaming"] = map[string]any{"template": "cp- {{- .random }}", "validation": "Relaxed"}
+		}, controlplanev1.SpecValidReason, ""},
+		"a Go template that fails": {func(spec map[string]any) {
+			spec["machineNaming"] = map[string]any{"template": "CP-{{ .random }}", "validation": "Relaxed"}
+		}, controlplanev1.SpecInvalidReason, `spec.machineNaming.template is invalid: "CP-xxxxx" is not a host name`},
+		"a renewal before the certificates are issued": {func(spec map[string]any) {
+			spec["rollout"] = map[string]any{"before": map[string]any{"certificatesExpiryDays": 365, "validation": "Relaxed"}}
+		}, controlplanev1.SettingsIgnoredReason, "is 365, which would replace every new server at once, so 300 is used"},
 		"a large file": {func(spec map[string]any) {
 			spec["kthreesConfigSpec"] = map[string]any{"files": []any{map[string]any{"path": "/large", "content": strings.Repeat("x", 20000)}}}
 		}, controlplanev1.SpecInvalidReason, "spec.files[0].content"},

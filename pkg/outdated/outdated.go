@@ -14,6 +14,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // Server is a Machine of a control plane with the objects that it was made of; nil stands for one that is missing, which
@@ -55,11 +56,21 @@ func dueReasons(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1
 // RenewalTime is when a Machine is to be replaced because its certificates expire, which K3s renews only at a start;
 // zero when that isn't asked for.
 func RenewalTime(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1.Machine) time.Time {
-	days, expiry := spec.Rollout.Before.CertificatesExpiryDays, machine.Status.CertificatesExpiryDate
+	days, expiry := ExpiryDays(spec), machine.Status.CertificatesExpiryDate
 	if days == 0 || expiry.IsZero() {
 		return time.Time{}
 	}
 	return expiry.AddDate(0, 0, -int(days))
+}
+
+// ExpiryDays returns how many days before its certificates expire a Machine is replaced; 0 for never. A value that covers
+// their whole lifetime would start an endless rollout, so the highest regular value takes its place.
+func ExpiryDays(spec *controlplanev1.KThreesControlPlaneSpec) int32 {
+	days := spec.Rollout.Before.CertificatesExpiryDays
+	if int64(days) >= int64(k3s.CertificateLifetime/(24*time.Hour)) {
+		return controlplanev1.MaxCertificatesExpiryDays
+	}
+	return days
 }
 
 // infrastructureMatches compares the template that the infrastructure machine was made from. An object that says nothing

@@ -153,10 +153,10 @@ func TestControlPlane_CanBeEditedWithANamingFromBeforeTheRules(t *testing.T) {
 	ctx, namespace := context.Background(), env.Namespace(t)
 	setRules := func(rules apiextensionsv1.ValidationRules) (before apiextensionsv1.ValidationRules) {
 		crd := getCRD(t, "KThreesControlPlane")
-		fields := stored(crd).Schema.OpenAPIV3Schema.Properties["spec"].Properties["machineNaming"].Properties
-		template := fields["template"]
-		before, template.XValidations = template.XValidations, rules
-		fields["template"] = template
+		fields := stored(crd).Schema.OpenAPIV3Schema.Properties["spec"].Properties
+		machineNaming := fields["machineNaming"]
+		before, machineNaming.XValidations = machineNaming.XValidations, rules
+		fields["machineNaming"] = machineNaming
 		require.NoError(t, env.Client.Update(ctx, crd))
 		return before
 	}
@@ -195,6 +195,9 @@ var templateCases = []struct {
 	{"naming without random", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.MachineNaming.Template = "random"
 	}, refusal{"spec.template." + namingPath, "must contain {{ .random }}"}},
+	{"expiry days", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
+		s.Rollout.Before.CertificatesExpiryDays = controlplanev1.MaxCertificatesExpiryDays + 1
+	}, refusal{"spec.template.spec.rollout.before.certificatesExpiryDays", "less than or equal to 300"}},
 	{"naming in upper case", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.MachineNaming.Template = "CP-{{ .random }}"
 	}, refusal{"spec.template." + namingPath, hostNames}},

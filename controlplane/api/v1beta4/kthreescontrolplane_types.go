@@ -158,13 +158,18 @@ const (
 )
 
 // RolloutBeforeSpec asks for replacement ahead of an event.
+// +kubebuilder:validation:XValidation:rule="!has(self.certificatesExpiryDays) || self.certificatesExpiryDays <= 300 || has(self.validation) && self.validation == 'Relaxed'",message="must be less than or equal to 300, or servers would be replaced too often",fieldPath=".certificatesExpiryDays"
 type RolloutBeforeSpec struct {
 	// certificatesExpiryDays replaces a Machine this many days before its certificates expire, a year after it was
-	// created. K3s renews them only when it starts.
+	// created. K3s renews them only when it starts. At most 300, unless validation is Relaxed.
 	// +optional
 	// +kubebuilder:validation:Minimum=7
-	// +kubebuilder:validation:Maximum=300
 	CertificatesExpiryDays int32 `json:"certificatesExpiryDays,omitempty"`
+
+	// validation Relaxed allows certificatesExpiryDays above 300. From 365 on, 300 is used instead, because every new Machine
+	// would be due at once. It is set for objects of API version v1beta3 that need it.
+	// +optional
+	Validation ValidationMode `json:"validation,omitempty"`
 }
 
 // RolloutStrategyType is a way of replacing Machines.
@@ -211,19 +216,6 @@ type RemediationSpec struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	MinHealthyPeriodSeconds *int32 `json:"minHealthyPeriodSeconds,omitempty"`
-}
-
-// MachineNamingSpec says how Machines are named.
-type MachineNamingSpec struct {
-	// template of the names, in which {{ .cluster.name }}, {{ .kthreesControlPlane.name }} and {{ .random }} are
-	// replaced. It must contain {{ .random }}. Defaults to {{ .kthreesControlPlane.name }}-{{ .random }}. Names are
-	// cut to 63 characters.
-	// +optional
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.matches('[{]{2} ?[.]random ?[}]{2}')",message="must contain {{ .random }}, or two Machines would get one name"
-	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9.-]|[{]{2} ?[.](cluster[.]name|kthreesControlPlane[.]name|random) ?[}]{2})+$') && !self.matches('^[.-]|[.-]$|[.][.-]|-[.]')",message="must make host names: write lower-case letters, digits, dots and dashes, besides the variables {{ .cluster.name }}, {{ .kthreesControlPlane.name }} and {{ .random }}, with no dot or dash at the beginning, at the end, or beside a dot"
-	Template string `json:"template,omitempty"`
 }
 
 // KThreesControlPlaneStatus is the observed state of a K3s control plane.
@@ -318,7 +310,7 @@ type LastRemediationStatus struct {
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status
 // +kubebuilder:subresource:scale:specpath=.spec.replicas,statuspath=.status.replicas,selectorpath=.status.selector
-// +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1beta4"
+// +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1beta3_v1beta4"
 // +kubebuilder:printcolumn:name="Cluster",type="string",JSONPath=".metadata.labels['cluster\\.x-k8s\\.io/cluster-name']",description="Cluster"
 // +kubebuilder:printcolumn:name="Available",type="string",JSONPath=`.status.conditions[?(@.type=="Available")].status`,description="The cluster's API can be used"
 // +kubebuilder:printcolumn:name="Desired",type="integer",JSONPath=".spec.replicas",description="Desired number of Machines"
