@@ -114,10 +114,7 @@ func run() error {
 	if err != nil {
 		return err
 	}
-	if err := addVersions(ctx, mgr, opts); err != nil {
-		return err
-	}
-	if err := addControllers(ctx, mgr, opts); err != nil {
+	if err := addVersions(ctx, mgr, opts, addControllers); err != nil {
 		return err
 	}
 	if err := mgr.Start(ctx); err != nil {

@@ -4,18 +4,67 @@ import (
 	"context"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/cluster-api/controllers/crdmigrator"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/v1beta3"
 	"github.com/capk3s/capk3s/pkg/conversion"
 )
 
-// addVersions serves the older versions of the API, and migrates stored objects to the current one.
-func addVersions(ctx context.Context, mgr ctrl.Manager, o *options) error {
+// addFunc adds controllers to the manager.
+type addFunc func(context.Context, ctrl.Manager, *options) error
+
+// addVersions serves the older versions of the API. It adds the migration of stored objects and the other controllers as soon
+// as no object can belong to the different v1beta3 of cluster-api-k3s.
+func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers addFunc) error {
+	if err := addWebhook(mgr, o); err != nil {
+		return err
+	}
+	addAll := func() error {
+		if err := addMigration(ctx, mgr, o); err != nil {
+			return err
+		}
+		return addOthers(ctx, mgr, o)
+	}
+	kinds, err := v1beta3.StoredKinds(ctx, mgr.GetAPIReader(), usedKinds(o)...)
+	if err != nil {
+		return err
+	}
+	if len(kinds) == 0 {
+		return addAll()
+	}
+	// The check needs the webhook, so it runs after the manager has started.
+	guard := &v1beta3.Guard{Reader: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder("crdmigrator"), Kinds: kinds, Namespace: o.namespace}
+	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
+		if guard.Wait(ctx) != nil {
+			return nil //nolint:nilerr // The manager is stopping.
+		}
+		return addAll()
+	}))
+}
+
+// usedKinds returns the kinds of this project that the selected controllers read or migrate.
+func usedKinds(o *options) []schema.GroupKind {
+	kinds := []schema.GroupKind{{Group: bootstrapv1.GroupVersion.Group, Kind: bootstrapv1.KThreesConfigKind}}
+	if o.runs(bootstrapControllers) {
+		kinds = append(kinds, schema.GroupKind{Group: bootstrapv1.GroupVersion.Group, Kind: "KThreesConfigTemplate"})
+	}
+	if o.runs(controlPlaneControllers) {
+		kinds = append(kinds,
+			schema.GroupKind{Group: controlplanev1.GroupVersion.Group, Kind: controlplanev1.KThreesControlPlaneKind},
+			schema.GroupKind{Group: controlplanev1.GroupVersion.Group, Kind: "KThreesControlPlaneTemplate"})
+	}
+	return kinds
+}
+
+// addWebhook serves the conversion between the API versions.
+func addWebhook(mgr ctrl.Manager, o *options) error {
 	if o.webhookPort == 0 {
 		return nil
 	}
@@ -24,6 +73,14 @@ func addVersions(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	// Ready only with the webhook: a pod that isn't gets no requests from it.
 	if err := mgr.AddReadyzCheck("webhook", server.StartedChecker()); err != nil {
 		return fmt.Errorf("adding the webhook's probe: %w", err)
+	}
+	return nil
+}
+
+// addMigration migrates stored objects to the current API version. That needs the webhook.
+func addMigration(ctx context.Context, mgr ctrl.Manager, o *options) error {
+	if o.webhookPort == 0 {
+		return nil
 	}
 	// Through the status, where there is one: the current version may refuse the spec of an old object.
 	byStatus := crdmigrator.ByObjectConfig{UseStatusForStorageVersionMigration: true}

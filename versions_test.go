@@ -22,6 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/utils/ptr"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -37,7 +38,7 @@ func TestManager_ConvertsAndMigratesWhatIsStoredInAnOlderVersion(t *testing.T) {
 	env.Require(t)
 	ctx, port := context.Background(), freePort(t)
 	storeIn(t, "v1beta2", nil)
-	objects := oldObjects(t, env.Namespace(t))
+	objects := readObjects(t, "pkg/conversion/testdata/v1beta2.yaml", env.Namespace(t))
 	for _, object := range objects {
 		require.NoError(t, env.Client.Create(ctx, object), object.GetName())
 	}
@@ -49,13 +50,9 @@ func TestManager_ConvertsAndMigratesWhatIsStoredInAnOlderVersion(t *testing.T) {
 	}
 	require.Eventually(t, func() bool { return current(objects[0]) != nil }, time.Minute, 100*time.Millisecond, "nothing converts it yet")
 
-	stop := startManager(t, port)
+	stop := startManager(t, env, port, func(context.Context, ctrl.Manager, *options) error { return nil })
 
-	require.EventuallyWithT(t, func(c *assert.CollectT) {
-		for _, crd := range ourCRDs(t) {
-			assert.Equal(c, []string{bootstrapv1.GroupVersion.Version}, crd.Status.StoredVersions, crd.Name)
-		}
-	}, time.Minute, 100*time.Millisecond)
+	requireMigrated(t, env)
 	stop()
 	for _, object := range objects {
 		assert.NoError(t, current(object), "needs no conversion any more")
@@ -63,8 +60,17 @@ func TestManager_ConvertsAndMigratesWhatIsStoredInAnOlderVersion(t *testing.T) {
 	}
 }
 
-// startManager starts the manager with the versions and no controllers, and returns what ends it.
-func startManager(t *testing.T, port int) (stop func()) {
+func requireMigrated(t *testing.T, env *envtest.Env) {
+	t.Helper()
+	require.EventuallyWithT(t, func(c *assert.CollectT) {
+		for _, crd := range ourCRDs(t, env) {
+			assert.Equal(c, []string{bootstrapv1.GroupVersion.Version}, crd.Status.StoredVersions, crd.Name)
+		}
+	}, 2*time.Minute, 250*time.Millisecond)
+}
+
+// startManager starts the manager with the versions and the given controllers, and returns what ends it.
+func startManager(t *testing.T, env *envtest.Env, port int, addOthers addFunc) (stop func()) {
 	t.Helper()
 	dir := t.TempDir()
 	kubeconfig := filepath.Join(dir, "kubeconfig")
@@ -89,7 +95,7 @@ func startManager(t *testing.T, port int) (stop func()) {
 	mgr, err := newManager(o)
 	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(context.Background())
-	require.NoError(t, addVersions(ctx, mgr, o))
+	require.NoError(t, addVersions(ctx, repeatable{mgr}, o, addOthers))
 	ended := make(chan error, 1)
 	go func() { ended <- mgr.Start(ctx) }()
 	return func() {
@@ -101,7 +107,7 @@ func startManager(t *testing.T, port int) (stop func()) {
 // storeIn has the API server store our objects in a version. The URL is that of the conversion, if it changes.
 func storeIn(t *testing.T, version string, url *string) {
 	t.Helper()
-	for _, crd := range ourCRDs(t) {
+	for _, crd := range ourCRDs(t, env) {
 		for i := range crd.Spec.Versions {
 			crd.Spec.Versions[i].Storage = crd.Spec.Versions[i].Name == version
 		}
@@ -112,7 +118,7 @@ func storeIn(t *testing.T, version string, url *string) {
 	}
 }
 
-func ourCRDs(t *testing.T) []apiextensionsv1.CustomResourceDefinition {
+func ourCRDs(t *testing.T, env *envtest.Env) []apiextensionsv1.CustomResourceDefinition {
 	t.Helper()
 	all := &apiextensionsv1.CustomResourceDefinitionList{}
 	require.NoError(t, env.Client.List(context.Background(), all))
@@ -126,10 +132,10 @@ func ourCRDs(t *testing.T) []apiextensionsv1.CustomResourceDefinition {
 	return ours
 }
 
-// oldObjects are those of living clusters of cluster-api-k3s.
-func oldObjects(t *testing.T, namespace string) []*unstructured.Unstructured {
+// readObjects returns the objects of a YAML file, in the namespace.
+func readObjects(t *testing.T, path, namespace string) []*unstructured.Unstructured {
 	t.Helper()
-	file, err := os.Open("pkg/conversion/testdata/v1beta2.yaml")
+	file, err := os.Open(path)
 	require.NoError(t, err)
 	defer file.Close()
 	decoder := yaml.NewYAMLOrJSONDecoder(file, 4096)

@@ -1,5 +1,6 @@
 // Command crdgen adds to the generated CRDs the rules that markers on Go types can't express well: those about the
-// keys of an extraConfig, the settings that can't change, and the order of versions.
+// keys of an extraConfig, the settings that can't change, and the order of versions. It also derives the API
+// version v1beta3 from the current one.
 //
 // Usage: crdgen FOLDER
 package main
@@ -8,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -52,21 +54,26 @@ func rewrite(path string) error {
 	if err := yaml.Unmarshal(data, &crd); err != nil {
 		return err
 	}
+	group, _, _ := unstructured.NestedString(crd, "spec", "group")
 	kind, _, _ := unstructured.NestedString(crd, "spec", "names", "kind")
 	versions, _, err := unstructured.NestedSlice(crd, "spec", "versions")
 	if err != nil {
 		return err
 	}
-	for _, version := range versions {
-		version := version.(map[string]any)
-		if storage, _, _ := unstructured.NestedBool(version, "storage"); !storage {
-			// The older versions take what they always took.
-			continue
-		}
-		if err := addRules(kind, version); err != nil {
-			return fmt.Errorf("kind %s: %w", kind, err)
-		}
+	// The versions of cluster-api-k3s get no rules: they accept what they always accepted.
+	index := slices.IndexFunc(versions, func(version any) bool { return version.(map[string]any)["storage"] == true })
+	if index < 0 {
+		return fmt.Errorf("kind %s has no storage version", kind)
 	}
+	storage := versions[index].(map[string]any)
+	if err := addRules(kind, storage); err != nil {
+		return fmt.Errorf("kind %s: %w", kind, err)
+	}
+	previous, err := v1beta3Of(group, kind, storage)
+	if err != nil {
+		return fmt.Errorf("kind %s: %w", kind, err)
+	}
+	versions = slices.Insert(versions, index, any(previous))
 	if err := unstructured.SetNestedSlice(crd, versions, "spec", "versions"); err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/v1beta3"
 )
 
 // hub is the version in which objects are stored. The others are converted from and to it.
@@ -24,21 +25,33 @@ var kinds = map[schema.GroupKind]map[string]equivalents{
 	{Group: bootstrapv1.GroupVersion.Group, Kind: "KThreesConfig"}: {
 		"v1beta1": {typed(configFromV1Beta1), typed(configToV1Beta1)},
 		"v1beta2": {typed(configFromV1Beta2), typed(configToV1Beta2)},
+		"v1beta3": v1beta3Equivalents("KThreesConfig"),
 	},
 	{Group: bootstrapv1.GroupVersion.Group, Kind: "KThreesConfigTemplate"}: {
 		"v1beta1": {typed(configTemplateFromV1Beta1), typed(configTemplateToV1Beta1)},
 		"v1beta2": {typed(configTemplateFromV1Beta2), typed(configTemplateToV1Beta2)},
+		"v1beta3": v1beta3Equivalents("KThreesConfigTemplate"),
 	},
 	{Group: controlplanev1.GroupVersion.Group, Kind: "KThreesControlPlane"}: {
 		"v1beta1": {typed(controlPlaneFromV1Beta1), typed(controlPlaneToV1Beta1)},
 		"v1beta2": {typed(controlPlaneFromV1Beta2), typed(controlPlaneToV1Beta2)},
+		"v1beta3": v1beta3Equivalents("KThreesControlPlane"),
 	},
 	{Group: controlplanev1.GroupVersion.Group, Kind: "KThreesControlPlaneTemplate"}: {
 		"v1beta2": {typed(controlPlaneTemplateFromV1Beta2), typed(controlPlaneTemplateToV1Beta2)},
+		"v1beta3": v1beta3Equivalents("KThreesControlPlaneTemplate"),
 	},
 }
 
-// Convert returns an object of this project's API in another version of it.
+func v1beta3Equivalents(kind string) equivalents {
+	return equivalents{
+		toHub:   func(fields map[string]any) (map[string]any, error) { return v1beta3.ToCurrent(kind, fields) },
+		fromHub: func(fields map[string]any) (map[string]any, error) { return v1beta3.FromCurrent(kind, fields), nil },
+	}
+}
+
+// Convert returns an object of this project's API in another version of it. It returns an error for an object in the
+// different v1beta3 of cluster-api-k3s, so that the API server cannot store it with fields missing.
 func Convert(object *unstructured.Unstructured, version string) (*unstructured.Unstructured, error) {
 	from := object.GroupVersionKind()
 	if from.Version == version {
@@ -87,7 +100,7 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 		}
 	}
 	if from.Version != hub {
-		// Nobody writes the status in an old version, and what cluster-api-k3s wrote there is soon out of date.
+		// The status of v1beta3 is the current one, and what cluster-api-k3s wrote there is soon out of date.
 		delete(original, "status")
 		delete(returned, "status")
 	}

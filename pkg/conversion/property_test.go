@@ -22,7 +22,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// all are the Go types of all versions.
+// all are the Go types of all versions. v1beta3 has the fields of the current one.
 var all = []struct {
 	group   string
 	version string
@@ -32,11 +32,15 @@ var all = []struct {
 	{bootstrapv1.GroupVersion.Group, "v1beta1", bootstrapv1beta1.KThreesConfigTemplate{}},
 	{bootstrapv1.GroupVersion.Group, "v1beta2", bootstrapv1beta2.KThreesConfig{}},
 	{bootstrapv1.GroupVersion.Group, "v1beta2", bootstrapv1beta2.KThreesConfigTemplate{}},
+	{bootstrapv1.GroupVersion.Group, "v1beta3", bootstrapv1.KThreesConfig{}},
+	{bootstrapv1.GroupVersion.Group, "v1beta3", bootstrapv1.KThreesConfigTemplate{}},
 	{bootstrapv1.GroupVersion.Group, "v1beta4", bootstrapv1.KThreesConfig{}},
 	{bootstrapv1.GroupVersion.Group, "v1beta4", bootstrapv1.KThreesConfigTemplate{}},
 	{controlplanev1.GroupVersion.Group, "v1beta1", controlplanev1beta1.KThreesControlPlane{}},
 	{controlplanev1.GroupVersion.Group, "v1beta2", controlplanev1beta2.KThreesControlPlane{}},
 	{controlplanev1.GroupVersion.Group, "v1beta2", controlplanev1beta2.KThreesControlPlaneTemplate{}},
+	{controlplanev1.GroupVersion.Group, "v1beta3", controlplanev1.KThreesControlPlane{}},
+	{controlplanev1.GroupVersion.Group, "v1beta3", controlplanev1.KThreesControlPlaneTemplate{}},
 	{controlplanev1.GroupVersion.Group, "v1beta4", controlplanev1.KThreesControlPlane{}},
 	{controlplanev1.GroupVersion.Group, "v1beta4", controlplanev1.KThreesControlPlaneTemplate{}},
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"path"
 	"slices"
 	"time"
 
@@ -78,10 +79,12 @@ func (s *subject) restart(ctx context.Context, now time.Time) (*change, error) {
 	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.After = after })
 }
 
-// hasOlderClass reports whether the ClusterClass names an older version of our API, in which the topology controller writes.
+// hasOlderClass reports whether the ClusterClass names an API version without spec.rollout.after. The topology controller
+// writes in the version that the class names.
 func (s *subject) hasOlderClass() bool {
 	return slices.ContainsFunc(s.controlPlane.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Manager == "capi-topology" && entry.APIVersion != controlplanev1.GroupVersion.String()
+		version := path.Base(entry.APIVersion)
+		return entry.Manager == "capi-topology" && (version == "v1beta1" || version == "v1beta2")
 	})
 }
 

@@ -67,24 +67,28 @@ func TestRestart_OfATopologyIsWrittenToTheCluster(t *testing.T) {
 	assert.True(t, f.controlPlane.Spec.Rollout.After.IsZero(), "the topology controller writes it")
 }
 
-// Cluster API writes the time into the control plane in the version that the ClusterClass names. Older ones don't have the field.
+// Cluster API writes the time into the control plane in the version that the ClusterClass names. v1beta2 lacks the field.
 func TestRestart_OfAnOlderClassIsWrittenToTheControlPlane(t *testing.T) {
 	t.Parallel()
-	f := newFixture(t, func(c *clusterv1.Cluster) {
-		c.Spec.Topology = clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: "class"}, Version: envtest.Version}
-	})
-	older := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"version": f.controlPlane.Spec.Version}}}
-	older.SetAPIVersion("controlplane.cluster.x-k8s.io/v1beta2")
-	older.SetKind(controlplanev1.KThreesControlPlaneKind)
-	older.SetNamespace(f.controlPlane.Namespace)
-	older.SetName(f.controlPlane.Name)
-	require.NoError(t, env.Client.Apply(context.Background(), client.ApplyConfigurationFromUnstructured(older), client.FieldOwner("capi-topology"), client.ForceOwnership))
+	for version, direct := range map[string]bool{"v1beta2": true, "v1beta3": false} {
+		t.Run(version, func(t *testing.T) {
+			f := newFixture(t, func(c *clusterv1.Cluster) {
+				c.Spec.Topology = clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: "class"}, Version: envtest.Version}
+			})
+			older := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"version": f.controlPlane.Spec.Version}}}
+			older.SetAPIVersion("controlplane.cluster.x-k8s.io/" + version)
+			older.SetKind(controlplanev1.KThreesControlPlaneKind)
+			older.SetNamespace(f.controlPlane.Namespace)
+			older.SetName(f.controlPlane.Name)
+			require.NoError(t, env.Client.Apply(context.Background(), client.ApplyConfigurationFromUnstructured(older), client.FieldOwner("capi-topology"), client.ForceOwnership))
 
-	require.Zero(t, f.run(t, "rollout", "restart", "c").code)
-	env.Refresh(t, f.controlPlane)
-	assert.False(t, f.controlPlane.Spec.Rollout.After.IsZero())
-	env.Refresh(t, f.cluster)
-	assert.True(t, f.cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero())
+			require.Zero(t, f.run(t, "rollout", "restart", "c").code)
+			env.Refresh(t, f.controlPlane)
+			assert.Equal(t, !direct, f.controlPlane.Spec.Rollout.After.IsZero())
+			env.Refresh(t, f.cluster)
+			assert.Equal(t, direct, f.cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero())
+		})
+	}
 }
 
 func TestRestart_RefusesWhatWouldHaveNoEffect(t *testing.T) {

@@ -10,7 +10,14 @@ import (
 	"text/tabwriter"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/v1beta3"
 )
 
 // takeover is what comes of the clusters of cluster-api-k3s under this operator.
@@ -103,6 +110,9 @@ func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*t
 	if err != nil {
 		return nil, err
 	}
+	if err := checkTakeoverVersions(m); err != nil {
+		return nil, err
+	}
 	result := &takeover{Clusters: []takenOver{}}
 	var failed error
 	for i := range clusters {
@@ -126,4 +136,26 @@ func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*t
 		return nil, fmt.Errorf("there is no %s with a control plane of K3s: choose another namespace with -n, or all with -A", cmp.Or(wanted.name, "Cluster"))
 	}
 	return result, failed
+}
+
+// checkTakeoverVersions refuses an installation of cluster-api-k3s that has its own v1beta3. The served versions identify it,
+// which its objects may not: v0.1.0 of this operator serves only v1beta3, and later releases prefer a newer version.
+func checkTakeoverVersions(m *management) error {
+	for _, kind := range []schema.GroupKind{
+		{Group: controlplanev1.GroupVersion.Group, Kind: controlplanev1.KThreesControlPlaneKind},
+		{Group: bootstrapv1.GroupVersion.Group, Kind: bootstrapv1.KThreesConfigKind},
+	} {
+		mappings, err := m.RESTMapper().RESTMappings(kind)
+		if err != nil && !meta.IsNoMatchError(err) {
+			return fmt.Errorf("looking for the API versions of %s: %w", kind.Kind, err)
+		}
+		served := sets.New[string]()
+		for _, mapping := range mappings {
+			served.Insert(mapping.GroupVersionKind.Version)
+		}
+		if served.Has(v1beta3.Version) && served.Len() > 1 && !served.Has(controlplanev1.GroupVersion.Version) {
+			return fmt.Errorf("this installation cannot be taken over, because it serves %s in %s: %s", kind.Kind, v1beta3.Version, v1beta3.ForeignAdvice)
+		}
+	}
+	return nil
 }

@@ -8,9 +8,11 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -119,6 +121,23 @@ func TestTakeoverPlan_SaysWhatTheOperatorWillDo(t *testing.T) {
 			require.Equal(t, 2, run("takeover", "plan", "nobody"))
 		})
 	}
+
+	// The objects have no field of that version, so only the served versions identify it.
+	t.Run("their own v1beta3 is refused", func(t *testing.T) {
+		ctx, crd := t.Context(), &apiextensionsv1.CustomResourceDefinition{}
+		require.NoError(t, older.Client.Get(ctx, client.ObjectKey{Name: "kthreescontrolplanes.controlplane.cluster.x-k8s.io"}, crd))
+		theirs := *crd.Spec.Versions[len(crd.Spec.Versions)-1].DeepCopy()
+		theirs.Name, theirs.Storage = "v1beta3", false
+		crd.Spec.Versions = append(crd.Spec.Versions, theirs)
+		require.NoError(t, older.Client.Update(ctx, crd))
+
+		require.EventuallyWithT(t, func(c *assert.CollectT) {
+			var out, errOut bytes.Buffer
+			assert.Equal(c, 2, plugin.Run(ctx, []string{"takeover", "plan", "-A", "--kubeconfig", kubeconfig}, &out, &errOut))
+			assert.Empty(c, out.String())
+			assert.Contains(c, errOut.String(), "cannot be taken over, because it serves KThreesControlPlane in v1beta3")
+		}, 30*time.Second, 100*time.Millisecond)
+	})
 }
 
 // startOlder starts an API server with the API of cluster-api-k3s alone.

@@ -43,7 +43,7 @@ func TestCRD_HasWhatUsersOfClusterAPIExpect(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			crd := getCRD(t, kind)
 			version := stored(crd)
-			assert.Equal(t, "v1beta4", crd.Labels["cluster.x-k8s.io/v1beta2"], "contract label")
+			assert.Equal(t, "v1beta3_v1beta4", crd.Labels["cluster.x-k8s.io/v1beta2"], "contract label")
 			assert.Equal(t, apiextensionsv1.NamespaceScoped, crd.Spec.Scope)
 			assert.Equal(t, []string{"cluster-api"}, crd.Spec.Names.Categories)
 			assert.Equal(t, []string{want.shortName}, crd.Spec.Names.ShortNames)

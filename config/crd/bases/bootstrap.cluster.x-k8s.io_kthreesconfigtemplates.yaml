@@ -6,7 +6,7 @@ metadata:
     controller-gen.kubebuilder.io/version: v0.21.0
   labels:
     cluster.x-k8s.io/v1beta1: v1beta1_v1beta2
-    cluster.x-k8s.io/v1beta2: v1beta4
+    cluster.x-k8s.io/v1beta2: v1beta3_v1beta4
   name: kthreesconfigtemplates.bootstrap.cluster.x-k8s.io
 spec:
   group: bootstrap.cluster.x-k8s.io
@@ -477,6 +477,1907 @@ spec:
                         type: string
                     type: object
                 type: object
+            required:
+            - template
+            type: object
+        type: object
+    served: true
+    storage: false
+    subresources: {}
+  - additionalPrinterColumns:
+    - description: Name of the ClusterClass owning this template
+      jsonPath: .metadata.ownerReferences[?(@.kind=="ClusterClass")].name
+      name: ClusterClass
+      type: string
+    - description: Name of the Cluster owning this template
+      jsonPath: .metadata.ownerReferences[?(@.kind=="Cluster")].name
+      name: Cluster
+      type: string
+    - description: Time since creation
+      jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    deprecated: true
+    deprecationWarning: bootstrap.cluster.x-k8s.io/v1beta3 KThreesConfigTemplate is
+      deprecated; use v1beta4
+    name: v1beta3
+    schema:
+      openAPIV3Schema:
+        description: 'KThreesConfigTemplate in the API of v0.1.0. Deprecated: use
+          v1beta4, which describes the fields.'
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            properties:
+              template:
+                properties:
+                  metadata:
+                    minProperties: 1
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        type: object
+                    type: object
+                  spec:
+                    properties:
+                      agentConfig:
+                        properties:
+                          airGapped:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: cluster-api-k3s has a different API version
+                                v1beta3, which this operator cannot convert. Keep
+                                or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                              rule: "false"
+                          airGappedInstallScriptPath:
+                            type: string
+                            x-kubernetes-validations:
+                            - message: cluster-api-k3s has a different API version
+                                v1beta3, which this operator cannot convert. Keep
+                                or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                              rule: "false"
+                          cloudProvider:
+                            enum:
+                            - external
+                            type: string
+                          dataDir:
+                            maxLength: 256
+                            minLength: 2
+                            type: string
+                            x-kubernetes-validations:
+                            - message: must be an absolute path of letters, digits,
+                                dots, dashes and underscores, without a slash at the
+                                end
+                              rule: self.matches('^(/[A-Za-z0-9_.-]+)+$')
+                          extraConfig:
+                            maxProperties: 100
+                            properties:
+                              advertise-address:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove advertise-address: an agent doesn''t
+                                    start with it; for servers write serverConfig.advertiseAddress'
+                                  rule: "false"
+                              advertise-port:
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: 'remove advertise-port: an agent doesn''t
+                                    start with it; for servers write serverConfig.advertisePort'
+                                  rule: "false"
+                              agent-token:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove agent-token: the workers'' token
+                                    is the key agent-token of the Secret CLUSTER-token'
+                                  rule: "false"
+                              agent-token-file:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove agent-token-file: the workers''
+                                    token is the key agent-token of the Secret CLUSTER-token'
+                                  rule: "false"
+                              apiserver-bind-address:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove apiserver-bind-address: an agent
+                                    doesn''t start with it; for servers write it into
+                                    serverConfig.extraConfig'
+                                  rule: "false"
+                              apiserver-port:
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: 'remove apiserver-port: an agent doesn''t
+                                    start with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              c:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove config: the operator decides it'
+                                  rule: "false"
+                              cluster-cidr:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove cluster-cidr: an agent doesn''t
+                                    start with it; for servers write serverConfig.clusterCidr'
+                                  rule: "false"
+                              cluster-dns:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove cluster-dns: an agent doesn''t
+                                    start with it; for servers write serverConfig.clusterDNS'
+                                  rule: "false"
+                              cluster-domain:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove cluster-domain: an agent doesn''t
+                                    start with it; for servers write serverConfig.clusterDomain'
+                                  rule: "false"
+                              cluster-init:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove cluster-init: the operator decides
+                                    which machine initializes the cluster'
+                                  rule: "false"
+                              cluster-reset:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove cluster-reset: it would make a
+                                    server forget the others'
+                                  rule: "false"
+                              cluster-reset-restore-path:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove cluster-reset-restore-path: it
+                                    would make a server forget the others'
+                                  rule: "false"
+                              config:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove config: the operator decides it'
+                                  rule: "false"
+                              datastore-cafile:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove datastore-cafile: an agent doesn''t
+                                    start with it; for servers write serverConfig.datastore.tlsSecret'
+                                  rule: "false"
+                              datastore-certfile:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove datastore-certfile: an agent doesn''t
+                                    start with it; for servers write serverConfig.datastore.tlsSecret'
+                                  rule: "false"
+                              datastore-endpoint:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove datastore-endpoint: an agent doesn''t
+                                    start with it; for servers write serverConfig.datastore.endpoint'
+                                  rule: "false"
+                              datastore-keyfile:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove datastore-keyfile: an agent doesn''t
+                                    start with it; for servers write serverConfig.datastore.tlsSecret'
+                                  rule: "false"
+                              default-local-storage-path:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove default-local-storage-path: an
+                                    agent doesn''t start with it; for servers write
+                                    it into serverConfig.extraConfig'
+                                  rule: "false"
+                              disable:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove disable: an agent doesn''t start
+                                    with it; for servers write serverConfig.disableComponents'
+                                  rule: "false"
+                              disable-agent:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-agent: the operator decides
+                                    it'
+                                  rule: "false"
+                              disable-apiserver:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-apiserver: the operator
+                                    decides it'
+                                  rule: "false"
+                              disable-cloud-controller:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-cloud-controller: an agent
+                                    doesn''t start with it; for servers write serverConfig.disableCloudController'
+                                  rule: "false"
+                              disable-controller-manager:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-controller-manager: the
+                                    operator decides it'
+                                  rule: "false"
+                              disable-etcd:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-etcd: the operator decides
+                                    it'
+                                  rule: "false"
+                              disable-helm-controller:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-helm-controller: an agent
+                                    doesn''t start with it; for servers write serverConfig.disableHelmController'
+                                  rule: "false"
+                              disable-kube-proxy:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-kube-proxy: an agent doesn''t
+                                    start with it; for servers write serverConfig.disableKubeProxy'
+                                  rule: "false"
+                              disable-network-policy:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-network-policy: an agent
+                                    doesn''t start with it; for servers write serverConfig.disableNetworkPolicy'
+                                  rule: "false"
+                              disable-scheduler:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-scheduler: an agent doesn''t
+                                    start with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              egress-selector-mode:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove egress-selector-mode: an agent
+                                    doesn''t start with it; for servers write serverConfig.egressSelectorMode'
+                                  rule: "false"
+                              embedded-registry:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove embedded-registry: an agent doesn''t
+                                    start with it; for servers write serverConfig.embeddedRegistry'
+                                  rule: "false"
+                              etcd-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-arg: an agent doesn''t start
+                                    with it; for servers write serverConfig.etcdArgs'
+                                  rule: "false"
+                              etcd-disable-snapshots:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-disable-snapshots: an agent
+                                    doesn''t start with it; for servers write serverConfig.etcdSnapshots.disabled'
+                                  rule: "false"
+                              etcd-expose-metrics:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-expose-metrics: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdExposeMetrics'
+                                  rule: "false"
+                              etcd-s3:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3: an agent doesn''t start
+                                    with it; for servers write serverConfig.etcdSnapshots.s3'
+                                  rule: "false"
+                              etcd-s3-access-key:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-access-key: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                                  rule: "false"
+                              etcd-s3-bucket:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-bucket: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.bucket'
+                                  rule: "false"
+                              etcd-s3-bucket-lookup-type:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-bucket-lookup-type: an
+                                    agent doesn''t start with it; for servers write
+                                    serverConfig.etcdSnapshots.s3.bucketLookupType'
+                                  rule: "false"
+                              etcd-s3-config-secret:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-config-secret: an agent
+                                    doesn''t start with it; for servers write it into
+                                    serverConfig.extraConfig'
+                                  rule: "false"
+                              etcd-s3-endpoint:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-endpoint: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.endpoint'
+                                  rule: "false"
+                              etcd-s3-endpoint-ca:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-endpoint-ca: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                                  rule: "false"
+                              etcd-s3-folder:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-folder: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.folder'
+                                  rule: "false"
+                              etcd-s3-insecure:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-insecure: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.insecure'
+                                  rule: "false"
+                              etcd-s3-proxy:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-proxy: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.proxy'
+                                  rule: "false"
+                              etcd-s3-region:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-region: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.region'
+                                  rule: "false"
+                              etcd-s3-retention:
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-retention: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.retention'
+                                  rule: "false"
+                              etcd-s3-secret-key:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-secret-key: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                                  rule: "false"
+                              etcd-s3-session-token:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-session-token: an agent
+                                    doesn''t start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                                  rule: "false"
+                              etcd-s3-skip-ssl-verify:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-skip-ssl-verify: an agent
+                                    doesn''t start with it; for servers write serverConfig.etcdSnapshots.s3.skipSSLVerify'
+                                  rule: "false"
+                              etcd-s3-timeout:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-s3-timeout: an agent doesn''t
+                                    start with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              etcd-snapshot-compress:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-snapshot-compress: an agent
+                                    doesn''t start with it; for servers write serverConfig.etcdSnapshots.compress'
+                                  rule: "false"
+                              etcd-snapshot-dir:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-snapshot-dir: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.dir'
+                                  rule: "false"
+                              etcd-snapshot-name:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-snapshot-name: an agent doesn''t
+                                    start with it; for servers write serverConfig.etcdSnapshots.name'
+                                  rule: "false"
+                              etcd-snapshot-reconcile-interval:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-snapshot-reconcile-interval:
+                                    an agent doesn''t start with it; for servers write
+                                    it into serverConfig.extraConfig'
+                                  rule: "false"
+                              etcd-snapshot-retention:
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-snapshot-retention: an agent
+                                    doesn''t start with it; for servers write serverConfig.etcdSnapshots.retention'
+                                  rule: "false"
+                              etcd-snapshot-schedule-cron:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove etcd-snapshot-schedule-cron: an
+                                    agent doesn''t start with it; for servers write
+                                    serverConfig.etcdSnapshots.schedule'
+                                  rule: "false"
+                              flannel-backend:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove flannel-backend: an agent doesn''t
+                                    start with it; for servers write serverConfig.flannelBackend'
+                                  rule: "false"
+                              flannel-external-ip:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove flannel-external-ip: an agent doesn''t
+                                    start with it; for servers write serverConfig.flannelExternalIP'
+                                  rule: "false"
+                              flannel-ipv6-masq:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove flannel-ipv6-masq: an agent doesn''t
+                                    start with it; for servers write serverConfig.flannelIPv6Masq'
+                                  rule: "false"
+                              helm-controller-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove helm-controller-arg: an agent doesn''t
+                                    start with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              helm-job-image:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove helm-job-image: an agent doesn''t
+                                    start with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              https-listen-port:
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: 'remove https-listen-port: an agent doesn''t
+                                    start with it; for servers write serverConfig.httpsListenPort'
+                                  rule: "false"
+                              kine-tls:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove kine-tls: an agent doesn''t start
+                                    with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              kube-apiserver-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove kube-apiserver-arg: an agent doesn''t
+                                    start with it; for servers write serverConfig.kubeAPIServerArg'
+                                  rule: "false"
+                              kube-cloud-controller-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove kube-cloud-controller-arg: an agent
+                                    doesn''t start with it; for servers write it into
+                                    serverConfig.extraConfig'
+                                  rule: "false"
+                              kube-cloud-controller-manager-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove kube-cloud-controller-manager-arg:
+                                    an agent doesn''t start with it; for servers write
+                                    it into serverConfig.extraConfig'
+                                  rule: "false"
+                              kube-controller-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove kube-controller-arg: an agent doesn''t
+                                    start with it; for servers write serverConfig.kubeControllerManagerArgs'
+                                  rule: "false"
+                              kube-controller-manager-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove kube-controller-manager-arg: an
+                                    agent doesn''t start with it; for servers write
+                                    serverConfig.kubeControllerManagerArgs'
+                                  rule: "false"
+                              kube-proxy-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write agentConfig.kubeProxyArgs instead
+                                    of kube-proxy-arg
+                                  rule: "false"
+                              kube-scheduler-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove kube-scheduler-arg: an agent doesn''t
+                                    start with it; for servers write serverConfig.kubeSchedulerArgs'
+                                  rule: "false"
+                              kubelet-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write agentConfig.kubeletArgs instead of
+                                    kubelet-arg
+                                  rule: "false"
+                              node-label:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write agentConfig.nodeLabels instead of
+                                    node-label
+                                  rule: "false"
+                              node-name:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write agentConfig.nodeName instead of node-name
+                                  rule: "false"
+                              node-taint:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write agentConfig.nodeTaints instead of
+                                    node-taint
+                                  rule: "false"
+                              o:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove write-kubeconfig: an agent doesn''t
+                                    start with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              private-registry:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write agentConfig.privateRegistry instead
+                                    of private-registry
+                                  rule: "false"
+                              rootless:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove rootless: the operator decides
+                                    it'
+                                  rule: "false"
+                              s:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove server: machines join at the Cluster''s
+                                    spec.controlPlaneEndpoint'
+                                  rule: "false"
+                              secrets-encryption:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove secrets-encryption: an agent doesn''t
+                                    start with it; for servers write serverConfig.secretsEncryption'
+                                  rule: "false"
+                              secrets-encryption-provider:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove secrets-encryption-provider: an
+                                    agent doesn''t start with it; for servers write
+                                    serverConfig.secretsEncryptionProvider'
+                                  rule: "false"
+                              server:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove server: machines join at the Cluster''s
+                                    spec.controlPlaneEndpoint'
+                                  rule: "false"
+                              service-cidr:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove service-cidr: an agent doesn''t
+                                    start with it; for servers write serverConfig.serviceCidr'
+                                  rule: "false"
+                              service-node-port-range:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove service-node-port-range: an agent
+                                    doesn''t start with it; for servers write serverConfig.serviceNodePortRange'
+                                  rule: "false"
+                              servicelb-namespace:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove servicelb-namespace: an agent doesn''t
+                                    start with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              supervisor-metrics:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove supervisor-metrics: an agent doesn''t
+                                    start with it; for servers write serverConfig.supervisorMetrics'
+                                  rule: "false"
+                              supervisor-port:
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: 'remove supervisor-port: it is that of
+                                    the kube-apiserver, serverConfig.httpsListenPort'
+                                  rule: "false"
+                              system-default-registry:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove system-default-registry: an agent
+                                    doesn''t start with it; for servers write serverConfig.systemDefaultRegistry'
+                                  rule: "false"
+                              t:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove token: the token is in the Secret
+                                    CLUSTER-token, which you may create before the
+                                    cluster'
+                                  rule: "false"
+                              tls-san:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: 'remove tls-san: an agent doesn''t start
+                                    with it; for servers write serverConfig.tlsSan'
+                                  rule: "false"
+                              tls-san-security:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove tls-san-security: an agent doesn''t
+                                    start with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              token:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove token: the token is in the Secret
+                                    CLUSTER-token, which you may create before the
+                                    cluster'
+                                  rule: "false"
+                              token-file:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove token-file: the token is in the
+                                    Secret CLUSTER-token, which you may create before
+                                    the cluster'
+                                  rule: "false"
+                              write-kubeconfig:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove write-kubeconfig: an agent doesn''t
+                                    start with it; for servers write it into serverConfig.extraConfig'
+                                  rule: "false"
+                              write-kubeconfig-group:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove write-kubeconfig-group: an agent
+                                    doesn''t start with it; for servers write it into
+                                    serverConfig.extraConfig'
+                                  rule: "false"
+                              write-kubeconfig-mode:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove write-kubeconfig-mode: an agent
+                                    doesn''t start with it; for servers write serverConfig.writeKubeconfigMode'
+                                  rule: "false"
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          flannelIface:
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          kubeProxyArgs:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          kubeletArgs:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          kubeletConfiguration:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          nodeExternalIPs:
+                            items:
+                              maxLength: 253
+                              type: string
+                            maxItems: 2
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                            - message: each entry must be an IP address or an expression
+                                over the instance data, for example {{ ds.meta_data.public_ipv4
+                                }}
+                              rule: self.all(a, isIP(a) || a.contains('{{'))
+                          nodeIPs:
+                            items:
+                              maxLength: 253
+                              type: string
+                            maxItems: 2
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                            - message: each entry must be an IP address or an expression
+                                over the instance data, for example {{ ds.meta_data.local_ipv4
+                                }}
+                              rule: self.all(a, isIP(a) || a.contains('{{'))
+                          nodeLabels:
+                            items:
+                              maxLength: 512
+                              type: string
+                            maxItems: 100
+                            type: array
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                            - message: each entry must be key=value, as Kubernetes
+                                writes labels; the value may be empty
+                              rule: self.all(l, l.contains('{{') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
+                            - message: 'a kubelet doesn''t start with labels of kubernetes.io
+                                and k8s.io that aren''t its own: use a prefix of yours,
+                                or, for node-restriction.kubernetes.io, put the label
+                                on the Machine, in the metadata of the machine template,
+                                and Cluster API keeps it on the Node'
+                              rule: '!self.exists(l, l.split(''='')[0].matches(''^([^/]*[.])?(kubernetes|k8s)[.]io/'')
+                                && !l.startsWith(''node-role.kubernetes.io/'') &&
+                                !l.split(''='')[0].matches(''^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/'')
+                                && !(l.split(''='')[0] in [''kubernetes.io/hostname'',
+                                ''kubernetes.io/arch'', ''kubernetes.io/os'', ''beta.kubernetes.io/arch'',
+                                ''beta.kubernetes.io/os'', ''beta.kubernetes.io/instance-type'',
+                                ''topology.kubernetes.io/zone'', ''topology.kubernetes.io/region'',
+                                ''failure-domain.beta.kubernetes.io/zone'', ''failure-domain.beta.kubernetes.io/region'']))'
+                            - message: 'a kubelet may not give itself a role: put
+                                the node-role.kubernetes.io label on the Machine,
+                                in the metadata of the machine template, and Cluster
+                                API keeps it on the Node'
+                              rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
+                          nodeName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          nodeTaints:
+                            items:
+                              maxLength: 512
+                              type: string
+                            maxItems: 100
+                            type: array
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                            - message: each entry must be key=value:effect or key:effect,
+                                with the effect NoSchedule, PreferNoSchedule or NoExecute
+                              rule: self.all(t, t.contains('{{') || t.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))*$'))
+                          privateRegistry:
+                            maxLength: 512
+                            minLength: 1
+                            type: string
+                          protectKernelDefaults:
+                            type: boolean
+                          providerID:
+                            maxLength: 512
+                            minLength: 1
+                            type: string
+                          registries:
+                            properties:
+                              content:
+                                maxLength: 10240
+                                minLength: 1
+                                type: string
+                              contentFrom:
+                                properties:
+                                  secret:
+                                    properties:
+                                      key:
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      name:
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - key
+                                    - name
+                                    type: object
+                                required:
+                                - secret
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: set either content or contentFrom
+                              rule: has(self.content) != has(self.contentFrom)
+                          selinux:
+                            type: boolean
+                          withNodeID:
+                            type: boolean
+                        type: object
+                        x-kubernetes-validations:
+                        - message: set either providerID or provider-id in kubeletArgs,
+                            not both
+                          rule: '!has(self.providerID) || !has(self.kubeletArgs) ||
+                            !self.kubeletArgs.exists(a, a.startsWith(''provider-id=''))'
+                        - message: set either cloudProvider or cloud-provider in kubeletArgs,
+                            not both
+                          rule: '!has(self.cloudProvider) || !has(self.kubeletArgs)
+                            || !self.kubeletArgs.exists(a, a.startsWith(''cloud-provider=''))'
+                      cloudConfig:
+                        minProperties: 1
+                        properties:
+                          additionalConfig:
+                            maxLength: 65536
+                            minLength: 1
+                            type: string
+                        type: object
+                      commandFailurePolicy:
+                        enum:
+                        - Fail
+                        - Ignore
+                        type: string
+                      commandShell:
+                        enum:
+                        - Separate
+                        - Shared
+                        type: string
+                      compression:
+                        enum:
+                        - gzip
+                        type: string
+                      files:
+                        items:
+                          properties:
+                            append:
+                              type: boolean
+                            content:
+                              maxLength: 10240
+                              minLength: 1
+                              type: string
+                            contentFrom:
+                              properties:
+                                secret:
+                                  properties:
+                                    key:
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                    name:
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - key
+                                  - name
+                                  type: object
+                              required:
+                              - secret
+                              type: object
+                            encoding:
+                              enum:
+                              - base64
+                              - gzip
+                              - gzip+base64
+                              type: string
+                            owner:
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                            path:
+                              maxLength: 512
+                              minLength: 1
+                              type: string
+                              x-kubernetes-validations:
+                              - message: 'path must be absolute: start it with a slash'
+                                rule: self.startsWith('/')
+                              - message: path must be that of a file, without //,
+                                  /./, /../ or a slash at the end
+                                rule: '!self.endsWith(''/'') && !self.contains(''//'')
+                                  && !(self + ''/'').contains(''/./'') && !(self +
+                                  ''/'').contains(''/../'')'
+                              - message: 'the operator writes this file: put settings
+                                  into serverConfig, agentConfig or their extraConfig'
+                                rule: self != '/etc/rancher/k3s/config.yaml'
+                            permissions:
+                              maxLength: 5
+                              minLength: 3
+                              pattern: ^[0-7]{3,5}$
+                              type: string
+                          required:
+                          - path
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set either content or contentFrom, not both
+                            rule: '!(has(self.content) && has(self.contentFrom))'
+                          - message: inline content can't hold raw gzip bytes; use
+                              encoding gzip+base64
+                            rule: '!has(self.content) || !has(self.encoding) || self.encoding
+                              != ''gzip'''
+                        maxItems: 200
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - path
+                        x-kubernetes-list-type: map
+                      format:
+                        enum:
+                        - cloud-config
+                        - ignition
+                        type: string
+                      ignition:
+                        minProperties: 1
+                        properties:
+                          additionalConfig:
+                            maxLength: 65536
+                            minLength: 1
+                            type: string
+                        type: object
+                      install:
+                        minProperties: 1
+                        properties:
+                          airGapped:
+                            type: boolean
+                          artifactURL:
+                            maxLength: 2048
+                            minLength: 8
+                            pattern: ^https?://[^\s]+$
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'must end with /download: older install scripts
+                                add that part themselves'
+                              rule: self.endsWith('/download')
+                          caFile:
+                            maxLength: 512
+                            minLength: 2
+                            pattern: ^(/[A-Za-z0-9_.-]+)+$
+                            type: string
+                          environment:
+                            additionalProperties:
+                              maxLength: 512
+                              type: string
+                            maxProperties: 20
+                            minProperties: 1
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'must be variables of the install script, INSTALL_K3S_...:
+                                K3s'' own settings belong in serverConfig and agentConfig'
+                              rule: self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))
+                            - message: 'the operator decides version, command, name
+                                and start of K3s, and airGapped and artifactURL what
+                                is downloaded: remove INSTALL_K3S_VERSION, _CHANNEL,
+                                _COMMIT, _PR, _EXEC, _NAME, _TYPE, _SKIP_START, _SKIP_ENABLE,
+                                _SKIP_DOWNLOAD and _ARTIFACT_URL'
+                              rule: '!self.exists(k, k in [''INSTALL_K3S_VERSION'',
+                                ''INSTALL_K3S_CHANNEL'', ''INSTALL_K3S_COMMIT'', ''INSTALL_K3S_PR'',
+                                ''INSTALL_K3S_EXEC'', ''INSTALL_K3S_NAME'', ''INSTALL_K3S_TYPE'',
+                                ''INSTALL_K3S_SKIP_START'', ''INSTALL_K3S_SKIP_ENABLE'',
+                                ''INSTALL_K3S_SKIP_DOWNLOAD'', ''INSTALL_K3S_ARTIFACT_URL''])'
+                          scriptPath:
+                            maxLength: 512
+                            minLength: 2
+                            pattern: ^(/[A-Za-z0-9_.-]+)+$
+                            type: string
+                          scriptSHA256:
+                            maxLength: 64
+                            minLength: 64
+                            pattern: ^[0-9a-f]{64}$
+                            type: string
+                          scriptURL:
+                            maxLength: 2048
+                            minLength: 8
+                            pattern: ^https?://[^\s]+$
+                            type: string
+                        type: object
+                        x-kubernetes-validations:
+                        - message: set either scriptURL or scriptPath, not both
+                          rule: '!has(self.scriptURL) || !has(self.scriptPath)'
+                        - message: 'airGapped downloads nothing: remove scriptURL
+                            and artifactURL, and name the script as scriptPath'
+                          rule: '!has(self.airGapped) || !self.airGapped || !(has(self.scriptURL)
+                            || has(self.artifactURL))'
+                      postK3sCommands:
+                        items:
+                          maxLength: 10240
+                          minLength: 1
+                          type: string
+                        maxItems: 1000
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      preK3sCommands:
+                        items:
+                          maxLength: 10240
+                          minLength: 1
+                          type: string
+                        maxItems: 1000
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      profile:
+                        enum:
+                        - cis
+                        type: string
+                      proxy:
+                        minProperties: 1
+                        properties:
+                          httpProxy:
+                            maxLength: 2048
+                            minLength: 1
+                            type: string
+                          httpsProxy:
+                            maxLength: 2048
+                            minLength: 1
+                            type: string
+                          noProxy:
+                            items:
+                              maxLength: 253
+                              minLength: 1
+                              pattern: ^[^\s,]+$
+                              type: string
+                            maxItems: 100
+                            type: array
+                            x-kubernetes-list-type: set
+                        type: object
+                      serverConfig:
+                        properties:
+                          advertiseAddress:
+                            maxLength: 253
+                            minLength: 2
+                            type: string
+                            x-kubernetes-validations:
+                            - message: must be an IP address or an expression over
+                                the instance data, for example {{ ds.meta_data.local_ipv4
+                                }}
+                              rule: isIP(self) || self.contains('{{')
+                          advertisePort:
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          bindAddress:
+                            maxLength: 253
+                            minLength: 2
+                            type: string
+                            x-kubernetes-validations:
+                            - message: must be an IP address, for example 0.0.0.0,
+                                or an expression over the instance data, for example
+                                {{ ds.meta_data.local_ipv4 }}
+                              rule: isIP(self) || self.contains('{{')
+                          cloudProviderName:
+                            type: string
+                            x-kubernetes-validations:
+                            - message: cluster-api-k3s has a different API version
+                                v1beta3, which this operator cannot convert. Keep
+                                or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                              rule: "false"
+                          clusterCidr:
+                            items:
+                              maxLength: 49
+                              type: string
+                            maxItems: 2
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                            - message: each entry must be a CIDR, for example 10.42.0.0/16
+                              rule: self.all(c, isCIDR(c))
+                            - message: 'two entries must be of different IP families:
+                                one of IPv4 and one of IPv6'
+                              rule: self.size() < 2 || !self.all(c, isCIDR(c)) ||
+                                cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                          clusterDNS:
+                            items:
+                              maxLength: 45
+                              type: string
+                            maxItems: 2
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                            - message: each entry must be an IP address, for example
+                                10.43.0.10
+                              rule: self.all(a, isIP(a))
+                          clusterDomain:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          datastore:
+                            properties:
+                              endpoint:
+                                maxLength: 4096
+                                minLength: 1
+                                type: string
+                              endpointFrom:
+                                properties:
+                                  secret:
+                                    properties:
+                                      key:
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                      name:
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - key
+                                    - name
+                                    type: object
+                                required:
+                                - secret
+                                type: object
+                              tlsSecret:
+                                properties:
+                                  name:
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: set either endpoint or endpointFrom
+                              rule: has(self.endpoint) != has(self.endpointFrom)
+                          disableCloudController:
+                            type: boolean
+                          disableComponents:
+                            items:
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            maxItems: 20
+                            type: array
+                            x-kubernetes-list-type: set
+                          disableHelmController:
+                            type: boolean
+                          disableKubeProxy:
+                            type: boolean
+                          disableNetworkPolicy:
+                            type: boolean
+                          egressSelectorMode:
+                            enum:
+                            - agent
+                            - cluster
+                            - pod
+                            - disabled
+                            type: string
+                          embeddedRegistry:
+                            type: boolean
+                          etcdArgs:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          etcdExposeMetrics:
+                            type: boolean
+                          etcdProxyImage:
+                            type: string
+                            x-kubernetes-validations:
+                            - message: cluster-api-k3s has a different API version
+                                v1beta3, which this operator cannot convert. Keep
+                                or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                              rule: "false"
+                          etcdSnapshots:
+                            minProperties: 1
+                            properties:
+                              compress:
+                                type: boolean
+                              dir:
+                                maxLength: 512
+                                minLength: 1
+                                type: string
+                              disabled:
+                                type: boolean
+                              name:
+                                maxLength: 128
+                                minLength: 1
+                                type: string
+                              retention:
+                                format: int32
+                                maximum: 10000
+                                minimum: 1
+                                type: integer
+                              s3:
+                                properties:
+                                  bucket:
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  bucketLookupType:
+                                    enum:
+                                    - auto
+                                    - dns
+                                    - path
+                                    type: string
+                                  endpoint:
+                                    maxLength: 512
+                                    minLength: 1
+                                    type: string
+                                  folder:
+                                    maxLength: 512
+                                    minLength: 1
+                                    type: string
+                                  insecure:
+                                    type: boolean
+                                  proxy:
+                                    maxLength: 2048
+                                    minLength: 1
+                                    type: string
+                                  region:
+                                    maxLength: 128
+                                    minLength: 1
+                                    type: string
+                                  retention:
+                                    format: int32
+                                    maximum: 10000
+                                    minimum: 1
+                                    type: integer
+                                  secret:
+                                    properties:
+                                      name:
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: string
+                                    required:
+                                    - name
+                                    type: object
+                                  skipSSLVerify:
+                                    type: boolean
+                                required:
+                                - bucket
+                                type: object
+                              schedule:
+                                maxLength: 128
+                                minLength: 1
+                                type: string
+                            type: object
+                          extraConfig:
+                            maxProperties: 100
+                            properties:
+                              advertise-address:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write serverConfig.advertiseAddress instead
+                                    of advertise-address
+                                  rule: "false"
+                              advertise-port:
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: write serverConfig.advertisePort instead
+                                    of advertise-port
+                                  rule: "false"
+                              agent-token:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove agent-token: the workers'' token
+                                    is the key agent-token of the Secret CLUSTER-token'
+                                  rule: "false"
+                              agent-token-file:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove agent-token-file: the workers''
+                                    token is the key agent-token of the Secret CLUSTER-token'
+                                  rule: "false"
+                              bind-address:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write serverConfig.bindAddress instead
+                                    of bind-address
+                                  rule: "false"
+                              c:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove config: the operator decides it'
+                                  rule: "false"
+                              cluster-cidr:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.clusterCidr instead
+                                    of cluster-cidr
+                                  rule: "false"
+                              cluster-dns:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.clusterDNS instead of
+                                    cluster-dns
+                                  rule: "false"
+                              cluster-domain:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write serverConfig.clusterDomain instead
+                                    of cluster-domain
+                                  rule: "false"
+                              cluster-init:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove cluster-init: the operator decides
+                                    which machine initializes the cluster'
+                                  rule: "false"
+                              cluster-reset:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove cluster-reset: it would make a
+                                    server forget the others'
+                                  rule: "false"
+                              cluster-reset-restore-path:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove cluster-reset-restore-path: it
+                                    would make a server forget the others'
+                                  rule: "false"
+                              config:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove config: the operator decides it'
+                                  rule: "false"
+                              datastore-endpoint:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove datastore-endpoint, or name a datastore:
+                                    an empty one is none, and the servers use the
+                                    embedded etcd'
+                                  rule: self != ''
+                              disable:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.disableComponents instead
+                                    of disable
+                                  rule: "false"
+                              disable-agent:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-agent: the operator decides
+                                    it'
+                                  rule: "false"
+                              disable-apiserver:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-apiserver: the operator
+                                    decides it'
+                                  rule: "false"
+                              disable-apiserver-lb:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'write disable-apiserver-lb into agentConfig.extraConfig:
+                                    a server doesn''t know it'
+                                  rule: "false"
+                              disable-cloud-controller:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: write serverConfig.disableCloudController
+                                    instead of disable-cloud-controller
+                                  rule: "false"
+                              disable-controller-manager:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-controller-manager: the
+                                    operator decides it'
+                                  rule: "false"
+                              disable-etcd:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove disable-etcd: the operator decides
+                                    it'
+                                  rule: "false"
+                              disable-helm-controller:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: write serverConfig.disableHelmController
+                                    instead of disable-helm-controller
+                                  rule: "false"
+                              disable-kube-proxy:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: write serverConfig.disableKubeProxy instead
+                                    of disable-kube-proxy
+                                  rule: "false"
+                              disable-network-policy:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: write serverConfig.disableNetworkPolicy
+                                    instead of disable-network-policy
+                                  rule: "false"
+                              egress-selector-mode:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write serverConfig.egressSelectorMode instead
+                                    of egress-selector-mode
+                                  rule: "false"
+                              embedded-registry:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: write serverConfig.embeddedRegistry instead
+                                    of embedded-registry
+                                  rule: "false"
+                              etcd-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.etcdArgs instead of
+                                    etcd-arg
+                                  rule: "false"
+                              flannel-backend:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write serverConfig.flannelBackend instead
+                                    of flannel-backend
+                                  rule: "false"
+                              flannel-external-ip:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: write serverConfig.flannelExternalIP instead
+                                    of flannel-external-ip
+                                  rule: "false"
+                              flannel-ipv6-masq:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: write serverConfig.flannelIPv6Masq instead
+                                    of flannel-ipv6-masq
+                                  rule: "false"
+                              https-listen-port:
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: write serverConfig.httpsListenPort instead
+                                    of https-listen-port
+                                  rule: "false"
+                              kube-apiserver-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.kubeAPIServerArg instead
+                                    of kube-apiserver-arg
+                                  rule: "false"
+                              kube-controller-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.kubeControllerManagerArgs
+                                    instead of kube-controller-arg
+                                  rule: "false"
+                              kube-controller-manager-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.kubeControllerManagerArgs
+                                    instead of kube-controller-manager-arg
+                                  rule: "false"
+                              kube-proxy-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write agentConfig.kubeProxyArgs instead
+                                    of kube-proxy-arg
+                                  rule: "false"
+                              kube-scheduler-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.kubeSchedulerArgs instead
+                                    of kube-scheduler-arg
+                                  rule: "false"
+                              kubelet-arg:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write agentConfig.kubeletArgs instead of
+                                    kubelet-arg
+                                  rule: "false"
+                              node-label:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write agentConfig.nodeLabels instead of
+                                    node-label
+                                  rule: "false"
+                              node-name:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write agentConfig.nodeName instead of node-name
+                                  rule: "false"
+                              node-taint:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write agentConfig.nodeTaints instead of
+                                    node-taint
+                                  rule: "false"
+                              private-registry:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write agentConfig.privateRegistry instead
+                                    of private-registry
+                                  rule: "false"
+                              rootless:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: 'remove rootless: the operator decides
+                                    it'
+                                  rule: "false"
+                              s:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove server: machines join at the Cluster''s
+                                    spec.controlPlaneEndpoint'
+                                  rule: "false"
+                              secrets-encryption:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: write serverConfig.secretsEncryption instead
+                                    of secrets-encryption
+                                  rule: "false"
+                              secrets-encryption-provider:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write serverConfig.secretsEncryptionProvider
+                                    instead of secrets-encryption-provider
+                                  rule: "false"
+                              server:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove server: machines join at the Cluster''s
+                                    spec.controlPlaneEndpoint'
+                                  rule: "false"
+                              service-cidr:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.serviceCidr instead
+                                    of service-cidr
+                                  rule: "false"
+                              supervisor-metrics:
+                                type: boolean
+                                x-kubernetes-validations:
+                                - message: write serverConfig.supervisorMetrics instead
+                                    of supervisor-metrics
+                                  rule: "false"
+                              supervisor-port:
+                                type: integer
+                                x-kubernetes-validations:
+                                - message: 'remove supervisor-port: it is that of
+                                    the kube-apiserver, serverConfig.httpsListenPort'
+                                  rule: "false"
+                              system-default-registry:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write serverConfig.systemDefaultRegistry
+                                    instead of system-default-registry
+                                  rule: "false"
+                              t:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove token: the token is in the Secret
+                                    CLUSTER-token, which you may create before the
+                                    cluster'
+                                  rule: "false"
+                              tls-san:
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 256
+                                type: array
+                                x-kubernetes-validations:
+                                - message: write serverConfig.tlsSan instead of tls-san
+                                  rule: "false"
+                              token:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove token: the token is in the Secret
+                                    CLUSTER-token, which you may create before the
+                                    cluster'
+                                  rule: "false"
+                              token-file:
+                                maxLength: 4096
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'remove token-file: the token is in the
+                                    Secret CLUSTER-token, which you may create before
+                                    the cluster'
+                                  rule: "false"
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          flannelBackend:
+                            enum:
+                            - none
+                            - vxlan
+                            - host-gw
+                            - wireguard-native
+                            type: string
+                          flannelExternalIP:
+                            type: boolean
+                          flannelIPv6Masq:
+                            type: boolean
+                          httpsListenPort:
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          kubeAPIServerArg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          kubeControllerManagerArgs:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          kubeSchedulerArgs:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          secretsEncryption:
+                            type: boolean
+                          secretsEncryptionProvider:
+                            enum:
+                            - aescbc
+                            - secretbox
+                            type: string
+                          serviceCidr:
+                            items:
+                              maxLength: 49
+                              type: string
+                            maxItems: 2
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-validations:
+                            - message: each entry must be a CIDR, for example 10.43.0.0/16
+                              rule: self.all(c, isCIDR(c))
+                            - message: 'two entries must be of different IP families:
+                                one of IPv4 and one of IPv6'
+                              rule: self.size() < 2 || !self.all(c, isCIDR(c)) ||
+                                cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
+                          serviceNodePortRange:
+                            maxLength: 11
+                            minLength: 3
+                            pattern: ^[1-9][0-9]{0,4}-[1-9][0-9]{0,4}$
+                            type: string
+                          supervisorMetrics:
+                            type: boolean
+                          systemDefaultRegistry:
+                            maxLength: 512
+                            minLength: 1
+                            type: string
+                          tlsSan:
+                            items:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            maxItems: 100
+                            type: array
+                            x-kubernetes-list-type: set
+                          writeKubeconfigMode:
+                            maxLength: 4
+                            minLength: 3
+                            pattern: ^[0-7]{3,4}$
+                            type: string
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'clusterCidr and serviceCidr must have the same
+                            IP families in the same order: set both for dual-stack'
+                          rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c,
+                            isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c,
+                            isCIDR(c)))) || (has(self.clusterCidr) && has(self.serviceCidr)
+                            ? self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c,
+                            cidr(c).ip().family()) : (!has(self.clusterCidr) || self.clusterCidr.size()
+                            < 2) && (!has(self.serviceCidr) || self.serviceCidr.size()
+                            < 2))'
+                        - message: clusterCidr and serviceCidr must not overlap; their
+                            defaults are 10.42.0.0/16 and 10.43.0.0/16
+                          rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c,
+                            isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c,
+                            isCIDR(c)))) || !(has(self.clusterCidr) ? self.clusterCidr
+                            : [''10.42.0.0/16'']).exists(p, (has(self.serviceCidr)
+                            ? self.serviceCidr : [''10.43.0.0/16'']).exists(s, cidr(p).containsCIDR(s)
+                            || cidr(s).containsCIDR(p)))'
+                        - message: clusterDNS must be within serviceCidr, whose default
+                            is 10.43.0.0/16
+                          rule: '!has(self.clusterDNS) || !self.clusterDNS.all(a,
+                            isIP(a)) || !(!has(self.serviceCidr) || self.serviceCidr.all(c,
+                            isCIDR(c))) || self.clusterDNS.all(a, (has(self.serviceCidr)
+                            ? self.serviceCidr : [''10.43.0.0/16'', ''fd00:43::/112'']).exists(c,
+                            cidr(c).containsIP(a)))'
+                        - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics
+                            are about the embedded etcd: remove them, or datastore'
+                          rule: '!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots)
+                            || has(self.etcdExposeMetrics))'
+                      version:
+                        type: string
+                        x-kubernetes-validations:
+                        - message: cluster-api-k3s has a different API version v1beta3,
+                            which this operator cannot convert. Keep or reinstall
+                            cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                          rule: "false"
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'compression is for the format cloud-config: remove
+                        it'
+                      rule: '!has(self.compression) || !has(self.format) || self.format
+                        == ''cloud-config'''
+                    - message: 'cloudConfig is for the format cloud-config: remove
+                        it'
+                      rule: '!has(self.cloudConfig) || !has(self.format) || self.format
+                        == ''cloud-config'''
+                    - message: 'ignition is for the format ignition: set format to
+                        it, or remove ignition'
+                      rule: '!has(self.ignition) || has(self.format) && self.format
+                        == ''ignition'''
+                type: object
+                x-kubernetes-validations:
+                - message: 'every machine needs a name of its own: leave nodeName
+                    out, or write an expression such as {{ ds.meta_data.local_hostname
+                    }}'
+                  rule: '!has(self.spec) || !has(self.spec.agentConfig) || !has(self.spec.agentConfig.nodeName)
+                    || self.spec.agentConfig.nodeName.contains(''{{'')'
             required:
             - template
             type: object
@@ -1509,6 +3410,15 @@ spec:
                         enum:
                         - Fail
                         - Ignore
+                        type: string
+                      commandShell:
+                        description: |-
+                          commandShell says whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
+                          get only the exported variables and the working directory of a command. With Shared they also get its functions, options
+                          and other variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+                        enum:
+                        - Separate
+                        - Shared
                         type: string
                       compression:
                         description: |-

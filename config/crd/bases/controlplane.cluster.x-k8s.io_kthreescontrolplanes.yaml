@@ -6,7 +6,7 @@ metadata:
     controller-gen.kubebuilder.io/version: v0.21.0
   labels:
     cluster.x-k8s.io/v1beta1: v1beta1_v1beta2
-    cluster.x-k8s.io/v1beta2: v1beta4
+    cluster.x-k8s.io/v1beta2: v1beta3_v1beta4
   name: kthreescontrolplanes.controlplane.cluster.x-k8s.io
 spec:
   group: controlplane.cluster.x-k8s.io
@@ -899,6 +899,2468 @@ spec:
                 type: string
             type: object
         type: object
+    served: true
+    storage: false
+    subresources:
+      scale:
+        labelSelectorPath: .status.selector
+        specReplicasPath: .spec.replicas
+        statusReplicasPath: .status.replicas
+      status: {}
+  - additionalPrinterColumns:
+    - description: Cluster
+      jsonPath: .metadata.labels['cluster\.x-k8s\.io/cluster-name']
+      name: Cluster
+      type: string
+    - description: The cluster's API can be used
+      jsonPath: .status.conditions[?(@.type=="Available")].status
+      name: Available
+      type: string
+    - description: Desired number of Machines
+      jsonPath: .spec.replicas
+      name: Desired
+      type: integer
+    - description: Number of Machines
+      jsonPath: .status.replicas
+      name: Current
+      type: integer
+    - description: Number of ready Machines
+      jsonPath: .status.readyReplicas
+      name: Ready
+      type: integer
+    - description: Number of available Machines
+      jsonPath: .status.availableReplicas
+      name: Available
+      type: integer
+    - description: Number of Machines that match the spec
+      jsonPath: .status.upToDateReplicas
+      name: Up-to-date
+      type: integer
+    - description: Reconciliation paused
+      jsonPath: .status.conditions[?(@.type=="Paused")].status
+      name: Paused
+      priority: 10
+      type: string
+    - description: The control plane accepted requests
+      jsonPath: .status.initialization.controlPlaneInitialized
+      name: Initialized
+      type: boolean
+    - description: Time since creation
+      jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - description: Desired K3s version
+      jsonPath: .spec.version
+      name: Version
+      type: string
+    deprecated: true
+    deprecationWarning: controlplane.cluster.x-k8s.io/v1beta3 KThreesControlPlane
+      is deprecated; use v1beta4
+    name: v1beta3
+    schema:
+      openAPIV3Schema:
+        description: 'KThreesControlPlane in the API of v0.1.0. Deprecated: use v1beta4,
+          which describes the fields.'
+        properties:
+          apiVersion:
+            type: string
+          kind:
+            type: string
+          metadata:
+            type: object
+          spec:
+            properties:
+              kthreesConfigSpec:
+                properties:
+                  agentConfig:
+                    properties:
+                      airGapped:
+                        type: boolean
+                        x-kubernetes-validations:
+                        - message: cluster-api-k3s has a different API version v1beta3,
+                            which this operator cannot convert. Keep or reinstall
+                            cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                          rule: "false"
+                      airGappedInstallScriptPath:
+                        type: string
+                        x-kubernetes-validations:
+                        - message: cluster-api-k3s has a different API version v1beta3,
+                            which this operator cannot convert. Keep or reinstall
+                            cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                          rule: "false"
+                      cloudProvider:
+                        enum:
+                        - external
+                        type: string
+                      dataDir:
+                        maxLength: 256
+                        minLength: 2
+                        type: string
+                        x-kubernetes-validations:
+                        - message: must be an absolute path of letters, digits, dots,
+                            dashes and underscores, without a slash at the end
+                          rule: self.matches('^(/[A-Za-z0-9_.-]+)+$')
+                      extraConfig:
+                        maxProperties: 100
+                        properties:
+                          advertise-address:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove advertise-address: an agent doesn''t
+                                start with it; for servers write serverConfig.advertiseAddress'
+                              rule: "false"
+                          advertise-port:
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: 'remove advertise-port: an agent doesn''t start
+                                with it; for servers write serverConfig.advertisePort'
+                              rule: "false"
+                          agent-token:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove agent-token: the workers'' token is
+                                the key agent-token of the Secret CLUSTER-token'
+                              rule: "false"
+                          agent-token-file:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove agent-token-file: the workers'' token
+                                is the key agent-token of the Secret CLUSTER-token'
+                              rule: "false"
+                          apiserver-bind-address:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove apiserver-bind-address: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          apiserver-port:
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: 'remove apiserver-port: an agent doesn''t start
+                                with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          c:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove config: the operator decides it'
+                              rule: "false"
+                          cluster-cidr:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove cluster-cidr: an agent doesn''t start
+                                with it; for servers write serverConfig.clusterCidr'
+                              rule: "false"
+                          cluster-dns:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove cluster-dns: an agent doesn''t start
+                                with it; for servers write serverConfig.clusterDNS'
+                              rule: "false"
+                          cluster-domain:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove cluster-domain: an agent doesn''t start
+                                with it; for servers write serverConfig.clusterDomain'
+                              rule: "false"
+                          cluster-init:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove cluster-init: the operator decides
+                                which machine initializes the cluster'
+                              rule: "false"
+                          cluster-reset:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove cluster-reset: it would make a server
+                                forget the others'
+                              rule: "false"
+                          cluster-reset-restore-path:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove cluster-reset-restore-path: it would
+                                make a server forget the others'
+                              rule: "false"
+                          config:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove config: the operator decides it'
+                              rule: "false"
+                          datastore-cafile:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove datastore-cafile: an agent doesn''t
+                                start with it; for servers write serverConfig.datastore.tlsSecret'
+                              rule: "false"
+                          datastore-certfile:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove datastore-certfile: an agent doesn''t
+                                start with it; for servers write serverConfig.datastore.tlsSecret'
+                              rule: "false"
+                          datastore-endpoint:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove datastore-endpoint: an agent doesn''t
+                                start with it; for servers write serverConfig.datastore.endpoint'
+                              rule: "false"
+                          datastore-keyfile:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove datastore-keyfile: an agent doesn''t
+                                start with it; for servers write serverConfig.datastore.tlsSecret'
+                              rule: "false"
+                          default-local-storage-path:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove default-local-storage-path: an agent
+                                doesn''t start with it; for servers write it into
+                                serverConfig.extraConfig'
+                              rule: "false"
+                          disable:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove disable: an agent doesn''t start with
+                                it; for servers write serverConfig.disableComponents'
+                              rule: "false"
+                          disable-agent:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-agent: the operator decides
+                                it'
+                              rule: "false"
+                          disable-apiserver:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-apiserver: the operator decides
+                                it'
+                              rule: "false"
+                          disable-cloud-controller:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-cloud-controller: an agent
+                                doesn''t start with it; for servers write serverConfig.disableCloudController'
+                              rule: "false"
+                          disable-controller-manager:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-controller-manager: the operator
+                                decides it'
+                              rule: "false"
+                          disable-etcd:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-etcd: the operator decides
+                                it'
+                              rule: "false"
+                          disable-helm-controller:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-helm-controller: an agent doesn''t
+                                start with it; for servers write serverConfig.disableHelmController'
+                              rule: "false"
+                          disable-kube-proxy:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-kube-proxy: an agent doesn''t
+                                start with it; for servers write serverConfig.disableKubeProxy'
+                              rule: "false"
+                          disable-network-policy:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-network-policy: an agent doesn''t
+                                start with it; for servers write serverConfig.disableNetworkPolicy'
+                              rule: "false"
+                          disable-scheduler:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-scheduler: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          egress-selector-mode:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove egress-selector-mode: an agent doesn''t
+                                start with it; for servers write serverConfig.egressSelectorMode'
+                              rule: "false"
+                          embedded-registry:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove embedded-registry: an agent doesn''t
+                                start with it; for servers write serverConfig.embeddedRegistry'
+                              rule: "false"
+                          etcd-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-arg: an agent doesn''t start with
+                                it; for servers write serverConfig.etcdArgs'
+                              rule: "false"
+                          etcd-disable-snapshots:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-disable-snapshots: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.disabled'
+                              rule: "false"
+                          etcd-expose-metrics:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-expose-metrics: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdExposeMetrics'
+                              rule: "false"
+                          etcd-s3:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3: an agent doesn''t start with
+                                it; for servers write serverConfig.etcdSnapshots.s3'
+                              rule: "false"
+                          etcd-s3-access-key:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-access-key: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                              rule: "false"
+                          etcd-s3-bucket:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-bucket: an agent doesn''t start
+                                with it; for servers write serverConfig.etcdSnapshots.s3.bucket'
+                              rule: "false"
+                          etcd-s3-bucket-lookup-type:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-bucket-lookup-type: an agent
+                                doesn''t start with it; for servers write serverConfig.etcdSnapshots.s3.bucketLookupType'
+                              rule: "false"
+                          etcd-s3-config-secret:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-config-secret: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          etcd-s3-endpoint:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-endpoint: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.s3.endpoint'
+                              rule: "false"
+                          etcd-s3-endpoint-ca:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-endpoint-ca: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                              rule: "false"
+                          etcd-s3-folder:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-folder: an agent doesn''t start
+                                with it; for servers write serverConfig.etcdSnapshots.s3.folder'
+                              rule: "false"
+                          etcd-s3-insecure:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-insecure: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.s3.insecure'
+                              rule: "false"
+                          etcd-s3-proxy:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-proxy: an agent doesn''t start
+                                with it; for servers write serverConfig.etcdSnapshots.s3.proxy'
+                              rule: "false"
+                          etcd-s3-region:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-region: an agent doesn''t start
+                                with it; for servers write serverConfig.etcdSnapshots.s3.region'
+                              rule: "false"
+                          etcd-s3-retention:
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-retention: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.s3.retention'
+                              rule: "false"
+                          etcd-s3-secret-key:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-secret-key: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                              rule: "false"
+                          etcd-s3-session-token:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-session-token: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                              rule: "false"
+                          etcd-s3-skip-ssl-verify:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-skip-ssl-verify: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.s3.skipSSLVerify'
+                              rule: "false"
+                          etcd-s3-timeout:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-s3-timeout: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          etcd-snapshot-compress:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-snapshot-compress: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.compress'
+                              rule: "false"
+                          etcd-snapshot-dir:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-snapshot-dir: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.dir'
+                              rule: "false"
+                          etcd-snapshot-name:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-snapshot-name: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.name'
+                              rule: "false"
+                          etcd-snapshot-reconcile-interval:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-snapshot-reconcile-interval: an
+                                agent doesn''t start with it; for servers write it
+                                into serverConfig.extraConfig'
+                              rule: "false"
+                          etcd-snapshot-retention:
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-snapshot-retention: an agent doesn''t
+                                start with it; for servers write serverConfig.etcdSnapshots.retention'
+                              rule: "false"
+                          etcd-snapshot-schedule-cron:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove etcd-snapshot-schedule-cron: an agent
+                                doesn''t start with it; for servers write serverConfig.etcdSnapshots.schedule'
+                              rule: "false"
+                          flannel-backend:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove flannel-backend: an agent doesn''t
+                                start with it; for servers write serverConfig.flannelBackend'
+                              rule: "false"
+                          flannel-external-ip:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove flannel-external-ip: an agent doesn''t
+                                start with it; for servers write serverConfig.flannelExternalIP'
+                              rule: "false"
+                          flannel-ipv6-masq:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove flannel-ipv6-masq: an agent doesn''t
+                                start with it; for servers write serverConfig.flannelIPv6Masq'
+                              rule: "false"
+                          helm-controller-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove helm-controller-arg: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          helm-job-image:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove helm-job-image: an agent doesn''t start
+                                with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          https-listen-port:
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: 'remove https-listen-port: an agent doesn''t
+                                start with it; for servers write serverConfig.httpsListenPort'
+                              rule: "false"
+                          kine-tls:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove kine-tls: an agent doesn''t start with
+                                it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          kube-apiserver-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove kube-apiserver-arg: an agent doesn''t
+                                start with it; for servers write serverConfig.kubeAPIServerArg'
+                              rule: "false"
+                          kube-cloud-controller-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove kube-cloud-controller-arg: an agent
+                                doesn''t start with it; for servers write it into
+                                serverConfig.extraConfig'
+                              rule: "false"
+                          kube-cloud-controller-manager-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove kube-cloud-controller-manager-arg:
+                                an agent doesn''t start with it; for servers write
+                                it into serverConfig.extraConfig'
+                              rule: "false"
+                          kube-controller-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove kube-controller-arg: an agent doesn''t
+                                start with it; for servers write serverConfig.kubeControllerManagerArgs'
+                              rule: "false"
+                          kube-controller-manager-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove kube-controller-manager-arg: an agent
+                                doesn''t start with it; for servers write serverConfig.kubeControllerManagerArgs'
+                              rule: "false"
+                          kube-proxy-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write agentConfig.kubeProxyArgs instead of
+                                kube-proxy-arg
+                              rule: "false"
+                          kube-scheduler-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove kube-scheduler-arg: an agent doesn''t
+                                start with it; for servers write serverConfig.kubeSchedulerArgs'
+                              rule: "false"
+                          kubelet-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write agentConfig.kubeletArgs instead of kubelet-arg
+                              rule: "false"
+                          node-label:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write agentConfig.nodeLabels instead of node-label
+                              rule: "false"
+                          node-name:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write agentConfig.nodeName instead of node-name
+                              rule: "false"
+                          node-taint:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write agentConfig.nodeTaints instead of node-taint
+                              rule: "false"
+                          o:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove write-kubeconfig: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          private-registry:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write agentConfig.privateRegistry instead of
+                                private-registry
+                              rule: "false"
+                          rootless:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove rootless: the operator decides it'
+                              rule: "false"
+                          s:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove server: machines join at the Cluster''s
+                                spec.controlPlaneEndpoint'
+                              rule: "false"
+                          secrets-encryption:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove secrets-encryption: an agent doesn''t
+                                start with it; for servers write serverConfig.secretsEncryption'
+                              rule: "false"
+                          secrets-encryption-provider:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove secrets-encryption-provider: an agent
+                                doesn''t start with it; for servers write serverConfig.secretsEncryptionProvider'
+                              rule: "false"
+                          server:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove server: machines join at the Cluster''s
+                                spec.controlPlaneEndpoint'
+                              rule: "false"
+                          service-cidr:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove service-cidr: an agent doesn''t start
+                                with it; for servers write serverConfig.serviceCidr'
+                              rule: "false"
+                          service-node-port-range:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove service-node-port-range: an agent doesn''t
+                                start with it; for servers write serverConfig.serviceNodePortRange'
+                              rule: "false"
+                          servicelb-namespace:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove servicelb-namespace: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          supervisor-metrics:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove supervisor-metrics: an agent doesn''t
+                                start with it; for servers write serverConfig.supervisorMetrics'
+                              rule: "false"
+                          supervisor-port:
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: 'remove supervisor-port: it is that of the
+                                kube-apiserver, serverConfig.httpsListenPort'
+                              rule: "false"
+                          system-default-registry:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove system-default-registry: an agent doesn''t
+                                start with it; for servers write serverConfig.systemDefaultRegistry'
+                              rule: "false"
+                          t:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove token: the token is in the Secret CLUSTER-token,
+                                which you may create before the cluster'
+                              rule: "false"
+                          tls-san:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: 'remove tls-san: an agent doesn''t start with
+                                it; for servers write serverConfig.tlsSan'
+                              rule: "false"
+                          tls-san-security:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove tls-san-security: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          token:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove token: the token is in the Secret CLUSTER-token,
+                                which you may create before the cluster'
+                              rule: "false"
+                          token-file:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove token-file: the token is in the Secret
+                                CLUSTER-token, which you may create before the cluster'
+                              rule: "false"
+                          write-kubeconfig:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove write-kubeconfig: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          write-kubeconfig-group:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove write-kubeconfig-group: an agent doesn''t
+                                start with it; for servers write it into serverConfig.extraConfig'
+                              rule: "false"
+                          write-kubeconfig-mode:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove write-kubeconfig-mode: an agent doesn''t
+                                start with it; for servers write serverConfig.writeKubeconfigMode'
+                              rule: "false"
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      flannelIface:
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                      kubeProxyArgs:
+                        items:
+                          maxLength: 4096
+                          type: string
+                        maxItems: 256
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      kubeletArgs:
+                        items:
+                          maxLength: 4096
+                          type: string
+                        maxItems: 256
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      kubeletConfiguration:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      nodeExternalIPs:
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 2
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: each entry must be an IP address or an expression
+                            over the instance data, for example {{ ds.meta_data.public_ipv4
+                            }}
+                          rule: self.all(a, isIP(a) || a.contains('{{'))
+                      nodeIPs:
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 2
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: each entry must be an IP address or an expression
+                            over the instance data, for example {{ ds.meta_data.local_ipv4
+                            }}
+                          rule: self.all(a, isIP(a) || a.contains('{{'))
+                      nodeLabels:
+                        items:
+                          maxLength: 512
+                          type: string
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: each entry must be key=value, as Kubernetes writes
+                            labels; the value may be empty
+                          rule: self.all(l, l.contains('{{') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
+                        - message: 'a kubelet doesn''t start with labels of kubernetes.io
+                            and k8s.io that aren''t its own: use a prefix of yours,
+                            or, for node-restriction.kubernetes.io, put the label
+                            on the Machine, in the metadata of the machine template,
+                            and Cluster API keeps it on the Node'
+                          rule: '!self.exists(l, l.split(''='')[0].matches(''^([^/]*[.])?(kubernetes|k8s)[.]io/'')
+                            && !l.startsWith(''node-role.kubernetes.io/'') && !l.split(''='')[0].matches(''^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/'')
+                            && !(l.split(''='')[0] in [''kubernetes.io/hostname'',
+                            ''kubernetes.io/arch'', ''kubernetes.io/os'', ''beta.kubernetes.io/arch'',
+                            ''beta.kubernetes.io/os'', ''beta.kubernetes.io/instance-type'',
+                            ''topology.kubernetes.io/zone'', ''topology.kubernetes.io/region'',
+                            ''failure-domain.beta.kubernetes.io/zone'', ''failure-domain.beta.kubernetes.io/region'']))'
+                        - message: 'a kubelet may not give itself a role: put the
+                            node-role.kubernetes.io label on the Machine, in the metadata
+                            of the machine template, and Cluster API keeps it on the
+                            Node'
+                          rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
+                      nodeName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      nodeTaints:
+                        items:
+                          maxLength: 512
+                          type: string
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: each entry must be key=value:effect or key:effect,
+                            with the effect NoSchedule, PreferNoSchedule or NoExecute
+                          rule: self.all(t, t.contains('{{') || t.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))*$'))
+                      privateRegistry:
+                        maxLength: 512
+                        minLength: 1
+                        type: string
+                      protectKernelDefaults:
+                        type: boolean
+                      providerID:
+                        maxLength: 512
+                        minLength: 1
+                        type: string
+                      registries:
+                        properties:
+                          content:
+                            maxLength: 10240
+                            minLength: 1
+                            type: string
+                          contentFrom:
+                            properties:
+                              secret:
+                                properties:
+                                  key:
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  name:
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - key
+                                - name
+                                type: object
+                            required:
+                            - secret
+                            type: object
+                        type: object
+                        x-kubernetes-validations:
+                        - message: set either content or contentFrom
+                          rule: has(self.content) != has(self.contentFrom)
+                      selinux:
+                        type: boolean
+                      withNodeID:
+                        type: boolean
+                    type: object
+                    x-kubernetes-validations:
+                    - message: set either providerID or provider-id in kubeletArgs,
+                        not both
+                      rule: '!has(self.providerID) || !has(self.kubeletArgs) || !self.kubeletArgs.exists(a,
+                        a.startsWith(''provider-id=''))'
+                    - message: set either cloudProvider or cloud-provider in kubeletArgs,
+                        not both
+                      rule: '!has(self.cloudProvider) || !has(self.kubeletArgs) ||
+                        !self.kubeletArgs.exists(a, a.startsWith(''cloud-provider=''))'
+                  cloudConfig:
+                    minProperties: 1
+                    properties:
+                      additionalConfig:
+                        maxLength: 65536
+                        minLength: 1
+                        type: string
+                    type: object
+                  commandFailurePolicy:
+                    enum:
+                    - Fail
+                    - Ignore
+                    type: string
+                  commandShell:
+                    enum:
+                    - Separate
+                    - Shared
+                    type: string
+                  compression:
+                    enum:
+                    - gzip
+                    type: string
+                  files:
+                    items:
+                      properties:
+                        append:
+                          type: boolean
+                        content:
+                          maxLength: 10240
+                          minLength: 1
+                          type: string
+                        contentFrom:
+                          properties:
+                            secret:
+                              properties:
+                                key:
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                name:
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - key
+                              - name
+                              type: object
+                          required:
+                          - secret
+                          type: object
+                        encoding:
+                          enum:
+                          - base64
+                          - gzip
+                          - gzip+base64
+                          type: string
+                        owner:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        path:
+                          maxLength: 512
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'path must be absolute: start it with a slash'
+                            rule: self.startsWith('/')
+                          - message: path must be that of a file, without //, /./,
+                              /../ or a slash at the end
+                            rule: '!self.endsWith(''/'') && !self.contains(''//'')
+                              && !(self + ''/'').contains(''/./'') && !(self + ''/'').contains(''/../'')'
+                          - message: 'the operator writes this file: put settings
+                              into serverConfig, agentConfig or their extraConfig'
+                            rule: self != '/etc/rancher/k3s/config.yaml'
+                        permissions:
+                          maxLength: 5
+                          minLength: 3
+                          pattern: ^[0-7]{3,5}$
+                          type: string
+                      required:
+                      - path
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set either content or contentFrom, not both
+                        rule: '!(has(self.content) && has(self.contentFrom))'
+                      - message: inline content can't hold raw gzip bytes; use encoding
+                          gzip+base64
+                        rule: '!has(self.content) || !has(self.encoding) || self.encoding
+                          != ''gzip'''
+                    maxItems: 200
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - path
+                    x-kubernetes-list-type: map
+                  format:
+                    enum:
+                    - cloud-config
+                    - ignition
+                    type: string
+                  ignition:
+                    minProperties: 1
+                    properties:
+                      additionalConfig:
+                        maxLength: 65536
+                        minLength: 1
+                        type: string
+                    type: object
+                  install:
+                    minProperties: 1
+                    properties:
+                      airGapped:
+                        type: boolean
+                      artifactURL:
+                        maxLength: 2048
+                        minLength: 8
+                        pattern: ^https?://[^\s]+$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'must end with /download: older install scripts
+                            add that part themselves'
+                          rule: self.endsWith('/download')
+                      caFile:
+                        maxLength: 512
+                        minLength: 2
+                        pattern: ^(/[A-Za-z0-9_.-]+)+$
+                        type: string
+                      environment:
+                        additionalProperties:
+                          maxLength: 512
+                          type: string
+                        maxProperties: 20
+                        minProperties: 1
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'must be variables of the install script, INSTALL_K3S_...:
+                            K3s'' own settings belong in serverConfig and agentConfig'
+                          rule: self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))
+                        - message: 'the operator decides version, command, name and
+                            start of K3s, and airGapped and artifactURL what is downloaded:
+                            remove INSTALL_K3S_VERSION, _CHANNEL, _COMMIT, _PR, _EXEC,
+                            _NAME, _TYPE, _SKIP_START, _SKIP_ENABLE, _SKIP_DOWNLOAD
+                            and _ARTIFACT_URL'
+                          rule: '!self.exists(k, k in [''INSTALL_K3S_VERSION'', ''INSTALL_K3S_CHANNEL'',
+                            ''INSTALL_K3S_COMMIT'', ''INSTALL_K3S_PR'', ''INSTALL_K3S_EXEC'',
+                            ''INSTALL_K3S_NAME'', ''INSTALL_K3S_TYPE'', ''INSTALL_K3S_SKIP_START'',
+                            ''INSTALL_K3S_SKIP_ENABLE'', ''INSTALL_K3S_SKIP_DOWNLOAD'',
+                            ''INSTALL_K3S_ARTIFACT_URL''])'
+                      scriptPath:
+                        maxLength: 512
+                        minLength: 2
+                        pattern: ^(/[A-Za-z0-9_.-]+)+$
+                        type: string
+                      scriptSHA256:
+                        maxLength: 64
+                        minLength: 64
+                        pattern: ^[0-9a-f]{64}$
+                        type: string
+                      scriptURL:
+                        maxLength: 2048
+                        minLength: 8
+                        pattern: ^https?://[^\s]+$
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: set either scriptURL or scriptPath, not both
+                      rule: '!has(self.scriptURL) || !has(self.scriptPath)'
+                    - message: 'airGapped downloads nothing: remove scriptURL and
+                        artifactURL, and name the script as scriptPath'
+                      rule: '!has(self.airGapped) || !self.airGapped || !(has(self.scriptURL)
+                        || has(self.artifactURL))'
+                  postK3sCommands:
+                    items:
+                      maxLength: 10240
+                      minLength: 1
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  preK3sCommands:
+                    items:
+                      maxLength: 10240
+                      minLength: 1
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  profile:
+                    enum:
+                    - cis
+                    type: string
+                  proxy:
+                    minProperties: 1
+                    properties:
+                      httpProxy:
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
+                      httpsProxy:
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
+                      noProxy:
+                        items:
+                          maxLength: 253
+                          minLength: 1
+                          pattern: ^[^\s,]+$
+                          type: string
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: set
+                    type: object
+                  serverConfig:
+                    properties:
+                      advertiseAddress:
+                        maxLength: 253
+                        minLength: 2
+                        type: string
+                        x-kubernetes-validations:
+                        - message: must be an IP address or an expression over the
+                            instance data, for example {{ ds.meta_data.local_ipv4
+                            }}
+                          rule: isIP(self) || self.contains('{{')
+                      advertisePort:
+                        format: int32
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                      bindAddress:
+                        maxLength: 253
+                        minLength: 2
+                        type: string
+                        x-kubernetes-validations:
+                        - message: must be an IP address, for example 0.0.0.0, or
+                            an expression over the instance data, for example {{ ds.meta_data.local_ipv4
+                            }}
+                          rule: isIP(self) || self.contains('{{')
+                      cloudProviderName:
+                        type: string
+                        x-kubernetes-validations:
+                        - message: cluster-api-k3s has a different API version v1beta3,
+                            which this operator cannot convert. Keep or reinstall
+                            cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                          rule: "false"
+                      clusterCidr:
+                        items:
+                          maxLength: 49
+                          type: string
+                        maxItems: 2
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: each entry must be a CIDR, for example 10.42.0.0/16
+                          rule: self.all(c, isCIDR(c))
+                        - message: 'two entries must be of different IP families:
+                            one of IPv4 and one of IPv6'
+                          rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
+                            != cidr(self[1]).ip().family()
+                      clusterDNS:
+                        items:
+                          maxLength: 45
+                          type: string
+                        maxItems: 2
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: each entry must be an IP address, for example 10.43.0.10
+                          rule: self.all(a, isIP(a))
+                      clusterDomain:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      datastore:
+                        properties:
+                          endpoint:
+                            maxLength: 4096
+                            minLength: 1
+                            type: string
+                          endpointFrom:
+                            properties:
+                              secret:
+                                properties:
+                                  key:
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  name:
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - key
+                                - name
+                                type: object
+                            required:
+                            - secret
+                            type: object
+                          tlsSecret:
+                            properties:
+                              name:
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                        type: object
+                        x-kubernetes-validations:
+                        - message: set either endpoint or endpointFrom
+                          rule: has(self.endpoint) != has(self.endpointFrom)
+                      disableCloudController:
+                        type: boolean
+                      disableComponents:
+                        items:
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: set
+                      disableHelmController:
+                        type: boolean
+                      disableKubeProxy:
+                        type: boolean
+                      disableNetworkPolicy:
+                        type: boolean
+                      egressSelectorMode:
+                        enum:
+                        - agent
+                        - cluster
+                        - pod
+                        - disabled
+                        type: string
+                      embeddedRegistry:
+                        type: boolean
+                      etcdArgs:
+                        items:
+                          maxLength: 4096
+                          type: string
+                        maxItems: 256
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      etcdExposeMetrics:
+                        type: boolean
+                      etcdProxyImage:
+                        type: string
+                        x-kubernetes-validations:
+                        - message: cluster-api-k3s has a different API version v1beta3,
+                            which this operator cannot convert. Keep or reinstall
+                            cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                          rule: "false"
+                      etcdSnapshots:
+                        minProperties: 1
+                        properties:
+                          compress:
+                            type: boolean
+                          dir:
+                            maxLength: 512
+                            minLength: 1
+                            type: string
+                          disabled:
+                            type: boolean
+                          name:
+                            maxLength: 128
+                            minLength: 1
+                            type: string
+                          retention:
+                            format: int32
+                            maximum: 10000
+                            minimum: 1
+                            type: integer
+                          s3:
+                            properties:
+                              bucket:
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              bucketLookupType:
+                                enum:
+                                - auto
+                                - dns
+                                - path
+                                type: string
+                              endpoint:
+                                maxLength: 512
+                                minLength: 1
+                                type: string
+                              folder:
+                                maxLength: 512
+                                minLength: 1
+                                type: string
+                              insecure:
+                                type: boolean
+                              proxy:
+                                maxLength: 2048
+                                minLength: 1
+                                type: string
+                              region:
+                                maxLength: 128
+                                minLength: 1
+                                type: string
+                              retention:
+                                format: int32
+                                maximum: 10000
+                                minimum: 1
+                                type: integer
+                              secret:
+                                properties:
+                                  name:
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              skipSSLVerify:
+                                type: boolean
+                            required:
+                            - bucket
+                            type: object
+                          schedule:
+                            maxLength: 128
+                            minLength: 1
+                            type: string
+                        type: object
+                      extraConfig:
+                        maxProperties: 100
+                        properties:
+                          advertise-address:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write serverConfig.advertiseAddress instead
+                                of advertise-address
+                              rule: "false"
+                          advertise-port:
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: write serverConfig.advertisePort instead of
+                                advertise-port
+                              rule: "false"
+                          agent-token:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove agent-token: the workers'' token is
+                                the key agent-token of the Secret CLUSTER-token'
+                              rule: "false"
+                          agent-token-file:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove agent-token-file: the workers'' token
+                                is the key agent-token of the Secret CLUSTER-token'
+                              rule: "false"
+                          bind-address:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write serverConfig.bindAddress instead of bind-address
+                              rule: "false"
+                          c:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove config: the operator decides it'
+                              rule: "false"
+                          cluster-cidr:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.clusterCidr instead of cluster-cidr
+                              rule: "false"
+                          cluster-dns:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.clusterDNS instead of cluster-dns
+                              rule: "false"
+                          cluster-domain:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write serverConfig.clusterDomain instead of
+                                cluster-domain
+                              rule: "false"
+                          cluster-init:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove cluster-init: the operator decides
+                                which machine initializes the cluster'
+                              rule: "false"
+                          cluster-reset:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove cluster-reset: it would make a server
+                                forget the others'
+                              rule: "false"
+                          cluster-reset-restore-path:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove cluster-reset-restore-path: it would
+                                make a server forget the others'
+                              rule: "false"
+                          config:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove config: the operator decides it'
+                              rule: "false"
+                          datastore-endpoint:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove datastore-endpoint, or name a datastore:
+                                an empty one is none, and the servers use the embedded
+                                etcd'
+                              rule: self != ''
+                          disable:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.disableComponents instead
+                                of disable
+                              rule: "false"
+                          disable-agent:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-agent: the operator decides
+                                it'
+                              rule: "false"
+                          disable-apiserver:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-apiserver: the operator decides
+                                it'
+                              rule: "false"
+                          disable-apiserver-lb:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'write disable-apiserver-lb into agentConfig.extraConfig:
+                                a server doesn''t know it'
+                              rule: "false"
+                          disable-cloud-controller:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: write serverConfig.disableCloudController instead
+                                of disable-cloud-controller
+                              rule: "false"
+                          disable-controller-manager:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-controller-manager: the operator
+                                decides it'
+                              rule: "false"
+                          disable-etcd:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove disable-etcd: the operator decides
+                                it'
+                              rule: "false"
+                          disable-helm-controller:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: write serverConfig.disableHelmController instead
+                                of disable-helm-controller
+                              rule: "false"
+                          disable-kube-proxy:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: write serverConfig.disableKubeProxy instead
+                                of disable-kube-proxy
+                              rule: "false"
+                          disable-network-policy:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: write serverConfig.disableNetworkPolicy instead
+                                of disable-network-policy
+                              rule: "false"
+                          egress-selector-mode:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write serverConfig.egressSelectorMode instead
+                                of egress-selector-mode
+                              rule: "false"
+                          embedded-registry:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: write serverConfig.embeddedRegistry instead
+                                of embedded-registry
+                              rule: "false"
+                          etcd-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.etcdArgs instead of etcd-arg
+                              rule: "false"
+                          flannel-backend:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write serverConfig.flannelBackend instead of
+                                flannel-backend
+                              rule: "false"
+                          flannel-external-ip:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: write serverConfig.flannelExternalIP instead
+                                of flannel-external-ip
+                              rule: "false"
+                          flannel-ipv6-masq:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: write serverConfig.flannelIPv6Masq instead
+                                of flannel-ipv6-masq
+                              rule: "false"
+                          https-listen-port:
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: write serverConfig.httpsListenPort instead
+                                of https-listen-port
+                              rule: "false"
+                          kube-apiserver-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.kubeAPIServerArg instead
+                                of kube-apiserver-arg
+                              rule: "false"
+                          kube-controller-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.kubeControllerManagerArgs
+                                instead of kube-controller-arg
+                              rule: "false"
+                          kube-controller-manager-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.kubeControllerManagerArgs
+                                instead of kube-controller-manager-arg
+                              rule: "false"
+                          kube-proxy-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write agentConfig.kubeProxyArgs instead of
+                                kube-proxy-arg
+                              rule: "false"
+                          kube-scheduler-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.kubeSchedulerArgs instead
+                                of kube-scheduler-arg
+                              rule: "false"
+                          kubelet-arg:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write agentConfig.kubeletArgs instead of kubelet-arg
+                              rule: "false"
+                          node-label:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write agentConfig.nodeLabels instead of node-label
+                              rule: "false"
+                          node-name:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write agentConfig.nodeName instead of node-name
+                              rule: "false"
+                          node-taint:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write agentConfig.nodeTaints instead of node-taint
+                              rule: "false"
+                          private-registry:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write agentConfig.privateRegistry instead of
+                                private-registry
+                              rule: "false"
+                          rootless:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: 'remove rootless: the operator decides it'
+                              rule: "false"
+                          s:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove server: machines join at the Cluster''s
+                                spec.controlPlaneEndpoint'
+                              rule: "false"
+                          secrets-encryption:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: write serverConfig.secretsEncryption instead
+                                of secrets-encryption
+                              rule: "false"
+                          secrets-encryption-provider:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write serverConfig.secretsEncryptionProvider
+                                instead of secrets-encryption-provider
+                              rule: "false"
+                          server:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove server: machines join at the Cluster''s
+                                spec.controlPlaneEndpoint'
+                              rule: "false"
+                          service-cidr:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.serviceCidr instead of service-cidr
+                              rule: "false"
+                          supervisor-metrics:
+                            type: boolean
+                            x-kubernetes-validations:
+                            - message: write serverConfig.supervisorMetrics instead
+                                of supervisor-metrics
+                              rule: "false"
+                          supervisor-port:
+                            type: integer
+                            x-kubernetes-validations:
+                            - message: 'remove supervisor-port: it is that of the
+                                kube-apiserver, serverConfig.httpsListenPort'
+                              rule: "false"
+                          system-default-registry:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write serverConfig.systemDefaultRegistry instead
+                                of system-default-registry
+                              rule: "false"
+                          t:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove token: the token is in the Secret CLUSTER-token,
+                                which you may create before the cluster'
+                              rule: "false"
+                          tls-san:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 256
+                            type: array
+                            x-kubernetes-validations:
+                            - message: write serverConfig.tlsSan instead of tls-san
+                              rule: "false"
+                          token:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove token: the token is in the Secret CLUSTER-token,
+                                which you may create before the cluster'
+                              rule: "false"
+                          token-file:
+                            maxLength: 4096
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'remove token-file: the token is in the Secret
+                                CLUSTER-token, which you may create before the cluster'
+                              rule: "false"
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      flannelBackend:
+                        enum:
+                        - none
+                        - vxlan
+                        - host-gw
+                        - wireguard-native
+                        type: string
+                      flannelExternalIP:
+                        type: boolean
+                      flannelIPv6Masq:
+                        type: boolean
+                      httpsListenPort:
+                        format: int32
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                      kubeAPIServerArg:
+                        items:
+                          maxLength: 4096
+                          type: string
+                        maxItems: 256
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      kubeControllerManagerArgs:
+                        items:
+                          maxLength: 4096
+                          type: string
+                        maxItems: 256
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      kubeSchedulerArgs:
+                        items:
+                          maxLength: 4096
+                          type: string
+                        maxItems: 256
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      secretsEncryption:
+                        type: boolean
+                      secretsEncryptionProvider:
+                        enum:
+                        - aescbc
+                        - secretbox
+                        type: string
+                      serviceCidr:
+                        items:
+                          maxLength: 49
+                          type: string
+                        maxItems: 2
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: each entry must be a CIDR, for example 10.43.0.0/16
+                          rule: self.all(c, isCIDR(c))
+                        - message: 'two entries must be of different IP families:
+                            one of IPv4 and one of IPv6'
+                          rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
+                            != cidr(self[1]).ip().family()
+                      serviceNodePortRange:
+                        maxLength: 11
+                        minLength: 3
+                        pattern: ^[1-9][0-9]{0,4}-[1-9][0-9]{0,4}$
+                        type: string
+                      supervisorMetrics:
+                        type: boolean
+                      systemDefaultRegistry:
+                        maxLength: 512
+                        minLength: 1
+                        type: string
+                      tlsSan:
+                        items:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: set
+                      writeKubeconfigMode:
+                        maxLength: 4
+                        minLength: 3
+                        pattern: ^[0-7]{3,4}$
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'clusterCidr and serviceCidr must have the same IP
+                        families in the same order: set both for dual-stack'
+                      rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c,
+                        isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c,
+                        isCIDR(c)))) || (has(self.clusterCidr) && has(self.serviceCidr)
+                        ? self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c,
+                        cidr(c).ip().family()) : (!has(self.clusterCidr) || self.clusterCidr.size()
+                        < 2) && (!has(self.serviceCidr) || self.serviceCidr.size()
+                        < 2))'
+                    - message: clusterCidr and serviceCidr must not overlap; their
+                        defaults are 10.42.0.0/16 and 10.43.0.0/16
+                      rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c,
+                        isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c,
+                        isCIDR(c)))) || !(has(self.clusterCidr) ? self.clusterCidr
+                        : [''10.42.0.0/16'']).exists(p, (has(self.serviceCidr) ? self.serviceCidr
+                        : [''10.43.0.0/16'']).exists(s, cidr(p).containsCIDR(s) ||
+                        cidr(s).containsCIDR(p)))'
+                    - message: clusterDNS must be within serviceCidr, whose default
+                        is 10.43.0.0/16
+                      rule: '!has(self.clusterDNS) || !self.clusterDNS.all(a, isIP(a))
+                        || !(!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c)))
+                        || self.clusterDNS.all(a, (has(self.serviceCidr) ? self.serviceCidr
+                        : [''10.43.0.0/16'', ''fd00:43::/112'']).exists(c, cidr(c).containsIP(a)))'
+                    - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics are
+                        about the embedded etcd: remove them, or datastore'
+                      rule: '!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots)
+                        || has(self.etcdExposeMetrics))'
+                  version:
+                    type: string
+                    x-kubernetes-validations:
+                    - message: cluster-api-k3s has a different API version v1beta3,
+                        which this operator cannot convert. Keep or reinstall cluster-api-k3s;
+                        see docs/coming-from-cluster-api-k3s.md
+                      rule: "false"
+                type: object
+                x-kubernetes-validations:
+                - message: 'compression is for the format cloud-config: remove it'
+                  rule: '!has(self.compression) || !has(self.format) || self.format
+                    == ''cloud-config'''
+                - message: 'cloudConfig is for the format cloud-config: remove it'
+                  rule: '!has(self.cloudConfig) || !has(self.format) || self.format
+                    == ''cloud-config'''
+                - message: 'ignition is for the format ignition: set format to it,
+                    or remove ignition'
+                  rule: '!has(self.ignition) || has(self.format) && self.format ==
+                    ''ignition'''
+              machineNaming:
+                properties:
+                  template:
+                    maxLength: 512
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must contain {{ .random }}, or two Machines would get
+                        one name
+                      rule: self.matches('\\{\\{-?\\s*\\.random\\s*-?\\}\\}')
+                  validation:
+                    enum:
+                    - Strict
+                    - Relaxed
+                    type: string
+                type: object
+              machineTemplate:
+                properties:
+                  metadata:
+                    minProperties: 1
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        type: object
+                    type: object
+                  spec:
+                    properties:
+                      deletion:
+                        properties:
+                          nodeDeletionTimeoutSeconds:
+                            format: int32
+                            minimum: 0
+                            type: integer
+                          nodeDrainTimeoutSeconds:
+                            format: int32
+                            minimum: 0
+                            type: integer
+                          nodeVolumeDetachTimeoutSeconds:
+                            format: int32
+                            minimum: 0
+                            type: integer
+                        type: object
+                      infrastructureRef:
+                        properties:
+                          apiGroup:
+                            maxLength: 253
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            type: string
+                          kind:
+                            maxLength: 63
+                            minLength: 1
+                            pattern: ^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$
+                            type: string
+                          name:
+                            maxLength: 253
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            type: string
+                        required:
+                        - apiGroup
+                        - kind
+                        - name
+                        type: object
+                      readinessGates:
+                        items:
+                          properties:
+                            conditionType:
+                              maxLength: 316
+                              minLength: 1
+                              pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                              type: string
+                            polarity:
+                              enum:
+                              - Positive
+                              - Negative
+                              type: string
+                          required:
+                          - conditionType
+                          type: object
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - conditionType
+                        x-kubernetes-list-type: map
+                      taints:
+                        items:
+                          properties:
+                            effect:
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                              type: string
+                            key:
+                              maxLength: 317
+                              minLength: 1
+                              pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/)?([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$
+                              type: string
+                            propagation:
+                              enum:
+                              - Always
+                              - OnInitialization
+                              type: string
+                            value:
+                              maxLength: 63
+                              minLength: 1
+                              pattern: ^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$
+                              type: string
+                          required:
+                          - effect
+                          - key
+                          - propagation
+                          type: object
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - key
+                        - effect
+                        x-kubernetes-list-type: map
+                    required:
+                    - infrastructureRef
+                    type: object
+                required:
+                - spec
+                type: object
+              remediation:
+                properties:
+                  maxRetry:
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  minHealthyPeriodSeconds:
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  retryPeriodSeconds:
+                    format: int32
+                    minimum: 0
+                    type: integer
+                type: object
+              remediationStrategy:
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-validations:
+                - message: cluster-api-k3s has a different API version v1beta3, which
+                    this operator cannot convert. Keep or reinstall cluster-api-k3s;
+                    see docs/coming-from-cluster-api-k3s.md
+                  rule: "false"
+              replicas:
+                default: 1
+                format: int32
+                type: integer
+                x-kubernetes-validations:
+                - message: 'replicas must be 1 or more: to get rid of the servers,
+                    delete the Cluster'
+                  rule: self >= 1
+              restore:
+                properties:
+                  discardCurrentData:
+                    type: boolean
+                  ignoreTokenHash:
+                    type: boolean
+                  requestedAt:
+                    format: date-time
+                    type: string
+                  snapshot:
+                    maxLength: 512
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: write the name of the snapshot without the folder,
+                        which is in etcdSnapshots.s3.folder, or the absolute path
+                        of a file on the new server
+                      rule: self.startsWith('/') || !self.contains('/')
+                required:
+                - requestedAt
+                - snapshot
+                type: object
+              rollout:
+                properties:
+                  after:
+                    format: date-time
+                    type: string
+                  before:
+                    properties:
+                      certificatesExpiryDays:
+                        format: int32
+                        minimum: 7
+                        type: integer
+                      validation:
+                        enum:
+                        - Strict
+                        - Relaxed
+                        type: string
+                    type: object
+                  rotateCAsAfter:
+                    format: date-time
+                    type: string
+                  snapshotPolicy:
+                    enum:
+                    - MinorUpgrade
+                    - Always
+                    - Never
+                    type: string
+                  strategy:
+                    properties:
+                      rollingUpdate:
+                        properties:
+                          maxSurge:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            x-kubernetes-int-or-string: true
+                            x-kubernetes-validations:
+                            - message: maxSurge must be the number 0 or 1
+                              rule: self == 0 || self == 1
+                        type: object
+                      type:
+                        enum:
+                        - RollingUpdate
+                        type: string
+                    type: object
+                type: object
+              version:
+                maxLength: 64
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: version must be that of a K3s release, with a leading v
+                    and the +k3s suffix, for example v1.36.3+k3s1
+                  rule: self.matches('^v(0|[1-9][0-9]{0,2})([.](0|[1-9][0-9]{0,2})){2}(-rc[0-9]{1,2})?[+]k3s[1-9][0-9]{0,2}$')
+            required:
+            - machineTemplate
+            - version
+            type: object
+            x-kubernetes-validations:
+            - fieldPath: .replicas
+              message: 'replicas must be odd with the embedded etcd, where an even
+                number tolerates no more failures than one server less: write 1, 3
+                or 5, or name an external datastore in kthreesConfigSpec.serverConfig.datastore'
+              optionalOldSelf: true
+              rule: '!has(self.replicas) || self.replicas % 2 == 1 || self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue()
+                || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()
+                || oldSelf.?replicas.orValue(1) == self.replicas'
+            - message: 'a control plane can''t move between the embedded etcd and
+                an external datastore: create a new cluster and move the workload
+                there'
+              rule: (self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() ||
+                self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())
+                == (oldSelf.?kthreesConfigSpec.?serverConfig.?datastore.hasValue()
+                || oldSelf.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())
+            - fieldPath: .restore
+              message: 'restore is for snapshots of the embedded etcd: restore an
+                external datastore with its own tools'
+              rule: '!has(self.restore) || !(self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue()
+                || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())'
+            - message: 'maxSurge 0 takes a server away before its replacement is there,
+                which needs 3 or more replicas: set rollout.strategy.rollingUpdate.maxSurge
+                to 1 first'
+              rule: self.?rollout.?strategy.?rollingUpdate.?maxSurge.orValue(1) !=
+                0 || self.?replicas.orValue(1) >= 3
+            - message: 'every machine needs a name of its own: leave nodeName out,
+                or write an expression such as {{ ds.meta_data.local_hostname }}'
+              optionalOldSelf: true
+              rule: '!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig)
+                || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.contains(''{{'')
+                || oldSelf.?kthreesConfigSpec.?agentConfig.?nodeName.orValue("") ==
+                self.kthreesConfigSpec.agentConfig.nodeName'
+            - fieldPath: .kthreesConfigSpec.serverConfig.clusterCidr
+              message: 'serverConfig.clusterCidr can''t change: K3s lets no server
+                join whose value differs from the others''. Write the value that it
+                had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.clusterCidr)) ? self.kthreesConfigSpec.serverConfig.clusterCidr
+                : [''10.42.0.0/16'']) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.clusterCidr)) ? oldSelf.kthreesConfigSpec.serverConfig.clusterCidr
+                : [''10.42.0.0/16''])'
+            - fieldPath: .kthreesConfigSpec.serverConfig.clusterDNS
+              message: 'serverConfig.clusterDNS can''t change: K3s lets no server
+                join whose value differs from the others''. Write the value that it
+                had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.clusterDNS)) ? self.kthreesConfigSpec.serverConfig.clusterDNS
+                : ((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.serviceCidr)) && self.kthreesConfigSpec.serverConfig.serviceCidr
+                != [''10.43.0.0/16''] ? [] : [''10.43.0.10''])) == ((has(oldSelf.kthreesConfigSpec)
+                && has(oldSelf.kthreesConfigSpec.serverConfig) && has(oldSelf.kthreesConfigSpec.serverConfig.clusterDNS))
+                ? oldSelf.kthreesConfigSpec.serverConfig.clusterDNS : ((has(oldSelf.kthreesConfigSpec)
+                && has(oldSelf.kthreesConfigSpec.serverConfig) && has(oldSelf.kthreesConfigSpec.serverConfig.serviceCidr))
+                && oldSelf.kthreesConfigSpec.serverConfig.serviceCidr != [''10.43.0.0/16'']
+                ? [] : [''10.43.0.10'']))'
+            - fieldPath: .kthreesConfigSpec.serverConfig.clusterDomain
+              message: 'serverConfig.clusterDomain can''t change: K3s lets no server
+                join whose value differs from the others''. Write the value that it
+                had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.clusterDomain)) ? self.kthreesConfigSpec.serverConfig.clusterDomain
+                : ''cluster.local'') == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.clusterDomain)) ? oldSelf.kthreesConfigSpec.serverConfig.clusterDomain
+                : ''cluster.local'')'
+            - fieldPath: .kthreesConfigSpec.serverConfig.disableCloudController
+              message: 'serverConfig.disableCloudController can''t change: K3s lets
+                no server join whose value differs from the others''. Write the value
+                that it had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.disableCloudController))
+                ? self.kthreesConfigSpec.serverConfig.disableCloudController : true)
+                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.disableCloudController))
+                ? oldSelf.kthreesConfigSpec.serverConfig.disableCloudController :
+                true)'
+            - fieldPath: .kthreesConfigSpec.serverConfig.disableHelmController
+              message: 'serverConfig.disableHelmController can''t change: K3s lets
+                no server join whose value differs from the others''. Write the value
+                that it had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.disableHelmController))
+                ? self.kthreesConfigSpec.serverConfig.disableHelmController : false)
+                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.disableHelmController))
+                ? oldSelf.kthreesConfigSpec.serverConfig.disableHelmController : false)'
+            - fieldPath: .kthreesConfigSpec.serverConfig.disableNetworkPolicy
+              message: 'serverConfig.disableNetworkPolicy can''t change: K3s lets
+                no server join whose value differs from the others''. Write the value
+                that it had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+                ? self.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
+                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+                ? oldSelf.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)'
+            - fieldPath: .kthreesConfigSpec.serverConfig.egressSelectorMode
+              message: 'serverConfig.egressSelectorMode can''t change: K3s lets no
+                server join whose value differs from the others''. Write the value
+                that it had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.egressSelectorMode)) ?
+                self.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
+                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.egressSelectorMode))
+                ? oldSelf.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')'
+            - fieldPath: .kthreesConfigSpec.serverConfig.embeddedRegistry
+              message: 'serverConfig.embeddedRegistry can''t change: K3s lets no server
+                join whose value differs from the others''. Write the value that it
+                had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.embeddedRegistry)) ? self.kthreesConfigSpec.serverConfig.embeddedRegistry
+                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.embeddedRegistry)) ?
+                oldSelf.kthreesConfigSpec.serverConfig.embeddedRegistry : false)'
+            - fieldPath: .kthreesConfigSpec.serverConfig.flannelBackend
+              message: 'serverConfig.flannelBackend can''t change: K3s lets no server
+                join whose value differs from the others''. Write the value that it
+                had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.flannelBackend)) ? self.kthreesConfigSpec.serverConfig.flannelBackend
+                : ''vxlan'') == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.flannelBackend)) ? oldSelf.kthreesConfigSpec.serverConfig.flannelBackend
+                : ''vxlan'')'
+            - fieldPath: .kthreesConfigSpec.serverConfig.flannelExternalIP
+              message: 'serverConfig.flannelExternalIP can''t change: K3s lets no
+                server join whose value differs from the others''. Write the value
+                that it had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.flannelExternalIP)) ? self.kthreesConfigSpec.serverConfig.flannelExternalIP
+                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.flannelExternalIP))
+                ? oldSelf.kthreesConfigSpec.serverConfig.flannelExternalIP : false)'
+            - fieldPath: .kthreesConfigSpec.serverConfig.flannelIPv6Masq
+              message: 'serverConfig.flannelIPv6Masq can''t change: K3s lets no server
+                join whose value differs from the others''. Write the value that it
+                had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ? self.kthreesConfigSpec.serverConfig.flannelIPv6Masq
+                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ?
+                oldSelf.kthreesConfigSpec.serverConfig.flannelIPv6Masq : false)'
+            - fieldPath: .kthreesConfigSpec.serverConfig.secretsEncryption
+              message: 'serverConfig.secretsEncryption can''t change: K3s lets no
+                server join whose value differs from the others''. Write the value
+                that it had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.secretsEncryption)) ? self.kthreesConfigSpec.serverConfig.secretsEncryption
+                : ((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.profile))))
+                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.secretsEncryption))
+                ? oldSelf.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(oldSelf.kthreesConfigSpec)
+                && has(oldSelf.kthreesConfigSpec.profile))))'
+            - fieldPath: .kthreesConfigSpec.serverConfig.secretsEncryptionProvider
+              message: 'serverConfig.secretsEncryptionProvider can''t change: K3s
+                lets no server join whose value differs from the others''. Write the
+                value that it had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+                ? self.kthreesConfigSpec.serverConfig.secretsEncryptionProvider :
+                ''aescbc'') == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+                ? oldSelf.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
+                : ''aescbc'')'
+            - fieldPath: .kthreesConfigSpec.serverConfig.serviceCidr
+              message: 'serverConfig.serviceCidr can''t change: K3s lets no server
+                join whose value differs from the others''. Write the value that it
+                had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.kthreesConfigSpec.serverConfig.serviceCidr
+                : [''10.43.0.0/16'']) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.serviceCidr)) ? oldSelf.kthreesConfigSpec.serverConfig.serviceCidr
+                : [''10.43.0.0/16''])'
+            - fieldPath: .kthreesConfigSpec.serverConfig.supervisorMetrics
+              message: 'serverConfig.supervisorMetrics can''t change: K3s lets no
+                server join whose value differs from the others''. Write the value
+                that it had, or create a new cluster with the new value'
+              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
+                && has(self.kthreesConfigSpec.serverConfig.supervisorMetrics)) ? self.kthreesConfigSpec.serverConfig.supervisorMetrics
+                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
+                && has(oldSelf.kthreesConfigSpec.serverConfig.supervisorMetrics))
+                ? oldSelf.kthreesConfigSpec.serverConfig.supervisorMetrics : false)'
+          status:
+            minProperties: 1
+            properties:
+              availableReplicas:
+                format: int32
+                type: integer
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime:
+                      format: date-time
+                      type: string
+                    message:
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              deprecated:
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-validations:
+                - message: cluster-api-k3s has a different API version v1beta3, which
+                    this operator cannot convert. Keep or reinstall cluster-api-k3s;
+                    see docs/coming-from-cluster-api-k3s.md
+                  rule: "false"
+              initialization:
+                minProperties: 1
+                properties:
+                  controlPlaneInitialized:
+                    type: boolean
+                type: object
+              lastRemediation:
+                minProperties: 1
+                properties:
+                  machine:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  retryCount:
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  time:
+                    format: date-time
+                    type: string
+                  timestamp:
+                    type: string
+                    x-kubernetes-validations:
+                    - message: cluster-api-k3s has a different API version v1beta3,
+                        which this operator cannot convert. Keep or reinstall cluster-api-k3s;
+                        see docs/coming-from-cluster-api-k3s.md
+                      rule: "false"
+                required:
+                - machine
+                - retryCount
+                - time
+                type: object
+              observedGeneration:
+                format: int64
+                minimum: 1
+                type: integer
+              readyReplicas:
+                format: int32
+                type: integer
+              replicas:
+                format: int32
+                type: integer
+              selector:
+                maxLength: 4096
+                minLength: 1
+                type: string
+              upToDateReplicas:
+                format: int32
+                type: integer
+              version:
+                maxLength: 256
+                minLength: 1
+                type: string
+              versions:
+                items:
+                  properties:
+                    replicas:
+                      format: int32
+                      minimum: 1
+                      type: integer
+                    version:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - version
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys:
+                - version
+                x-kubernetes-list-type: map
+            type: object
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - fieldPath: .spec.version
+          message: 'version can''t go down: K3s can''t read data that a newer version
+            wrote. Write the version that it had, or a newer one'
+          rule: 'self.spec.version == oldSelf.spec.version || ![oldSelf.spec.version,
+            self.spec.version].all(v, v.matches(''^v[0-9]{1,3}[.][0-9]{1,3}[.][0-9]{1,3}(-rc[0-9]{1,3})?[+]k3s[0-9]{1,3}$''))
+            || !(has(self.status) && has(self.status.initialization) && self.status.initialization.controlPlaneInitialized
+            == true) || [oldSelf.spec.version, self.spec.version].map(v, ((((int(v.split(''.'')[0].substring(1))
+            * 1000 + int(v.split(''.'')[1])) * 1000 + int(v.split(''.'')[2].split(''+'')[0].split(''-'')[0]))
+            * 1000 + (v.contains(''-rc'') ? int(v.split(''-rc'')[1].split(''+'')[0])
+            : 999)) * 1000 + int(v.split(''+k3s'')[1]))).isSorted() || has(self.status)
+            && has(self.status.versions) && self.status.versions.size() > 0 && self.status.versions.all(s,
+            [s.version, self.spec.version].all(v, v.matches(''^v[0-9]{1,3}[.][0-9]{1,3}[.][0-9]{1,3}(-rc[0-9]{1,3})?[+]k3s[0-9]{1,3}$''))
+            && [s.version, self.spec.version].map(v, ((((int(v.split(''.'')[0].substring(1))
+            * 1000 + int(v.split(''.'')[1])) * 1000 + int(v.split(''.'')[2].split(''+'')[0].split(''-'')[0]))
+            * 1000 + (v.contains(''-rc'') ? int(v.split(''-rc'')[1].split(''+'')[0])
+            : 999)) * 1000 + int(v.split(''+k3s'')[1]))).isSorted())'
+        - fieldPath: .spec.version
+          message: 'version can go up by one minor version at a time: upgrade to the
+            next minor version first, and wait until all servers run it'
+          rule: 'self.spec.version == oldSelf.spec.version || ![oldSelf.spec.version,
+            self.spec.version].all(v, v.matches(''^v[0-9]{1,3}[.][0-9]{1,3}[.][0-9]{1,3}(-rc[0-9]{1,3})?[+]k3s[0-9]{1,3}$''))
+            || !(has(self.status) && has(self.status.initialization) && self.status.initialization.controlPlaneInitialized
+            == true) || [has(self.status) && has(self.status.version) ? self.status.version
+            : oldSelf.spec.version].all(v, int(self.spec.version.split(''.'')[0].substring(1))
+            == int(v.split(''.'')[0].substring(1)) && int(self.spec.version.split(''.'')[1])
+            <= int(v.split(''.'')[1]) + 1)'
     served: true
     storage: false
     subresources:
@@ -1918,6 +4380,15 @@ spec:
                     enum:
                     - Fail
                     - Ignore
+                    type: string
+                  commandShell:
+                    description: |-
+                      commandShell says whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
+                      get only the exported variables and the working directory of a command. With Shared they also get its functions, options
+                      and other variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+                    enum:
+                    - Separate
+                    - Shared
                     type: string
                   compression:
                     description: |-
@@ -3044,14 +5515,26 @@ spec:
                     x-kubernetes-validations:
                     - message: must contain {{ .random }}, or two Machines would get
                         one name
-                      rule: self.matches('[{]{2} ?[.]random ?[}]{2}')
-                    - message: 'must make host names: write lower-case letters, digits,
-                        dots and dashes, besides the variables {{ .cluster.name }},
-                        {{ .kthreesControlPlane.name }} and {{ .random }}, with no
-                        dot or dash at the beginning, at the end, or beside a dot'
-                      rule: self.matches('^([a-z0-9.-]|[{]{2} ?[.](cluster[.]name|kthreesControlPlane[.]name|random)
-                        ?[}]{2})+$') && !self.matches('^[.-]|[.-]$|[.][.-]|-[.]')
+                      rule: self.matches('\\{\\{-?\\s*\\.random\\s*-?\\}\\}')
+                  validation:
+                    description: |-
+                      validation Relaxed allows a Go template with any action except range, template and block. The condition SpecValid
+                      reports a template that fails. It is set for objects of API version v1beta3 that need it.
+                    enum:
+                    - Strict
+                    - Relaxed
+                    type: string
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .template
+                  message: 'must make host names: write lower-case letters, digits,
+                    dots and dashes, besides the variables {{ .cluster.name }}, {{
+                    .kthreesControlPlane.name }} and {{ .random }}, with no dot or
+                    dash at the beginning, at the end, or beside a dot'
+                  rule: '!has(self.template) || has(self.validation) && self.validation
+                    == ''Relaxed'' || self.template.matches(''^([a-z0-9.-]|[{]{2}
+                    ?[.](cluster[.]name|kthreesControlPlane[.]name|random) ?[}]{2})+$'')
+                    && !self.template.matches(''^[.-]|[.-]$|[.][.-]|-[.]'')'
               machineTemplate:
                 description: machineTemplate says how the servers' Machines are made.
                 properties:
@@ -3318,12 +5801,25 @@ spec:
                       certificatesExpiryDays:
                         description: |-
                           certificatesExpiryDays replaces a Machine this many days before its certificates expire, a year after it was
-                          created. K3s renews them only when it starts.
+                          created. K3s renews them only when it starts. At most 300, unless validation is Relaxed.
                         format: int32
-                        maximum: 300
                         minimum: 7
                         type: integer
+                      validation:
+                        description: |-
+                          validation Relaxed allows certificatesExpiryDays above 300. From 365 on, 300 is used instead, because every new Machine
+                          would be due at once. It is set for objects of API version v1beta3 that need it.
+                        enum:
+                        - Strict
+                        - Relaxed
+                        type: string
                     type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .certificatesExpiryDays
+                      message: must be less than or equal to 300, or servers would
+                        be replaced too often
+                      rule: '!has(self.certificatesExpiryDays) || self.certificatesExpiryDays
+                        <= 300 || has(self.validation) && self.validation == ''Relaxed'''
                   rotateCAsAfter:
                     description: |-
                       rotateCAsAfter replaces the certificate authorities that were created before this time, once it has come, and then

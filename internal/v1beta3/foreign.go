@@ -1,0 +1,91 @@
+package v1beta3
+
+import (
+	"fmt"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// ForeignAdvice says why an object of cluster-api-k3s' v1beta3 is refused, and what to do.
+const ForeignAdvice = "cluster-api-k3s has a different API version v1beta3, which this operator cannot convert. " +
+	"Keep or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md"
+
+// ForeignField is a field that only the v1beta3 of cluster-api-k3s has, or that has a different type there.
+type ForeignField struct {
+	// Path has the field names, from the root of the object.
+	Path []string
+
+	// Type is the field's OpenAPI type in cluster-api-k3s: string, boolean or object.
+	Type string
+}
+
+// ForeignFields returns the fields by which an object of that kind is recognized as one of cluster-api-k3s. They follow that
+// project's unreleased Go types at its commits 9ecec49, 32764bc and 5a11b85.
+func ForeignFields(kind string) []ForeignField {
+	var fields []ForeignField
+	add := func(parent, openAPIType string, names ...string) {
+		for _, name := range names {
+			fields = append(fields, ForeignField{Path: strings.Split(parent+"."+name, "."), Type: openAPIType})
+		}
+	}
+	config := kinds[kind].config
+	add(config, "string", "version")
+	add(config+".serverConfig", "string",
+		"cloudProviderName", "etcdProxyImage", "httpsListenPort", "advertisePort", "clusterCidr", "serviceCidr", "clusterDNS")
+	add(config+".agentConfig", "boolean", "airGapped")
+	add(config+".agentConfig", "string", "airGappedInstallScriptPath")
+	if controlPlane := kinds[kind].controlPlane; controlPlane != "" {
+		add(controlPlane, "object", "remediationStrategy")
+	}
+	switch kind {
+	case "KThreesConfig":
+		add("status", "object", "deprecated")
+	case "KThreesControlPlane":
+		add("status", "object", "deprecated")
+		add("status.lastRemediation", "string", "timestamp")
+	case "KThreesControlPlaneTemplate":
+		add("spec.template.spec.machineTemplate.spec", "object", "infrastructureRef")
+	}
+	return fields
+}
+
+// ForeignError reports that an object belongs to the v1beta3 of cluster-api-k3s. It names fields, never their values.
+type ForeignError struct {
+	// Fields are the paths of the fields by which the object was recognized.
+	Fields []string
+}
+
+// Error returns the state, the cause and the action.
+func (e *ForeignError) Error() string {
+	return fmt.Sprintf("the object has fields of cluster-api-k3s (%s): %s", strings.Join(e.Fields, ", "), ForeignAdvice)
+}
+
+// CheckOwn returns a [*ForeignError] if a v1beta3 object has any of the [ForeignFields]. Nil does not prove that this project
+// wrote the object.
+func CheckOwn(kind string, object map[string]any) error {
+	var found []string
+	for _, field := range ForeignFields(kind) {
+		value, _, _ := unstructured.NestedFieldNoCopy(object, field.Path...)
+		if typeOf(value) == field.Type {
+			found = append(found, strings.Join(field.Path, "."))
+		}
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	return &ForeignError{Fields: found}
+}
+
+// typeOf returns the OpenAPI type of a JSON value, or nothing for a type that no foreign field has.
+func typeOf(value any) string {
+	switch value.(type) {
+	case string:
+		return "string"
+	case bool:
+		return "boolean"
+	case map[string]any:
+		return "object"
+	}
+	return ""
+}

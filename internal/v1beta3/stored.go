@@ -1,0 +1,90 @@
+package v1beta3
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/tools/events"
+	"k8s.io/klog/v2"
+	"sigs.k8s.io/cluster-api/util/contract"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// StoredKinds returns those of the kinds that may have objects stored in v1beta3. The migration to the current version
+// empties the result.
+func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.GroupKind) ([]schema.GroupKind, error) {
+	var stored []schema.GroupKind
+	for _, kind := range kinds {
+		crd := &apiextensionsv1.CustomResourceDefinition{}
+		if err := reader.Get(ctx, client.ObjectKey{Name: contract.CalculateCRDName(kind.Group, kind.Kind)}, crd); err != nil {
+			return nil, fmt.Errorf("reading the CustomResourceDefinition of %s: %w", kind.Kind, err)
+		}
+		if slices.Contains(crd.Status.StoredVersions, Version) {
+			stored = append(stored, kind)
+		}
+	}
+	return stored, nil
+}
+
+// Guard keeps the operator away from an installation that holds objects of cluster-api-k3s' v1beta3. One such object stops
+// all work, because the others probably have the same origin and cannot be recognized.
+type Guard struct {
+	// Reader must bypass the cache.
+	Reader client.Reader
+
+	// Recorder gets a warning for each object of cluster-api-k3s.
+	Recorder events.EventRecorder
+
+	// Kinds are the kinds to check.
+	Kinds []schema.GroupKind
+
+	// Namespace restricts the check. Empty means all namespaces.
+	Namespace string
+}
+
+// Wait returns once no object of cluster-api-k3s is stored. It only returns an error when the context ends.
+func (g *Guard) Wait(ctx context.Context) error {
+	log := ctrl.LoggerFrom(ctx)
+	// The first attempts may fail until the API server can reach this process's conversion webhook.
+	delay := wait.Backoff{Duration: time.Second, Factor: 1.5, Steps: 20, Cap: time.Minute}.DelayFunc()
+	return delay.Until(ctx, true, true, func(ctx context.Context) (bool, error) {
+		foreign, err := g.reportForeign(ctx)
+		switch {
+		case err != nil:
+			log.Error(err, "Waiting for the stored v1beta3 objects to be readable")
+		case len(foreign) > 0:
+			log.Error(nil, "Waiting for objects of cluster-api-k3s to be removed. Nothing is migrated or reconciled: "+ForeignAdvice,
+				"count", len(foreign), "firstKind", foreign[0].GetKind(), "first", klog.KObj(foreign[0]))
+		}
+		return err == nil && len(foreign) == 0, nil
+	})
+}
+
+// reportForeign returns the objects of cluster-api-k3s, and records an event for each.
+func (g *Guard) reportForeign(ctx context.Context) ([]*unstructured.Unstructured, error) {
+	var foreign []*unstructured.Unstructured
+	for _, kind := range g.Kinds {
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(schema.GroupVersionKind{Group: kind.Group, Version: Version, Kind: kind.Kind + "List"})
+		for more := true; more; more = list.GetContinue() != "" {
+			if err := g.Reader.List(ctx, list, client.InNamespace(g.Namespace), client.Limit(500), client.Continue(list.GetContinue())); err != nil {
+				return nil, fmt.Errorf("listing %s in %s: %w", kind.Kind, Version, err)
+			}
+			for _, object := range list.Items {
+				if err := CheckOwn(kind.Kind, object.Object); err != nil {
+					g.Recorder.Eventf(&object, nil, corev1.EventTypeWarning, "ForeignAPIVersion", "Migrate", "Nothing is migrated or reconciled, because %v", err)
+					foreign = append(foreign, &object)
+				}
+			}
+		}
+	}
+	return foreign, nil
+}
