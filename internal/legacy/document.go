@@ -1,0 +1,199 @@
+package legacy
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"io"
+	"net/url"
+	"strings"
+
+	"sigs.k8s.io/yaml"
+)
+
+// maxUnpacked limits decompression. It is the most that the files of a spec may have together.
+const maxUnpacked = 16 << 20
+
+// The errors are fixed texts because those of the parsers quote the data, which contains secrets.
+var (
+	errFormat   = errors.New("it is neither a cloud-config nor an Ignition config")
+	errEncoding = errors.New("its encoding is unknown or invalid")
+	errTooLarge = errors.New("it is too large to decompress")
+)
+
+// document is parsed bootstrap data.
+type document struct {
+	// gzipped reports that the data is compressed as a whole, and templated that cloud-init renders it with Jinja.
+	gzipped, templated bool
+
+	// files are the entries of write_files or storage.files, in order.
+	files []file
+
+	// rest is everything else, as JSON with sorted keys.
+	rest []byte
+}
+
+// object is a JSON object whose values are not decoded.
+type object map[string]json.RawMessage
+
+// file has the fields of both formats.
+type file struct {
+	Path string `json:"path"`
+
+	// Encoding and Content belong to a cloud-config.
+	Encoding string `json:"encoding"`
+	Content  string `json:"content"`
+
+	// Contents belongs to an Ignition config.
+	Contents resource `json:"contents"`
+
+	// entry is the whole entry as JSON with sorted keys, and attributes the same without the content.
+	entry, attributes []byte
+}
+
+// resource is content in an Ignition config.
+type resource struct {
+	Source      string `json:"source"`
+	Compression string `json:"compression"`
+}
+
+// UnmarshalJSON decodes an entry of write_files or storage.files.
+func (f *file) UnmarshalJSON(entry []byte) (err error) {
+	type plain file
+	var fields object
+	if err := errors.Join(json.Unmarshal(entry, (*plain)(f)), json.Unmarshal(entry, &fields)); err != nil {
+		return err
+	}
+	// In an Ignition config, append holds the content. In a cloud-config it is a flag.
+	var appended []resource
+	if json.Unmarshal(fields["append"], &appended) == nil && len(appended) == 1 && f.Contents.Source == "" {
+		f.Contents, fields["append"] = appended[0], json.RawMessage("true")
+	}
+	delete(fields, "content")
+	delete(fields, "contents")
+	delete(fields, "encoding")
+	f.entry = bytes.Clone(entry)
+	f.attributes, err = json.Marshal(fields)
+	return err
+}
+
+func parseDocument(data []byte) (*document, error) {
+	doc := &document{gzipped: bytes.HasPrefix(data, []byte{0x1f, 0x8b})}
+	var err error
+	if doc.gzipped {
+		if data, err = gunzip(data); err != nil {
+			return nil, err
+		}
+	}
+	doc.templated = bytes.HasPrefix(data, []byte("## template: jinja\n"))
+	// Ignition's JSON is YAML too.
+	if data, err = yaml.YAMLToJSON(data); err != nil || doc.split(data) != nil {
+		return nil, errFormat
+	}
+	return doc, nil
+}
+
+// split sets files and rest from the document as JSON.
+func (d *document) split(data []byte) (err error) {
+	var top, storage object
+	if err := json.Unmarshal(data, &top); err != nil {
+		return err
+	}
+	files := top["write_files"]
+	delete(top, "write_files")
+	if json.Unmarshal(top["storage"], &storage) == nil && files == nil {
+		files = storage["files"]
+		delete(storage, "files")
+		if top["storage"], err = json.Marshal(storage); err != nil {
+			return err
+		}
+	}
+	if d.rest, err = json.Marshal(top); err != nil || files == nil {
+		return err
+	}
+	return json.Unmarshal(files, &d.files)
+}
+
+// unescapeJinja restores the text that the operator escaped in a template.
+var unescapeJinja = strings.NewReplacer("{{ '{{' }}", "{{", "{{ '{%' }}", "{%", "{{ '{#' }}", "{#")
+
+// contentOf returns the decoded content of a file, or nil if the document does not write it. Jinja expressions stay as they are.
+func (d *document) contentOf(path string) ([]byte, error) {
+	for _, f := range d.files {
+		if f.Path != path {
+			continue
+		}
+		if d.templated && f.Encoding == "" {
+			f.Content = unescapeJinja.Replace(f.Content)
+		}
+		return f.decode()
+	}
+	return nil, nil
+}
+
+func (f file) decode() ([]byte, error) {
+	if f.Contents.Source != "" {
+		return f.Contents.decode()
+	}
+	switch f.Encoding {
+	case "", "text/plain":
+		return []byte(f.Content), nil
+	case "b64", "base64":
+		return unbase64(f.Content)
+	case "gz", "gzip":
+		return gunzip([]byte(f.Content))
+	case "gz+b64", "gz+base64", "gzip+b64", "gzip+base64":
+		packed, err := unbase64(f.Content)
+		if err != nil {
+			return nil, err
+		}
+		return gunzip(packed)
+	}
+	return nil, errEncoding
+}
+
+func (r resource) decode() ([]byte, error) {
+	header, payload, found := strings.Cut(r.Source, ",")
+	text, err := url.PathUnescape(payload)
+	if !found || !strings.HasPrefix(header, "data:") || err != nil {
+		return nil, errEncoding
+	}
+	content := []byte(text)
+	if strings.HasSuffix(header, ";base64") {
+		if content, err = unbase64(text); err != nil {
+			return nil, err
+		}
+	}
+	switch r.Compression {
+	case "":
+		return content, nil
+	case "gzip":
+		return gunzip(content)
+	}
+	return nil, errEncoding
+}
+
+func unbase64(text string) ([]byte, error) {
+	decoded, err := base64.StdEncoding.DecodeString(strings.TrimSpace(text))
+	if err != nil {
+		return nil, errEncoding
+	}
+	return decoded, nil
+}
+
+func gunzip(packed []byte) ([]byte, error) {
+	reader, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		return nil, errEncoding
+	}
+	unpacked, err := io.ReadAll(io.LimitReader(reader, maxUnpacked+1))
+	switch {
+	case err != nil:
+		return nil, errEncoding
+	case len(unpacked) > maxUnpacked:
+		return nil, errTooLarge
+	}
+	return unpacked, nil
+}
