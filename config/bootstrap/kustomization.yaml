@@ -42,6 +42,13 @@ patches:
               name: capi-k3s-bootstrap-webhook-service
               namespace: capi-k3s-bootstrap-system
               path: /convert
+# The webhook sets commandShell, and only for objects that have commands.
+- target: {name: 'kthreesconfigs\..*'}
+  patch: |
+    - {op: remove, path: /spec/versions/2/schema/openAPIV3Schema/properties/spec/properties/commandShell/default}
+- target: {name: 'kthreesconfigtemplates\..*'}
+  patch: |
+    - {op: remove, path: /spec/versions/2/schema/openAPIV3Schema/properties/spec/properties/template/properties/spec/properties/commandShell/default}
 - target:
     kind: Certificate
     name: serving-cert

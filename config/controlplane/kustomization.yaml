@@ -42,6 +42,13 @@ patches:
               name: capi-k3s-control-plane-webhook-service
               namespace: capi-k3s-control-plane-system
               path: /convert
+# The webhook sets commandShell, and only for objects that have commands.
+- target: {name: 'kthreescontrolplanes\..*'}
+  patch: |
+    - {op: remove, path: /spec/versions/2/schema/openAPIV3Schema/properties/spec/properties/kthreesConfigSpec/properties/commandShell/default}
+- target: {name: 'kthreescontrolplanetemplates\..*'}
+  patch: |
+    - {op: remove, path: /spec/versions/1/schema/openAPIV3Schema/properties/spec/properties/template/properties/spec/properties/kthreesConfigSpec/properties/commandShell/default}
 - target:
     kind: Certificate
     name: serving-cert

@@ -1,7 +1,26 @@
-# All four CRDs, for a cluster on which the operator runs some other way. Only v1beta4 works there: the other versions
-# need the webhook, whose address the providers add. Start the operator with --webhook-port=0.
+# All four CRDs, for a cluster on which the operator runs some other way. v1beta1 and v1beta2 do not work there: they need
+# the webhook, whose address the providers add. Start the operator with --webhook-port=0.
 resources:
 - bases/bootstrap.cluster.x-k8s.io_kthreesconfigs.yaml
 - bases/bootstrap.cluster.x-k8s.io_kthreesconfigtemplates.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreescontrolplanes.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreescontrolplanetemplates.yaml
+
+# Without the webhook, only a default can keep the shared shell of v1beta3 objects. The providers remove it.
+patches:
+- target: {name: 'kthreesconfigs\..*'}
+  patch: |
+    - {op: test, path: /spec/versions/2/name, value: v1beta3}
+    - {op: add, path: /spec/versions/2/schema/openAPIV3Schema/properties/spec/properties/commandShell/default, value: Shared}
+- target: {name: 'kthreesconfigtemplates\..*'}
+  patch: |
+    - {op: test, path: /spec/versions/2/name, value: v1beta3}
+    - {op: add, path: /spec/versions/2/schema/openAPIV3Schema/properties/spec/properties/template/properties/spec/properties/commandShell/default, value: Shared}
+- target: {name: 'kthreescontrolplanes\..*'}
+  patch: |
+    - {op: test, path: /spec/versions/2/name, value: v1beta3}
+    - {op: add, path: /spec/versions/2/schema/openAPIV3Schema/properties/spec/properties/kthreesConfigSpec/properties/commandShell/default, value: Shared}
+- target: {name: 'kthreescontrolplanetemplates\..*'}
+  patch: |
+    - {op: test, path: /spec/versions/1/name, value: v1beta3}
+    - {op: add, path: /spec/versions/1/schema/openAPIV3Schema/properties/spec/properties/template/properties/spec/properties/kthreesConfigSpec/properties/commandShell/default, value: Shared}

@@ -3,10 +3,10 @@ package v1beta3
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apiextensions-apiserver/pkg/apihelpers"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// StoredKinds returns those of the kinds that may have objects stored in v1beta3. The migration to the current version
-// empties the result.
+// StoredKinds returns those of the kinds that are served in v1beta3 and may have objects stored in it. The migration to the
+// current version empties the result.
 func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.GroupKind) ([]schema.GroupKind, error) {
 	var stored []schema.GroupKind
 	for _, kind := range kinds {
@@ -27,7 +27,7 @@ func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.Grou
 		if err := reader.Get(ctx, client.ObjectKey{Name: contract.CalculateCRDName(kind.Group, kind.Kind)}, crd); err != nil {
 			return nil, fmt.Errorf("reading the CustomResourceDefinition of %s: %w", kind.Kind, err)
 		}
-		if slices.Contains(crd.Status.StoredVersions, Version) {
+		if apihelpers.IsStoredVersion(crd, Version) && apihelpers.HasServedCRDVersion(crd, Version) {
 			stored = append(stored, kind)
 		}
 	}

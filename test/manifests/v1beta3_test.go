@@ -3,8 +3,10 @@ package manifests
 import (
 	"bytes"
 	"io/fs"
+	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -13,9 +15,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/config/crd"
+	"github.com/capk3s/capk3s/hack/checkout"
+	"github.com/capk3s/capk3s/hack/release"
 	"github.com/capk3s/capk3s/internal/v1beta3"
 )
 
@@ -150,6 +156,30 @@ func TestV1Beta3_IsDeprecated(t *testing.T) {
 		require.NoError(t, c.Create(t.Context(), object))
 		assert.Contains(t, warnings.String(), "v1beta3 "+kind+" is deprecated; use v1beta4")
 	}
+}
+
+// config/crd has no conversion webhook. The test installs it under other groups, beside the CRDs of the environment.
+func TestV1Beta3_KeepsTheSharedShellWithoutAWebhook(t *testing.T) {
+	t.Parallel()
+	env.Require(t)
+	built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), filepath.Join(checkout.Root(), "config/crd"))
+	require.NoError(t, err)
+	content, err := built.AsYaml()
+	require.NoError(t, err)
+	const shared = "default: Shared"
+	require.Equal(t, len(crds), strings.Count(string(content), shared))
+	files, err := release.Repository(release.Options{Version: "v0.6.0", Image: "example.com/image"})
+	require.NoError(t, err)
+	for _, file := range []string{release.BootstrapComponents, release.ControlPlaneComponents} {
+		require.Zero(t, strings.Count(string(files[file]), shared), file)
+	}
+
+	definition := decode(t, bytes.ReplaceAll(content, []byte("bootstrap.cluster.x-k8s.io"), []byte("plain.example.com")))[0]
+	require.NoError(t, env.Client.Create(t.Context(), definition))
+	object := v1beta3Object(t, "KThreesConfig", "preK3sCommands: [a]", "")
+	object.SetAPIVersion("plain.example.com/v1beta3")
+	require.EventuallyWithT(t, func(c *assert.CollectT) { assert.NoError(c, env.Client.Create(t.Context(), object)) }, time.Minute, 100*time.Millisecond)
+	assert.Equal(t, map[string]any{"preK3sCommands": []any{"a"}, "commandShell": "Shared"}, readIn(t, "v1beta4", object).Object["spec"])
 }
 
 // kubectl apply stores the whole manifest in an annotation. The margin is for what the components add to a CRD.
