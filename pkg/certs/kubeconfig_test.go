@@ -159,7 +159,9 @@ func TestReconcileKubeconfig_RenewsByPatch(t *testing.T) {
 			require.Len(t, f.cached.Calls(envtest.Patch), 1)
 			require.Len(t, f.cached.Writes(), 1)
 			require.NotEqual(t, before.Data, after.Data)
-			require.Contains(t, <-f.recorder.Events, tc.why)
+			event := <-f.recorder.Events
+			require.Contains(t, event, tc.why)
+			require.Contains(t, event, " "+KubeconfigRenewedEvent+" ")
 			require.Equal(t, f.Certificates.ServerCABundle(), f.config(t).Clusters["c"].CertificateAuthorityData)
 
 			f.cached.Reset()
