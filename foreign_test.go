@@ -6,7 +6,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -45,24 +44,21 @@ func TestManager_LeavesTheV1Beta3OfClusterAPIK3sUnchanged(t *testing.T) {
 		require.Equal(t, object.Object["status"], current.Object["status"], object.GetName())
 		return current
 	}
-	upgrade := func() {
+	var reconciling atomic.Bool
+	upgrade := func() (stop func()) {
 		for i := range ours {
 			setVersions(t, e, &ours[i])
 		}
-		require.Eventually(t, func() bool {
-			err := e.Client.Get(ctx, client.ObjectKeyFromObject(foreign[0]), inVersion(foreign[0], "v1beta4"))
-			return err != nil && strings.Contains(err.Error(), "has fields of cluster-api-k3s")
-		}, time.Minute, 100*time.Millisecond, "the conversion refuses the object")
+		require.EventuallyWithT(t, func(c *assert.CollectT) {
+			assert.NoError(c, e.Client.Get(ctx, client.ObjectKeyFromObject(unrecognized), inVersion(unrecognized, "v1beta4")))
+		}, time.Minute, 100*time.Millisecond)
+		return startManager(t, e, freePort(t), func(context.Context, ctrl.Manager, *options) error {
+			reconciling.Store(true)
+			return nil
+		})
 	}
 
-	upgrade()
-	var reconciling atomic.Bool
-	stop := startManager(t, e, freePort(t), func(context.Context, ctrl.Manager, *options) error {
-		reconciling.Store(true)
-		return nil
-	})
-	defer stop()
-
+	stop := upgrade()
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		events := &eventsv1.EventList{}
 		require.NoError(c, e.Client.List(ctx, events, client.InNamespace(namespace)))
@@ -77,6 +73,7 @@ func TestManager_LeavesTheV1Beta3OfClusterAPIK3sUnchanged(t *testing.T) {
 	label := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"a":"b"}}}`))
 	for _, object := range foreign {
 		require.Error(t, e.Client.Patch(ctx, object.DeepCopy(), label), "no other client can migrate %s", object.GetName())
+		require.ErrorContains(t, e.Client.Delete(ctx, object), "has fields of cluster-api-k3s")
 	}
 	for _, object := range objects {
 		require.Equal(t, object.GetResourceVersion(), read(object).GetResourceVersion(), "%s was written", object.GetName())
@@ -86,6 +83,7 @@ func TestManager_LeavesTheV1Beta3OfClusterAPIK3sUnchanged(t *testing.T) {
 	// This write stores the object in v1beta4.
 	require.NoError(t, e.Client.Patch(ctx, unrecognized.DeepCopy(), label))
 	runWayBack(t, e)
+	stop()
 	for _, crd := range foreignCRDs(ours) {
 		setVersions(t, e, crd)
 	}
@@ -93,13 +91,13 @@ func TestManager_LeavesTheV1Beta3OfClusterAPIK3sUnchanged(t *testing.T) {
 		read(object)
 	}
 
-	upgrade()
+	// The remaining object counts as one of v0.1.0.
 	for _, object := range foreign {
 		require.NoError(t, e.Client.Delete(ctx, object))
 	}
+	defer upgrade()()
 	requireMigrated(t, e)
 	require.Eventually(t, reconciling.Load, time.Minute, 100*time.Millisecond)
-	require.NoError(t, e.Client.Get(ctx, client.ObjectKeyFromObject(unrecognized), inVersion(unrecognized, "v1beta4")))
 }
 
 // foreignCRDs stand for those of cluster-api-k3s: they store any object in v1beta3, with the status that it is created with.

@@ -91,7 +91,6 @@ func startManager(t *testing.T, env *envtest.Env, port int, addOthers addFunc) (
 		"--diagnostics-address=127.0.0.1:0", "--insecure-diagnostics",
 	})
 	require.NoError(t, err)
-	t.Cleanup(toolscache.ResetInformerNamesForTesting)
 	mgr, err := newManager(o)
 	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(context.Background())
@@ -101,6 +100,7 @@ func startManager(t *testing.T, env *envtest.Env, port int, addOthers addFunc) (
 	return func() {
 		cancel()
 		require.NoError(t, <-ended)
+		toolscache.ResetInformerNamesForTesting()
 	}
 }
 

@@ -61,7 +61,7 @@ func (g *Guard) Wait(ctx context.Context) error {
 		case err != nil:
 			log.Error(err, "Waiting for the stored v1beta3 objects to be readable")
 		case len(foreign) > 0:
-			log.Error(nil, "Waiting for objects of cluster-api-k3s to be removed. Nothing is migrated or reconciled: "+ForeignAdvice,
+			log.Error(nil, "Nothing is migrated or reconciled, because objects of cluster-api-k3s are stored: "+ForeignAdvice,
 				"count", len(foreign), "firstKind", foreign[0].GetKind(), "first", klog.KObj(foreign[0]))
 		}
 		return err == nil && len(foreign) == 0, nil
