@@ -44,6 +44,7 @@ jobs:
     timeout-minutes: 180
     steps:
     - uses: actions/checkout@v6
+      with: {fetch-depth: 0} # The compatibility tests read the released commits.
     - uses: actions/setup-go@v6
       with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
