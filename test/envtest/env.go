@@ -166,6 +166,8 @@ func (e *Env) start() error {
 	}
 	environment := &envtest.Environment{BinaryAssetsDirectory: filepath.Dir(apiServer), ControlPlaneStartTimeout: startTimeout}
 	environment.ControlPlane.APIServer = &envtest.APIServer{Path: apiServer}
+	// Otherwise a watch that is still open delays the shutdown until the process is killed.
+	environment.ControlPlane.APIServer.Configure().Append("shutdown-watch-termination-grace-period", "1s")
 	// An etcd that doesn't wait for the disk is faster, and the data ends with the test anyway.
 	environment.ControlPlane.Etcd = &envtest.Etcd{Path: etcd}
 	environment.ControlPlane.Etcd.Configure().Append("unsafe-no-fsync", "true")
