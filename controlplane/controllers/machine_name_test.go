@@ -16,7 +16,7 @@ func TestMachineName_FollowsTheTemplate(t *testing.T) {
 		{name: "without spaces", template: "{{.random}}-{{.cluster.name}}", want: "^[a-z0-9]{5}-c1$"},
 		{name: "too long", template: strings.Repeat("x", 80) + "{{ .random }}", want: "^x{58}[a-z0-9]{5}$"},
 		{name: "trimmed spaces", template: "{{ .cluster.name -}} - {{- .random }}", want: "^c1-[a-z0-9]{5}$"},
-		{name: "functions", template: `{{ printf "%.1s" .cluster.name }}{{ slice .kthreesControlPlane.name 1 }}-{{ .random }}`, want: "^cp-[a-z0-9]{5}$"},
+		{name: "functions", template: `{{ printf "%.1s" .cluster.name }}{{ slice .cluster.name 1 }}x-{{ .random }}`, want: "^c1x-[a-z0-9]{5}$"},
 		{name: "condition", template: `{{ if eq .cluster.name "c1" }}one{{ else }}other{{ end }}-{{ .random }}`, want: "^one-[a-z0-9]{5}$"},
 	}
 	for _, tc := range cases {
