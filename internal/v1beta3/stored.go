@@ -3,10 +3,10 @@ package v1beta3
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apiextensions-apiserver/pkg/apihelpers"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// StoredKinds returns those of the kinds that may have objects stored in v1beta3. The migration to the current version
-// empties the result.
+// StoredKinds returns those of the kinds that are served in v1beta3 and may have objects stored in it. The migration to the
+// current version empties the result.
 func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.GroupKind) ([]schema.GroupKind, error) {
 	var stored []schema.GroupKind
 	for _, kind := range kinds {
@@ -27,7 +27,7 @@ func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.Grou
 		if err := reader.Get(ctx, client.ObjectKey{Name: contract.CalculateCRDName(kind.Group, kind.Kind)}, crd); err != nil {
 			return nil, fmt.Errorf("reading the CustomResourceDefinition of %s: %w", kind.Kind, err)
 		}
-		if slices.Contains(crd.Status.StoredVersions, Version) {
+		if apihelpers.IsStoredVersion(crd, Version) && apihelpers.HasServedCRDVersion(crd, Version) {
 			stored = append(stored, kind)
 		}
 	}
@@ -61,7 +61,7 @@ func (g *Guard) Wait(ctx context.Context) error {
 		case err != nil:
 			log.Error(err, "Waiting for the stored v1beta3 objects to be readable")
 		case len(foreign) > 0:
-			log.Error(nil, "Waiting for objects of cluster-api-k3s to be removed. Nothing is migrated or reconciled: "+ForeignAdvice,
+			log.Error(nil, "Nothing is migrated or reconciled, because objects of cluster-api-k3s are stored: "+ForeignAdvice,
 				"count", len(foreign), "firstKind", foreign[0].GetKind(), "first", klog.KObj(foreign[0]))
 		}
 		return err == nil && len(foreign) == 0, nil
