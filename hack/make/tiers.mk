@@ -5,7 +5,7 @@ QUICK_STAGES := test-deps generate-check demo-binaries lint-root test-product te
 EXTENDED_STAGES := lint-modules test-integration test-e2e-core
 # The other end-to-end stages are subsets of test-e2e.
 ALL_STAGES := deps generate-check test-binaries lint test-product test-plain test-integration test-harness \
-	conformance test-e2e test-fleet test-release
+	conformance test-e2e test-smoke-oldest test-upgrade test-fleet test-release
 
 # $(call stages,TARGETS)
 stages = @MAKE='$(MAKE)' hack/make/stages.sh $(1)
