@@ -15,6 +15,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/v1beta3"
 	"github.com/capk3s/capk3s/pkg/conversion"
+	"github.com/capk3s/capk3s/pkg/eventlog"
 )
 
 // addFunc adds controllers to the manager.
@@ -40,7 +41,8 @@ func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers ad
 		return addAll()
 	}
 	// The check needs the webhook, so it runs after the manager has started.
-	guard := &v1beta3.Guard{Reader: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder("crdmigrator"), Kinds: kinds, Namespace: o.namespace}
+	recorder := eventlog.Recorder(mgr.GetEventRecorder("crdmigrator"), mgr.GetLogger())
+	guard := &v1beta3.Guard{Reader: mgr.GetAPIReader(), Recorder: recorder, Kinds: kinds, Namespace: o.namespace}
 	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
 		if guard.Wait(ctx) != nil {
 			return nil //nolint:nilerr // The manager is stopping.
