@@ -34,7 +34,7 @@ func TestTakeover_AClusterOfClusterAPIK3sLivesOn(t *testing.T) {
 	before, specs := c.keepsakesWith("token", "ca", "cca", "etcd"), c.olderSpecs()
 	c.loseSecrets()
 	commands := documentedCommands(t, "coming-from-cluster-api-k3s.md")
-	require.Len(t, commands, 4, "the upgrade, the removal of a setting, the pause, and the way back")
+	require.Len(t, commands, 5, "the upgrade, the removal of a setting, the pause, the way back, and the one from their v1beta3")
 	upgrade, wayBack := commands[0], commands[3]
 
 	var plan, problems bytes.Buffer
