@@ -285,6 +285,22 @@ func TestReconcile_WarnsOfDataThatAreTooBig(t *testing.T) {
 	}
 }
 
+// The uncompressed data of every first server on docker exceeds Amazon EC2's limit.
+func TestReconcile_DoesNotWarnOfSizeOnDocker(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).complete().initialize()
+	config := f.machine("m", "worker", func(machine *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
+		machine.Spec.InfrastructureRef.Kind = "DevMachine"
+		config.Spec.Files = []bootstrapv1.File{{Path: "/f", Content: strings.Repeat("x", 10<<10)}, {Path: "/g", Content: strings.Repeat("y", 10<<10)}}
+	})
+	for range 2 {
+		f.mustReconcile(config)
+		require.Empty(t, conditions.GetMessage(config, bootstrapv1.DataSecretAvailableCondition))
+	}
+	require.NotEmpty(t, sizeWarning(len(f.secret(config).Data["value"])))
+	require.NotContains(t, strings.Join(f.events(), "\n"), "LargeBootstrapData")
+}
+
 func TestSizeWarning(t *testing.T) {
 	require.Empty(t, sizeWarning(16384))
 	require.Contains(t, sizeWarning(16385), "have 16385 bytes, more than these take as user data: Amazon EC2 (16384). Make spec.files smaller")

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/netip"
 	"path"
-	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,10 +18,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 )
-
-// dockerKinds are the infrastructure machines of Cluster API's docker provider. It carries out a cloud-config itself,
-// without cloud-init, and doesn't unpack compressed files.
-var dockerKinds = []string{"DockerMachine", "DockerMachinePool", "DevMachine", "DevMachinePool"}
 
 // inputs are the secrets that bootstrap data are made from.
 type inputs struct {
@@ -79,7 +74,8 @@ func (in *inputs) machine(s *scope, role bootdata.Role) (bootdata.Machine, error
 	m := bootdata.FromSpec(&s.config.Spec)
 	m.Role, m.Version, m.Endpoint, m.Peers = role, s.owner.version, endpoint, in.peers
 	m.Registries, m.SettingsFiles, m.Files = in.content.registries, in.content.settingsFiles, in.content.files
-	m.PlainFiles = slices.Contains(dockerKinds, s.owner.infrastructure)
+	m.DockerProvider = s.owner.onDocker()
+	m.PlainFiles = m.DockerProvider
 	if err := in.refuseVisibleToken(&s.config.Spec); err != nil {
 		return m, invalid(err)
 	}

@@ -191,7 +191,7 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 	}
 	setDataSecret(s.config, s.config.Name)
 	size := len(content[valueKey])
-	if warning := sizeWarning(size); warning != "" {
+	if warning := sizeWarning(size); warning != "" && !s.owner.onDocker() {
 		r.event(s.config, corev1.EventTypeWarning, "LargeBootstrapData", "%s", warning)
 	}
 	r.event(s.config, corev1.EventTypeNormal, written, "Secret %s holds the bootstrap data of a %s, %d bytes",

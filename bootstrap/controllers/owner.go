@@ -127,3 +127,12 @@ func configOf(bootstrap clusterv1.Bootstrap) string {
 	}
 	return ref.Name
 }
+
+// dockerKinds are the infrastructure machines and pools of Cluster API's docker provider.
+var dockerKinds = []string{"DockerMachine", "DockerMachinePool", "DevMachine", "DevMachinePool"}
+
+// onDocker reports whether the docker provider runs the bootstrap data. It does so without cloud-init, does not unpack
+// compressed files, and has no size limit.
+func (o *owner) onDocker() bool {
+	return slices.Contains(dockerKinds, o.infrastructure)
+}

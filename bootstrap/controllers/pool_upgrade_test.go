@@ -84,6 +84,19 @@ func TestReconcile_PoolKeepsTheDataOfEveryRelease(t *testing.T) {
 	}
 }
 
+// The docker provider replaces instances only for a different image, so its pools can get the provider's mark at once.
+func TestReconcile_DockerPoolOfAReleaseIsRenderedAgainOnce(t *testing.T) {
+	t.Parallel()
+	p := newReleasedPool(t, "v0.6.0", "default")
+	p.update(p.pool, func() { p.pool.Spec.Template.Spec.InfrastructureRef.Kind = "DevMachinePool" })
+	require.False(t, p.keepsData())
+	p.data = p.secret(p.config).Data["value"]
+	require.True(t, bytes.Contains(p.data, []byte("capd.bootstrap.started")))
+	p.counter.Reset()
+	require.True(t, p.keepsData())
+	require.Empty(t, p.counter.Writes())
+}
+
 // The data of a release stands for data that a later operator would render differently. Its digest is pinned because it is stored:
 // a different result would render the data of every MachinePool again.
 func TestReconcile_PoolDigestIsStable(t *testing.T) {

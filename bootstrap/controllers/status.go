@@ -55,7 +55,7 @@ func setAvailable(s *scope) {
 	setFound(s.config, bootstrapv1.CertificatesAvailableCondition)
 	setFound(s.config, bootstrapv1.TokenAvailableCondition)
 	message := ""
-	if s.secret != nil {
+	if s.secret != nil && !s.owner.onDocker() {
 		message = sizeWarning(len(s.secret.Data[valueKey]))
 	}
 	setCondition(s.config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionTrue, bootstrapv1.AvailableReason, message)

@@ -13,8 +13,8 @@ import (
 )
 
 // Cluster API's docker provider carries out a cloud-config itself, and of a file that is compressed and in base64 it
-// undoes only the latter.
-func TestTemplates_DockerMachinesGetFilesThatNeedNoUnpacking(t *testing.T) {
+// undoes only the latter. It also needs a mark, or it runs the data again after a move.
+func TestTemplates_DockerMachinesGetPlainFilesAndTheProvidersMark(t *testing.T) {
 	t.Parallel()
 	cluster := runningCluster(t)
 	for kind, unpacks := range map[string]bool{"DockerMachine": false, "DevMachine": false, "VSphereMachine": true} {
@@ -31,5 +31,6 @@ func TestTemplates_DockerMachinesGetFilesThatNeedNoUnpacking(t *testing.T) {
 			packed = packed || strings.HasPrefix(file.Encoding, "gz")
 		}
 		assert.Equal(t, unpacks, packed, kind)
+		assert.Equal(t, !unpacks, strings.Contains(string(data), "/run/cluster-api/capd.bootstrap.started"), kind)
 	}
 }

@@ -116,6 +116,9 @@ type Machine struct {
 
 	// PlainFiles says that nobody would unpack the files of a cloud-config, so that they aren't compressed.
 	PlainFiles bool
+
+	// DockerProvider says that Cluster API's docker provider runs the data, instead of cloud-init or Ignition.
+	DockerProvider bool
 }
 
 // Plan is what makes a K3s node of a machine, in terms of files and one command line.
@@ -142,10 +145,14 @@ func (m Machine) Plan() (Plan, error) {
 	if err := checkPaths(m.Files, own); err != nil {
 		return Plan{}, err
 	}
-	return Plan{
+	plan := Plan{
 		Files:   slices.Concat(m.Files, own),
 		Command: []string{"sh", scriptPath, m.command(), m.Version, m.Config.DataDir()},
-	}, nil
+	}
+	if m.DockerProvider {
+		plan = plan.forDockerProvider()
+	}
+	return plan, nil
 }
 
 // command is the K3s command of the role.
