@@ -166,6 +166,9 @@ func registerNode(ctx context.Context, servers *workload, machine *clusterv1.Mac
 			{Type: corev1.NodePIDPressure, Status: corev1.ConditionFalse},
 		},
 	}
+	if servers.withoutProviderIDs.Load() {
+		node.Spec.ProviderID = ""
+	}
 	if util.IsControlPlaneMachine(machine) {
 		fakek3s.MarkServerNode(node)
 	}

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -28,6 +29,8 @@ type workload struct {
 	k3s      *fakek3s.Cluster
 	endpoint freezer
 	balancer balancer
+	// withoutProviderIDs makes new Nodes register without a provider ID.
+	withoutProviderIDs atomic.Bool
 
 	mu sync.Mutex
 	// firstServers are the Machines that were told to initialize the cluster, in that order.

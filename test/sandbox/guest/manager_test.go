@@ -14,8 +14,8 @@ import (
 // patience is how long a unit may take to do a thing on a computer that has much else to do.
 const patience = time.Minute
 
-// notifyReady is a shell command that says READY=1 as sd_notify does.
-const notifyReady = `python3 -c 'import os,socket; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM).sendto(b"READY=1", os.environ["NOTIFY_SOCKET"])'`
+// notifyReady is a shell command that sends READY=1 from the main process, and then keeps running.
+const notifyReady = `exec python3 -c 'import os,signal,socket; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM).sendto(b"READY=1", os.environ["NOTIFY_SOCKET"]); signal.pause()'`
 
 // newManager has one unit "k3s" that runs the script with the extra [Service] lines.
 func newManager(t *testing.T, script, service string) *Manager {
@@ -31,7 +31,7 @@ func newManager(t *testing.T, script, service string) *Manager {
 func (m *Manager) do(line string) Response { return m.systemctl(strings.Fields(line)) }
 
 func TestStart_WaitsForReady(t *testing.T) {
-	m := newManager(t, "while [ ! -e go ]; do sleep 0.02; done\n"+notifyReady+"\nexec sleep 1000", "Type=notify")
+	m := newManager(t, "while [ ! -e go ]; do sleep 0.02; done\n"+notifyReady, "Type=notify")
 	require.Zero(t, m.do("start --no-block k3s").Code)
 	require.Eventually(t, func() bool { return m.do("show k3s -p SubState --value").Stdout == "start\n" }, patience, 10*time.Millisecond)
 	require.Equal(t, Response{Stdout: "activating\n", Code: 3}, m.do("is-active k3s"))
@@ -42,7 +42,7 @@ func TestStart_WaitsForReady(t *testing.T) {
 }
 
 func TestStart_FailsWhenFirstAttemptExitsAndRetriesAllTheSame(t *testing.T) {
-	m := newManager(t, "echo x >>attempts\n[ $(wc -l <attempts) = 1 ] && exit 3\n"+notifyReady+"\nexec sleep 1000", "Type=notify\nRestart=always")
+	m := newManager(t, "echo x >>attempts\n[ $(wc -l <attempts) = 1 ] && exit 3\n"+notifyReady, "Type=notify\nRestart=always")
 	response := m.do("start k3s")
 	require.Equal(t, 1, response.Code)
 	require.Contains(t, response.Stderr, "Job for k3s.service failed because the control process exited with error code.")
@@ -57,7 +57,7 @@ func TestStart_ExitZeroBeforeReadyIsAProtocolFailure(t *testing.T) {
 }
 
 func TestRestart_AlwaysAlsoAfterACleanExit(t *testing.T) {
-	m := newManager(t, "echo x >>attempts", "Restart=always")
+	m := newManager(t, "echo x >>attempts", "Restart=always\nRestartSec=5s")
 	m.do("start k3s")
 	require.Eventually(t, func() bool {
 		data, _ := os.ReadFile(filepath.Join(m.UnitDir, "attempts"))

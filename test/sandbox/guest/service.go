@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -36,6 +35,7 @@ var (
 	errControlProcess = errors.New("the control process exited with error code")
 	errProtocol       = errors.New("the service did not take the steps required by its unit configuration")
 	errStopped        = errors.New("the job was canceled")
+	errStartLimit     = errors.New("the start request was repeated too quickly")
 )
 
 // stopTimeout is systemd's default time from SIGTERM to SIGKILL.
@@ -140,15 +140,22 @@ func (s *service) update(change func(*State)) {
 // run makes attempts until the service is stopped or needs no restart.
 func (s *service) run(ctx context.Context, done chan struct{}) {
 	defer close(done)
+	var limit startLimit
 	for {
 		s.mu.Lock()
 		attempt := s.job
 		s.mu.Unlock()
 
+		begun := time.Now()
 		err := s.attempt(ctx, attempt)
 		attempt.finish(err)
 		if ctx.Err() != nil || !s.restarts(err) {
 			s.finish(ctx, err)
+			return
+		}
+		// The unit's own delay counts, because the sandbox may wait for a different time.
+		if limit.reached(time.Since(begun) + s.loaded().RestartDelay) {
+			s.finish(ctx, errStartLimit)
 			return
 		}
 		s.mu.Lock()
@@ -227,23 +234,29 @@ func (s *service) runMain(ctx context.Context, attempt *job, env map[string]stri
 		s.update(func(st *State) { st.Active, st.Sub = "active", "running" })
 		attempt.finish(nil)
 	}
+	var socket *net.UnixConn
 	if s.loaded().Type == "notify" {
 		path := filepath.Join(s.notifyDir, s.loaded().Name)
-		closeSocket, err := listenNotify(path, up)
-		if err != nil {
+		var err error
+		if socket, err = listenNotify(path); err != nil {
 			return s.failed(err)
 		}
-		defer closeSocket()
+		defer socket.Close()
 		env["NOTIFY_SOCKET"] = path
 	}
 	cmd := s.command(s.loaded().Start[0], env)
 	started := func() {
 		s.update(func(st *State) { st.MainPID = cmd.Process.Pid })
-		if s.loaded().Type != "notify" {
+		if socket == nil {
 			up()
+			return
 		}
+		go awaitReady(socket, cmd.Process.Pid, up)
 	}
 	err := s.waitStarted(ctx, cmd, started)
+	if cmd.Process != nil && s.loaded().KillMode != "process" {
+		s.signal(cmd, syscall.SIGTERM) // Its children end with it.
+	}
 	wasUp := s.current().Active == "active"
 	s.update(func(st *State) { st.MainPID = 0 })
 	if err != nil {
@@ -347,31 +360,4 @@ func (s *service) signal(cmd *exec.Cmd, sig syscall.Signal) {
 		pid = -pid
 	}
 	_ = syscall.Kill(pid, sig) // fails only when it is gone already
-}
-
-// listenNotify opens the socket of sd_notify and calls ready at READY=1.
-func listenNotify(path string, ready func()) (closeSocket func(), err error) {
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return nil, fmt.Errorf("making the notify folder: %w", err)
-	}
-	_ = os.Remove(path) // left by an earlier attempt
-	conn, err := net.ListenUnixgram("unixgram", &net.UnixAddr{Name: path, Net: "unixgram"})
-	if err != nil {
-		return nil, fmt.Errorf("opening the notify socket: %w", err)
-	}
-	go func() {
-		buffer := make([]byte, 4096)
-		for {
-			n, err := conn.Read(buffer)
-			if err != nil {
-				return // closed
-			}
-			for line := range strings.SplitSeq(string(buffer[:n]), "\n") {
-				if line == "READY=1" {
-					ready()
-				}
-			}
-		}
-	}()
-	return func() { conn.Close() }, nil
 }

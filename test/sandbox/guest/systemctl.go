@@ -190,6 +190,9 @@ func (m *Manager) enableCall(c call, unit string) Response {
 }
 
 func (m *Manager) disableCall(c call, unit string) Response {
+	if _, err := m.get(unit); errors.Is(err, fs.ErrNotExist) {
+		return Response{Code: 1, Stderr: fmt.Sprintf("Failed to disable unit: Unit file %s does not exist.\n", unit)}
+	}
 	if err := m.disable(unit); err != nil {
 		return Response{Code: 1, Stderr: "Failed to disable unit: " + err.Error() + "\n"}
 	}

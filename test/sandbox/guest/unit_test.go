@@ -21,7 +21,8 @@ func TestSplitWords(t *testing.T) {
 		"quotes inside a word":  {line: `A="b c"d`, want: []string{"A=b cd"}},
 		"escaped quote":         {line: `'it'\''s'`, want: []string{"it's"}},
 		"empty word":            {line: `a ''`, want: []string{"a", ""}},
-		"backslash in quotes":   {line: `'a\b'`, want: []string{`a\b`}},
+		"unknown escape":        {line: `'a\.'`, want: []string{`a\.`}},
+		"C escapes":             {line: `'a\\b\tc'`, want: []string{"a\\b\tc"}},
 		"unbalanced":            {line: `'a`, fail: true},
 		"backslash at line end": {line: `a\`, fail: true},
 	} {
@@ -39,8 +40,8 @@ func TestSplitWords(t *testing.T) {
 
 func TestExpandWords(t *testing.T) {
 	env := map[string]string{"ARGS": "--a --b", "ONE": "1"}
-	got := expandWords([]string{"$ARGS", "x${ONE}y", "$NOPE", "${", "a$ARGS"}, env)
-	require.Equal(t, []string{"--a", "--b", "x1y", "${", "a$ARGS"}, got)
+	got := expandWords([]string{"$ARGS", "x${ONE}y", "$NOPE", "${", "a$ARGS", "$${ONE}"}, env)
+	require.Equal(t, []string{"--a", "--b", "x1y", "${", "a$ARGS", "${ONE}"}, got)
 }
 
 func TestLoadUnit_AppliesDropInsInOrder(t *testing.T) {

@@ -3,15 +3,28 @@ package guest
 import (
 	"errors"
 	"os"
+	"regexp"
 	"strings"
 )
 
 var errUnbalanced = errors.New("unbalanced quotes")
 
-// splitWords splits a unit file value into words, with systemd's quoting:
-// single or double quotes around a word or part of it, and a backslash before
-// the next character.
+// unitEscapes are the characters that a backslash and a letter stand for in a unit file.
+var unitEscapes = map[rune]rune{'\\': '\\', '"': '"', '\'': '\'', 's': ' ', 'n': '\n', 'r': '\r', 't': '\t'}
+
+// splitWords splits a unit file value into words. Quotes can surround a word or a part of it. Unlike in a shell, C
+// escapes apply within single quotes, too.
 func splitWords(line string) ([]string, error) {
+	return split(line, true, func(r rune) string {
+		if meant, known := unitEscapes[r]; known {
+			return string(meant)
+		}
+		return `\` + string(r)
+	})
+}
+
+// split splits a line at unquoted spaces. unescape returns the text for the character after a backslash.
+func split(line string, escapesInSingleQuotes bool, unescape func(rune) string) ([]string, error) {
 	var (
 		words  []string
 		word   strings.Builder
@@ -22,9 +35,9 @@ func splitWords(line string) ([]string, error) {
 	for _, r := range line {
 		switch {
 		case escape:
-			word.WriteRune(r)
+			word.WriteString(unescape(r))
 			escape = false
-		case r == '\\' && quote != '\'':
+		case r == '\\' && (escapesInSingleQuotes || quote != '\''):
 			escape, inWord = true, true
 		case quote != 0:
 			if r == quote {
@@ -69,24 +82,17 @@ func expandWords(words []string, env map[string]string) []string {
 	return out
 }
 
-// expandBraces replaces ${NAME}; everything else stays as it is.
+// inlineVariable matches an escaped dollar sign, or ${NAME}.
+var inlineVariable = regexp.MustCompile(`\$\$|\$\{[A-Za-z_][A-Za-z0-9_]*\}`)
+
+// expandBraces replaces ${NAME} with its value, and $$ with $.
 func expandBraces(word string, env map[string]string) string {
-	var out strings.Builder
-	for {
-		before, rest, found := strings.Cut(word, "${")
-		out.WriteString(before)
-		if !found {
-			return out.String()
+	return inlineVariable.ReplaceAllStringFunc(word, func(match string) string {
+		if match == "$$" {
+			return "$"
 		}
-		name, after, closed := strings.Cut(rest, "}")
-		if !closed || !isName(name) {
-			out.WriteString("${")
-			word = rest
-			continue
-		}
-		out.WriteString(env[name])
-		word = after
-	}
+		return env[strings.Trim(match, "${}")]
+	})
 }
 
 func isName(s string) bool {
@@ -124,7 +130,7 @@ func unquote(value string) string {
 	if !strings.ContainsAny(value, `'"\`) {
 		return value
 	}
-	words, err := splitWords(value)
+	words, err := split(value, false, func(r rune) string { return string(r) })
 	if err != nil || len(words) != 1 {
 		return value
 	}

@@ -76,7 +76,7 @@ func (m *Machine) Command(ctx context.Context, name string, args ...string) (*ex
 		return nil, err
 	}
 	enter := []string{
-		fmt.Sprintf("--target=%d", running.PID), "--mount", "--net", "--pid", "--uts", "--ipc", "--root", "--wd=/",
+		fmt.Sprintf("--target=%d", running.PID), "--mount", "--net", "--pid", "--uts", "--ipc", "--root", "--wd",
 		"--", "/usr/bin/env", "-i", "HOME=/root", "TERM=" + os.Getenv("TERM"),
 		"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", name,
 	}

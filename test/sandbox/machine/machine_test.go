@@ -56,8 +56,9 @@ runcmd:
 // placeholder is K3s for these tests: it tells what it was started with.
 const placeholder = `#!/bin/sh
 echo "$0 $*" K3S_VERSION=$K3S_VERSION KUBE=$K3S_KUBE_APISERVER
-python3 -c 'import os,socket; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM).sendto(b"READY=1", os.environ["NOTIFY_SOCKET"])'
-exec python3 -m http.server 6443
+exec python3 -c 'import os,socket
+socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM).sendto(b"READY=1", os.environ["NOTIFY_SOCKET"])
+os.execvp("python3", ["python3", "-m", "http.server", "6443"])'
 `
 
 // newHost has the machine's own program and a placeholder for K3s.

@@ -21,6 +21,9 @@ const (
 	failures      = 2
 )
 
+// idleTimeout closes unused connections, as the haproxy of Cluster API's docker provider does.
+const idleTimeout = 50 * time.Second
+
 // Proxy accepts connections at one address and passes each on to a backend.
 type Proxy struct {
 	listener net.Listener
@@ -147,7 +150,7 @@ func (p *Proxy) serve(ctx context.Context, client net.Conn) {
 			continue // removed meanwhile
 		}
 		defer p.untrack(b, client, server)
-		pipe(client, server)
+		pipe(client, server, idleTimeout)
 		return
 	}
 }
@@ -193,14 +196,30 @@ func (p *Proxy) untrack(b *backend, conns ...net.Conn) {
 	}
 }
 
-// pipe copies both ways until one side ends; both are the caller's to close.
-func pipe(a, b net.Conn) {
+// pipe copies both ways until one side ends, or until neither has sent data for the idle time. The caller closes both.
+func pipe(a, b io.ReadWriter, idle time.Duration) {
 	done := make(chan struct{}, 2)
-	for _, way := range [][2]net.Conn{{a, b}, {b, a}} {
+	timer := time.NewTimer(idle)
+	defer timer.Stop()
+	for _, way := range [][2]io.ReadWriter{{a, b}, {b, a}} {
 		go func() {
-			_, _ = io.Copy(way[0], way[1]) // how a connection ends doesn't matter
+			_, _ = io.Copy(way[0], io.TeeReader(way[1], activity{timer, idle})) // how a connection ends doesn't matter
 			done <- struct{}{}
 		}()
 	}
-	<-done
+	select {
+	case <-done:
+	case <-timer.C:
+	}
+}
+
+// activity is a writer that restarts a timer.
+type activity struct {
+	timer *time.Timer
+	idle  time.Duration
+}
+
+func (a activity) Write(data []byte) (int, error) {
+	a.timer.Reset(a.idle)
+	return len(data), nil
 }
