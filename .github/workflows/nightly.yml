@@ -98,3 +98,15 @@ jobs:
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
     - run: make test-e2e K3S_VERSION=v1.36.3+k3s1
+
+  # "make test-all" leaves this out, because that job does not run as root.
+  docker:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo make test-docker PATH="$PATH"
+    - run: sudo make test-docker PATH="$PATH" ONLINE=1
+      if: ${{ !cancelled() }}

@@ -18,13 +18,13 @@ lint: lint-root lint-modules ## Run golangci-lint, with go vet in it, on every m
 
 lint-root: $(GOLANGCI_LINT) $(ACTIONLINT) ## Lint the root module and the workflows
 	$(ACTIONLINT) -shellcheck= -pyflakes= .github/workflows/*.yml
-	$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(FLEET_TAGS),upgrade ./...
+	$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(FLEET_TAGS),upgrade,docker ./...
 
 lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
 SUITES := test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
-	test-smoke-oldest test-upgrade release-fixtures test-capi-specs chaos conformance
+	test-smoke-oldest test-upgrade test-docker release-fixtures test-capi-specs chaos conformance
 
 # The fragment of the binaries decides at parse time what to build; from here on
 # the tests are told where it all is.

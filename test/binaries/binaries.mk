@@ -73,14 +73,18 @@ build = @$(build_command)
 build_command = mkdir -p $(BIN) && cd $(1) && $(CURDIR)/$(BINARIES)/build.sh '$(2)' $(BIN)/$(3) $(4)
 
 # Of this repository: small, and left to the Go build cache to skip.
-.PHONY: demo-binaries-repo test-binaries-repo
+.PHONY: demo-binaries-repo release-test-inputs test-binaries-repo
 demo-binaries-repo:
 	$(call build,test/k3s,the K3s emulator,,./cmd/...)
 	$(call build,.,the machines of the test environment,,./test/sandbox/cmd/sandbox-manager ./test/sandbox/cmd/sandbox-machine)
 	$(call build,.,the operator,capk3s-manager,.)
 
-test-binaries-repo:
+# The tests run "make release" inside the test environment, where Go cannot download modules.
+release-test-inputs:
+	@go mod download && go -C hack/image mod download
 	$(call build,hack/image,a registry,registry,github.com/google/go-containerregistry/cmd/registry)
+
+test-binaries-repo: release-test-inputs
 	$(call build,test/velero,a plugin of Velero,velero-plugins/,-ldflags '-s -w' ./cmd/velero-plugin-folder)
 
 # A cold build takes about 24 CPU minutes, most of it the API server.

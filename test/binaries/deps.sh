@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks for the system programs that the demo, "make test" or all suites need: deps.sh demo|test|all.
+# Checks for the system programs that a target needs: deps.sh demo|test|docker|all. "all" is for the suites that need no root.
 # When run as root on a machine with apt, installs what is missing; otherwise says what
 # to do.
 set -eu
@@ -7,6 +7,8 @@ set -eu
 # program:Debian package that brings it
 needed="ip:iproute2 bwrap:bubblewrap nsenter:util-linux cloud-init:cloud-init"
 [ "$1" = demo ] || needed="$needed jq:jq openssl:openssl curl:curl wget:wget"
+[ "$1" != docker ] || needed="$needed mmdebstrap:mmdebstrap iptables:iptables setpriv:util-linux"
+[ -z "${CAPK3S_ONLINE:-}" ] || needed="$needed slirp4netns:slirp4netns"
 
 missing=""
 for entry in $needed; do
@@ -14,6 +16,13 @@ for entry in $needed; do
 done
 [ "$1" != all ] || ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || missing="$missing postgresql"
 [ -e /etc/ssl/certs/ca-certificates.crt ] || missing="$missing ca-certificates"
+if [ "$1" = docker ]; then
+	[ -e /usr/share/keyrings/debian-archive-keyring.gpg ] || missing="$missing debian-archive-keyring"
+	# library:package, for the binaries of Docker Engine
+	for entry in libdevmapper.so.1.02.1:libdevmapper1.02.1 libseccomp.so.2:libseccomp2 libsystemd.so.0:libsystemd0; do
+		ldconfig -p | grep -qF "${entry%%:*} " || missing="$missing ${entry##*:}"
+	done
+fi
 
 [ -n "$missing" ] || exit 0
 

@@ -3,7 +3,9 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -43,6 +45,9 @@ type cluster struct {
 	at        *environment.Management
 	namespace string
 	name      string
+	// controlPlaneName and workersName are the names of the KThreesControlPlane and the MachineDeployment, if they differ
+	// from the cluster's.
+	controlPlaneName, workersName string
 	// version that the cluster is created with.
 	version string
 	// image is the version of K3s in the machines' image; empty for machines that download it.
@@ -151,20 +156,25 @@ func (c *cluster) ref(group, kind string) clusterv1.ContractVersionedObjectRefer
 // get reads an object of the cluster's name; it must exist.
 func get[T client.Object](c *cluster, object T) T {
 	c.t.Helper()
-	require.NoError(c.t, c.at.Client.Get(context.Background(), client.ObjectKey{Namespace: c.namespace, Name: c.name}, object))
+	return getNamed(c, c.name, object)
+}
+
+func getNamed[T client.Object](c *cluster, name string, object T) T {
+	c.t.Helper()
+	require.NoError(c.t, c.at.Client.Get(context.Background(), client.ObjectKey{Namespace: c.namespace, Name: name}, object))
 	return object
 }
 
 func (c *cluster) controlPlane() *controlplanev1.KThreesControlPlane {
 	c.t.Helper()
-	return get(c, &controlplanev1.KThreesControlPlane{})
+	return getNamed(c, cmp.Or(c.controlPlaneName, c.name), &controlplanev1.KThreesControlPlane{})
 }
 
 // scale changes the number of servers and workers; it waits for nothing.
 func (c *cluster) scale(servers, workers int32) {
 	c.t.Helper()
 	c.patch(c.controlPlane(), fmt.Sprintf(`{"spec":{"replicas":%d}}`, servers))
-	c.patch(get(c, &clusterv1.MachineDeployment{}), fmt.Sprintf(`{"spec":{"replicas":%d}}`, workers))
+	c.patch(getNamed(c, cmp.Or(c.workersName, c.name), &clusterv1.MachineDeployment{}), fmt.Sprintf(`{"spec":{"replicas":%d}}`, workers))
 }
 
 func (c *cluster) patch(object client.Object, merge string) {
@@ -311,7 +321,7 @@ func (c *cluster) awaitGone() {
 		if apierrors.IsNotFound(err) {
 			return nil
 		}
-		return fmt.Errorf("the Cluster is still there: %w", err)
+		return errors.Join(errors.New("the Cluster is still there"), err)
 	})
 }
 
@@ -351,7 +361,7 @@ func (c *cluster) requireSecretsKept(token []byte) {
 
 // dump logs the objects of the cluster for whoever reads a failure, and the consoles of the machines that have no Node.
 func (c *cluster) dump() {
-	out, err := c.at.Kubectl(context.Background(), "get", "-n", c.namespace, "cluster,kthreescontrolplane,machine,kthreesconfig,sandboxmachine,events", "-o", "wide")
+	out, err := c.at.Kubectl(context.Background(), "get", "-n", c.namespace, "cluster,kthreescontrolplane,machine,kthreesconfig,events,"+c.infrastructureKinds(), "-o", "wide")
 	c.t.Logf("%s\n%v", out, err)
 	for _, m := range c.machines() {
 		if machine, err := c.at.Host.Open(c.namespace, m.Spec.InfrastructureRef.Name); err == nil && !m.Status.NodeRef.IsDefined() {
@@ -360,6 +370,14 @@ func (c *cluster) dump() {
 		}
 	}
 	c.t.Log(summary(c.controlPlane()))
+}
+
+// infrastructureKinds lists the resources of the cluster's infrastructure provider, for kubectl.
+func (c *cluster) infrastructureKinds() string {
+	if c.at.DockerProvider != nil {
+		return "devclusters,devmachines,devmachinetemplates"
+	}
+	return "sandboxclusters,sandboxmachines,sandboxmachinetemplates"
 }
 
 func summary(cp *controlplanev1.KThreesControlPlane) string {

@@ -162,6 +162,6 @@ func (c *cluster) awaitMachineGone(name string) {
 		if apierrors.IsNotFound(err) {
 			return nil
 		}
-		return fmt.Errorf("it is still there: %w", err)
+		return errors.Join(errors.New("it is still there"), err)
 	})
 }

@@ -24,21 +24,28 @@ func TestDeleteOnlyServer_KeepsTheData(t *testing.T) {
 	parallel(t, 2)
 	c := newCluster(t, "held", 1, 0)
 	c.awaitSettled(1, 0)
-	token, old := c.tokenSecret().Data["value"], c.servers()[0]
-	data := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "kept"}}
-	require.NoError(t, c.workload.Client.Create(t.Context(), data))
+	c.deleteOnlyServer(0)
 
-	require.NoError(t, c.at.Client.Delete(t.Context(), &old))
-	c.awaitMachineGone(old.Name)
-	c.awaitSettled(1, 0)
-
-	require.NoError(t, c.workload.Client.Get(t.Context(), client.ObjectKeyFromObject(data), data))
-	c.requireSecretsKept(token)
-	assert.True(t, conditions.IsFalse(c.controlPlane(), controlplanev1.RollingOutCondition))
 	server, err := c.at.Host.Open(c.namespace, c.serverNames()[0])
 	require.NoError(t, err)
 	config, err := os.ReadFile(server.Path(k3s.ConfigPath))
 	require.NoError(t, err)
 	assert.True(t, bytes.Contains(config, []byte(k3s.EndpointOf(get(c, &clusterv1.Cluster{})).URL())), "config.yaml names the endpoint")
 	assert.NoFileExists(t, server.Path(k3s.ConfigPath+".d/80-peer.yaml"))
+}
+
+// deleteOnlyServer deletes the Machine of the only server, and checks that its replacement has the data and the token.
+func (c *cluster) deleteOnlyServer(workers int) {
+	c.t.Helper()
+	token, old := c.tokenSecret().Data["value"], c.servers()[0]
+	data := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "kept"}}
+	require.NoError(c.t, c.workload.Client.Create(c.t.Context(), data))
+
+	require.NoError(c.t, c.at.Client.Delete(c.t.Context(), &old))
+	c.awaitMachineGone(old.Name)
+	c.awaitSettled(1, workers)
+
+	require.NoError(c.t, c.workload.Client.Get(c.t.Context(), client.ObjectKeyFromObject(data), data))
+	c.requireSecretsKept(token)
+	assert.True(c.t, conditions.IsFalse(c.controlPlane(), controlplanev1.RollingOutCondition))
 }

@@ -123,13 +123,7 @@ func (c *cluster) requireOneMemberAtATime(events []environment.EtcdEvent) {
 // requireNothingLeft checks that the namespace holds nothing of the cluster, and that none of its machines runs.
 func (c *cluster) requireNothingLeft() {
 	c.t.Helper()
-	// The garbage collector begins with some once the Cluster is gone.
-	c.eventually("nothing is left", func(context.Context) error {
-		if left := c.objectsLeft(); len(left) > 0 {
-			return fmt.Errorf("there are %v", left)
-		}
-		return nil
-	})
+	c.awaitNoObjects()
 	machines, err := c.at.Host.List()
 	require.NoError(c.t, err)
 	for _, machine := range machines {
@@ -138,12 +132,23 @@ func (c *cluster) requireNothingLeft() {
 	assert.Empty(c.t, c.processes())
 }
 
+// awaitNoObjects waits for the garbage collector, which deletes some objects only after the Cluster.
+func (c *cluster) awaitNoObjects() {
+	c.t.Helper()
+	c.eventually("nothing is left", func(context.Context) error {
+		if left := c.objectsLeft(); len(left) > 0 {
+			return fmt.Errorf("there are %v", left)
+		}
+		return nil
+	})
+}
+
 // objectsLeft names what the namespace holds of the cluster.
 func (c *cluster) objectsLeft() []string {
 	c.t.Helper()
 	out, err := c.at.Kubectl(c.t.Context(), "get", "-n", c.namespace, "-o", "name", "--ignore-not-found",
 		"secrets,configmaps,clusters.cluster.x-k8s.io,machines,machinesets,machinedeployments,kthreescontrolplanes,kthreesconfigs,"+
-			"kthreesconfigtemplates,sandboxclusters,sandboxmachines,sandboxmachinetemplates")
+			"kthreesconfigtemplates,"+c.infrastructureKinds())
 	require.NoError(c.t, err)
 	var left []string
 	for _, name := range strings.Fields(out) {

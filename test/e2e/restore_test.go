@@ -43,13 +43,7 @@ func TestRestore_BringsALostClusterBackFromItsBucket(t *testing.T) {
 	kept, lost := c.keepsakes().secrets, c.servers()[0]
 
 	stop := c.startWriter()
-	c.eventually("writes", func(ctx context.Context) error {
-		written := &corev1.ConfigMapList{}
-		if err := c.workload.Client.List(ctx, written, client.InNamespace(metav1.NamespaceSystem)); err != nil || len(written.Items) < 20 {
-			return fmt.Errorf("there are %d: %w", len(written.Items), err)
-		}
-		return nil
-	})
+	c.awaitWrites()
 	written := stop()
 	c.saveSnapshot()
 	stop = c.startWriter()
@@ -70,6 +64,25 @@ func TestRestore_BringsALostClusterBackFromItsBucket(t *testing.T) {
 	c.awaitSettled(3, 1)
 	c.requireWritten(written)
 	c.requireInvariants(kept)
+}
+
+// awaitWrites waits until a writer has created 20 more ConfigMaps.
+func (c *cluster) awaitWrites() {
+	c.t.Helper()
+	first := -1
+	c.eventually("writes", func(ctx context.Context) error {
+		written := &corev1.ConfigMapList{}
+		if err := c.workload.Client.List(ctx, written, client.InNamespace(metav1.NamespaceSystem)); err != nil {
+			return err
+		}
+		if first < 0 {
+			first = len(written.Items)
+		}
+		if count := len(written.Items) - first; count < 20 {
+			return fmt.Errorf("there are %d", count)
+		}
+		return nil
+	})
 }
 
 // loseTheManagementCluster destroys it with all servers, and follows docs/restore.md. The cluster ends with the test.
@@ -140,16 +153,23 @@ func (c *cluster) destroyServers() {
 func (c *cluster) createWithBucket(ctx context.Context, store *environment.S3) {
 	c.t.Helper()
 	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	bucket := c.createBucketSecret(ctx, store)
+	for _, object := range c.objects(1, 1) {
+		if cp, is := object.(*controlplanev1.KThreesControlPlane); is {
+			cp.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = bucket
+		}
+		c.create(ctx, object)
+	}
+}
+
+// createBucketSecret stores the credentials of the store, and returns the settings that use them.
+func (c *cluster) createBucketSecret(ctx context.Context, store *environment.S3) bootstrapv1.SnapshotS3Spec {
+	c.t.Helper()
 	c.create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "bucket"}, Data: map[string][]byte{
 		"etcd-s3-access-key": []byte(store.AccessKey), "etcd-s3-secret-key": []byte(store.SecretKey), "etcd-s3-endpoint-ca": store.CA,
 	}})
-	for _, object := range c.objects(1, 1) {
-		if cp, is := object.(*controlplanev1.KThreesControlPlane); is {
-			cp.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = bootstrapv1.SnapshotS3Spec{
-				Bucket: environment.S3Bucket, Folder: c.name, Endpoint: store.Endpoint, Secret: bootstrapv1.SecretReference{Name: "bucket"},
-			}
-		}
-		c.create(ctx, object)
+	return bootstrapv1.SnapshotS3Spec{
+		Bucket: environment.S3Bucket, Folder: c.name, Endpoint: store.Endpoint, Secret: bootstrapv1.SecretReference{Name: "bucket"},
 	}
 }
 

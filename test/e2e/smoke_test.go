@@ -3,7 +3,7 @@
 package e2e
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -15,7 +15,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/pkg/plugin"
 	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/totals"
 )
@@ -29,29 +28,35 @@ func TestSmoke_KeepsTheTokenThroughItsDeletionAndARollingRestart(t *testing.T) {
 	want := chaos.Cluster{Servers: 1, Workers: 1, Version: version}
 	c := newCluster(t, "smoke", 1, 1)
 	c.awaitSpec(want)
+	c.deleteTokenAndRestart(want)
+
+	require.NoError(t, c.at.Client.Delete(t.Context(), get(c, &clusterv1.Cluster{})))
+	c.awaitGone()
+	c.requireNothingLeft()
+}
+
+// deleteTokenAndRestart deletes the token Secret, and then replaces all Machines with "rollout restart".
+func (c *cluster) deleteTokenAndRestart(want chaos.Cluster) {
+	c.t.Helper()
 	secret := c.tokenSecret()
 	token, servers, workers := secret.Data["value"], c.serverNames(), slices.Collect(maps.Keys(c.workers()))
-	require.NotEmpty(t, token)
+	require.NotEmpty(c.t, token)
 
-	require.NoError(t, c.at.Client.Delete(t.Context(), secret))
+	require.NoError(c.t, c.at.Client.Delete(c.t.Context(), secret))
 	c.eventually("the restored token", func(ctx context.Context) error {
 		return c.at.Client.Get(ctx, client.ObjectKeyFromObject(secret), &corev1.Secret{})
 	})
 	c.requireSecretsKept(token)
 
 	c.throughout(token, func() {
-		var out bytes.Buffer
-		code := plugin.Run(t.Context(), []string{"rollout", "restart", c.name, "--namespace", c.namespace, "--kubeconfig", c.at.Kubeconfig}, &out, &out)
-		require.Zero(t, code, "%s", &out)
-		_, err := c.at.Clusterctl(t.Context(), "alpha", "rollout", "restart", "machinedeployment/"+c.name, "--namespace", c.namespace)
-		require.NoError(t, err)
+		c.clusterctl("rollout", "restart", c.name)
+		_, err := c.at.Clusterctl(c.t.Context(), "alpha", "rollout", "restart", "machinedeployment/"+cmp.Or(c.workersName, c.name), "--namespace", c.namespace)
+		require.NoError(c.t, err)
 
-		c.awaitMachineGone(servers[0])
+		for _, server := range servers {
+			c.awaitMachineGone(server)
+		}
 		c.awaitReplaced(workers)
 		c.awaitSpec(want)
 	})
-
-	require.NoError(t, c.at.Client.Delete(t.Context(), get(c, &clusterv1.Cluster{})))
-	c.awaitGone()
-	c.requireNothingLeft()
 }

@@ -51,6 +51,9 @@ type ManagementOptions struct {
 	Install func(context.Context, *Management) error
 	// Images are programs that stand for images, besides the environment's own.
 	Images map[string]string
+	// Docker, if not nil, runs the pods from their images, and the docker provider
+	// in place of the sandbox provider. Install must then install the docker provider.
+	Docker *Engine
 	// K3sVersions are the K3s releases that exist, as shell patterns; default
 	// all that the emulator can pose as.
 	K3sVersions []string
@@ -81,6 +84,9 @@ type Management struct {
 
 	// The pods of the operator's two providers.
 	Bootstrap, ControlPlane *Pod
+
+	// DockerProvider is nil unless the options name a Docker Engine. Sandbox is nil if they do.
+	DockerProvider *Pod
 
 	env     *Env
 	options ManagementOptions
@@ -126,6 +132,10 @@ func (w *Env) StartManagement(ctx context.Context, options ManagementOptions) (*
 	}
 	host.Versions = options.K3sVersions
 	m := &Management{Host: host, env: w, options: options, dir: filepath.Join(w.Dir, options.Name)}
+	provider, startProvider := "sandbox", m.startSandbox
+	if options.Docker != nil {
+		provider, startProvider = "docker", m.startDockerProvider
+	}
 	for _, step := range []struct {
 		what string
 		do   func(context.Context) error
@@ -136,7 +146,7 @@ func (w *Env) StartManagement(ctx context.Context, options ManagementOptions) (*
 		{"kube-controller-manager", m.startControllerManager},
 		{"Cluster API core and the operator, by clusterctl init", m.install},
 		{"Cluster API core's manager", m.startCore},
-		{"sandbox infrastructure provider", m.startSandbox},
+		{provider + " infrastructure provider", startProvider},
 		{"operator", m.startOperator},
 	} {
 		options.Progress(step.what)
@@ -150,7 +160,7 @@ func (w *Env) StartManagement(ctx context.Context, options ManagementOptions) (*
 
 // Stop ends the management cluster's programs; machines stay.
 func (m *Management) Stop() {
-	stopPods(m.Bootstrap, m.ControlPlane)
+	stopPods(m.Bootstrap, m.ControlPlane, m.DockerProvider)
 	for _, process := range []*Process{m.Sandbox, m.Core, m.ControllerManager, m.APIServer, m.Etcd} {
 		if process != nil {
 			process.Stop()
@@ -241,22 +251,10 @@ func (m *Management) start(ctx context.Context, name, program string, env, args 
 	return process, m.launch(ctx, process)
 }
 
-// launch starts a process and waits until it is ready. One that doesn't get
-// ready is ended.
+// launch starts a process with its log in the management cluster's folder, and waits until it is ready.
 func (m *Management) launch(ctx context.Context, process *Process) error {
-	logs := filepath.Join(m.env.LogDir, m.options.Name)
-	if err := os.MkdirAll(logs, 0o755); err != nil {
-		return fmt.Errorf("making the log folder: %w", err)
-	}
-	process.LogPath = filepath.Join(logs, process.Name+".log")
-	if err := process.Start(); err != nil {
-		return err
-	}
-	if err := process.AwaitReady(ctx); err != nil {
-		process.Kill()
-		return err
-	}
-	return nil
+	process.LogPath = filepath.Join(m.env.LogDir, m.options.Name, process.Name+".log")
+	return process.launch(ctx)
 }
 
 // newClient connects to the API server.

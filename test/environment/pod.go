@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -33,69 +34,109 @@ var imagePrograms = map[string]string{operatorImage: "capk3s-manager"}
 // secretsFolder is where a pod finds the credentials of its service account.
 const secretsFolder = "/var/run/secrets/kubernetes.io/serviceaccount"
 
-// Pod is the one pod of a Deployment. In place of a kubelet, the environment runs its
-// container as a process: with a network of its own, with the arguments, the
-// environment, the probes and the service account of the Deployment.
+// Pod is the one pod of a Deployment. In place of a kubelet, the environment runs it with a network of its own, and with
+// the arguments, environment, probes and service account of the Deployment. It is a container if the management cluster
+// has a Docker Engine, and a process otherwise.
 type Pod struct {
 	*Process
 	// Address of the pod.
 	Address netip.Addr
 	// User is what the API server calls its service account.
 	User string
+	// Container is the name of its container, if it has one.
+	Container string
 }
+
+// podPlan is what a process or a container needs to run a pod.
+type podPlan struct {
+	// name is unique in the environment.
+	name    string
+	address netip.Addr
+	spec    corev1.PodSpec
+	// args are all arguments of the container, environment its variables as NAME=VALUE.
+	args, environment []string
+	// credentials is the directory with the service account's token.
+	credentials string
+	// certificate is the directory with the webhook's certificate. It is empty if the pod has no webhook.
+	certificate string
+}
+
+func (p *podPlan) container() *corev1.Container { return &p.spec.Containers[0] }
 
 // startPod runs a Deployment's pod and waits for its probes. Further arguments
 // come after those of the Deployment.
 func (m *Management) startPod(ctx context.Context, key client.ObjectKey, more []string) (*Pod, error) {
+	pod, err := m.newPod(ctx, key, more)
+	if err != nil {
+		return nil, fmt.Errorf("running Deployment %s: %w", key.Name, err)
+	}
+	return pod, m.launch(ctx, pod.Process)
+}
+
+func (m *Management) newPod(ctx context.Context, key client.ObjectKey, more []string) (*Pod, error) {
 	deployment := &appsv1.Deployment{}
-	if err := m.Client.Get(ctx, key, deployment); err != nil {
-		return nil, fmt.Errorf("reading Deployment %s: %w", key.Name, err)
-	}
-	spec := deployment.Spec.Template.Spec
-	if len(spec.Containers) != 1 || len(spec.InitContainers) > 0 || len(spec.Volumes) > 1 {
-		return nil, fmt.Errorf("running Deployment %s: only pods with one container and no volume besides a webhook certificate can be run", key.Name)
-	}
-	container := &spec.Containers[0]
-	program, err := m.programOf(container)
-	if err != nil {
-		return nil, fmt.Errorf("running Deployment %s: %w", key.Name, err)
-	}
-	pod := &Pod{Address: m.env.nextPodAddress(), User: "system:serviceaccount:" + key.Namespace + ":" + spec.ServiceAccountName}
-	environment, err := m.podEnvironment(key, container, pod)
-	if err != nil {
-		return nil, fmt.Errorf("running Deployment %s: %w", key.Name, err)
-	}
-	credentials, err := m.mountServiceAccount(ctx, key.Namespace, spec.ServiceAccountName)
+	err := m.Client.Get(ctx, key, deployment)
 	if err != nil {
 		return nil, err
 	}
-	// Release v0.1.0 has no webhook.
-	if len(spec.Volumes) == 1 {
-		certificate, err := m.serveWebhook(ctx, pod, key.Namespace)
-		if err != nil {
-			return nil, fmt.Errorf("running Deployment %s: %w", key.Name, err)
-		}
-		more = append([]string{"--webhook-cert-dir=" + certificate}, more...)
+	spec := deployment.Spec.Template.Spec
+	if len(spec.Containers) != 1 || len(spec.InitContainers) > 0 {
+		return nil, errors.New("only pods with one container can be run")
 	}
-	network := strings.Join([]string{"pod", m.options.Name, key.Name}, "_")
-	if err := makePodNetwork(ctx, network, pod.Address); err != nil {
+	container := &spec.Containers[0]
+	pod := &Pod{Address: m.env.nextPodAddress(), User: "system:serviceaccount:" + key.Namespace + ":" + spec.ServiceAccountName}
+	plan := &podPlan{name: "pod_" + m.options.Name + "_" + key.Name, address: pod.Address, spec: spec, args: slices.Concat(container.Args, more)}
+	if plan.environment, err = m.podEnvironment(key, container, pod); err != nil {
+		return nil, err
+	}
+	if plan.credentials, err = m.mountServiceAccount(ctx, key.Namespace, spec.ServiceAccountName); err != nil {
+		return nil, err
+	}
+	// Release v0.1.0 has no webhook.
+	if len(spec.Volumes) > 0 {
+		if plan.certificate, err = m.serveWebhook(ctx, pod, key.Namespace); err != nil {
+			return nil, err
+		}
+	}
+	newProcess := m.podProcess
+	if m.options.Docker != nil {
+		newProcess, pod.Container = m.options.Docker.podProcess, plan.name
+	}
+	if pod.Process, err = newProcess(ctx, plan); err != nil {
+		return nil, err
+	}
+	pod.Name, pod.restarts = key.Name, true
+	pod.ready = func(ctx context.Context) error {
+		return errors.Join(probe(ctx, pod, container, container.ReadinessProbe), probe(ctx, pod, container, container.LivenessProbe))
+	}
+	return pod, nil
+}
+
+// podProcess returns a process that runs the binary that stands for the pod's image.
+func (m *Management) podProcess(ctx context.Context, plan *podPlan) (*Process, error) {
+	if len(plan.spec.Volumes) > 1 {
+		return nil, errors.New("a process can have no volume besides a webhook certificate")
+	}
+	program, err := m.programOf(plan.container())
+	if err != nil {
+		return nil, err
+	}
+	if err := makePodNetwork(ctx, plan.name, plan.address); err != nil {
 		return nil, err
 	}
 	ip, err := exec.LookPath("ip")
 	if err != nil {
-		return nil, fmt.Errorf("running Deployment %s: %w", key.Name, err)
+		return nil, err
 	}
 	// Each step replaces the one before, so that the process stays the same.
-	args := []string{
-		"netns", "exec", network,
-		"sh", "-c", `mount --bind "$0" ` + secretsFolder + ` && exec env -i "$@"`, credentials,
+	args := slices.Concat([]string{
+		"netns", "exec", plan.name,
+		"sh", "-c", `mount --bind "$0" ` + secretsFolder + ` && exec env -i "$@"`, plan.credentials,
+	}, plan.environment, []string{program}, plan.args)
+	if plan.certificate != "" {
+		args = append(args, "--webhook-cert-dir="+plan.certificate)
 	}
-	args = append(append(args, environment...), program)
-	args = append(append(args, container.Args...), more...)
-	pod.Process = &Process{Name: key.Name, path: ip, args: args, restarts: true, ready: func(ctx context.Context) error {
-		return errors.Join(probe(ctx, pod, container, container.ReadinessProbe), probe(ctx, pod, container, container.LivenessProbe))
-	}}
-	return pod, m.launch(ctx, pod.Process)
+	return &Process{path: ip, args: args}, nil
 }
 
 // programOf finds the program that stands for a container's image.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"sync"
 	"syscall"
 	"time"
@@ -53,6 +54,21 @@ func (p *Process) Start() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.start()
+}
+
+// launch starts the program and waits until it is ready. It kills a program that does not become ready.
+func (p *Process) launch(ctx context.Context) error {
+	if err := os.MkdirAll(filepath.Dir(p.LogPath), 0o755); err != nil {
+		return fmt.Errorf("creating the log directory: %w", err)
+	}
+	if err := p.Start(); err != nil {
+		return err
+	}
+	if err := p.AwaitReady(ctx); err != nil {
+		p.Kill()
+		return err
+	}
+	return nil
 }
 
 // start is Start with the mutex held.

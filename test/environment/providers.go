@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
+	appsv1 "k8s.io/api/apps/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
@@ -62,7 +63,11 @@ func (m *Management) Shell(ctx context.Context, commands string) (string, error)
 		folders += filepath.Dir(path) + ":"
 	}
 	cmd := exec.CommandContext(ctx, "sh", "-e", "-c", commands)
-	cmd.Env = append(os.Environ(), "PATH="+folders+os.Getenv("PATH"))
+	cmd.Env = os.Environ()
+	if engine := m.options.Docker; engine != nil {
+		cmd.Env, folders = append(cmd.Env, engine.variables()...), folders+engine.binaries+":"
+	}
+	cmd.Env = append(cmd.Env, "PATH="+folders+os.Getenv("PATH"))
 	out, err := m.output(cmd)
 	return string(out), err
 }
@@ -259,6 +264,20 @@ func (m *Management) startSandbox(ctx context.Context) error {
 		"--bridge=" + m.Host.Bridge, "--subnet=" + m.Host.Subnet.String(), "--endpoints=" + endpoints.String(),
 		"--restart-delay=" + m.Host.RestartDelay.String(),
 	}, func(ctx context.Context) error { return getOK(ctx, "http://"+health+"/readyz") })
+	return err
+}
+
+func (m *Management) startDockerProvider(ctx context.Context) error {
+	key := client.ObjectKey{Namespace: "capd-system", Name: "capd-controller-manager"}
+	deployment := &appsv1.Deployment{}
+	err := m.Client.Get(ctx, key, deployment)
+	if err != nil {
+		return fmt.Errorf("reading Deployment %s: %w", key.Name, err)
+	}
+	if _, err := m.options.Docker.Docker(ctx, "tag", providerImage, deployment.Spec.Template.Spec.Containers[0].Image); err != nil {
+		return err
+	}
+	m.DockerProvider, err = m.startPod(ctx, key, nil)
 	return err
 }
 

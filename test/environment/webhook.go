@@ -2,10 +2,12 @@ package environment
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"strings"
 
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -16,7 +18,7 @@ import (
 )
 
 // serveWebhook does for the webhook of a pod what cert-manager and the
-// controllers of Services do: it makes the certificate, has the CRDs trust it
+// controllers of Services do: it makes the certificate, has the API server trust it
 // and leads the Service to the pod. It returns the folder of the certificate.
 func (m *Management) serveWebhook(ctx context.Context, pod *Pod, namespace string) (string, error) {
 	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
@@ -45,6 +47,9 @@ func (m *Management) serveWebhook(ctx context.Context, pod *Pod, namespace strin
 			return "", fmt.Errorf("having %s trust the webhook: %w", crd.Name, err)
 		}
 	}
+	if err := m.trustAdmissionWebhooks(ctx, namespace); err != nil {
+		return "", err
+	}
 	slice := &discoveryv1.EndpointSlice{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: service.Name}}
 	_, err := controllerutil.CreateOrUpdate(ctx, m.Client, slice, func() error {
 		slice.Labels = map[string]string{discoveryv1.LabelServiceName: service.Name}
@@ -57,4 +62,34 @@ func (m *Management) serveWebhook(ctx context.Context, pod *Pod, namespace strin
 		return "", fmt.Errorf("leading Service %s to the pod: %w", service.Name, err)
 	}
 	return folder, nil
+}
+
+// trustAdmissionWebhooks adds the CA to the admission webhooks whose Service is in the namespace.
+func (m *Management) trustAdmissionWebhooks(ctx context.Context, namespace string) error {
+	mutating, validating := &admissionv1.MutatingWebhookConfigurationList{}, &admissionv1.ValidatingWebhookConfigurationList{}
+	if err := errors.Join(m.Client.List(ctx, mutating), m.Client.List(ctx, validating)); err != nil {
+		return fmt.Errorf("listing admission webhooks: %w", err)
+	}
+	changed := map[client.Object]bool{}
+	trust := func(object client.Object, config *admissionv1.WebhookClientConfig) {
+		if config.Service != nil && config.Service.Namespace == namespace {
+			config.CABundle, changed[object] = m.ca.pem, true
+		}
+	}
+	for i := range mutating.Items {
+		for j := range mutating.Items[i].Webhooks {
+			trust(&mutating.Items[i], &mutating.Items[i].Webhooks[j].ClientConfig)
+		}
+	}
+	for i := range validating.Items {
+		for j := range validating.Items[i].Webhooks {
+			trust(&validating.Items[i], &validating.Items[i].Webhooks[j].ClientConfig)
+		}
+	}
+	for object := range changed {
+		if err := m.Client.Update(ctx, object); err != nil {
+			return fmt.Errorf("adding the CA to %s: %w", object.GetName(), err)
+		}
+	}
+	return nil
 }

@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestTiers_QuickTierNeedsNeitherVeleroNorPostgreSQL(t *testing.T) {
+func TestTiers_QuickTierNeedsNoVeleroPostgreSQLOrDocker(t *testing.T) {
 	t.Parallel()
-	quick, all := dryRun(t, "test"), dryRun(t, "test-all")
-	for _, heavy := range []string{"cmd/velero", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet"} {
+	quick, all := dryRun(t, "test", "IS_ROOT=yes"), dryRun(t, "test-all", "IS_ROOT=yes")
+	for _, heavy := range []string{"cmd/velero", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet", "debian.sh", "TestDocker"} {
 		assert.NotContains(t, quick, heavy)
 		assert.Contains(t, all, heavy)
 	}
@@ -22,19 +22,33 @@ func TestTiers_QuickTierNeedsNeitherVeleroNorPostgreSQL(t *testing.T) {
 	}
 }
 
+func TestTiers_DockerTestsSayInOneLineThatTheyNeedRoot(t *testing.T) {
+	t.Parallel()
+	out, err := tryDryRun(t, "test-docker", "IS_ROOT=")
+	require.Error(t, err)
+	assert.Regexp(t, `^[^\n]*test-docker needs root[^\n]*\n$`, out)
+}
+
 // dryRun returns the commands that make would run for a target on a new machine.
-func dryRun(t *testing.T, target string) string {
+func dryRun(t *testing.T, target string, variables ...string) string {
+	t.Helper()
+	out, err := tryDryRun(t, target, variables...)
+	require.NoError(t, err, out)
+	return out
+}
+
+func tryDryRun(t *testing.T, target string, variables ...string) (string, error) {
 	t.Helper()
 	fragments, err := filepath.Glob("../../hack/make/*.mk")
 	require.NoError(t, err)
 	for _, fragment := range fragments {
 		require.FileExists(t, fragment) // Go's test cache records the files that the test itself touches.
 	}
-	cmd := exec.Command("make", "--dry-run", "--directory=../..", target, "CAPK3S_CACHE="+t.TempDir(), "KUBEBUILDER_ASSETS=")
+	cmd := exec.Command("make", append([]string{"--dry-run", target, "CAPK3S_CACHE=" + t.TempDir(), "KUBEBUILDER_ASSETS="}, variables...)...)
+	cmd.Dir = "../.."
 	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "MAKELEVEL=")
 	out, err := cmd.CombinedOutput()
-	require.NoError(t, err, "%s", out)
-	return string(out)
+	return string(out), err
 }
 
 func TestStages_ReportsEachStageAndStopsAtAFailure(t *testing.T) {

@@ -1,7 +1,5 @@
 //go:build e2e
 
-// Package quickstart releases the operator as the workflow does, and then is a new user: it runs the commands of the quick
-// start, with what the release published. Only GitHub, the signature and Docker are replaced.
 package quickstart
 
 import (

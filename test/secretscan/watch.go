@@ -23,6 +23,8 @@ import (
 // objects of Cluster API and its providers, each in every state that it gets into. It returns once it knows what there
 // is, and goes on until the context ends.
 func (g *Guard) Watch(ctx context.Context, config *rest.Config) error {
+	config = rest.CopyConfig(config)
+	config.WarningHandler = rest.NoWarnings{} // It watches deprecated kinds, too.
 	client, err := dynamic.NewForConfig(config)
 	if err != nil {
 		return fmt.Errorf("making a client: %w", err)

@@ -22,6 +22,9 @@ import (
 	"time"
 )
 
+// DefaultVersions is a shell pattern for all K3s releases that the emulator can report.
+const DefaultVersions = "v1.3[0-9].*+k3s[1-9]"
+
 // Host is where machines are made: folders and a bridge of the environment.
 type Host struct {
 	// Dir holds one folder a machine.
@@ -44,7 +47,7 @@ type Host struct {
 	// RestartDelay takes the place of every unit's RestartSec; zero leaves it.
 	RestartDelay time.Duration
 	// Versions are the K3s releases that exist, as shell patterns; default
-	// v1.3[0-9].*+k3s[1-9].
+	// [DefaultVersions].
 	Versions []string
 }
 
@@ -189,7 +192,7 @@ func (h *Host) Gateway() netip.Addr { return h.Subnet.Masked().Addr().Next() }
 
 func (h *Host) versions() []string {
 	if len(h.Versions) == 0 {
-		return []string{"v1.3[0-9].*+k3s[1-9]"}
+		return []string{DefaultVersions}
 	}
 	return h.Versions
 }

@@ -5,7 +5,6 @@ package quickstart
 import (
 	"encoding/json"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -13,29 +12,9 @@ import (
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/capk3s/capk3s/test/programs"
 )
-
-// registry is where images are pushed to. It is a registry's name, too.
-const registry = "localhost:5000"
-
-func startRegistry(t *testing.T) {
-	t.Helper()
-	path, err := programs.Find("registry")
-	require.NoError(t, err)
-	require.NoError(t, exec.CommandContext(t.Context(), path, "--port=5000").Start())
-	require.Eventually(t, func() bool {
-		connection, err := net.Dial("tcp", registry)
-		if err == nil {
-			connection.Close()
-		}
-		return err == nil
-	}, time.Minute, 50*time.Millisecond)
-}
 
 // pull does what a container runtime does: it unpacks the image for this machine. It returns the program that is to run, and
 // the digest of the image for all platforms.

@@ -1,0 +1,96 @@
+//go:build e2e && docker
+
+package e2e
+
+import (
+	"context"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/capk3s/capk3s/test/environment"
+)
+
+// dockerCluster is a cluster whose machines are containers. Each container has the name of its Machine.
+type dockerCluster struct {
+	*cluster
+	engine *environment.Engine
+}
+
+// scenario runs a subtest on the cluster. A failure ends the parent test, because later scenarios need a healthy cluster.
+func (c *dockerCluster) scenario(t *testing.T, name string, run func()) {
+	t.Helper()
+	passed := t.Run(name, func(t *testing.T) {
+		c.t = t
+		run()
+	})
+	c.t = t
+	if !passed {
+		t.FailNow()
+	}
+}
+
+// docker runs the docker client, which must succeed.
+func (c *dockerCluster) docker(args ...string) string {
+	c.t.Helper()
+	out, err := c.engine.Docker(context.Background(), args...)
+	require.NoError(c.t, err)
+	return out
+}
+
+// containers lists the names of the cluster's containers, including its load balancer.
+func (c *dockerCluster) containers() []string {
+	c.t.Helper()
+	return strings.Fields(c.docker("ps", "--all", "--filter=label=io.x-k8s.kind.cluster="+c.name, "--format={{.Names}}"))
+}
+
+func serviceOf(machine *clusterv1.Machine) string {
+	if isServer(machine) {
+		return "k3s"
+	}
+	return "k3s-agent"
+}
+
+// k3sRuns returns the state of the K3s service on each Machine, with the ID that systemd assigns at each start.
+func (c *dockerCluster) k3sRuns() map[string]string {
+	c.t.Helper()
+	runs := map[string]string{}
+	for _, machine := range c.machines() {
+		runs[machine.Name] = c.docker("exec", machine.Name, "systemctl", "show", "--property=ActiveState,InvocationID", serviceOf(&machine))
+	}
+	return runs
+}
+
+// requireConsistent checks the Secrets, etcd's members, and that only the Machines and the load balancer have containers.
+func (c *dockerCluster) requireConsistent(kept map[string]map[string][]byte) {
+	c.t.Helper()
+	c.eventually("the same Secrets", func(ctx context.Context) error { return c.checkSecrets(ctx, kept) })
+	c.eventually("an etcd member for each server", c.checkMembers)
+	want := []string{c.name + "-lb"}
+	for _, machine := range c.machines() {
+		want = append(want, machine.Name)
+		journal, err := os.ReadFile(c.engine.MachineLog(machine.Name))
+		require.NoError(c.t, err)
+		assert.True(c.t, strings.Contains(string(journal), " k3s["), "the secret scan must see the log of K3s on %s", machine.Name)
+	}
+	require.ElementsMatch(c.t, want, c.containers())
+}
+
+// dumpOnFailure logs the cluster's objects and the end of each container's log if the test fails.
+func (c *dockerCluster) dumpOnFailure(t *testing.T) {
+	t.Cleanup(func() {
+		if c.t = t; !t.Failed() {
+			return
+		}
+		conditions, err := c.at.Kubectl(context.Background(), "describe", "devmachines", "--namespace", c.namespace)
+		t.Logf("%s\n%v", conditions, err)
+		for _, container := range c.containers() {
+			log, err := os.ReadFile(c.engine.MachineLog(container))
+			t.Logf("end of the log of %s:\n%s\n%v", container, log[max(0, len(log)-2000):], err)
+		}
+	})
+}

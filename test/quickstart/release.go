@@ -1,0 +1,122 @@
+//go:build e2e
+
+package quickstart
+
+import (
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
+
+	"github.com/capk3s/capk3s/hack/checkout"
+	"github.com/capk3s/capk3s/test/environment"
+	"github.com/capk3s/capk3s/test/programs"
+)
+
+// The published version and its image, which is in a registry of the test environment.
+const (
+	version  = environment.OperatorVersion
+	registry = "localhost:5000"
+	image    = registry + "/capk3s/capk3s"
+)
+
+// Release is a release that the test environment's GitHub and registry serve.
+type Release struct {
+	// signed has one line for each call of cosign.
+	signed string
+	// variables make the programs in a shell trust that GitHub.
+	variables string
+}
+
+// Publish releases the checkout, and serves it with the release of Cluster API until the test ends. Call it at most once.
+func Publish(t *testing.T, env *environment.Env) *Release {
+	t.Helper()
+	releases := t.TempDir()
+	startRegistry(t)
+	signed := runWorkflow(t, filepath.Join(releases, "capk3s/capk3s"))
+	cache, err := programs.CacheDir()
+	require.NoError(t, err)
+	require.NoError(t, os.Mkdir(filepath.Join(releases, "kubernetes-sigs"), 0o755))
+	require.NoError(t, os.Symlink(filepath.Join(cache, "manifests/cluster-api"), filepath.Join(releases, "kubernetes-sigs/cluster-api")))
+	variables, err := env.ServeReleases(releases)
+	require.NoError(t, err)
+	return &Release{signed: signed, variables: variables}
+}
+
+func startRegistry(t *testing.T) {
+	t.Helper()
+	path, err := programs.Find("registry")
+	require.NoError(t, err)
+	require.NoError(t, exec.CommandContext(t.Context(), path, "--port=5000").Start())
+	require.Eventually(t, func() bool {
+		connection, err := net.Dial("tcp", registry)
+		if err == nil {
+			connection.Close()
+		}
+		return err == nil
+	}, time.Minute, 50*time.Millisecond)
+}
+
+// ghStandIn publishes the files where the environment's GitHub has them. cosignStandIn notes what it was asked to sign, which
+// needs an identity that only the workflow has.
+const (
+	ghStandIn = `#!/bin/sh -e
+[ "$1 $2" = "release create" ] && version=$3
+git rev-parse --quiet --verify "refs/tags/$version"
+mkdir -p "$RELEASES/$version"
+for file; do [ ! -f "$file" ] || cp "$file" "$RELEASES/$version/"; done
+`
+	cosignStandIn = `#!/bin/sh -e
+echo "$@" >>"$SIGNED"
+case "$*" in *"--predicate - "*) jq --exit-status .buildDefinition.resolvedDependencies[0].digest.gitCommit ;; esac
+`
+)
+
+// runWorkflow tags a copy of this repository and carries out the steps of the workflow there, for this machine's platform only. The
+// files of the release go into the folder, the image into the registry. It returns what cosign was asked to sign.
+func runWorkflow(t *testing.T, folder string) string {
+	t.Helper()
+	clone, standIns := t.TempDir(), t.TempDir()
+	for name, script := range map[string]string{"gh": ghStandIn, "cosign": cosignStandIn} {
+		require.NoError(t, os.WriteFile(filepath.Join(standIns, name), []byte(script), 0o755)) //nolint:gosec // it is run
+	}
+	signed := filepath.Join(standIns, "signed")
+	platform := "linux/" + runtime.GOARCH
+	run := func(command string) {
+		shell := exec.Command("bash", "-e", "-o", "pipefail", "-c", command)
+		shell.Dir = clone
+		shell.Env = append(os.Environ(), "PATH="+standIns+":"+os.Getenv("PATH"), "MAKEFLAGS=", "RELEASES="+folder, "SIGNED="+signed,
+			"VERSION="+version, "IMAGE="+image, "PLATFORMS="+platform, "PLUGIN_PLATFORMS="+platform, "RELEASE_DIR="+filepath.Join(standIns, "release"))
+		out, err := shell.CombinedOutput()
+		require.NoErrorf(t, err, "%s\n%s", command, out)
+		t.Logf("%s\n%s", command, out)
+	}
+	run("tar -C " + checkout.Root() + " --exclude=./.git -c . | tar -x --no-same-owner && git init --quiet && git add . && " +
+		"git -c user.name=test -c user.email=test@example.com commit --quiet --message=" + version + " && git tag " + version)
+
+	content, err := os.ReadFile(filepath.Join(clone, ".github/workflows/release.yml"))
+	require.NoError(t, err)
+	var workflow struct {
+		Env  map[string]string
+		Jobs map[string]struct{ Steps []struct{ Run string } }
+	}
+	require.NoError(t, yaml.Unmarshal(content, &workflow))
+	assert.Equal(t, map[string]string{"VERSION": "${{ github.ref_name }}"}, workflow.Env)
+	require.Len(t, workflow.Jobs, 1)
+	for _, step := range workflow.Jobs["release"].Steps {
+		if step.Run != "" {
+			run(step.Run)
+		}
+	}
+	log, err := os.ReadFile(signed)
+	require.NoError(t, err)
+	return strings.TrimSpace(string(log))
+}

@@ -1,0 +1,89 @@
+//go:build e2e
+
+package quickstart
+
+import (
+	"context"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/test/environment"
+)
+
+// patience is how long a command may take to print what the page says.
+const patience = 10 * time.Minute
+
+// Downloads is the URL of the release's files.
+const Downloads = "https://github.com/capk3s/capk3s/releases/download/" + version
+
+// User follows the documentation in a shell.
+type User struct {
+	// At is the management cluster that the user's kubeconfig selects.
+	At *environment.Management
+
+	// directory is where the commands run. prelude runs before each of them.
+	directory, prelude string
+}
+
+// NewUser returns a user who can download the release and has exported the variables, given as NAME=VALUE.
+func (r *Release) NewUser(t *testing.T, variables ...string) *User {
+	t.Helper()
+	u := &User{directory: t.TempDir()}
+	u.prelude = "cd " + u.directory + "; export PATH=$PWD:$PATH " + r.variables + " " + strings.Join(variables, " ") + "; exec 2>&1\n"
+	return u
+}
+
+// Install returns a function for [environment.ManagementOptions] that configures clusterctl, runs the first of the [Steps], and
+// installs the plugin.
+func (u *User) Install(t *testing.T) func(context.Context, *environment.Management) error {
+	return func(_ context.Context, at *environment.Management) error {
+		u.At = at
+		u.configure(t)
+		u.Do(t, Steps(t)[0])
+		u.Run(t, "curl -fsSL "+Downloads+"/clusterctl-k3s-linux-"+runtime.GOARCH+".tar.gz | tar -xz")
+		return nil
+	}
+}
+
+// configure writes clusterctl's configuration as its page has it. The test environment replaces cert-manager.
+func (u *User) configure(t *testing.T) {
+	t.Helper()
+	for _, block := range blocksOf(t, "clusterctl.md") {
+		if strings.HasPrefix(block[2], "providers:") {
+			u.Run(t, `mkdir -p $XDG_CONFIG_HOME/cluster-api; cat >$XDG_CONFIG_HOME/cluster-api/clusterctl.yaml <<'END'
+cert-manager: {externallyProvisioned: "true"}
+`+block[2]+"END\n")
+			return
+		}
+	}
+	require.Fail(t, "clusterctl.md has no configuration")
+}
+
+// Do runs a block of the page, and checks what it prints. A block that only reads is repeated until it prints that.
+func (u *User) Do(t *testing.T, s Step) {
+	t.Helper()
+	begun := time.Now()
+	output, err := u.try(t, s.Commands)
+	for looks.MatchString(s.Commands) && (err != nil || !s.printed(output)) && time.Since(begun) < patience {
+		time.Sleep(time.Second)
+		output, err = u.try(t, s.Commands)
+	}
+	t.Logf("after %s:\n%s\n%s", time.Since(begun).Round(time.Second), s.Commands, output)
+	require.NoError(t, err)
+	require.Truef(t, s.printed(output), "the page says that this prints\n%s", s.output)
+}
+
+// Run runs commands that must succeed.
+func (u *User) Run(t *testing.T, commands string) {
+	t.Helper()
+	output, err := u.try(t, commands)
+	require.NoErrorf(t, err, "%s\n%s", commands, output)
+}
+
+func (u *User) try(t *testing.T, commands string) (string, error) {
+	return u.At.Shell(t.Context(), u.prelude+commands)
+}
