@@ -11,6 +11,8 @@ IS_ONLINE := $(filter-out 0,$(ONLINE))
 DEBIAN_STAMP := $(CAPK3S_CACHE)/docker/stamp-$(firstword $(shell cksum $(BINARIES)/debian.sh))
 
 .PHONY: test-docker docker-deps docker-binaries
+# An ordinary user's PATH may lack the directories of iptables and ldconfig.
+test-docker: export override PATH := $(PATH):/usr/sbin:/sbin
 test-docker: export CAPK3S_ONLINE := $(IS_ONLINE)
 test-docker: $(if $(IS_ROOT),docker-deps docker-binaries) ## Run the quick start and more with the docker provider and systemd, as root (ONLINE=1 uses real K3s)
 	$(if $(IS_ROOT),,$(error $(NEEDS_ROOT)))
