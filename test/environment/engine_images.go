@@ -3,7 +3,6 @@ package environment
 import (
 	"context"
 	"crypto/tls"
-	"crypto/x509/pkix"
 	"embed"
 	"fmt"
 	"net"
@@ -117,13 +116,9 @@ func serveInstallScript() (address string, ca []byte, err error) {
 		return "", nil, err
 	}
 	gateway := Subnet.Addr().Next()
-	certificate, key, err := authority.issue(pkix.Name{CommonName: installScriptHost}, gateway.AsSlice())
+	pair, err := authority.servingPair(installScriptHost, gateway.AsSlice())
 	if err != nil {
 		return "", nil, err
-	}
-	pair, err := tls.X509KeyPair(certificate, key)
-	if err != nil {
-		return "", nil, fmt.Errorf("reading the certificate of %s: %w", installScriptHost, err)
 	}
 	address = net.JoinHostPort(gateway.String(), "443")
 	listener, err := tls.Listen("tcp", address, &tls.Config{Certificates: []tls.Certificate{pair}})

@@ -2,7 +2,6 @@ package environment
 
 import (
 	"crypto/tls"
-	"crypto/x509/pkix"
 	"fmt"
 	"net"
 	"net/http"
@@ -26,13 +25,9 @@ func (w *Env) ServeReleases(folder string) (variables string, err error) {
 	}
 	var certificates []tls.Certificate
 	for _, host := range releaseHosts {
-		certificate, key, err := ca.issue(pkix.Name{CommonName: host}, net.IPv4(127, 0, 0, 1))
+		pair, err := ca.servingPair(host, net.IPv4(127, 0, 0, 1))
 		if err != nil {
 			return "", err
-		}
-		pair, err := tls.X509KeyPair(certificate, key)
-		if err != nil {
-			return "", fmt.Errorf("reading the certificate of %s: %w", host, err)
 		}
 		certificates = append(certificates, pair)
 	}

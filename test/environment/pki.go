@@ -5,6 +5,7 @@ import (
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
+	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
@@ -76,6 +77,15 @@ func (a *authority) issue(subject pkix.Name, addresses ...net.IP) (certPEM, keyP
 		return nil, nil, fmt.Errorf("encoding the key of %s: %w", subject.CommonName, err)
 	}
 	return encode("CERTIFICATE", der), encode("EC PRIVATE KEY", keyDER), nil
+}
+
+// servingPair issues a certificate for a server in this process.
+func (a *authority) servingPair(host string, address net.IP) (tls.Certificate, error) {
+	certificate, key, err := a.issue(pkix.Name{CommonName: host}, address)
+	if err != nil {
+		return tls.Certificate{}, err
+	}
+	return tls.X509KeyPair(certificate, key)
 }
 
 func encode(kind string, der []byte) []byte {

@@ -68,10 +68,7 @@ func (w *Env) StartS3(ctx context.Context, port int, secure bool) (*S3, error) {
 			return err
 		},
 	}
-	if err := store.Start(); err != nil {
-		return nil, err
-	}
-	return store, store.AwaitReady(ctx)
+	return store, store.launch(ctx)
 }
 
 // SetKeys replaces the user at once; the old keys are refused from then on.
