@@ -67,7 +67,7 @@ func dropInFiles(dir string) ([]string, error) {
 	}
 	var files []string
 	for _, entry := range entries {
-		ext := filepath.Ext(entry.Name())
+		ext := strings.ToLower(filepath.Ext(entry.Name()))
 		if !entry.IsDir() && (ext == ".yaml" || ext == ".yml") {
 			files = append(files, filepath.Join(dir, entry.Name()))
 		}

@@ -32,16 +32,15 @@ var allowedPrefixes = []string{"kubelet.kubernetes.io", "node.kubernetes.io"}
 func parseLabels(values []string) (map[string]string, error) {
 	labels := map[string]string{}
 	var unknown []string
-	for _, item := range values {
-		for _, pair := range strings.Split(item, ",") {
-			if pair == "" {
-				continue
-			}
-			key, value, _ := strings.Cut(pair, "=")
-			labels[key] = value
-			if !kubeletMaySet(key) {
-				unknown = append(unknown, key)
-			}
+	for _, pair := range values {
+		key, value, _ := strings.Cut(pair, "=")
+		// K3s does not split an entry, and never gets past its attempts to patch the Node with such a value.
+		if strings.Contains(value, ",") {
+			return nil, fmt.Errorf("invalid value of node label %s: %q", key, value)
+		}
+		labels[key] = value
+		if !kubeletMaySet(key) {
+			unknown = append(unknown, key)
 		}
 	}
 	if len(unknown) > 0 {
@@ -68,26 +67,21 @@ func inNamespace(name, domain string) bool {
 	return name == domain || strings.HasSuffix(name, "."+domain)
 }
 
-// parseTaints reads `key=value:effect` taints.
+// parseTaints reads one `key=value:effect` taint from each entry, as ParseTaints of Kubernetes does for K3s.
 func parseTaints(values []string) ([]corev1.Taint, error) {
 	var taints []corev1.Taint
-	for _, item := range values {
-		for _, text := range strings.Split(item, ",") {
-			if text == "" {
-				continue
-			}
-			pair, effect, found := strings.Cut(text, ":")
-			key, value, _ := strings.Cut(pair, "=")
-			switch corev1.TaintEffect(effect) {
-			case corev1.TaintEffectNoSchedule, corev1.TaintEffectPreferNoSchedule, corev1.TaintEffectNoExecute:
-			default:
-				found = false
-			}
-			if !found || key == "" {
-				return nil, fmt.Errorf("invalid taint spec: %s", text)
-			}
-			taints = append(taints, corev1.Taint{Key: key, Value: value, Effect: corev1.TaintEffect(effect)})
+	for _, text := range values {
+		pair, effect, _ := strings.Cut(text, ":")
+		key, value, _ := strings.Cut(pair, "=")
+		taint := corev1.Taint{Key: key, Value: value, Effect: corev1.TaintEffect(effect)}
+		effects := []corev1.TaintEffect{corev1.TaintEffectNoSchedule, corev1.TaintEffectPreferNoSchedule, corev1.TaintEffectNoExecute}
+		if key == "" || !slices.Contains(effects, taint.Effect) {
+			return nil, fmt.Errorf("invalid taint spec: %s", text)
 		}
+		if slices.ContainsFunc(taints, func(other corev1.Taint) bool { return other.MatchTaint(&taint) }) {
+			return nil, fmt.Errorf("duplicated taints with the same key and effect: %s", text)
+		}
+		taints = append(taints, taint)
 	}
 	return taints, nil
 }

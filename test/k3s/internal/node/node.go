@@ -48,9 +48,10 @@ func NewSpec(cfg *config.Config, disableCCM bool) (*Spec, error) {
 		return nil, err
 	}
 	spec := &Spec{Name: cfg.NodeName, IPs: cfg.NodeIPs, Labels: labels, Taints: taints}
-	cloudProvider := ""
+	cloudProvider, kubeletIPs := "", 1
 	if !disableCCM {
-		cloudProvider = "external"
+		// Only with its cloud controller does K3s pass two addresses to the kubelet.
+		cloudProvider, kubeletIPs = "external", 2
 		spec.ExternalIPs = cfg.NodeExternalIPs
 	}
 	for _, arg := range cfg.KubeletArgs {
@@ -60,8 +61,11 @@ func NewSpec(cfg *config.Config, disableCCM bool) (*Spec, error) {
 			spec.ProviderID = value
 		case "cloud-provider":
 			cloudProvider = value
+		case "node-ip":
+			kubeletIPs = strings.Count(value, ",") + 1
 		}
 	}
+	spec.IPs = spec.IPs[:min(len(spec.IPs), kubeletIPs)]
 	if cloudProvider == "external" {
 		spec.Taints = append(spec.Taints, corev1.Taint{Key: UninitializedTaint, Value: "true", Effect: corev1.TaintEffectNoSchedule})
 	}

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"net"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -19,6 +20,7 @@ func TestParseLabels_RefusesWhatTheKubeletRefuses(t *testing.T) {
 		"sub.kubelet.kubernetes.io/x=y":       true,
 		"node-role.kubernetes.io/worker=true": false,
 		"kubernetes.io/x=y":                   false,
+		"a=b,c=d":                             false,
 		"k8s.io/x=y":                          false,
 		"x.k8s.io/y=z":                        false,
 	} {
@@ -28,15 +30,30 @@ func TestParseLabels_RefusesWhatTheKubeletRefuses(t *testing.T) {
 }
 
 func TestParseTaints(t *testing.T) {
-	taints, err := parseTaints([]string{"a=b:NoSchedule,c:NoExecute"})
+	taints, err := parseTaints([]string{"a=b:NoSchedule", "c:NoExecute"})
 	require.NoError(t, err)
 	assert.Equal(t, []corev1.Taint{
 		{Key: "a", Value: "b", Effect: corev1.TaintEffectNoSchedule}, {Key: "c", Effect: corev1.TaintEffectNoExecute},
 	}, taints)
-	for _, wrong := range []string{"a", "a=b", "a=b:Sometimes", ":NoSchedule"} {
+	for _, wrong := range []string{"a", "a=b", "a=b:Sometimes", ":NoSchedule", "a=b:NoSchedule,c:NoExecute"} {
 		_, err := parseTaints([]string{wrong})
 		assert.Error(t, err, wrong)
 	}
+	_, err = parseTaints([]string{"a=b:NoSchedule", "a=c:NoSchedule"})
+	assert.ErrorContains(t, err, "duplicated taints")
+}
+
+func TestNewSpec_DualStackWithoutCloudControllerNeedsTheKubeletFlag(t *testing.T) {
+	cfg := &config.Config{NodeName: "n", NodeIPs: []net.IP{net.ParseIP("10.0.0.1"), net.ParseIP("fd00::1")}}
+	addresses := func(disableCCM bool) []net.IP {
+		spec, err := NewSpec(cfg, disableCCM)
+		require.NoError(t, err)
+		return spec.IPs
+	}
+	assert.Len(t, addresses(false), 2)
+	assert.Len(t, addresses(true), 1)
+	cfg.KubeletArgs = []string{"node-ip=10.0.0.1,fd00::1"}
+	assert.Len(t, addresses(true), 2)
 }
 
 func TestNewSpec_CloudProvider(t *testing.T) {
