@@ -14,6 +14,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -35,6 +36,9 @@ type content struct {
 
 	// settings are those of K3s that come from Secrets.
 	settings k3s.Config
+
+	// dropIns has the content of the user's drop-in files that come from Secrets.
+	dropIns speccheck.DropIns
 }
 
 // readContent returns a [*refusal.Error] as long as a Secret is missing, or holds what can't be used. A worker gets nothing
@@ -43,7 +47,7 @@ func (r *Reconciler) readContent(ctx context.Context, config *bootstrapv1.KThree
 	reader := secretReader{r: r, namespace: config.Namespace, unlabelled: map[string]string{}}
 	// After a success, too: the content may still turn out to be of no use, and a machine pool needs each change.
 	defer reader.awaitChanges(config)
-	c := &content{settings: k3s.Config{}}
+	c := &content{settings: k3s.Config{}, dropIns: speccheck.DropIns{}}
 	steps := []func(context.Context, secretReader, *bootstrapv1.KThreesConfigSpec) error{c.addFiles, c.addRegistries}
 	if role != bootdata.Worker {
 		steps = append(steps, c.addDatastore, c.addDatastoreTLS, c.addS3)
@@ -75,6 +79,9 @@ func (c *content) addFiles(ctx context.Context, reader secretReader, spec *boots
 			return invalid(fmt.Errorf("files: they have more than %d MiB together: let a command download what is big", maxFilesSize>>20))
 		}
 		c.files = append(c.files, rendered)
+		if secret != nil && k3s.IsDropIn(file.Path) {
+			c.dropIns[file.ContentFrom.Secret] = secret
+		}
 	}
 	return nil
 }

@@ -136,7 +136,7 @@ func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
 		want   string
 	}{
 		"registries": {func(s *bootstrapv1.KThreesConfigSpec) {
-			s.AgentConfig.Registries.Content = "mirrors:\n  a: {endpoints: [hunter2]}\n"
+			s.AgentConfig.Registries.Content = "mirrors:\n  a: hunter2\n"
 		}, "spec.agentConfig.registries: line 2 isn't what K3s expects"},
 		"kubelet configuration": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.AgentConfig.KubeletConfiguration = apiextensionsv1.JSON{Raw: []byte(`{"kind":"Kubelet"}`)}

@@ -13,6 +13,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -87,13 +88,16 @@ func (in *inputs) machine(s *scope, role bootdata.Role) (bootdata.Machine, error
 	if err != nil {
 		return m, fmt.Errorf("making the token of a %s: %w", role, err)
 	}
+	spec, err := in.effectiveSpec(s)
+	if err != nil {
+		return m, err
+	}
 	if role == bootdata.Worker {
-		taint := clusterv1.NodeUninitializedTaint
-		m.Config, err = k3s.AgentConfig(k3s.Agent{Endpoint: endpoint, Token: full, Taints: []string{taint.Key + ":" + string(taint.Effect)}}, &s.config.Spec)
+		m.Config, err = k3s.AgentConfig(agentOf(s, full), spec)
 	} else {
 		m.Config, err = k3s.ServerConfig(k3s.Server{
 			Init: role == bootdata.FirstServer, Endpoint: endpoint, Token: full, AgentToken: in.token.Agent, Secret: in.content.settings,
-		}, &s.config.Spec)
+		}, spec)
 	}
 	if err != nil {
 		return m, invalid(err)
@@ -113,6 +117,20 @@ func (in *inputs) machine(s *scope, role bootdata.Role) (bootdata.Machine, error
 		}
 	}
 	return m, nil
+}
+
+// effectiveSpec returns the spec with the network that the server inherits and the content of drop-in files from Secrets.
+func (in *inputs) effectiveSpec(s *scope) (*bootstrapv1.KThreesConfigSpec, error) {
+	network, err := clusternetwork.OfConfig(s.config)
+	if err != nil {
+		return nil, refusal.New(bootstrapv1.InvalidConfigReason, "%v. Delete the Machine, so that it is replaced", err)
+	}
+	return clusternetwork.Apply(network, in.content.dropIns.Resolve(&s.config.Spec)), nil
+}
+
+func agentOf(s *scope, token string) k3s.Agent {
+	taint := clusterv1.NodeUninitializedTaint
+	return k3s.Agent{Endpoint: k3s.EndpointOf(s.cluster), Token: token, Taints: []string{taint.Key + ":" + string(taint.Effect)}}
 }
 
 // snapshotOf returns what a restored server starts from. K3s reads a bucket only with settings of the machine itself.

@@ -190,6 +190,7 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 		return err
 	}
 	setDataSecret(s.config, s.config.Name)
+	r.warnAboutSettings(s, in, role)
 	size := len(content[valueKey])
 	if warning := sizeWarning(size); warning != "" && !s.owner.onDocker() {
 		r.event(s.config, corev1.EventTypeWarning, "LargeBootstrapData", "%s", warning)

@@ -3,6 +3,7 @@ package rendered
 
 import (
 	"reflect"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 
@@ -12,9 +13,9 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Equal reports whether a server with that version of K3s gets the same from both specs. So it makes no difference
-// whether a field is absent, null, empty, or written out with its default. What comes from elsewhere, such as the token
-// or the content of a Secret, is taken to be the same.
+// Equal reports whether a server with that version of K3s gets the same from both specs. It makes no difference whether a
+// field is absent, null, empty, or written out with its default, or whether a setting is in a field, in extraConfig or in an
+// inline drop-in file. Values from elsewhere, such as the token or the content of a Secret, are assumed to be the same.
 func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 	if equality.Semantic.DeepEqual(a, b) {
 		return true
@@ -25,24 +26,39 @@ func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 		return false
 	}
 	second, err := render(b, version)
-	return err == nil && reflect.DeepEqual(first, second)
+	if err != nil {
+		return false
+	}
+	for path, file := range first.settingsFiles {
+		if other, found := second.settingsFiles[path]; found && (file.Owner != other.Owner || file.Permissions != other.Permissions) {
+			return false
+		}
+	}
+	first.settingsFiles, second.settingsFiles = nil, nil
+	return reflect.DeepEqual(first, second)
 }
 
-// Check returns an error if no server with that version of K3s can be made of the spec, and else the settings that K3s would
-// ignore because their names are wrong.
+// Check returns an error if the bootstrap data of a server with that version of K3s cannot be rendered from the spec.
+// Otherwise it returns the settings that K3s would ignore because their names are wrong.
 func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
 	if _, err := render(spec, version); err != nil {
 		return nil, err
 	}
 	config, err := k3s.ServerConfig(k3s.Server{}, spec)
 	_, ignored = config.WithoutIgnored(version)
-	return ignored, err
+	return append(ignored, bootdata.SkippedRegistryKeys([]byte(spec.AgentConfig.Registries.Content))...), err
 }
 
 // server is what a server that joins a cluster gets from a spec. The first one gets nothing else from it.
 type server struct {
 	plan    bootdata.Plan
 	secrets []bootstrapv1.SecretFileSource
+
+	// settings are what K3s reads, without its defaults and the keys that it ignores.
+	settings k3s.Config
+
+	// settingsFiles are the files that settings come from, by path. The plan does not have them.
+	settingsFiles map[string]bootdata.File
 
 	// How the plan is brought to the machine. Compression counts, since without it the machine may get nothing at all.
 	ignition         bool
@@ -79,9 +95,14 @@ func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error
 	if _, err := cloudconfig.Parse(spec.CloudConfig.AdditionalConfig); err != nil {
 		return nil, err
 	}
+	settings, dropIns := config.WithLeadingDropIns(spec)
+	settings, _ = settings.Canonical().WithoutDefaults().WithoutIgnored(version)
+	settingsFiles := withoutSettingsFiles(&plan, dropIns)
 	return &server{
 		plan:             plan,
-		secrets:          bootdata.SecretsOf(spec),
+		secrets:          secretsOf(*spec),
+		settings:         settings,
+		settingsFiles:    settingsFiles,
 		ignition:         spec.Format == bootstrapv1.Ignition,
 		additionalConfig: spec.Ignition.AdditionalConfig,
 		cloudConfig:      spec.CloudConfig,
@@ -89,10 +110,28 @@ func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error
 	}, nil
 }
 
-// dropDefaults drops what K3s, its install script, cloud-init and Ignition do anyway, and what K3s ignores. Bootstrap data keep
-// it, since it may mean something to another script or a later K3s.
+// withoutSettingsFiles removes config.yaml and the drop-in files at the given paths from a plan, and returns them by path.
+func withoutSettingsFiles(plan *bootdata.Plan, dropIns []string) map[string]bootdata.File {
+	removed := map[string]bootdata.File{}
+	plan.Files = slices.DeleteFunc(plan.Files, func(file bootdata.File) bool {
+		if file.Path != k3s.ConfigPath && !slices.Contains(dropIns, file.Path) {
+			return false
+		}
+		removed[file.Path] = file
+		return true
+	})
+	return removed
+}
+
+// secretsOf returns the spec's references to Secrets, regardless of how many inline files it has.
+func secretsOf(spec bootstrapv1.KThreesConfigSpec) []bootstrapv1.SecretFileSource {
+	spec.Files = slices.DeleteFunc(slices.Clone(spec.Files), func(file bootstrapv1.File) bool { return file.ContentFrom.Secret.Name == "" })
+	return bootdata.SecretsOf(&spec)
+}
+
+// dropDefaults drops what the install script, cloud-init and Ignition do anyway. Bootstrap data keeps it, because it may mean
+// something to a different script.
 func dropDefaults(m *bootdata.Machine) {
-	m.Config, _ = m.Config.WithoutDefaults().WithoutIgnored(m.Version)
 	dropDefault(&m.Install.ScriptURL, "https://get.k3s.io")
 	dropDefault(&m.Install.ArtifactURL, "https://github.com/k3s-io/k3s/releases/download")
 	if string(m.Kubelet) == "{}" {

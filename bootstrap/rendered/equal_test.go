@@ -43,6 +43,30 @@ func TestEqual_ComparesWhatMachinesGet(t *testing.T) {
 		{"the correction of a name", `{"serverConfig":{"disableComponents":["trafik"]}}`, `{"serverConfig":{"disableComponents":["traefik"]}}`, false},
 		{"a manifest of the user's that is disabled", `{}`, `{"serverConfig":{"disableComponents":["my-ingress"]}}`, false},
 
+		{"from a drop-in file to its field", withDropIn(`disable-network-policy: yes`, ``), `{"serverConfig":{"disableNetworkPolicy":true}}`, true},
+		{"from a drop-in file to extraConfig", withDropIn(`snapshotter: native`, ``), `{"agentConfig":{"extraConfig":{"snapshotter":"native"}}}`, true},
+		{"the removal of a drop-in file", withDropIn(`disable-network-policy: true`, ``), `{}`, false},
+		{"a comment and a skipped key in a drop-in file", withDropIn(`debug: true`, ``), withDropIn(`# why\ndebug: true\nturbo: 1`, ``), true},
+		{"the permissions of a drop-in file", withDropIn(`debug: true`, ``), withDropIn(`debug: true`, `,"permissions":"0600"`), false},
+		{"a drop-in file that cannot be parsed", withDropIn(`debug: [`, ``), withDropIn(`debug: [ `, ``), false},
+		{
+			"a list that a drop-in file appends to", withDropIn(`kubelet-arg+: [--max-pods=9, 'provider-id={{ v1.instance_id }}']`, ``),
+			`{"agentConfig":{"providerID":"{{ v1.instance_id }}","kubeletArgs":["max-pods=9"]}}`, true,
+		},
+		{"the data directory in a drop-in file", withDropIn(`data-dir: /data/`, ``), `{"agentConfig":{"dataDir":"/data"}}`, true},
+		{"flags with dashes, in another order", `{"agentConfig":{"kubeletArgs":["a=1","b"]}}`, `{"agentConfig":{"kubeletArgs":["--b=true","--a=1"]}}`, true},
+		{"a repeated flag in another order", `{"agentConfig":{"kubeletArgs":["a=1","a=2"]}}`, `{"agentConfig":{"kubeletArgs":["a=2","--a=1"]}}`, false},
+		{"labels in one entry", `{"agentConfig":{"nodeLabels":["a=b,c=d"]}}`, `{"agentConfig":{"nodeLabels":["c=d","a=b"]}}`, true},
+		{
+			"the default DNS address of a service range", `{"serverConfig":{"serviceCidr":["10.96.0.0/12"]}}`,
+			`{"serverConfig":{"serviceCidr":["10.96.0.0/12"],"clusterDNS":["10.96.0.10"]}}`, true,
+		},
+		{
+			"a setting that moves past a drop-in file from a Secret",
+			`{"files":[` + secretDropIn + `,{"path":"/etc/rancher/k3s/config.yaml.d/20.yaml","content":"debug: true"}]}`,
+			`{"files":[` + secretDropIn + `],"agentConfig":{"extraConfig":{"debug":true}}}`, false,
+		},
+
 		{"a correction of what can't be rendered", `{"agentConfig":{"dataDir":"a b"}}`, `{}`, false},
 		{"another mistake", `{"agentConfig":{"dataDir":"a b"}}`, `{"agentConfig":{"dataDir":"a  b"}}`, false},
 		{"the same mistake", `{"agentConfig":{"dataDir":"a b"}}`, `{"agentConfig":{"dataDir":"a b"},"files":[]}`, true},
@@ -59,6 +83,13 @@ func TestEqual_ComparesWhatMachinesGet(t *testing.T) {
 func TestCheck_FindsACloudConfigThatCantBeAdded(t *testing.T) {
 	_, err := Check(decode(t, `{"cloudConfig":{"additionalConfig":"runcmd: []"}}`), version)
 	require.ErrorContains(t, err, "runcmd is written by the operator")
+}
+
+const secretDropIn = `{"path":"/etc/rancher/k3s/config.yaml.d/10.yaml","contentFrom":{"secret":{"name":"s","key":"k"}}}`
+
+// withDropIn returns a spec with one drop-in file, which has more fields after its content.
+func withDropIn(content, more string) string {
+	return `{"files":[{"path":"/etc/rancher/k3s/config.yaml.d/20.yaml","content":"` + content + `"` + more + `}]}`
 }
 
 // withSecrets returns a spec that takes from Secrets what can be taken from there, with more fields of serverConfig.

@@ -132,7 +132,7 @@ var defaults = map[string]any{
 	"serverConfig.advertisePort":                     7443, // httpsListenPort
 	"serverConfig.clusterCidr":                       []any{"10.42.0.0/16"},
 	"serverConfig.serviceCidr":                       []any{"10.43.0.0/16"},
-	"serverConfig.clusterDNS":                        []any{"10.43.0.10"},
+	"serverConfig.clusterDNS":                        []any{"10.2.0.10"}, // in serviceCidr
 	"serverConfig.clusterDomain":                     "cluster.local",
 	"serverConfig.flannelBackend":                    "vxlan",
 	"serverConfig.egressSelectorMode":                "agent",

@@ -11,6 +11,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
@@ -148,6 +149,10 @@ func desiredConfig(s *scope, c *creation, name string) *bootstrapv1.KThreesConfi
 		}
 	case !c.first:
 		annotations = map[string]string{bootstrapv1.BootstrapRoleAnnotation: bootstrapv1.RoleJoin}
+	}
+	if network := clusternetwork.Annotation(s.network()); network != "" {
+		annotations = copyMap(annotations)
+		annotations[bootstrapv1.ClusterNetworkAnnotation] = network
 	}
 	return &bootstrapv1.KThreesConfig{
 		ObjectMeta: metav1.ObjectMeta{

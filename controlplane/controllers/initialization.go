@@ -81,7 +81,7 @@ func planInit(s *scope, p *plan) {
 	case state.Phase == initialization.NotStarted:
 		_, had := s.controlPlane.Annotations[controlplanev1.InitializedAnnotation]
 		p.record = &initialization.Record{
-			Time: metav1.NewTime(s.now.Truncate(time.Second)), Machine: machine.Name, Reinit: had,
+			Time: metav1.NewTime(s.now.Truncate(time.Second)), Machine: machine.Name, Reinit: had, Network: s.network(),
 			Certificates: fingerprintsWith(s.certificates, s.certificates.CAHash()),
 		}
 		if previous := s.record(); !previous.Restores() {

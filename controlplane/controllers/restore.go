@@ -148,7 +148,7 @@ func (p *plan) restoreTo(s *scope, restore initialization.Restore) {
 	p.record = &initialization.Record{
 		Time: restore.DecidedAt, Machine: machineName(s.cluster, s.controlPlane),
 		// A snapshot of the same cluster has it, too.
-		ClusterUID: s.record().ClusterUID,
+		ClusterUID: s.record().ClusterUID, Network: s.network(),
 		// A rotation goes on afterwards, also if the former servers come back instead.
 		Certificates: s.givenCAs(), FormerCAs: s.record().FormerCAs, Restore: &restore,
 	}

@@ -19,8 +19,10 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -39,6 +41,12 @@ type scope struct {
 	// configs and infraMachines are what the Machines refer to, by the Machine's name; a missing object is absent.
 	configs       map[string]*bootstrapv1.KThreesConfig
 	infraMachines map[string]*unstructured.Unstructured
+
+	// dropIns has the content of the K3s drop-in files that come from Secrets.
+	dropIns speccheck.DropIns
+
+	// datastoreChanged reports that the spec and the running servers disagree about using an external datastore.
+	datastoreChanged bool
 
 	// template is the template of the infrastructure machines; nil when it doesn't exist.
 	template *unstructured.Unstructured
@@ -98,6 +106,9 @@ func (r *Reconciler) readScope(ctx context.Context, cluster *clusterv1.Cluster, 
 			s.infraMachines[name] = infra
 		}
 		s.infraErr = errors.Join(s.infraErr, err)
+	}
+	if err := r.readDropIns(ctx, s); err != nil {
+		return nil, err
 	}
 	s.template, err = r.readInfraObject(ctx, controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef, controlPlane.Namespace)
 	s.infraErr = errors.Join(s.infraErr, err)
@@ -187,7 +198,8 @@ func sortedNames(machines collections.Machines) []string {
 	return slices.Sorted(maps.Keys(machines))
 }
 
-// embeddedEtcd reports whether the servers run etcd themselves.
+// embeddedEtcd reports whether the servers run etcd themselves. The CRD cannot refuse a change that is in a drop-in file, and
+// such a change must not switch off the protection of the running etcd.
 func (s *scope) embeddedEtcd() bool {
-	return !s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.HasDatastore()
+	return k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) == s.datastoreChanged
 }

@@ -19,6 +19,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -230,6 +231,9 @@ func TestDecide_ReplacesNoServerByOneThatCouldNotJoin(t *testing.T) {
 		"another network": {func(s *scope) {
 			s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.ClusterCidr = []string{"10.99.0.0/16"}
 		}, "serverConfig.clusterCidr"},
+		"a drop-in file": {func(s *scope) {
+			s.controlPlane.Spec.KThreesConfigSpec.Files = dropInFile("disable-network-policy: true")
+		}, "serverConfig.disableNetworkPolicy"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScope(3)
@@ -248,4 +252,47 @@ func TestDecide_ReplacesNoServerByOneThatCouldNotJoin(t *testing.T) {
 			assert.Nil(t, decide(s).remediate, "its replacement could not join")
 		})
 	}
+}
+
+func dropInFile(content string) []bootstrapv1.File {
+	return []bootstrapv1.File{{Path: k3s.DropInDir + "/20-mine.yaml", Content: content}}
+}
+
+func TestReadDropIns_KeepsProtectingEtcdWhenADropInNamesADatastore(t *testing.T) {
+	s := newScope(3)
+	for name := range s.machines {
+		s.configs[name] = &bootstrapv1.KThreesConfig{}
+	}
+	s.controlPlane.Spec.KThreesConfigSpec.Files = dropInFile("datastore-endpoint: postgres://db")
+	require.NoError(t, (&Reconciler{}).readDropIns(t.Context(), s))
+	assert.True(t, s.embeddedEtcd())
+	assert.Contains(t, specValidCondition(s, nil).Message, "serverConfig.datastore (datastore-endpoint) differs")
+	assert.Nil(t, decide(s).create)
+
+	for _, config := range s.configs {
+		config.Spec.Files = s.controlPlane.Spec.KThreesConfigSpec.Files
+	}
+	require.NoError(t, (&Reconciler{}).readDropIns(t.Context(), s))
+	assert.False(t, s.embeddedEtcd(), "the servers were created with the file")
+}
+
+func TestReconcile_ChecksDropInFilesFromSecretsBeforeItCreatesAMachine(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
+		cp.Spec.KThreesConfigSpec.AgentConfig.ProviderID = "{{ ds.meta_data.provider_id }}"
+		cp.Spec.KThreesConfigSpec.Files = dropInFile("")
+		cp.Spec.KThreesConfigSpec.Files[0].ContentFrom.Secret = bootstrapv1.SecretFileSource{Name: "mine", Key: "k"}
+	})
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "mine"}, StringData: map[string]string{"k": "a: [hunter2"}}
+	env.Create(t, secret)
+	f.run(t, 3)
+	assert.Empty(t, f.listMachines(t))
+	assert.Equal(t, "* files[0]: /etc/rancher/k3s/config.yaml.d/20-mine.yaml is not a YAML map of settings (line 1), so K3s does not start. Correct the file",
+		conditions.GetMessage(f.controlPlane, controlplanev1.SpecValidCondition))
+
+	secret.Data["k"] = []byte("kubelet-arg: [max-pods=200]")
+	require.NoError(t, env.Client.Update(t.Context(), secret))
+	f.run(t, 2)
+	assert.Len(t, f.listMachines(t), 1, "a warning blocks nothing")
+	assert.Contains(t, conditions.GetMessage(f.controlPlane, controlplanev1.SpecValidCondition), "K3s ignores provider-id from agentConfig.providerID")
 }

@@ -30,6 +30,7 @@ func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 	reportLastRemediation(s)
 	reportVersions(s)
 	reportLastSnapshot(s)
+	s.controlPlane.Status.InheritedNetwork = s.network()
 	r.reportInitialized(s, p)
 	r.recordSecretWarnings(s)
 	r.recordPreflightFailures(ctx, s, p)

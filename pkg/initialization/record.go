@@ -35,6 +35,10 @@ type Record struct {
 	// ClusterUID is that of the Namespace kube-system. A cluster that answers with another one has lost its data.
 	ClusterUID types.UID `json:"clusterUID,omitempty"`
 
+	// Network has the values of the Cluster's spec.clusterNetwork that the first server got. Later changes of the Cluster do
+	// not reach the servers. It is empty for clusters from before the operator used that field.
+	Network controlplanev1.InheritedNetwork `json:"network,omitzero"`
+
 	// Certificates are the fingerprints of the CAs' public keys, by the purpose of the CA, and the servers' CA hash.
 	Certificates map[string]string `json:"certificates,omitempty"`
 

@@ -35,8 +35,8 @@ type Server struct {
 	Secret Config
 }
 
-// ServerConfig returns the config.yaml of a server. Beyond what server and the user's spec say, it only switches
-// K3s' cloud controller off, unless the spec keeps it, and puts the endpoint's host among the names of the server's
+// ServerConfig returns the config.yaml of a server; [Config.WithDropIns] adds the rest of what K3s reads. It disables
+// K3s' cloud controller, unless the spec keeps it, and adds the endpoint's host to the names of the server's
 // certificate. An error tells the user which setting to change; it never quotes a value.
 func ServerConfig(server Server, spec *bootstrapv1.KThreesConfigSpec) (Config, error) {
 	// K3s' own cloud controller sets provider ids that no infrastructure provider knows.
@@ -52,9 +52,7 @@ func ServerConfig(server Server, spec *bootstrapv1.KThreesConfigSpec) (Config, e
 	if err := c.addExtra("serverConfig.extraConfig", spec.ServerConfig.ExtraConfig, fields, checkServerKey); err != nil {
 		return nil, err
 	}
-	if spec.Profile == bootstrapv1.ProfileCIS {
-		c.hardenServer()
-	}
+	c.complete(spec, true)
 
 	c.setList("tls-san", withElement(spec.ServerConfig.TLSSan, server.Endpoint.Host))
 	c.setString("token", server.Token)
@@ -92,11 +90,9 @@ func AgentConfig(agent Agent, spec *bootstrapv1.KThreesConfigSpec) (Config, erro
 	if err := c.addExtra("agentConfig.extraConfig", spec.AgentConfig.ExtraConfig, fields, checkKeyOfAgent); err != nil {
 		return nil, err
 	}
-	if spec.Profile == bootstrapv1.ProfileCIS {
-		c.hardenNode()
-	}
+	c.complete(spec, false)
 
-	taints := spec.AgentConfig.NodeTaints
+	taints := c.Strings("node-taint")
 	for _, taint := range agent.Taints {
 		taints = withElement(taints, taint)
 	}
@@ -104,6 +100,28 @@ func AgentConfig(agent Agent, spec *bootstrapv1.KThreesConfigSpec) (Config, erro
 	c.setString("token", agent.Token)
 	c.setString("server", agent.Endpoint.URL())
 	return c, nil
+}
+
+// complete adds what follows from the user's settings, those in drop-in files included.
+func (c Config) complete(spec *bootstrapv1.KThreesConfigSpec, server bool) {
+	// The API accepts several labels or taints in one entry, and K3s does not.
+	c.setList("node-label", splitEntries(c.Strings("node-label")))
+	c.setList("node-taint", withoutDuplicates(splitEntries(c.Strings("node-taint"))))
+	files := dropInsOf(spec)
+	c.adoptDropIns(files, server)
+	effective := c.merge(files)
+	if addresses := splitEntries(effective.Strings("node-ip")); len(addresses) == 2 && effective.needsKubeletNodeIP(server) {
+		c.addArgs(effective, "kubelet-arg", "node-ip="+strings.Join(addresses, ","))
+	}
+	if spec.Profile == bootstrapv1.ProfileCIS {
+		c.harden(effective, spec, server)
+	}
+}
+
+// needsKubeletNodeIP reports whether a dual-stack Node gets both addresses only from the kubelet's node-ip flag. K3s omits
+// that flag while its cloud controller is disabled. A worker cannot know the servers' setting, and K3s would pass the same value.
+func (c Config) needsKubeletNodeIP(server bool) bool {
+	return !slices.Contains(c.argValues("kubelet-arg", "cloud-provider"), "external") && (!server || c["disable-cloud-controller"] == true)
 }
 
 // DataDir returns the directory of K3s' state.

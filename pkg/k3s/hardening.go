@@ -1,9 +1,11 @@
 package k3s
 
 import (
+	"encoding/json"
 	"path"
 	"slices"
-	"strings"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
 // Files that a hardened server's settings name, below the data directory.
@@ -23,11 +25,24 @@ const strongCiphers = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WIT
 	"TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256," +
 	"TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305,TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305"
 
-// hardenServer adds what K3s' guide to the CIS benchmark asks of a server. What is set already stays.
-func (c Config) hardenServer() {
-	c.hardenNode()
-	c.fallback("secrets-encryption", true)
-	c.addArgs("kube-apiserver-arg",
+// harden adds the settings of K3s' guide to the CIS benchmark, except those that the user has set. effective has the user's
+// settings from all sources.
+func (c Config) harden(effective Config, spec *bootstrapv1.KThreesConfigSpec, server bool) {
+	c.fallback(effective, "protect-kernel-defaults", true)
+	// A flag would override the user's KubeletConfiguration. The bootstrap data reports one that cannot be decoded.
+	var kubelet map[string]json.RawMessage
+	_ = json.Unmarshal(spec.AgentConfig.KubeletConfiguration.Raw, &kubelet)
+	if kubelet["streamingConnectionIdleTimeout"] == nil {
+		c.addArgs(effective, "kubelet-arg", "streaming-connection-idle-timeout=5m")
+	}
+	if kubelet["tlsCipherSuites"] == nil {
+		c.addArgs(effective, "kubelet-arg", "tls-cipher-suites="+strongCiphers)
+	}
+	if !server {
+		return
+	}
+	c.fallback(effective, "secrets-encryption", true)
+	c.addArgs(effective, "kube-apiserver-arg",
 		"enable-admission-plugins=NodeRestriction,EventRateLimit",
 		"admission-control-config-file="+path.Join(c.DataDir(), AdmissionFile),
 		"audit-log-path="+path.Join(c.DataDir(), auditLogDir, "audit.log"),
@@ -36,27 +51,21 @@ func (c Config) hardenServer() {
 		"audit-log-maxbackup=10",
 		"audit-log-maxsize=100",
 		"service-account-extend-token-expiration=false")
-	c.addArgs("kube-controller-manager-arg", "terminated-pod-gc-threshold=100")
+	c.addArgs(effective, "kube-controller-manager-arg", "terminated-pod-gc-threshold=100")
 }
 
-// hardenNode adds what the guide asks of any node.
-func (c Config) hardenNode() {
-	c.fallback("protect-kernel-defaults", true)
-	c.addArgs("kubelet-arg", "streaming-connection-idle-timeout=5m", "tls-cipher-suites="+strongCiphers)
-}
-
-func (c Config) fallback(key string, value any) {
-	if _, set := c[key]; !set {
+// fallback sets a key that effective does not have.
+func (c Config) fallback(effective Config, key string, value bool) {
+	if _, set := effective[key]; !set {
 		c[key] = value
 	}
 }
 
-// addArgs adds flags, as name=value, unless the list has one of that name.
-func (c Config) addArgs(key string, flags ...string) {
+// addArgs appends the flags, given as name=value, that effective does not have.
+func (c Config) addArgs(effective Config, key string, flags ...string) {
 	list := slices.Clone(c.Strings(key))
 	for _, flag := range flags {
-		name, _, _ := strings.Cut(flag, "=")
-		if !slices.ContainsFunc(list, func(other string) bool { return other == name || strings.HasPrefix(other, name+"=") }) {
+		if len(effective.argValues(key, argName(flag))) == 0 {
 			list = append(list, flag)
 		}
 	}

@@ -30,11 +30,7 @@ func CheckSnapshotSettings(spec *bootstrapv1.KThreesConfigSpec) []string {
 	settings := SnapshotSettingsOf(spec, S3Credentials{})
 	var problems []string
 	add := func(name, problem string) {
-		key, _ := lookupKey(name)
-		if _, found := spec.ServerConfig.ExtraConfig[name]; found {
-			key.Owner = "serverConfig.extraConfig." + name
-		}
-		problems = append(problems, key.Owner+" "+problem)
+		problems = append(problems, sourceOf(spec, snapshotDropIns(spec), name)+" "+problem)
 	}
 	if problem := scheduleProblem(settings.Schedule); problem != "" && !settings.Disabled {
 		add("etcd-snapshot-schedule-cron", problem)

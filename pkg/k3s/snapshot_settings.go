@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"maps"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -28,8 +29,9 @@ type SnapshotSettings struct {
 	Bucket *SnapshotBucket
 }
 
-// SnapshotSettingsOf returns the snapshot settings that a server gets from the spec: the typed fields, extraConfig and K3s'
-// defaults. Pass the zero S3Credentials if you do not need to authenticate, for example to learn the bucket and folder.
+// SnapshotSettingsOf returns the snapshot settings that a server gets from the spec: the typed fields, extraConfig,
+// drop-in files and K3s' defaults. Pass the zero S3Credentials if you do not need to authenticate, for example to learn the
+// bucket and folder.
 //
 // It skips invalid entries of extraConfig, which [ServerConfig] reports, so that they cannot hide the bucket.
 func SnapshotSettingsOf(spec *bootstrapv1.KThreesConfigSpec, credentials S3Credentials) SnapshotSettings {
@@ -50,7 +52,21 @@ func snapshotConfig(spec *bootstrapv1.KThreesConfigSpec, credentials S3Credentia
 			_ = c.addExtra("", bootstrapv1.ExtraConfig{name: value}, c, checkServerKey)
 		}
 	}
-	return c
+	return c.merge(snapshotDropIns(spec))
+}
+
+// snapshotDropIns returns the drop-in files, or none unless the operator knows all their snapshot settings. A request to save a
+// snapshot replaces the server's S3 settings as a whole, so a part of them, such as a bucket without its keys, would fail.
+func snapshotDropIns(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
+	files := dropInsOf(spec)
+	computed := func(s dropInSetting) bool {
+		text, _ := s.value.(string)
+		return strings.HasPrefix(s.name, "etcd-") && hasExpression(text)
+	}
+	if commandsEditConfig(spec) || slices.ContainsFunc(files, func(d dropIn) bool { return d.opaque || slices.ContainsFunc(d.settings, computed) }) {
+		return nil
+	}
+	return files
 }
 
 func (c Config) snapshotSettings() SnapshotSettings {

@@ -14,6 +14,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -35,10 +36,18 @@ func Reasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now ti
 	if !infrastructureMatches(spec, server.Infrastructure) {
 		reasons = append(reasons, spec.MachineTemplate.Spec.InfrastructureRef.Kind+" is not up-to-date")
 	}
-	if config := server.Config; config != nil && !rendered.Equal(&config.Spec, &spec.KThreesConfigSpec, spec.Version) {
+	if config := server.Config; config != nil && !configMatches(spec, config) {
 		reasons = append(reasons, "KThreesConfig is not up-to-date")
 	}
 	return append(reasons, dueReasons(spec, server.Machine, now)...)
+}
+
+// configMatches compares the effective configurations. A field that repeats the value that the server inherited from the
+// Cluster is no difference.
+func configMatches(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstrapv1.KThreesConfig) bool {
+	// An unreadable annotation inherits nothing, on both sides.
+	network, _ := clusternetwork.OfConfig(config)
+	return rendered.Equal(clusternetwork.Apply(network, &config.Spec), clusternetwork.Apply(network, &spec.KThreesConfigSpec), spec.Version)
 }
 
 // dueReasons says why a Machine that matches the spec is to be replaced all the same.

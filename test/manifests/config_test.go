@@ -93,14 +93,26 @@ var configCases = []configCase{
 		refusal{"serverConfig.serviceCidr", "different IP families"},
 	},
 	{"one family and two", cidrs([]string{"10.1.0.0/16", "fd00:1::/56"}, []string{"10.2.0.0/16"}), refusal{"serverConfig", "same IP families"}},
-	{"two families and a default", cidrs([]string{"10.1.0.0/16", "fd00:1::/56"}, nil), refusal{"serverConfig", "same IP families"}},
 	{
 		"two families in another order", cidrs([]string{"10.1.0.0/16", "fd00:1::/56"}, []string{"fd00:2::/112", "10.2.0.0/16"}),
 		refusal{"serverConfig", "same IP families"},
 	},
 	{"services within pods", cidrs([]string{"10.0.0.0/8"}, []string{"10.2.0.0/16"}), refusal{"serverConfig", "must not overlap"}},
-	{"pods over the default of services", cidrs([]string{"10.43.0.0/17"}, nil), refusal{"serverConfig", "must not overlap"}},
-	{"services over the default of pods", cidrs(nil, []string{"10.42.1.0/24"}), refusal{"serverConfig", "must not overlap"}},
+	// The other range may come from the Cluster or a drop-in file, so the condition SpecValid decides these.
+	{"two families and no services", cidrs([]string{"10.1.0.0/16", "fd00:1::/56"}, nil), refusal{}},
+	{"pods over the default of services", cidrs([]string{"10.43.0.0/17"}, nil), refusal{}},
+	{"services over the default of pods", cidrs(nil, []string{"10.42.1.0/24"}), refusal{}},
+	{"DNS outside of the default of services", dns(nil, "10.96.0.10"), refusal{}},
+
+	{"node ports from 0", server(func(s *bootstrapv1.ServerConfig) { s.ServiceNodePortRange = "0-32767" }), refusal{}},
+	{"node ports with an offset", server(func(s *bootstrapv1.ServerConfig) { s.ServiceNodePortRange = "30000+100" }), refusal{}},
+	{
+		"node ports with a colon", server(func(s *bootstrapv1.ServerConfig) { s.ServiceNodePortRange = "1:2" }),
+		refusal{"serverConfig.serviceNodePortRange", "must be a range of ports, for example 30000-32767"},
+	},
+	{"DNS of the user's outside of services", server(func(s *bootstrapv1.ServerConfig) {
+		s.ServiceCidr, s.ClusterDNS, s.DisableComponents = []string{"10.2.0.0/16"}, []string{"169.254.20.10"}, []string{"coredns"}
+	}), refusal{}},
 
 	{"DNS within services", dns([]string{"10.2.0.0/16"}, "10.2.0.10"), refusal{}},
 	{"DNS within the default of services", dns(nil, "10.43.0.53"), refusal{}},

@@ -5,9 +5,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/yaml"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
 // criticalCases are the settings that K3s compares when a server joins, with their default and another value.
@@ -171,4 +174,64 @@ func TestControlPlane_OtherSettingsMayChange(t *testing.T) {
 	obj.Spec.KThreesConfigSpec.ServerConfig.DisableComponents = []string{"traefik"}
 	obj.Spec.KThreesConfigSpec.ServerConfig.DisableKubeProxy = ptr.To(true)
 	require.NoError(t, env.Client.Update(context.Background(), obj))
+}
+
+// The API server cannot parse a drop-in file or read the Cluster, so it accepts what they may make valid.
+func TestControlPlane_AcceptsChangesThatOnlyTheControllerCanJudge(t *testing.T) {
+	t.Parallel()
+	namespace := env.Namespace(t)
+	dropIn := func(content string) string {
+		return `{files: [{path: /etc/rancher/k3s/config.yaml.d/20-a.yaml, content: "` + content + `"}]}`
+	}
+	const noPolicy, pods, datastore = `{serverConfig: {disableNetworkPolicy: true}}`, `{serverConfig: {clusterCidr: [10.244.0.0/16]}}`,
+		`{serverConfig: {datastore: {endpoint: "postgres://db"}}}`
+	inherited := controlplanev1.KThreesControlPlaneStatus{InheritedNetwork: controlplanev1.InheritedNetwork{
+		ClusterCidr: []string{"10.244.0.0/16"}, ServiceCidr: []string{"10.96.0.0/12"},
+	}}
+	reported := func(reason string) controlplanev1.KThreesControlPlaneStatus {
+		return controlplanev1.KThreesControlPlaneStatus{Conditions: []metav1.Condition{{
+			Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionFalse, Reason: reason, LastTransitionTime: metav1.Now(),
+		}}}
+	}
+	for name, c := range map[string]struct {
+		from, to string
+		replicas int32
+		status   controlplanev1.KThreesControlPlaneStatus
+		want     refusal
+	}{
+		"from a drop-in file to the field": {from: dropIn("disable-network-policy: true"), to: noPolicy},
+		"from the field to a drop-in file": {from: noPolicy, to: dropIn("disable-network-policy: true")},
+		"beside another file":              {from: `{files: [{path: /etc/a}]}`, to: noPolicy, want: criticalRefusal("disableNetworkPolicy")},
+		"correction of an invalid spec":    {from: `{}`, to: noPolicy, status: reported(controlplanev1.SpecInvalidReason)},
+		"change of a spec with a warning": {
+			from: `{}`, to: noPolicy, status: reported(controlplanev1.SettingsIgnoredReason), want: criticalRefusal("disableNetworkPolicy"),
+		},
+		"inherited range written out": {from: `{}`, to: pods, status: inherited},
+		"inherited range left out":    {from: pods, to: `{}`, status: inherited},
+		"default range instead of the inherited one": {
+			from: `{}`, to: `{serverConfig: {clusterCidr: [10.42.0.0/16]}}`, status: inherited, want: criticalRefusal("clusterCidr"),
+		},
+		"DNS of an inherited range written out": {from: `{}`, to: `{serverConfig: {clusterDNS: [10.96.0.10]}}`, status: inherited},
+		"DNS of an own range written out": {
+			from: `{serverConfig: {serviceCidr: [10.96.0.0/12]}}`, to: `{serverConfig: {serviceCidr: [10.96.0.0/12], clusterDNS: [10.96.0.10]}}`,
+		},
+		"DNS of an inherited range changed": {
+			from: `{serverConfig: {clusterDNS: [10.96.0.10]}}`, to: `{serverConfig: {clusterDNS: [10.96.0.53]}}`, status: inherited,
+			want: criticalRefusal("clusterDNS"),
+		},
+		"datastore from a drop-in file to the field": {from: dropIn("datastore-endpoint: postgres://db"), to: datastore, replicas: 2},
+		"datastore beside another drop-in file":      {from: dropIn("debug: true"), to: datastore, want: refusal{"spec", "can't move between"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			obj := controlPlane(namespace)
+			obj.Spec.Replicas = ptr.To(max(1, c.replicas))
+			require.NoError(t, yaml.UnmarshalStrict([]byte(c.from), &obj.Spec.KThreesConfigSpec))
+			require.NoError(t, env.Client.Create(t.Context(), obj))
+			obj.Status = c.status
+			require.NoError(t, env.Client.Status().Update(t.Context(), obj))
+			obj.Spec.KThreesConfigSpec = bootstrapv1.KThreesConfigSpec{}
+			require.NoError(t, yaml.UnmarshalStrict([]byte(c.to), &obj.Spec.KThreesConfigSpec))
+			requireRefusal(t, c.want, env.Client.Update(t.Context(), obj))
+		})
+	}
 }

@@ -38,8 +38,12 @@ var badInputs = []badInput{
 		invalidConfig, "holds keys of a cluster",
 		input{spec: `files: [{path: /a, contentFrom: {secret: {name: example-token, key: value}}}]`},
 	}}},
-	{"YAML of `registries` that is malformed, or that K3s would skip", []mistake{{
+	{"YAML of `registries` that K3s cannot read", []mistake{{
 		invalidConfig, "spec.agentConfig.registries: line 2 isn't what K3s expects",
+		input{spec: `agentConfig: {registries: {content: "mirrors:\n  a: b"}}`},
+	}}},
+	{"a key in `registries` that K3s skips", []mistake{{
+		settingsIgnored, "line 2 has an unknown or repeated key, which K3s skips",
 		input{spec: `agentConfig: {registries: {content: "mirrors:\n  a: {endpoints: [b]}"}}`},
 	}}},
 	{"`privateRegistry` is a path where no file can be written", []mistake{{

@@ -29,6 +29,10 @@ const ConversionAnnotation = "cluster.x-k8s.io/k3s-conversion"
 // serverConfig.etcdSnapshots.s3, or the absolute path of a file on the machine.
 const RestoreSnapshotAnnotation = "bootstrap.cluster.x-k8s.io/k3s-restore-snapshot"
 
+// ClusterNetworkAnnotation on a server's KThreesConfig holds, as JSON, the values that Cluster.spec.clusterNetwork had when the
+// cluster was created. They apply where the spec and its drop-in files set none. The control plane controller writes it.
+const ClusterNetworkAnnotation = "bootstrap.cluster.x-k8s.io/k3s-cluster-network"
+
 // DataSecretLabel marks the Secrets with bootstrap data, so that the bootstrap provider knows them without their owner
 // reference.
 const DataSecretLabel = "bootstrap.cluster.x-k8s.io/k3s-data"

@@ -10,9 +10,9 @@ type ExtraConfig map[string]apiextensionsv1.JSON
 
 // ServerConfig configures the K3s server. A field's comment names the key of K3s' config.yaml. Immutable fields may
 // be set to K3s' default when they were absent, and the other way round.
-// +kubebuilder:validation:XValidation:rule="!((!has(self.clusterCidr) || self.clusterCidr.all(c, isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c)))) || (has(self.clusterCidr) && has(self.serviceCidr) ? self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family()) : (!has(self.clusterCidr) || self.clusterCidr.size() < 2) && (!has(self.serviceCidr) || self.serviceCidr.size() < 2))",message="clusterCidr and serviceCidr must have the same IP families in the same order: set both for dual-stack"
-// +kubebuilder:validation:XValidation:rule="!((!has(self.clusterCidr) || self.clusterCidr.all(c, isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c)))) || !(has(self.clusterCidr) ? self.clusterCidr : ['10.42.0.0/16']).exists(p, (has(self.serviceCidr) ? self.serviceCidr : ['10.43.0.0/16']).exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))",message="clusterCidr and serviceCidr must not overlap; their defaults are 10.42.0.0/16 and 10.43.0.0/16"
-// +kubebuilder:validation:XValidation:rule="!has(self.clusterDNS) || !self.clusterDNS.all(a, isIP(a)) || !(!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c))) || self.clusterDNS.all(a, (has(self.serviceCidr) ? self.serviceCidr : ['10.43.0.0/16', 'fd00:43::/112']).exists(c, cidr(c).containsIP(a)))",message="clusterDNS must be within serviceCidr, whose default is 10.43.0.0/16"
+// +kubebuilder:validation:XValidation:rule="!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())",message="clusterCidr and serviceCidr must have the same IP families in the same order: set both for dual-stack"
+// +kubebuilder:validation:XValidation:rule="!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p, self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))",message="clusterCidr and serviceCidr must not overlap"
+// +kubebuilder:validation:XValidation:rule="!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a, isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents) && self.disableComponents.exists(d, d.contains('coredns')) || self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))",message="clusterDNS must be within serviceCidr, unless disableComponents has coredns"
 // +kubebuilder:validation:XValidation:rule="!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots) || has(self.etcdExposeMetrics))",message="etcdArgs, etcdSnapshots and etcdExposeMetrics are about the embedded etcd: remove them, or datastore"
 type ServerConfig struct {
 	// kubeAPIServerArg are flags of kube-apiserver as name=value (kube-apiserver-arg).
@@ -79,8 +79,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:Maximum=65535
 	AdvertisePort int32 `json:"advertisePort,omitempty"`
 
-	// clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to 10.42.0.0/16:
-	// spec.clusterNetwork of the Cluster isn't used.
+	// clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to the Cluster's
+	// spec.clusterNetwork.pods at the time of its creation, or else to 10.42.0.0/16.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -90,8 +90,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",message="two entries must be of different IP families: one of IPv4 and one of IPv6"
 	ClusterCidr []string `json:"clusterCidr,omitempty"`
 
-	// serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to 10.43.0.0/16:
-	// spec.clusterNetwork of the Cluster isn't used.
+	// serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
+	// spec.clusterNetwork.services at the time of its creation, or else to 10.43.0.0/16.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -101,7 +101,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",message="two entries must be of different IP families: one of IPv4 and one of IPv6"
 	ServiceCidr []string `json:"serviceCidr,omitempty"`
 
-	// clusterDNS are the addresses of the DNS Service, within serviceCidr (cluster-dns). Immutable.
+	// clusterDNS are the addresses of the DNS Service, within serviceCidr (cluster-dns). Immutable. Defaults to the tenth
+	// address of each serviceCidr.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -110,7 +111,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a))",message="each entry must be an IP address, for example 10.43.0.10"
 	ClusterDNS []string `json:"clusterDNS,omitempty"`
 
-	// clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to cluster.local.
+	// clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the Cluster's
+	// spec.clusterNetwork.serviceDomain at the time of its creation, or else to cluster.local.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -183,12 +185,12 @@ type ServerConfig struct {
 	// +kubebuilder:validation:MaxLength=512
 	SystemDefaultRegistry string `json:"systemDefaultRegistry,omitempty"`
 
-	// serviceNodePortRange are the ports of Services of type NodePort (service-node-port-range). Defaults to
-	// 30000-32767.
+	// serviceNodePortRange are the ports of Services of type NodePort (service-node-port-range), as FIRST-LAST, as
+	// FIRST+OFFSET or as one port. Defaults to 30000-32767.
 	// +optional
-	// +kubebuilder:validation:MinLength=3
+	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=11
-	// +kubebuilder:validation:Pattern=`^[1-9][0-9]{0,4}-[1-9][0-9]{0,4}$`
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9]{1,5}([-+][0-9]{1,5})?$')",message="must be a range of ports, for example 30000-32767"
 	ServiceNodePortRange string `json:"serviceNodePortRange,omitempty"`
 
 	// writeKubeconfigMode is the mode of the kubeconfig on the machine (write-kubeconfig-mode). Defaults to "0600".
@@ -268,7 +270,7 @@ type AgentConfig struct {
 	DataDir string `json:"dataDir,omitempty"`
 
 	// nodeIPs are the addresses of the Node, one per IP family (node-ip). An expression over the instance data, such
-	// as {{ ds.meta_data.local_ipv4 }}, is rendered on the machine.
+	// as {{ ds.meta_data.local_ipv4 }}, is rendered on the machine. A dual-stack cluster without a cloud controller needs both.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -278,7 +280,8 @@ type AgentConfig struct {
 	NodeIPs []string `json:"nodeIPs,omitempty"`
 
 	// nodeExternalIPs are the addresses at which the Node is reached from outside, one per IP family
-	// (node-external-ip).
+	// (node-external-ip). The first one becomes a server's advertised address, unless advertiseAddress is set. The Node lists
+	// them only if K3s' cloud controller is enabled.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1

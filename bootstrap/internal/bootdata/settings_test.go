@@ -32,12 +32,10 @@ func TestPlan_RegistriesFile_NeedsAPlaceOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestPlan_RegistriesFile_RefusesWhatK3sWouldSkip(t *testing.T) {
+func TestPlan_RegistriesFile_RefusesWhatK3sCannotRead(t *testing.T) {
 	for name, tt := range map[string]struct{ content, want string }{
-		"not YAML":      {"mirrors:\n  a: [hunter2\n", "line"},
-		"typo":          {"mirrors:\n  a:\n    endpoints: [hunter2]\n", "line 3 isn't what K3s expects"},
-		"another form":  {"mirrors:\n  a: hunter2\n", "line 2 isn't what K3s expects"},
-		"another level": {"mirror.example.com:\n  auth: {password: hunter2}\n", "line 1 isn't what K3s expects"},
+		"not YAML":     {"mirrors:\n  a: [hunter2\n", "line"},
+		"another form": {"mirrors:\n  a: hunter2\n", "line 2 isn't what K3s expects"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := registriesFile(k3s.Config{}, []byte(tt.content))
@@ -45,6 +43,23 @@ func TestPlan_RegistriesFile_RefusesWhatK3sWouldSkip(t *testing.T) {
 			require.NotContains(t, err.Error(), "hunter2")
 		})
 	}
+}
+
+func TestPlan_RegistriesFile_WarnsAboutKeysThatK3sSkips(t *testing.T) {
+	for content, line := range map[string]string{
+		"mirrors:\n  a:\n    endpoints: [hunter2]\n":                 "line 3",
+		"mirror.example.com:\n  auth: {password: hunter2}\n":         "line 1",
+		"configs:\n  a:\n    tls: {}\n    endpoint: [hunter2]\n":     "line 4",
+		"mirrors:\n  a: {endpoint: [b]}\n  a: {endpoint: [hunter2]}": "line 3",
+	} {
+		_, err := registriesFile(k3s.Config{}, []byte(content))
+		require.NoError(t, err)
+		warnings := SkippedRegistryKeys([]byte(content))
+		require.Len(t, warnings, 1)
+		require.Contains(t, warnings[0], line+" has an unknown or repeated key")
+		require.NotContains(t, warnings[0], "hunter2")
+	}
+	require.Empty(t, SkippedRegistryKeys([]byte("auths: {a: {username: u}}\nconfigs: {a: {tls: {insecure_skip_verify: yes}}}")))
 }
 
 func TestKubeletFile(t *testing.T) {

@@ -2337,9 +2337,11 @@ spec:
                         != cidr(self[1]).ip().family()
                   serviceNodePortRange:
                     maxLength: 11
-                    minLength: 3
-                    pattern: ^[1-9][0-9]{0,4}-[1-9][0-9]{0,4}$
+                    minLength: 1
                     type: string
+                    x-kubernetes-validations:
+                    - message: must be a range of ports, for example 30000-32767
+                      rule: self.matches('^[0-9]{1,5}([-+][0-9]{1,5})?$')
                   supervisorMetrics:
                     type: boolean
                   systemDefaultRegistry:
@@ -2363,25 +2365,19 @@ spec:
                 x-kubernetes-validations:
                 - message: 'clusterCidr and serviceCidr must have the same IP families
                     in the same order: set both for dual-stack'
-                  rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c, isCIDR(c)))
-                    && (!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c))))
-                    || (has(self.clusterCidr) && has(self.serviceCidr) ? self.clusterCidr.map(c,
-                    cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())
-                    : (!has(self.clusterCidr) || self.clusterCidr.size() < 2) && (!has(self.serviceCidr)
-                    || self.serviceCidr.size() < 2))'
-                - message: clusterCidr and serviceCidr must not overlap; their defaults
-                    are 10.42.0.0/16 and 10.43.0.0/16
-                  rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c, isCIDR(c)))
-                    && (!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c))))
-                    || !(has(self.clusterCidr) ? self.clusterCidr : [''10.42.0.0/16'']).exists(p,
-                    (has(self.serviceCidr) ? self.serviceCidr : [''10.43.0.0/16'']).exists(s,
-                    cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
-                - message: clusterDNS must be within serviceCidr, whose default is
-                    10.43.0.0/16
-                  rule: '!has(self.clusterDNS) || !self.clusterDNS.all(a, isIP(a))
-                    || !(!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c)))
-                    || self.clusterDNS.all(a, (has(self.serviceCidr) ? self.serviceCidr
-                    : [''10.43.0.0/16'', ''fd00:43::/112'']).exists(c, cidr(c).containsIP(a)))'
+                  rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
+                    isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c,
+                    cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())'
+                - message: clusterCidr and serviceCidr must not overlap
+                  rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
+                    isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p,
+                    self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
+                - message: clusterDNS must be within serviceCidr, unless disableComponents
+                    has coredns
+                  rule: '!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a,
+                    isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents)
+                    && self.disableComponents.exists(d, d.contains(''coredns'')) ||
+                    self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))'
                 - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics are about
                     the embedded etcd: remove them, or datastore'
                   rule: '!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots)
@@ -3274,7 +3270,8 @@ spec:
                   nodeExternalIPs:
                     description: |-
                       nodeExternalIPs are the addresses at which the Node is reached from outside, one per IP family
-                      (node-external-ip).
+                      (node-external-ip). The first one becomes a server's advertised address, unless advertiseAddress is set. The Node lists
+                      them only if K3s' cloud controller is enabled.
                     items:
                       maxLength: 253
                       type: string
@@ -3290,7 +3287,7 @@ spec:
                   nodeIPs:
                     description: |-
                       nodeIPs are the addresses of the Node, one per IP family (node-ip). An expression over the instance data, such
-                      as {{ ds.meta_data.local_ipv4 }}, is rendered on the machine.
+                      as {{ ds.meta_data.local_ipv4 }}, is rendered on the machine. A dual-stack cluster without a cloud controller needs both.
                     items:
                       maxLength: 253
                       type: string
@@ -3754,8 +3751,8 @@ spec:
                       rule: isIP(self) || self.contains('{{')
                   clusterCidr:
                     description: |-
-                      clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to 10.42.0.0/16:
-                      spec.clusterNetwork of the Cluster isn't used.
+                      clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to the Cluster's
+                      spec.clusterNetwork.pods at the time of its creation, or else to 10.42.0.0/16.
                     items:
                       maxLength: 49
                       type: string
@@ -3771,8 +3768,9 @@ spec:
                       rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
                         != cidr(self[1]).ip().family()
                   clusterDNS:
-                    description: clusterDNS are the addresses of the DNS Service,
-                      within serviceCidr (cluster-dns). Immutable.
+                    description: |-
+                      clusterDNS are the addresses of the DNS Service, within serviceCidr (cluster-dns). Immutable. Defaults to the tenth
+                      address of each serviceCidr.
                     items:
                       maxLength: 45
                       type: string
@@ -3784,8 +3782,9 @@ spec:
                     - message: each entry must be an IP address, for example 10.43.0.10
                       rule: self.all(a, isIP(a))
                   clusterDomain:
-                    description: clusterDomain is the DNS domain of the cluster (cluster-domain).
-                      Immutable. Defaults to cluster.local.
+                    description: |-
+                      clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the Cluster's
+                      spec.clusterNetwork.serviceDomain at the time of its creation, or else to cluster.local.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -4456,8 +4455,8 @@ spec:
                     type: string
                   serviceCidr:
                     description: |-
-                      serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to 10.43.0.0/16:
-                      spec.clusterNetwork of the Cluster isn't used.
+                      serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
+                      spec.clusterNetwork.services at the time of its creation, or else to 10.43.0.0/16.
                     items:
                       maxLength: 49
                       type: string
@@ -4474,12 +4473,14 @@ spec:
                         != cidr(self[1]).ip().family()
                   serviceNodePortRange:
                     description: |-
-                      serviceNodePortRange are the ports of Services of type NodePort (service-node-port-range). Defaults to
-                      30000-32767.
+                      serviceNodePortRange are the ports of Services of type NodePort (service-node-port-range), as FIRST-LAST, as
+                      FIRST+OFFSET or as one port. Defaults to 30000-32767.
                     maxLength: 11
-                    minLength: 3
-                    pattern: ^[1-9][0-9]{0,4}-[1-9][0-9]{0,4}$
+                    minLength: 1
                     type: string
+                    x-kubernetes-validations:
+                    - message: must be a range of ports, for example 30000-32767
+                      rule: self.matches('^[0-9]{1,5}([-+][0-9]{1,5})?$')
                   supervisorMetrics:
                     description: supervisorMetrics serves K3s' own metrics (supervisor-metrics).
                       Immutable.
@@ -4512,25 +4513,19 @@ spec:
                 x-kubernetes-validations:
                 - message: 'clusterCidr and serviceCidr must have the same IP families
                     in the same order: set both for dual-stack'
-                  rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c, isCIDR(c)))
-                    && (!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c))))
-                    || (has(self.clusterCidr) && has(self.serviceCidr) ? self.clusterCidr.map(c,
-                    cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())
-                    : (!has(self.clusterCidr) || self.clusterCidr.size() < 2) && (!has(self.serviceCidr)
-                    || self.serviceCidr.size() < 2))'
-                - message: clusterCidr and serviceCidr must not overlap; their defaults
-                    are 10.42.0.0/16 and 10.43.0.0/16
-                  rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c, isCIDR(c)))
-                    && (!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c))))
-                    || !(has(self.clusterCidr) ? self.clusterCidr : [''10.42.0.0/16'']).exists(p,
-                    (has(self.serviceCidr) ? self.serviceCidr : [''10.43.0.0/16'']).exists(s,
-                    cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
-                - message: clusterDNS must be within serviceCidr, whose default is
-                    10.43.0.0/16
-                  rule: '!has(self.clusterDNS) || !self.clusterDNS.all(a, isIP(a))
-                    || !(!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c)))
-                    || self.clusterDNS.all(a, (has(self.serviceCidr) ? self.serviceCidr
-                    : [''10.43.0.0/16'', ''fd00:43::/112'']).exists(c, cidr(c).containsIP(a)))'
+                  rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
+                    isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c,
+                    cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())'
+                - message: clusterCidr and serviceCidr must not overlap
+                  rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
+                    isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p,
+                    self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
+                - message: clusterDNS must be within serviceCidr, unless disableComponents
+                    has coredns
+                  rule: '!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a,
+                    isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents)
+                    && self.disableComponents.exists(d, d.contains(''coredns'')) ||
+                    self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))'
                 - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics are about
                     the embedded etcd: remove them, or datastore'
                   rule: '!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots)

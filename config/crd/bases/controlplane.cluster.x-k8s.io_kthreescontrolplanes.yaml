@@ -2710,9 +2710,11 @@ spec:
                             != cidr(self[1]).ip().family()
                       serviceNodePortRange:
                         maxLength: 11
-                        minLength: 3
-                        pattern: ^[1-9][0-9]{0,4}-[1-9][0-9]{0,4}$
+                        minLength: 1
                         type: string
+                        x-kubernetes-validations:
+                        - message: must be a range of ports, for example 30000-32767
+                          rule: self.matches('^[0-9]{1,5}([-+][0-9]{1,5})?$')
                       supervisorMetrics:
                         type: boolean
                       systemDefaultRegistry:
@@ -2736,27 +2738,19 @@ spec:
                     x-kubernetes-validations:
                     - message: 'clusterCidr and serviceCidr must have the same IP
                         families in the same order: set both for dual-stack'
-                      rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c,
-                        isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c,
-                        isCIDR(c)))) || (has(self.clusterCidr) && has(self.serviceCidr)
-                        ? self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c,
-                        cidr(c).ip().family()) : (!has(self.clusterCidr) || self.clusterCidr.size()
-                        < 2) && (!has(self.serviceCidr) || self.serviceCidr.size()
-                        < 2))'
-                    - message: clusterCidr and serviceCidr must not overlap; their
-                        defaults are 10.42.0.0/16 and 10.43.0.0/16
-                      rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c,
-                        isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c,
-                        isCIDR(c)))) || !(has(self.clusterCidr) ? self.clusterCidr
-                        : [''10.42.0.0/16'']).exists(p, (has(self.serviceCidr) ? self.serviceCidr
-                        : [''10.43.0.0/16'']).exists(s, cidr(p).containsCIDR(s) ||
-                        cidr(s).containsCIDR(p)))'
-                    - message: clusterDNS must be within serviceCidr, whose default
-                        is 10.43.0.0/16
-                      rule: '!has(self.clusterDNS) || !self.clusterDNS.all(a, isIP(a))
-                        || !(!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c)))
-                        || self.clusterDNS.all(a, (has(self.serviceCidr) ? self.serviceCidr
-                        : [''10.43.0.0/16'', ''fd00:43::/112'']).exists(c, cidr(c).containsIP(a)))'
+                      rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
+                        isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c,
+                        cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())'
+                    - message: clusterCidr and serviceCidr must not overlap
+                      rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
+                        isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p,
+                        self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
+                    - message: clusterDNS must be within serviceCidr, unless disableComponents
+                        has coredns
+                      rule: '!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a,
+                        isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents)
+                        && self.disableComponents.exists(d, d.contains(''coredns''))
+                        || self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))'
                     - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics are
                         about the embedded etcd: remove them, or datastore'
                       rule: '!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots)
@@ -3029,7 +3023,10 @@ spec:
               optionalOldSelf: true
               rule: '!has(self.replicas) || self.replicas % 2 == 1 || self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue()
                 || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()
-                || oldSelf.?replicas.orValue(1) == self.replicas'
+                || oldSelf.?replicas.orValue(1) == self.replicas || has(self.kthreesConfigSpec)
+                && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f,
+                f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'') && (!has(f.content)
+                || has(f.encoding) || f.content.contains(''datastore-endpoint'')))'
             - message: 'a control plane can''t move between the embedded etcd and
                 an external datastore: create a new cluster and move the workload
                 there'
@@ -3037,6 +3034,12 @@ spec:
                 self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())
                 == (oldSelf.?kthreesConfigSpec.?serverConfig.?datastore.hasValue()
                 || oldSelf.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())
+                || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files)
+                && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/')
+                && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))
+                || has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.files)
+                && oldSelf.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/')
+                && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))
             - fieldPath: .restore
               message: 'restore is for snapshots of the embedded etcd: restore an
                 external datastore with its own tools'
@@ -3054,155 +3057,6 @@ spec:
                 || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.contains(''{{'')
                 || oldSelf.?kthreesConfigSpec.?agentConfig.?nodeName.orValue("") ==
                 self.kthreesConfigSpec.agentConfig.nodeName'
-            - fieldPath: .kthreesConfigSpec.serverConfig.clusterCidr
-              message: 'serverConfig.clusterCidr can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.clusterCidr)) ? self.kthreesConfigSpec.serverConfig.clusterCidr
-                : [''10.42.0.0/16'']) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.clusterCidr)) ? oldSelf.kthreesConfigSpec.serverConfig.clusterCidr
-                : [''10.42.0.0/16''])'
-            - fieldPath: .kthreesConfigSpec.serverConfig.clusterDNS
-              message: 'serverConfig.clusterDNS can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.clusterDNS)) ? self.kthreesConfigSpec.serverConfig.clusterDNS
-                : ((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.serviceCidr)) && self.kthreesConfigSpec.serverConfig.serviceCidr
-                != [''10.43.0.0/16''] ? [] : [''10.43.0.10''])) == ((has(oldSelf.kthreesConfigSpec)
-                && has(oldSelf.kthreesConfigSpec.serverConfig) && has(oldSelf.kthreesConfigSpec.serverConfig.clusterDNS))
-                ? oldSelf.kthreesConfigSpec.serverConfig.clusterDNS : ((has(oldSelf.kthreesConfigSpec)
-                && has(oldSelf.kthreesConfigSpec.serverConfig) && has(oldSelf.kthreesConfigSpec.serverConfig.serviceCidr))
-                && oldSelf.kthreesConfigSpec.serverConfig.serviceCidr != [''10.43.0.0/16'']
-                ? [] : [''10.43.0.10'']))'
-            - fieldPath: .kthreesConfigSpec.serverConfig.clusterDomain
-              message: 'serverConfig.clusterDomain can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.clusterDomain)) ? self.kthreesConfigSpec.serverConfig.clusterDomain
-                : ''cluster.local'') == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.clusterDomain)) ? oldSelf.kthreesConfigSpec.serverConfig.clusterDomain
-                : ''cluster.local'')'
-            - fieldPath: .kthreesConfigSpec.serverConfig.disableCloudController
-              message: 'serverConfig.disableCloudController can''t change: K3s lets
-                no server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.disableCloudController))
-                ? self.kthreesConfigSpec.serverConfig.disableCloudController : true)
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.disableCloudController))
-                ? oldSelf.kthreesConfigSpec.serverConfig.disableCloudController :
-                true)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.disableHelmController
-              message: 'serverConfig.disableHelmController can''t change: K3s lets
-                no server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.disableHelmController))
-                ? self.kthreesConfigSpec.serverConfig.disableHelmController : false)
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.disableHelmController))
-                ? oldSelf.kthreesConfigSpec.serverConfig.disableHelmController : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.disableNetworkPolicy
-              message: 'serverConfig.disableNetworkPolicy can''t change: K3s lets
-                no server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
-                ? self.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
-                ? oldSelf.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.egressSelectorMode
-              message: 'serverConfig.egressSelectorMode can''t change: K3s lets no
-                server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.egressSelectorMode)) ?
-                self.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.egressSelectorMode))
-                ? oldSelf.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')'
-            - fieldPath: .kthreesConfigSpec.serverConfig.embeddedRegistry
-              message: 'serverConfig.embeddedRegistry can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.embeddedRegistry)) ? self.kthreesConfigSpec.serverConfig.embeddedRegistry
-                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.embeddedRegistry)) ?
-                oldSelf.kthreesConfigSpec.serverConfig.embeddedRegistry : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.flannelBackend
-              message: 'serverConfig.flannelBackend can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.flannelBackend)) ? self.kthreesConfigSpec.serverConfig.flannelBackend
-                : ''vxlan'') == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.flannelBackend)) ? oldSelf.kthreesConfigSpec.serverConfig.flannelBackend
-                : ''vxlan'')'
-            - fieldPath: .kthreesConfigSpec.serverConfig.flannelExternalIP
-              message: 'serverConfig.flannelExternalIP can''t change: K3s lets no
-                server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.flannelExternalIP)) ? self.kthreesConfigSpec.serverConfig.flannelExternalIP
-                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.flannelExternalIP))
-                ? oldSelf.kthreesConfigSpec.serverConfig.flannelExternalIP : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.flannelIPv6Masq
-              message: 'serverConfig.flannelIPv6Masq can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ? self.kthreesConfigSpec.serverConfig.flannelIPv6Masq
-                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ?
-                oldSelf.kthreesConfigSpec.serverConfig.flannelIPv6Masq : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.secretsEncryption
-              message: 'serverConfig.secretsEncryption can''t change: K3s lets no
-                server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.secretsEncryption)) ? self.kthreesConfigSpec.serverConfig.secretsEncryption
-                : ((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.profile))))
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.secretsEncryption))
-                ? oldSelf.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(oldSelf.kthreesConfigSpec)
-                && has(oldSelf.kthreesConfigSpec.profile))))'
-            - fieldPath: .kthreesConfigSpec.serverConfig.secretsEncryptionProvider
-              message: 'serverConfig.secretsEncryptionProvider can''t change: K3s
-                lets no server join whose value differs from the others''. Write the
-                value that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
-                ? self.kthreesConfigSpec.serverConfig.secretsEncryptionProvider :
-                ''aescbc'') == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
-                ? oldSelf.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
-                : ''aescbc'')'
-            - fieldPath: .kthreesConfigSpec.serverConfig.serviceCidr
-              message: 'serverConfig.serviceCidr can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.kthreesConfigSpec.serverConfig.serviceCidr
-                : [''10.43.0.0/16'']) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.serviceCidr)) ? oldSelf.kthreesConfigSpec.serverConfig.serviceCidr
-                : [''10.43.0.0/16''])'
-            - fieldPath: .kthreesConfigSpec.serverConfig.supervisorMetrics
-              message: 'serverConfig.supervisorMetrics can''t change: K3s lets no
-                server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.supervisorMetrics)) ? self.kthreesConfigSpec.serverConfig.supervisorMetrics
-                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.supervisorMetrics))
-                ? oldSelf.kthreesConfigSpec.serverConfig.supervisorMetrics : false)'
           status:
             minProperties: 1
             properties:
@@ -3257,6 +3111,28 @@ spec:
                     this operator cannot convert. Keep or reinstall cluster-api-k3s;
                     see docs/coming-from-cluster-api-k3s.md
                   rule: "false"
+              inheritedNetwork:
+                minProperties: 1
+                properties:
+                  clusterCidr:
+                    items:
+                      maxLength: 49
+                      type: string
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  clusterDomain:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  serviceCidr:
+                    items:
+                      maxLength: 49
+                      type: string
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               initialization:
                 minProperties: 1
                 properties:
@@ -3361,6 +3237,259 @@ spec:
             : oldSelf.spec.version].all(v, int(self.spec.version.split(''.'')[0].substring(1))
             == int(v.split(''.'')[0].substring(1)) && int(self.spec.version.split(''.'')[1])
             <= int(v.split(''.'')[1]) + 1)'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterCidr
+          message: 'serverConfig.clusterCidr can''t change: K3s lets no server join
+            whose value differs from the others''. Write the value that it had, or
+            create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.clusterCidr)) ? self.spec.kthreesConfigSpec.serverConfig.clusterCidr
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterCidr))
+            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) == ((has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterCidr))
+            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) || (has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterDNS
+          message: 'serverConfig.clusterDNS can''t change: K3s lets no server join
+            whose value differs from the others''. Write the value that it had, or
+            create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDNS)) ? self.spec.kthreesConfigSpec.serverConfig.clusterDNS
+            : [''10.43.0.10'']) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS : [''10.43.0.10''])
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'') || (has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDNS)) != (has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS)) && ((has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr
+            != [''10.43.0.0/16''] : (has(self.status) && has(self.status.inheritedNetwork)
+            && has(self.status.inheritedNetwork.serviceCidr)))'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterDomain
+          message: 'serverConfig.clusterDomain can''t change: K3s lets no server join
+            whose value differs from the others''. Write the value that it had, or
+            create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDomain)) ? self.spec.kthreesConfigSpec.serverConfig.clusterDomain
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterDomain))
+            ? self.status.inheritedNetwork.clusterDomain : ''cluster.local'')) ==
+            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterDomain))
+            ? self.status.inheritedNetwork.clusterDomain : ''cluster.local'')) ||
+            (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableCloudController
+          message: 'serverConfig.disableCloudController can''t change: K3s lets no
+            server join whose value differs from the others''. Write the value that
+            it had, or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.disableCloudController))
+            ? self.spec.kthreesConfigSpec.serverConfig.disableCloudController : true)
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableCloudController))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableCloudController :
+            true) || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableHelmController
+          message: 'serverConfig.disableHelmController can''t change: K3s lets no
+            server join whose value differs from the others''. Write the value that
+            it had, or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.disableHelmController))
+            ? self.spec.kthreesConfigSpec.serverConfig.disableHelmController : false)
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableHelmController))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableHelmController :
+            false) || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy
+          message: 'serverConfig.disableNetworkPolicy can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+            ? self.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.egressSelectorMode
+          message: 'serverConfig.egressSelectorMode can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode)) ?
+            self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.egressSelectorMode))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.embeddedRegistry
+          message: 'serverConfig.embeddedRegistry can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry)) ? self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry
+            : false) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.embeddedRegistry))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.embeddedRegistry : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelBackend
+          message: 'serverConfig.flannelBackend can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.flannelBackend)) ? self.spec.kthreesConfigSpec.serverConfig.flannelBackend
+            : ''vxlan'') == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelBackend))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelBackend : ''vxlan'')
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelExternalIP
+          message: 'serverConfig.flannelExternalIP can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP)) ?
+            self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false) ==
+            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelExternalIP))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq
+          message: 'serverConfig.flannelIPv6Masq can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ? self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq
+            : false) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryption
+          message: 'serverConfig.secretsEncryption can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption)) ?
+            self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.profile)))
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.profile)))
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
+          message: 'serverConfig.secretsEncryptionProvider can''t change: K3s lets
+            no server join whose value differs from the others''. Write the value
+            that it had, or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+            ? self.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider :
+            ''aescbc'') == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
+            : ''aescbc'') || (has(self.spec) && has(self.spec.kthreesConfigSpec) &&
+            has(self.spec.kthreesConfigSpec.files)) && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || (has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.serviceCidr
+          message: 'serverConfig.serviceCidr can''t change: K3s lets no server join
+            whose value differs from the others''. Write the value that it had, or
+            create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.serviceCidr))
+            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) == ((has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.serviceCidr))
+            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) || (has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.supervisorMetrics
+          message: 'serverConfig.supervisorMetrics can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics)) ?
+            self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false) ==
+            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.supervisorMetrics))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
     served: true
     storage: false
     subresources:
@@ -4204,7 +4333,8 @@ spec:
                       nodeExternalIPs:
                         description: |-
                           nodeExternalIPs are the addresses at which the Node is reached from outside, one per IP family
-                          (node-external-ip).
+                          (node-external-ip). The first one becomes a server's advertised address, unless advertiseAddress is set. The Node lists
+                          them only if K3s' cloud controller is enabled.
                         items:
                           maxLength: 253
                           type: string
@@ -4220,7 +4350,7 @@ spec:
                       nodeIPs:
                         description: |-
                           nodeIPs are the addresses of the Node, one per IP family (node-ip). An expression over the instance data, such
-                          as {{ ds.meta_data.local_ipv4 }}, is rendered on the machine.
+                          as {{ ds.meta_data.local_ipv4 }}, is rendered on the machine. A dual-stack cluster without a cloud controller needs both.
                         items:
                           maxLength: 253
                           type: string
@@ -4691,8 +4821,8 @@ spec:
                           rule: isIP(self) || self.contains('{{')
                       clusterCidr:
                         description: |-
-                          clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to 10.42.0.0/16:
-                          spec.clusterNetwork of the Cluster isn't used.
+                          clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to the Cluster's
+                          spec.clusterNetwork.pods at the time of its creation, or else to 10.42.0.0/16.
                         items:
                           maxLength: 49
                           type: string
@@ -4708,8 +4838,9 @@ spec:
                           rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
                             != cidr(self[1]).ip().family()
                       clusterDNS:
-                        description: clusterDNS are the addresses of the DNS Service,
-                          within serviceCidr (cluster-dns). Immutable.
+                        description: |-
+                          clusterDNS are the addresses of the DNS Service, within serviceCidr (cluster-dns). Immutable. Defaults to the tenth
+                          address of each serviceCidr.
                         items:
                           maxLength: 45
                           type: string
@@ -4721,8 +4852,9 @@ spec:
                         - message: each entry must be an IP address, for example 10.43.0.10
                           rule: self.all(a, isIP(a))
                       clusterDomain:
-                        description: clusterDomain is the DNS domain of the cluster
-                          (cluster-domain). Immutable. Defaults to cluster.local.
+                        description: |-
+                          clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the Cluster's
+                          spec.clusterNetwork.serviceDomain at the time of its creation, or else to cluster.local.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -5408,8 +5540,8 @@ spec:
                         type: string
                       serviceCidr:
                         description: |-
-                          serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to 10.43.0.0/16:
-                          spec.clusterNetwork of the Cluster isn't used.
+                          serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
+                          spec.clusterNetwork.services at the time of its creation, or else to 10.43.0.0/16.
                         items:
                           maxLength: 49
                           type: string
@@ -5426,12 +5558,14 @@ spec:
                             != cidr(self[1]).ip().family()
                       serviceNodePortRange:
                         description: |-
-                          serviceNodePortRange are the ports of Services of type NodePort (service-node-port-range). Defaults to
-                          30000-32767.
+                          serviceNodePortRange are the ports of Services of type NodePort (service-node-port-range), as FIRST-LAST, as
+                          FIRST+OFFSET or as one port. Defaults to 30000-32767.
                         maxLength: 11
-                        minLength: 3
-                        pattern: ^[1-9][0-9]{0,4}-[1-9][0-9]{0,4}$
+                        minLength: 1
                         type: string
+                        x-kubernetes-validations:
+                        - message: must be a range of ports, for example 30000-32767
+                          rule: self.matches('^[0-9]{1,5}([-+][0-9]{1,5})?$')
                       supervisorMetrics:
                         description: supervisorMetrics serves K3s' own metrics (supervisor-metrics).
                           Immutable.
@@ -5464,27 +5598,19 @@ spec:
                     x-kubernetes-validations:
                     - message: 'clusterCidr and serviceCidr must have the same IP
                         families in the same order: set both for dual-stack'
-                      rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c,
-                        isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c,
-                        isCIDR(c)))) || (has(self.clusterCidr) && has(self.serviceCidr)
-                        ? self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c,
-                        cidr(c).ip().family()) : (!has(self.clusterCidr) || self.clusterCidr.size()
-                        < 2) && (!has(self.serviceCidr) || self.serviceCidr.size()
-                        < 2))'
-                    - message: clusterCidr and serviceCidr must not overlap; their
-                        defaults are 10.42.0.0/16 and 10.43.0.0/16
-                      rule: '!((!has(self.clusterCidr) || self.clusterCidr.all(c,
-                        isCIDR(c))) && (!has(self.serviceCidr) || self.serviceCidr.all(c,
-                        isCIDR(c)))) || !(has(self.clusterCidr) ? self.clusterCidr
-                        : [''10.42.0.0/16'']).exists(p, (has(self.serviceCidr) ? self.serviceCidr
-                        : [''10.43.0.0/16'']).exists(s, cidr(p).containsCIDR(s) ||
-                        cidr(s).containsCIDR(p)))'
-                    - message: clusterDNS must be within serviceCidr, whose default
-                        is 10.43.0.0/16
-                      rule: '!has(self.clusterDNS) || !self.clusterDNS.all(a, isIP(a))
-                        || !(!has(self.serviceCidr) || self.serviceCidr.all(c, isCIDR(c)))
-                        || self.clusterDNS.all(a, (has(self.serviceCidr) ? self.serviceCidr
-                        : [''10.43.0.0/16'', ''fd00:43::/112'']).exists(c, cidr(c).containsIP(a)))'
+                      rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
+                        isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c,
+                        cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())'
+                    - message: clusterCidr and serviceCidr must not overlap
+                      rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
+                        isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p,
+                        self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
+                    - message: clusterDNS must be within serviceCidr, unless disableComponents
+                        has coredns
+                      rule: '!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a,
+                        isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents)
+                        && self.disableComponents.exists(d, d.contains(''coredns''))
+                        || self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))'
                     - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics are
                         about the embedded etcd: remove them, or datastore'
                       rule: '!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots)
@@ -5883,7 +6009,10 @@ spec:
               optionalOldSelf: true
               rule: '!has(self.replicas) || self.replicas % 2 == 1 || self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue()
                 || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()
-                || oldSelf.?replicas.orValue(1) == self.replicas'
+                || oldSelf.?replicas.orValue(1) == self.replicas || has(self.kthreesConfigSpec)
+                && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f,
+                f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'') && (!has(f.content)
+                || has(f.encoding) || f.content.contains(''datastore-endpoint'')))'
             - message: 'a control plane can''t move between the embedded etcd and
                 an external datastore: create a new cluster and move the workload
                 there'
@@ -5891,6 +6020,12 @@ spec:
                 self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())
                 == (oldSelf.?kthreesConfigSpec.?serverConfig.?datastore.hasValue()
                 || oldSelf.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())
+                || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files)
+                && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/')
+                && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))
+                || has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.files)
+                && oldSelf.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/')
+                && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))
             - fieldPath: .restore
               message: 'restore is for snapshots of the embedded etcd: restore an
                 external datastore with its own tools'
@@ -5908,155 +6043,6 @@ spec:
                 || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.contains(''{{'')
                 || oldSelf.?kthreesConfigSpec.?agentConfig.?nodeName.orValue("") ==
                 self.kthreesConfigSpec.agentConfig.nodeName'
-            - fieldPath: .kthreesConfigSpec.serverConfig.clusterCidr
-              message: 'serverConfig.clusterCidr can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.clusterCidr)) ? self.kthreesConfigSpec.serverConfig.clusterCidr
-                : [''10.42.0.0/16'']) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.clusterCidr)) ? oldSelf.kthreesConfigSpec.serverConfig.clusterCidr
-                : [''10.42.0.0/16''])'
-            - fieldPath: .kthreesConfigSpec.serverConfig.clusterDNS
-              message: 'serverConfig.clusterDNS can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.clusterDNS)) ? self.kthreesConfigSpec.serverConfig.clusterDNS
-                : ((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.serviceCidr)) && self.kthreesConfigSpec.serverConfig.serviceCidr
-                != [''10.43.0.0/16''] ? [] : [''10.43.0.10''])) == ((has(oldSelf.kthreesConfigSpec)
-                && has(oldSelf.kthreesConfigSpec.serverConfig) && has(oldSelf.kthreesConfigSpec.serverConfig.clusterDNS))
-                ? oldSelf.kthreesConfigSpec.serverConfig.clusterDNS : ((has(oldSelf.kthreesConfigSpec)
-                && has(oldSelf.kthreesConfigSpec.serverConfig) && has(oldSelf.kthreesConfigSpec.serverConfig.serviceCidr))
-                && oldSelf.kthreesConfigSpec.serverConfig.serviceCidr != [''10.43.0.0/16'']
-                ? [] : [''10.43.0.10'']))'
-            - fieldPath: .kthreesConfigSpec.serverConfig.clusterDomain
-              message: 'serverConfig.clusterDomain can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.clusterDomain)) ? self.kthreesConfigSpec.serverConfig.clusterDomain
-                : ''cluster.local'') == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.clusterDomain)) ? oldSelf.kthreesConfigSpec.serverConfig.clusterDomain
-                : ''cluster.local'')'
-            - fieldPath: .kthreesConfigSpec.serverConfig.disableCloudController
-              message: 'serverConfig.disableCloudController can''t change: K3s lets
-                no server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.disableCloudController))
-                ? self.kthreesConfigSpec.serverConfig.disableCloudController : true)
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.disableCloudController))
-                ? oldSelf.kthreesConfigSpec.serverConfig.disableCloudController :
-                true)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.disableHelmController
-              message: 'serverConfig.disableHelmController can''t change: K3s lets
-                no server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.disableHelmController))
-                ? self.kthreesConfigSpec.serverConfig.disableHelmController : false)
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.disableHelmController))
-                ? oldSelf.kthreesConfigSpec.serverConfig.disableHelmController : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.disableNetworkPolicy
-              message: 'serverConfig.disableNetworkPolicy can''t change: K3s lets
-                no server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
-                ? self.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
-                ? oldSelf.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.egressSelectorMode
-              message: 'serverConfig.egressSelectorMode can''t change: K3s lets no
-                server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.egressSelectorMode)) ?
-                self.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.egressSelectorMode))
-                ? oldSelf.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')'
-            - fieldPath: .kthreesConfigSpec.serverConfig.embeddedRegistry
-              message: 'serverConfig.embeddedRegistry can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.embeddedRegistry)) ? self.kthreesConfigSpec.serverConfig.embeddedRegistry
-                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.embeddedRegistry)) ?
-                oldSelf.kthreesConfigSpec.serverConfig.embeddedRegistry : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.flannelBackend
-              message: 'serverConfig.flannelBackend can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.flannelBackend)) ? self.kthreesConfigSpec.serverConfig.flannelBackend
-                : ''vxlan'') == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.flannelBackend)) ? oldSelf.kthreesConfigSpec.serverConfig.flannelBackend
-                : ''vxlan'')'
-            - fieldPath: .kthreesConfigSpec.serverConfig.flannelExternalIP
-              message: 'serverConfig.flannelExternalIP can''t change: K3s lets no
-                server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.flannelExternalIP)) ? self.kthreesConfigSpec.serverConfig.flannelExternalIP
-                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.flannelExternalIP))
-                ? oldSelf.kthreesConfigSpec.serverConfig.flannelExternalIP : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.flannelIPv6Masq
-              message: 'serverConfig.flannelIPv6Masq can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ? self.kthreesConfigSpec.serverConfig.flannelIPv6Masq
-                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ?
-                oldSelf.kthreesConfigSpec.serverConfig.flannelIPv6Masq : false)'
-            - fieldPath: .kthreesConfigSpec.serverConfig.secretsEncryption
-              message: 'serverConfig.secretsEncryption can''t change: K3s lets no
-                server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.secretsEncryption)) ? self.kthreesConfigSpec.serverConfig.secretsEncryption
-                : ((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.profile))))
-                == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.secretsEncryption))
-                ? oldSelf.kthreesConfigSpec.serverConfig.secretsEncryption : ((has(oldSelf.kthreesConfigSpec)
-                && has(oldSelf.kthreesConfigSpec.profile))))'
-            - fieldPath: .kthreesConfigSpec.serverConfig.secretsEncryptionProvider
-              message: 'serverConfig.secretsEncryptionProvider can''t change: K3s
-                lets no server join whose value differs from the others''. Write the
-                value that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
-                ? self.kthreesConfigSpec.serverConfig.secretsEncryptionProvider :
-                ''aescbc'') == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
-                ? oldSelf.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
-                : ''aescbc'')'
-            - fieldPath: .kthreesConfigSpec.serverConfig.serviceCidr
-              message: 'serverConfig.serviceCidr can''t change: K3s lets no server
-                join whose value differs from the others''. Write the value that it
-                had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.kthreesConfigSpec.serverConfig.serviceCidr
-                : [''10.43.0.0/16'']) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.serviceCidr)) ? oldSelf.kthreesConfigSpec.serverConfig.serviceCidr
-                : [''10.43.0.0/16''])'
-            - fieldPath: .kthreesConfigSpec.serverConfig.supervisorMetrics
-              message: 'serverConfig.supervisorMetrics can''t change: K3s lets no
-                server join whose value differs from the others''. Write the value
-                that it had, or create a new cluster with the new value'
-              rule: '((has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.serverConfig)
-                && has(self.kthreesConfigSpec.serverConfig.supervisorMetrics)) ? self.kthreesConfigSpec.serverConfig.supervisorMetrics
-                : false) == ((has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.serverConfig)
-                && has(oldSelf.kthreesConfigSpec.serverConfig.supervisorMetrics))
-                ? oldSelf.kthreesConfigSpec.serverConfig.supervisorMetrics : false)'
           status:
             description: status is the observed state of the control plane.
             minProperties: 1
@@ -6128,6 +6114,35 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              inheritedNetwork:
+                description: |-
+                  inheritedNetwork has the values that the Cluster's spec.clusterNetwork had when the cluster was created. They apply where
+                  kthreesConfigSpec sets none. It is empty for clusters that were created by v0.6.0 or earlier, or taken over.
+                minProperties: 1
+                properties:
+                  clusterCidr:
+                    description: clusterCidr are the CIDRs of pods, from pods.cidrBlocks.
+                    items:
+                      maxLength: 49
+                      type: string
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  clusterDomain:
+                    description: clusterDomain is the DNS domain of the cluster, from
+                      serviceDomain.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  serviceCidr:
+                    description: serviceCidr are the CIDRs of Services, from services.cidrBlocks.
+                    items:
+                      maxLength: 49
+                      type: string
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               initialization:
                 description: initialization tells Cluster API about the first start.
                 minProperties: 1
@@ -6248,6 +6263,259 @@ spec:
             : oldSelf.spec.version].all(v, int(self.spec.version.split(''.'')[0].substring(1))
             == int(v.split(''.'')[0].substring(1)) && int(self.spec.version.split(''.'')[1])
             <= int(v.split(''.'')[1]) + 1)'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterCidr
+          message: 'serverConfig.clusterCidr can''t change: K3s lets no server join
+            whose value differs from the others''. Write the value that it had, or
+            create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.clusterCidr)) ? self.spec.kthreesConfigSpec.serverConfig.clusterCidr
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterCidr))
+            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) == ((has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterCidr
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterCidr))
+            ? self.status.inheritedNetwork.clusterCidr : [''10.42.0.0/16''])) || (has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterDNS
+          message: 'serverConfig.clusterDNS can''t change: K3s lets no server join
+            whose value differs from the others''. Write the value that it had, or
+            create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDNS)) ? self.spec.kthreesConfigSpec.serverConfig.clusterDNS
+            : [''10.43.0.10'']) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS : [''10.43.0.10''])
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'') || (has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDNS)) != (has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDNS)) && ((has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr
+            != [''10.43.0.0/16''] : (has(self.status) && has(self.status.inheritedNetwork)
+            && has(self.status.inheritedNetwork.serviceCidr)))'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.clusterDomain
+          message: 'serverConfig.clusterDomain can''t change: K3s lets no server join
+            whose value differs from the others''. Write the value that it had, or
+            create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.clusterDomain)) ? self.spec.kthreesConfigSpec.serverConfig.clusterDomain
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterDomain))
+            ? self.status.inheritedNetwork.clusterDomain : ''cluster.local'')) ==
+            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.clusterDomain
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.clusterDomain))
+            ? self.status.inheritedNetwork.clusterDomain : ''cluster.local'')) ||
+            (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableCloudController
+          message: 'serverConfig.disableCloudController can''t change: K3s lets no
+            server join whose value differs from the others''. Write the value that
+            it had, or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.disableCloudController))
+            ? self.spec.kthreesConfigSpec.serverConfig.disableCloudController : true)
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableCloudController))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableCloudController :
+            true) || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableHelmController
+          message: 'serverConfig.disableHelmController can''t change: K3s lets no
+            server join whose value differs from the others''. Write the value that
+            it had, or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.disableHelmController))
+            ? self.spec.kthreesConfigSpec.serverConfig.disableHelmController : false)
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableHelmController))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableHelmController :
+            false) || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy
+          message: 'serverConfig.disableNetworkPolicy can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+            ? self.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.disableNetworkPolicy : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.egressSelectorMode
+          message: 'serverConfig.egressSelectorMode can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode)) ?
+            self.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.egressSelectorMode))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.egressSelectorMode : ''agent'')
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.embeddedRegistry
+          message: 'serverConfig.embeddedRegistry can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry)) ? self.spec.kthreesConfigSpec.serverConfig.embeddedRegistry
+            : false) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.embeddedRegistry))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.embeddedRegistry : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelBackend
+          message: 'serverConfig.flannelBackend can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.flannelBackend)) ? self.spec.kthreesConfigSpec.serverConfig.flannelBackend
+            : ''vxlan'') == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelBackend))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelBackend : ''vxlan'')
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelExternalIP
+          message: 'serverConfig.flannelExternalIP can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP)) ?
+            self.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false) ==
+            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelExternalIP))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelExternalIP : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq
+          message: 'serverConfig.flannelIPv6Masq can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq)) ? self.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq
+            : false) == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.flannelIPv6Masq : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryption
+          message: 'serverConfig.secretsEncryption can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryption)) ?
+            self.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.profile)))
+            == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryption : (has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.profile)))
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
+          message: 'serverConfig.secretsEncryptionProvider can''t change: K3s lets
+            no server join whose value differs from the others''. Write the value
+            that it had, or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+            ? self.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider :
+            ''aescbc'') == ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig) && has(oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.secretsEncryptionProvider
+            : ''aescbc'') || (has(self.spec) && has(self.spec.kthreesConfigSpec) &&
+            has(self.spec.kthreesConfigSpec.files)) && self.spec.kthreesConfigSpec.files.exists(f,
+            f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/'')) || (has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.serviceCidr
+          message: 'serverConfig.serviceCidr can''t change: K3s lets no server join
+            whose value differs from the others''. Write the value that it had, or
+            create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.serviceCidr))
+            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) == ((has(oldSelf.spec)
+            && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr)) ? oldSelf.spec.kthreesConfigSpec.serverConfig.serviceCidr
+            : ((has(self.status) && has(self.status.inheritedNetwork) && has(self.status.inheritedNetwork.serviceCidr))
+            ? self.status.inheritedNetwork.serviceCidr : [''10.43.0.0/16''])) || (has(self.spec)
+            && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
+        - fieldPath: .spec.kthreesConfigSpec.serverConfig.supervisorMetrics
+          message: 'serverConfig.supervisorMetrics can''t change: K3s lets no server
+            join whose value differs from the others''. Write the value that it had,
+            or create a new cluster with the new value'
+          rule: '((has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.serverConfig)
+            && has(self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics)) ?
+            self.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false) ==
+            ((has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.serverConfig)
+            && has(oldSelf.spec.kthreesConfigSpec.serverConfig.supervisorMetrics))
+            ? oldSelf.spec.kthreesConfigSpec.serverConfig.supervisorMetrics : false)
+            || (has(self.spec) && has(self.spec.kthreesConfigSpec) && has(self.spec.kthreesConfigSpec.files))
+            && self.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(oldSelf.spec) && has(oldSelf.spec.kthreesConfigSpec) && has(oldSelf.spec.kthreesConfigSpec.files))
+            && oldSelf.spec.kthreesConfigSpec.files.exists(f, f.path.startsWith(''/etc/rancher/k3s/config.yaml.d/''))
+            || (has(self.status) && has(self.status.conditions)) && self.status.conditions.exists(c,
+            c.type == ''SpecValid'' && c.reason == ''Invalid'')'
     served: true
     storage: true
     subresources:

@@ -1,0 +1,34 @@
+package controllers
+
+import (
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// settingsIgnoredEvent warns that a setting of the KThreesConfig lacks the intended effect.
+const settingsIgnoredEvent = "SettingsIgnored"
+
+// warnAboutSettings records one event with the problems of a machine's effective configuration. None of them withholds the
+// bootstrap data: earlier releases accepted these specs, and this controller cannot tell whether workers run with them.
+func (r *Reconciler) warnAboutSettings(s *scope, in *inputs, role bootdata.Role) {
+	spec, err := in.effectiveSpec(s)
+	if err != nil {
+		return
+	}
+	problems := k3s.CheckAgent(agentOf(s, ""), spec, s.owner.version)
+	if role != bootdata.Worker {
+		problems = k3s.CheckServer(spec, k3s.EndpointOf(s.cluster), s.owner.version)
+	}
+	var warnings []string
+	for _, problem := range problems {
+		warnings = append(warnings, problem.Message)
+	}
+	warnings = append(warnings, bootdata.SkippedRegistryKeys(in.content.registries)...)
+	if len(warnings) > 0 {
+		r.event(s.config, corev1.EventTypeWarning, settingsIgnoredEvent, "spec.%s", strings.Join(warnings, ". spec."))
+	}
+}

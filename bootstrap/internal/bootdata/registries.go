@@ -1,0 +1,71 @@
+package bootdata
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+
+	// K3s reads the registries file with this version.
+	yamlv2 "go.yaml.in/yaml/v2"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// registries is the form of K3s' registries file.
+type registries struct {
+	Mirrors map[string]struct {
+		Endpoint []string          `yaml:"endpoint"`
+		Rewrite  map[string]string `yaml:"rewrite"`
+	} `yaml:"mirrors"`
+	Configs map[string]struct {
+		Auth registryAuth `yaml:"auth"`
+		TLS  struct {
+			CAFile             string `yaml:"ca_file"`
+			CertFile           string `yaml:"cert_file"`
+			KeyFile            string `yaml:"key_file"`
+			InsecureSkipVerify bool   `yaml:"insecure_skip_verify"`
+		} `yaml:"tls"`
+	} `yaml:"configs"`
+
+	// Auths is the deprecated form of the credentials in Configs.
+	Auths map[string]registryAuth `yaml:"auths"`
+}
+
+type registryAuth struct {
+	Username      string `yaml:"username"`
+	Password      string `yaml:"password"`
+	Auth          string `yaml:"auth"`
+	IdentityToken string `yaml:"identity_token"`
+}
+
+const registriesKeys = "mirrors with endpoint and rewrite, configs with auth (username, password, auth, identity_token) and " +
+	"tls (ca_file, cert_file, key_file, insecure_skip_verify)"
+
+var lineNumber = regexp.MustCompile(`line [0-9]+`)
+
+// lineOf returns only the position from a parser's error, which may quote a password.
+func lineOf(err error) string { return cmp.Or(lineNumber.FindString(err.Error()), "the file") }
+
+// registriesFile returns the registries file at the path that the settings name. It fails if K3s cannot read the content.
+func registriesFile(config k3s.Config, content []byte) (File, error) {
+	if err := yamlv2.Unmarshal(content, &registries{}); err != nil {
+		return File{}, fmt.Errorf("agentConfig.registries: %s isn't what K3s expects of a registries file: %s", lineOf(err), registriesKeys)
+	}
+	at := config.Effective("private-registry")
+	if !plainPath.MatchString(at) || at == k3s.ConfigPath {
+		return File{}, errors.New("agentConfig.privateRegistry must be an absolute path of letters, digits, dots, dashes and " +
+			"underscores that is no other file's, since agentConfig.registries is written there")
+	}
+	return SecretFile(at, content), nil
+}
+
+// SkippedRegistryKeys returns a warning if K3s can read a registries file but skips a key in it. Without the warning, a typo is
+// found only when an image cannot be pulled.
+func SkippedRegistryKeys(content []byte) []string {
+	err := yamlv2.UnmarshalStrict(content, &registries{})
+	if err == nil || yamlv2.Unmarshal(content, &registries{}) != nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("agentConfig.registries: %s has an unknown or repeated key, which K3s skips. It reads %s", lineOf(err), registriesKeys)}
+}

@@ -1,0 +1,25 @@
+package v1beta4
+
+// InheritedNetwork has the values of a Cluster's spec.clusterNetwork, by the names of the fields in serverConfig.
+// +kubebuilder:validation:MinProperties=1
+type InheritedNetwork struct {
+	// clusterCidr are the CIDRs of pods, from pods.cidrBlocks.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MaxLength=49
+	ClusterCidr []string `json:"clusterCidr,omitempty"`
+
+	// serviceCidr are the CIDRs of Services, from services.cidrBlocks.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MaxLength=49
+	ServiceCidr []string `json:"serviceCidr,omitempty"`
+
+	// clusterDomain is the DNS domain of the cluster, from serviceDomain.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	ClusterDomain string `json:"clusterDomain,omitempty"`
+}

@@ -1,0 +1,108 @@
+// Package clusternetwork applies a Cluster's spec.clusterNetwork to its servers.
+//
+// The values are read once, when the first server is created, because K3s cannot change them later. The initialization record
+// keeps them, and each server's KThreesConfig gets them in an annotation.
+package clusternetwork
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// Network has the values that a cluster inherits. The zero value inherits nothing.
+type Network = controlplanev1.InheritedNetwork
+
+// OfCluster returns the current values of a Cluster.
+func OfCluster(cluster *clusterv1.Cluster) Network {
+	network := cluster.Spec.ClusterNetwork
+	return Network{
+		ClusterCidr: slices.Clone(network.Pods.CIDRBlocks), ServiceCidr: slices.Clone(network.Services.CIDRBlocks),
+		ClusterDomain: network.ServiceDomain,
+	}
+}
+
+// OfConfig returns the values that a server was created with.
+func OfConfig(config *bootstrapv1.KThreesConfig) (Network, error) {
+	value := config.Annotations[bootstrapv1.ClusterNetworkAnnotation]
+	var network Network
+	if value != "" && json.Unmarshal([]byte(value), &network) != nil {
+		return Network{}, fmt.Errorf("annotation %s is not the JSON that the operator writes", bootstrapv1.ClusterNetworkAnnotation)
+	}
+	return network, nil
+}
+
+// Annotation returns the value of [bootstrapv1.ClusterNetworkAnnotation]. It is empty if there is nothing to inherit.
+func Annotation(network Network) string {
+	if len(settings(network)) == 0 {
+		return ""
+	}
+	// Strings can always be encoded.
+	value, _ := json.Marshal(network)
+	return string(value)
+}
+
+// Apply returns a shallow copy of the spec with the network's values for the settings that neither a field nor a drop-in file has.
+func Apply(network Network, spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThreesConfigSpec {
+	applied, dropIns := *spec, k3s.Config{}.WithDropIns(spec)
+	server := &applied.ServerConfig
+	if len(server.ClusterCidr) == 0 && dropIns["cluster-cidr"] == nil {
+		server.ClusterCidr = network.ClusterCidr
+	}
+	if len(server.ServiceCidr) == 0 && dropIns["service-cidr"] == nil {
+		server.ServiceCidr = network.ServiceCidr
+	}
+	if server.ClusterDomain == "" && dropIns["cluster-domain"] == nil {
+		server.ClusterDomain = network.ClusterDomain
+	}
+	return &applied
+}
+
+// Differences returns a warning for each value of the Cluster that the servers do not use. spec is the result of [Apply].
+func Differences(cluster Network, spec *bootstrapv1.KThreesConfigSpec) []string {
+	config, err := k3s.ServerConfig(k3s.Server{}, spec)
+	if err != nil {
+		return nil
+	}
+	effective, wanted := config.WithDropIns(spec).Canonical(), settings(cluster).Canonical()
+	var warnings []string
+	for _, field := range []struct{ name, setting string }{{"pods", "cluster-cidr"}, {"services", "service-cidr"}, {"serviceDomain", "cluster-domain"}} {
+		if wanted[field.setting] == nil || wanted.Effective(field.setting) == effective.Effective(field.setting) {
+			continue
+		}
+		key, _ := k3s.ServerKey(field.setting)
+		warnings = append(warnings, fmt.Sprintf("spec.clusterNetwork.%s of the Cluster is %s, but the servers use a different %s (%s). "+
+			"%s overrides the Cluster, and an existing cluster keeps its value. Set the Cluster's field to the servers' value, or remove it",
+			field.name, wanted.Effective(field.setting), field.setting, describe(field.setting, config, effective), key.Owner))
+	}
+	return warnings
+}
+
+// describe returns the effective value of a setting, unless it comes from a drop-in file, which may be a Secret's content.
+func describe(setting string, config, effective k3s.Config) string {
+	if value := config.Canonical().Effective(setting); value == effective.Effective(setting) {
+		return value
+	}
+	return "from a file in " + k3s.DropInDir
+}
+
+// settings returns the values that a network has, by the names of K3s' settings.
+func settings(network Network) k3s.Config {
+	config := k3s.Config{}
+	if len(network.ClusterCidr) > 0 {
+		config["cluster-cidr"] = network.ClusterCidr
+	}
+	if len(network.ServiceCidr) > 0 {
+		config["service-cidr"] = network.ServiceCidr
+	}
+	if network.ClusterDomain != "" {
+		config["cluster-domain"] = network.ClusterDomain
+	}
+	return config
+}

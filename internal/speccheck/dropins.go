@@ -1,0 +1,57 @@
+package speccheck
+
+import (
+	"context"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/rendered"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// DropIns has the current content of the Secrets' keys that drop-in files come from.
+type DropIns map[bootstrapv1.SecretFileSource][]byte
+
+// ReadDropIns reads the Secrets that the drop-in files of the specs name, from the first reader that has them. It skips a
+// missing Secret, which the bootstrap provider reports.
+func ReadDropIns(ctx context.Context, namespace string, specs []*bootstrapv1.KThreesConfigSpec, readers ...client.Reader) (DropIns, error) {
+	dropIns := DropIns{}
+	for _, spec := range specs {
+		for i := range spec.Files {
+			source := spec.Files[i].ContentFrom.Secret
+			if _, read := dropIns[source]; read || source.Name == "" || !k3s.IsDropIn(spec.Files[i].Path) {
+				continue
+			}
+			dropIns[source] = nil
+			secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: namespace, Name: source.Name}, readers...)
+			switch {
+			case apierrors.IsNotFound(err):
+			case err != nil:
+				return nil, err
+			case !rendered.HoldsClusterKey(secret, source.Key):
+				dropIns[source] = secret.Data[source.Key]
+			}
+		}
+	}
+	return dropIns, nil
+}
+
+// Resolve returns a shallow copy of the spec in which the drop-in files from Secrets also have their content, so that package
+// k3s merges them. The copy contains secrets: never store or log it.
+func (d DropIns) Resolve(spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThreesConfigSpec {
+	if len(d) == 0 {
+		return spec
+	}
+	resolved := *spec
+	resolved.Files = slices.Clone(spec.Files)
+	for i := range resolved.Files {
+		if file := &resolved.Files[i]; file.ContentFrom.Secret.Name != "" && k3s.IsDropIn(file.Path) {
+			file.Content = string(d[file.ContentFrom.Secret])
+		}
+	}
+	return &resolved
+}

@@ -1,0 +1,165 @@
+// Package speccheck validates the effective configuration of a control plane's servers. The controller reports the result in
+// the condition SpecValid, and the plugin's diff command before a change is applied.
+package speccheck
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/rendered"
+	"github.com/capk3s/capk3s/internal/clusternetwork"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// Input is a spec and the cluster that it is for.
+type Input struct {
+	Spec    *bootstrapv1.KThreesConfigSpec
+	Version string
+	Cluster *clusterv1.Cluster
+
+	// Network has the values that the cluster inherited from the Cluster.
+	Network clusternetwork.Network
+
+	// Servers are the servers that have joined the cluster.
+	Servers []Server
+
+	// DropIns has the content of drop-in files from Secrets. Files that it lacks are not checked.
+	DropIns DropIns
+}
+
+// Server is a server that has joined the cluster.
+type Server struct {
+	// Machine is the name of its Machine.
+	Machine string
+	Config  *bootstrapv1.KThreesConfig
+}
+
+// JoinedServers returns the servers whose settings are those of the cluster, oldest first. configs are by the name of the
+// Machine. A server that is still booting may have the wrong settings, so it counts only if no Machine has a nodeRef, as after a move.
+func JoinedServers(machines collections.Machines, configs map[string]*bootstrapv1.KThreesConfig) []Server {
+	joined := machines.Filter(collections.HasNode())
+	if len(joined) == 0 {
+		joined = machines.Filter(func(machine *clusterv1.Machine) bool { return machine.Spec.ProviderID != "" })
+	}
+	var servers []Server
+	for _, machine := range joined.SortedByCreationTimestamp() {
+		if config := configs[machine.Name]; config != nil {
+			servers = append(servers, Server{Machine: machine.Name, Config: config})
+		}
+	}
+	return servers
+}
+
+// Result has messages for the user.
+type Result struct {
+	// Errors say why no new server can be created from the spec.
+	Errors []string
+
+	// Warnings name settings that lack the intended effect. They block nothing.
+	Warnings []string
+}
+
+// Check validates the spec. A problem with which a server already runs is only a warning: the server shows that the check lacks
+// some knowledge, and an operator upgrade must not block a running cluster.
+func Check(in Input) Result {
+	var result Result
+	var err error
+	if result.Warnings, err = rendered.Check(in.Spec, in.Version); err != nil {
+		return Result{Errors: []string{err.Error()}}
+	}
+	spec := in.effectiveSpec()
+	for _, problem := range k3s.CheckServer(spec, k3s.EndpointOf(in.Cluster), in.Version) {
+		message := problem.Message + in.inheritedHint(problem.Message, spec)
+		if problem.Fatal && !slices.ContainsFunc(in.Servers, func(server Server) bool { return in.runsWith(server, problem) }) {
+			result.Errors = append(result.Errors, message)
+		} else {
+			result.Warnings = append(result.Warnings, message)
+		}
+	}
+	result.Warnings = append(result.Warnings, clusternetwork.Differences(clusternetwork.OfCluster(in.Cluster), spec)...)
+	if message, certain := in.conflict(); certain {
+		result.Errors = append(result.Errors, message)
+	} else if message != "" {
+		result.Warnings = append(result.Warnings, message)
+	}
+	return result
+}
+
+// Conflict names a setting that must be the same on all servers, and with which a new server cannot join. It is empty if there
+// is none.
+func Conflict(in Input) string {
+	if message, certain := in.conflict(); certain {
+		return message
+	}
+	return ""
+}
+
+// conflict returns no message if the spec agrees with any of the servers, because that server has joined the others. The
+// conflict is not certain if a command or an unreadable file may decide the setting.
+func (in Input) conflict() (message string, certain bool) {
+	spec := in.effectiveSpec()
+	for _, server := range slices.Backward(in.Servers) {
+		running := in.specOf(server)
+		key, found := k3s.ConflictingKey(running, spec)
+		if !found {
+			return "", false
+		}
+		certain = !key.Critical || !k3s.MaySetElsewhere(running, key.Name) && !k3s.MaySetElsewhere(spec, key.Name)
+		consequence := "so a new server cannot join"
+		if !certain {
+			consequence = "unless a command or another file sets it. A server with a different value cannot join"
+		}
+		message = fmt.Sprintf("%s (%s) differs from the value on Machine %s, %s. Restore the previous value, in its field or in a file in %s",
+			key.Owner, key.Name, server.Machine, consequence, k3s.DropInDir)
+	}
+	return message, certain
+}
+
+// DatastoreChanged reports whether the spec and the first of the servers disagree about using an external datastore.
+func DatastoreChanged(in Input) bool {
+	return len(in.Servers) > 0 && k3s.UsesDatastore(in.specOf(in.Servers[0])) != k3s.UsesDatastore(in.effectiveSpec())
+}
+
+func (in Input) effectiveSpec() *bootstrapv1.KThreesConfigSpec {
+	return clusternetwork.Apply(in.Network, in.DropIns.Resolve(in.Spec))
+}
+
+func (in Input) specOf(server Server) *bootstrapv1.KThreesConfigSpec {
+	network, err := clusternetwork.OfConfig(server.Config)
+	if err != nil {
+		network = in.Network
+	}
+	return clusternetwork.Apply(network, in.DropIns.Resolve(&server.Config.Spec))
+}
+
+// runsWith reports whether a server has the same problem.
+func (in Input) runsWith(server Server, problem k3s.Problem) bool {
+	// The file may have a different position in the server's spec.
+	withoutIndex := func(message string) string {
+		if _, rest, found := strings.Cut(message, "]: "); found && strings.HasPrefix(message, "files[") {
+			return rest
+		}
+		return message
+	}
+	return slices.ContainsFunc(k3s.CheckServer(in.specOf(server), k3s.EndpointOf(in.Cluster), in.Version), func(other k3s.Problem) bool {
+		return withoutIndex(other.Message) == withoutIndex(problem.Message)
+	})
+}
+
+// inheritedHint says where a field that a message names has its value from, if that is the Cluster.
+func (in Input) inheritedHint(message string, effective *bootstrapv1.KThreesConfigSpec) string {
+	hint := ""
+	own, applied := &in.Spec.ServerConfig, &effective.ServerConfig
+	if len(own.ClusterCidr) < len(applied.ClusterCidr) && strings.Contains(message, "serverConfig.clusterCidr") {
+		hint += ". clusterCidr comes from spec.clusterNetwork.pods of the Cluster"
+	}
+	if len(own.ServiceCidr) < len(applied.ServiceCidr) && strings.Contains(message, "serverConfig.serviceCidr") {
+		hint += ". serviceCidr comes from spec.clusterNetwork.services of the Cluster"
+	}
+	return hint
+}

@@ -1,0 +1,69 @@
+package k3s
+
+import (
+	"slices"
+	"strings"
+)
+
+// isArgs reports whether a setting is a list of flags for a component, such as kubelet-arg.
+func isArgs(setting string) bool { return strings.HasSuffix(setting, "-arg") }
+
+// parseArg returns the name and the value of a component's flag. K3s accepts it with and without leading dashes, and without
+// a value for true. Kubernetes components read an underscore in the name as a dash. The name keeps a trailing plus or minus
+// sign, with which K3s adds the value to its own.
+func parseArg(arg string) (name, value string) {
+	name, value, found := strings.Cut(strings.TrimPrefix(arg, "--"), "=")
+	if !found {
+		value = "true"
+	}
+	if !hasExpression(name) {
+		name = strings.ReplaceAll(name, "_", "-")
+	}
+	return name, value
+}
+
+func argName(arg string) string {
+	name, _ := parseArg(arg)
+	return name
+}
+
+// argValues returns the values of a flag in a list of flags. For most flags, the component uses the last one.
+func (c Config) argValues(setting, flag string) []string {
+	var values []string
+	for _, arg := range c.Strings(setting) {
+		if name, value := parseArg(arg); name == flag {
+			values = append(values, value)
+		}
+	}
+	return values
+}
+
+// splitEntries splits each entry at the commas outside of expressions, and drops empty parts.
+func splitEntries(entries []string) []string {
+	var parts []string
+	for _, entry := range entries {
+		if strings.Contains(entry, "{%") {
+			// A statement can enclose a comma.
+			parts = append(parts, entry)
+			continue
+		}
+		masked, unmask := maskExpressions(entry)
+		for part := range strings.SplitSeq(masked, ",") {
+			if part = strings.TrimSpace(part); part != "" {
+				parts = append(parts, unmask(part))
+			}
+		}
+	}
+	return parts
+}
+
+// withoutDuplicates keeps the first of equal entries.
+func withoutDuplicates(entries []string) []string {
+	var unique []string
+	for _, entry := range entries {
+		if !slices.Contains(unique, entry) {
+			unique = append(unique, entry)
+		}
+	}
+	return unique
+}

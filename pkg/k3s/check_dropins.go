@@ -1,0 +1,122 @@
+package k3s
+
+import (
+	"slices"
+	"strings"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+)
+
+// choices are the values that K3s accepts for a setting. The CRDs enforce them for the fields.
+var choices = map[string][]string{
+	"egress-selector-mode":        {"agent", "cluster", "pod", "disabled"},
+	"flannel-backend":             {"none", "vxlan", "host-gw", "wireguard-native", "tailscale"},
+	"secrets-encryption-provider": {"aescbc", "secretbox"},
+}
+
+func (c *checker) checkDropIns() {
+	for i, file := range c.spec.Files {
+		if strings.HasPrefix(file.Path, DropInDir+"/") && !IsDropIn(file.Path) {
+			c.warn("files[%d]: K3s skips %s. It reads only .yaml and .yml files directly in %s", i, file.Path, DropInDir)
+		}
+	}
+	for i := range c.files {
+		file := &c.files[i]
+		if file.err != nil {
+			c.fail("%s %v, so K3s does not start. Correct the file", file.field(), file.err)
+		}
+		for _, setting := range file.settings {
+			if c.checkKey(file, setting) && !setting.appends {
+				c.checkReplaced(file, setting.name)
+			}
+		}
+	}
+}
+
+// checkKey reports whether the user may set the key of a drop-in file, and adds a problem if not.
+func (c *checker) checkKey(file *dropIn, setting dropInSetting) bool {
+	name := setting.name
+	key, known := lookupKey(name)
+	quoted := "the key " + name + didYouMean(nearestKey(name))
+	if known {
+		quoted = "the key " + name
+	} else if file.secret || !keyForm.MatchString(strings.TrimLeft(name, "-")) {
+		// The text before a colon need not be a key.
+		quoted = "a key"
+	}
+	switch {
+	case !known && newerThanKeys(c.version):
+	case !c.server && !key.Agent:
+		c.warn("%s has %s that a K3s agent does not know, so the agent may not start. Remove it", file.field(), quoted)
+	case c.server && !key.Server || !key.isIn(c.version):
+		c.warn("%s has %s that K3s %s does not know and skips. Correct or remove it", file.field(), quoted, c.version)
+	case strings.HasPrefix(name, "cluster-reset") && c.effective.Effective(name) != c.effective.defaultOf(name):
+		c.fail("%s sets %s, which resets etcd at every start. Remove it, and use spec.restore", file.field(), name)
+	case key.OperatorOwned() && setting.value != false:
+		c.warn("%s sets %s, which the operator manages, so the machine may not join the cluster. Remove it", file.field(), name)
+	case name == "datastore-endpoint" && file.secret:
+		c.fail("%s sets datastore-endpoint, but the operator cannot manage a datastore that only a Secret names. "+
+			"Use serverConfig.datastore.endpointFrom", file.field())
+	default:
+		if value := c.effective.Effective(name); choices[name] != nil && !hasExpression(value) && !slices.Contains(choices[name], value) {
+			c.fail("%s must be one of %s", c.source(name), strings.Join(choices[name], ", "))
+		}
+		return true
+	}
+	return false
+}
+
+// checkReplaced reports what a key without a plus sign removes from config.yaml.
+func (c *checker) checkReplaced(file *dropIn, name string) {
+	key, _ := lookupKey(name)
+	before, after := c.config.Canonical(), c.effective.Canonical()
+	if key.Type != List || key.Critical {
+		explicit := name != "disable-cloud-controller" || c.spec.ServerConfig.DisableCloudController != nil
+		if _, set := before[name]; set && explicit && before.text(name) != after.text(name) {
+			c.warn("%s overrides %s with a different value for %s. Remove one of them", file.field(), sourceOf(c.spec, nil, name), name)
+		}
+		return
+	}
+	var lost []string
+	for _, entry := range before.Strings(name) {
+		if !slices.ContainsFunc(after.Strings(name), func(other string) bool { return sameEntry(name, entry, other) }) {
+			lost = append(lost, c.origin(name, entry))
+		}
+	}
+	if name == "tls-san" && c.endpoint.Host == "" {
+		lost = append(lost, c.origin(name, ""))
+	}
+	if len(lost) > 0 {
+		c.warn("%s replaces the list %s, so K3s ignores %s. Write %s+ to append to the list",
+			file.field(), name, strings.Join(withoutDuplicates(lost), ", "), name)
+	}
+}
+
+// sameEntry reports whether an entry of a list takes the place of another: a flag does so with any value.
+func sameEntry(setting, a, b string) bool {
+	return a == b || isArgs(setting) && argName(a) == argName(b)
+}
+
+// origin says where an entry of a list in config.yaml comes from.
+func (c *checker) origin(setting, entry string) string {
+	user := Config{}
+	user.addFields("serverConfig", c.spec)
+	user.addFields("agentConfig", c.spec)
+	flag := argName(entry)
+	switch {
+	case setting == "tls-san" && entry == c.endpoint.Host:
+		return "the name of the control plane endpoint"
+	case setting == "node-taint" && !slices.Contains(splitEntries(user.Strings(setting)), entry):
+		return "the taint " + entry
+	case !isArgs(setting) || len(user.argValues(setting, flag)) > 0:
+	case setting == "kubelet-arg" && flag == "provider-id":
+		return "provider-id from agentConfig.providerID"
+	case setting == "kubelet-arg" && flag == "cloud-provider":
+		return "cloud-provider from agentConfig.cloudProvider"
+	case setting == "kubelet-arg" && flag == "node-ip":
+		return "the dual-stack addresses in node-ip"
+	case c.spec.Profile == bootstrapv1.ProfileCIS && slices.Contains([]string{"kubelet-arg", "kube-apiserver-arg", "kube-controller-manager-arg"}, setting):
+		return "the flags of profile cis"
+	}
+	return sourceOf(c.spec, nil, setting)
+}

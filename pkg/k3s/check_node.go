@@ -1,0 +1,89 @@
+package k3s
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+)
+
+func (c *checker) checkNode() {
+	c.checkArgs()
+	c.checkLabels()
+	c.checkTaints()
+}
+
+func (c *checker) checkArgs() {
+	for _, setting := range c.effective.Keys() {
+		if key, _ := lookupKey(setting); !isArgs(setting) || key.Type != List || setting == "etcd-arg" {
+			continue
+		}
+		for _, arg := range c.effective.Strings(setting) {
+			masked, _ := maskExpressions(arg)
+			if name := argName(masked); !strings.Contains(arg, "{%") && (name == "" || name[0] == '-' || strings.ContainsAny(name, " \t")) {
+				c.fail("%s has an entry that is not a flag, so the component does not start. Write name=value or --name=value", c.source(setting))
+			}
+		}
+	}
+	// The CRDs refuse these pairs only in the spelling without dashes.
+	for _, field := range []struct{ name, flag, value string }{
+		{"providerID", "provider-id", c.spec.AgentConfig.ProviderID},
+		{"cloudProvider", "cloud-provider", c.spec.AgentConfig.CloudProvider},
+	} {
+		if field.value != "" && len(withoutDuplicates(c.effective.argValues("kubelet-arg", field.flag))) > 1 {
+			c.warn("agentConfig.%s and %s both set the kubelet's %s, and only the last value counts. Remove one of them",
+				field.name, c.source("kubelet-arg"), field.flag)
+		}
+	}
+}
+
+var (
+	// kubernetesLabel matches the labels that a kubelet may not set, and kubeletLabel the exceptions.
+	kubernetesLabel = regexp.MustCompile(`^([^/]*\.)?(kubernetes|k8s)\.io/`)
+	kubeletLabel    = regexp.MustCompile(`^([^/]*\.)?(kubelet|node)\.kubernetes\.io/|^kubernetes\.io/(hostname|arch|os)$|` +
+		`^beta\.kubernetes\.io/(arch|os|instance-type)$|^(topology|failure-domain\.beta)\.kubernetes\.io/(zone|region)$`)
+)
+
+func (c *checker) checkLabels() {
+	for _, label := range literals(c.effective.Strings("node-label")) {
+		switch name, _, found := strings.Cut(label, "="); {
+		case !found || strings.Contains(label, ",") || len(validation.IsQualifiedName(name)) > 0:
+			c.fail("%s has an entry that is not a single key=value, so the Node does not become ready. Write each label as its own entry",
+				c.source("node-label"))
+		case kubernetesLabel.MatchString(name) && !kubeletLabel.MatchString(name):
+			c.fail("%s has a label of kubernetes.io or k8s.io with which the kubelet does not start. "+
+				"Set it in the metadata of the machine template", c.source("node-label"))
+		}
+	}
+}
+
+var taintForm = regexp.MustCompile(`^([^=:,]+)(?:=[^=:,]*)?:(NoSchedule|PreferNoSchedule|NoExecute)$`)
+
+func (c *checker) checkTaints() {
+	var seen []string
+	for _, taint := range literals(c.effective.Strings("node-taint")) {
+		parts := taintForm.FindStringSubmatch(taint)
+		if parts == nil {
+			c.fail("%s has an entry that is not a single key=value:effect, so K3s does not start. Write each taint as its own entry",
+				c.source("node-taint"))
+			continue
+		}
+		identity := parts[1] + ":" + parts[2]
+		if slices.Contains(seen, identity) {
+			c.fail("%s has two taints with the same key and effect, so K3s does not start. Remove one of them", c.source("node-taint"))
+		}
+		seen = append(seen, identity)
+	}
+}
+
+// literals returns the entries that are not empty and that reach K3s as they are.
+func literals(entries []string) []string {
+	return slices.DeleteFunc(slices.Clone(entries), func(entry string) bool { return entry == "" || isComputed(entry) })
+}
+
+// placeholder matches the words that infrastructure providers replace, such as PROVIDER_ID, ${NODE_IP} and %NODE_IP%.
+var placeholder = regexp.MustCompile(`[A-Z0-9]+_[A-Z0-9]+|[$%<@]`)
+
+// isComputed reports whether the machine or the infrastructure provider may replace a part of a value.
+func isComputed(value string) bool { return hasExpression(value) || placeholder.MatchString(value) }

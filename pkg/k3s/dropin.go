@@ -1,0 +1,200 @@
+package k3s
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	// K3s reads its configuration with this version, for which yes and off are booleans.
+	yamlv2 "go.yaml.in/yaml/v2"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+)
+
+// DropInDir is the directory whose files K3s merges into config.yaml.
+const DropInDir = ConfigPath + ".d"
+
+// maxDropInSize limits the decompressed size of a drop-in file that the operator parses.
+const maxDropInSize = 1 << 20
+
+// IsDropIn reports whether K3s reads the file at that path as part of its configuration.
+func IsDropIn(file string) bool {
+	extension := strings.ToLower(path.Ext(file))
+	return path.Dir(file) == DropInDir && (extension == ".yaml" || extension == ".yml")
+}
+
+// dropIn is an entry of spec.files that K3s reads as configuration.
+type dropIn struct {
+	// index is the position in spec.files.
+	index int
+	path  string
+
+	// secret reports that the content comes from a Secret, so messages must not quote any part of it.
+	secret bool
+
+	// opaque reports that the settings are unknown: the content was not read or cannot be parsed, or the machine computes it.
+	opaque bool
+
+	// err says why K3s does not start with the file. It completes a sentence that begins with the path.
+	err error
+
+	settings []dropInSetting
+}
+
+// dropInSetting is a key of a drop-in file. Its value has one of the types of a [Config], and is nil for an empty list.
+type dropInSetting struct {
+	name    string
+	value   any
+	appends bool
+}
+
+// field names the file at the start of a message.
+func (d *dropIn) field() string { return fmt.Sprintf("files[%d]: %s", d.index, d.path) }
+
+// dropInsOf returns the drop-in files of a spec in the order in which K3s reads them. A file with contentFrom is opaque,
+// unless the caller has copied the Secret's value into its content.
+func dropInsOf(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
+	var files []dropIn
+	for i := range spec.Files {
+		file := &spec.Files[i]
+		if !IsDropIn(file.Path) {
+			continue
+		}
+		d := dropIn{index: i, path: file.Path, secret: file.ContentFrom.Secret.Name != "", opaque: true}
+		if content, known := dropInContent(file); known {
+			d.settings, d.err = parseDropIn(content)
+			d.opaque = d.err != nil
+			if hasExpression(content) {
+				// The file may be valid once the machine has rendered it.
+				d.err = nil
+			}
+		}
+		files = append(files, d)
+	}
+	slices.SortFunc(files, func(a, b dropIn) int { return strings.Compare(a.path, b.path) })
+	return files
+}
+
+// dropInContent returns the decoded content of a file, and false if the operator cannot know what K3s will read.
+func dropInContent(file *bootstrapv1.File) (string, bool) {
+	fromSecret := file.ContentFrom.Secret.Name != ""
+	if fromSecret && file.Content == "" {
+		return "", false
+	}
+	content := []byte(file.Content)
+	var err error
+	if file.Encoding == bootstrapv1.Base64 || file.Encoding == bootstrapv1.GzipBase64 {
+		content, err = base64.StdEncoding.DecodeString(strings.Join(strings.Fields(file.Content), ""))
+	}
+	if err == nil && (file.Encoding == bootstrapv1.Gzip || file.Encoding == bootstrapv1.GzipBase64) {
+		content, err = gunzip(content)
+	}
+	text := string(content)
+	// Expressions are rendered only in inline text, so the same braces mean something different in other files.
+	literalBraces := (fromSecret || file.Encoding != "") && hasExpression(text)
+	return text, err == nil && !literalBraces && !strings.Contains(text, "{%") && !strings.Contains(text, "{#")
+}
+
+func gunzip(data []byte) ([]byte, error) {
+	reader, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+	data, err = io.ReadAll(io.LimitReader(reader, maxDropInSize+1))
+	if len(data) > maxDropInSize {
+		return nil, errors.New("the file is too large")
+	}
+	return data, err
+}
+
+var yamlLine = regexp.MustCompile(`line [0-9]+`)
+
+// parseDropIn follows readConfigFile in K3s' pkg/configfilearg. An error does not quote the content.
+func parseDropIn(content string) ([]dropInSetting, error) {
+	masked, unmask := maskExpressions(content)
+	var document yamlv2.MapSlice
+	if err := yamlv2.Unmarshal([]byte(masked), &document); err != nil {
+		where := ""
+		if line := yamlLine.FindString(err.Error()); line != "" {
+			where = " (" + line + ")"
+		}
+		return nil, fmt.Errorf("is not a YAML map of settings%s", where)
+	}
+	var settings []dropInSetting
+	for _, item := range document {
+		name, appends := strings.CutSuffix(unmask(yamlText(item.Key)), "+")
+		if long, isShort := longName(name); isShort {
+			name = long
+		}
+		elements, isList := item.Value.([]any)
+		if !isList {
+			elements = []any{item.Value}
+		}
+		texts := make([]string, 0, len(elements))
+		for _, element := range elements {
+			if element != nil || !appends {
+				texts = append(texts, unmask(yamlText(element)))
+			}
+		}
+		value, err := flagValue(name, texts)
+		if err != nil {
+			return nil, fmt.Errorf("has an invalid value: %s %w", name, err)
+		}
+		settings = append(settings, dropInSetting{name: name, value: value, appends: appends})
+	}
+	return settings, nil
+}
+
+// yamlText returns a YAML value as K3s passes it to a flag.
+func yamlText(value any) string {
+	if value == nil {
+		return ""
+	}
+	return strings.TrimSpace(fmt.Sprint(value))
+}
+
+// flagValue returns the value of a setting whose flag is given once for each text. A list keeps all of them, any other
+// setting the last one.
+func flagValue(name string, texts []string) (any, error) {
+	key, known := lookupKey(name)
+	switch {
+	case len(texts) == 0:
+		return nil, nil
+	case !known || key.Type == List:
+		return texts, nil
+	}
+	return convertScalar(texts[len(texts)-1], key.Type)
+}
+
+// expression matches text that the machine or the infrastructure provider replaces before K3s reads it.
+var expression = regexp.MustCompile(`\{\{.*?\}\}|\[\[\[.*?\]\]\]`)
+
+func hasExpression(text string) bool { return expression.MatchString(text) }
+
+// maskExpressions replaces each expression by a plain word, so that its braces, quotes and commas are not parsed. unmask
+// restores the expressions in any part of the result.
+func maskExpressions(text string) (masked string, unmask func(string) string) {
+	var pairs []string
+	masked = expression.ReplaceAllStringFunc(text, func(found string) string {
+		word := "capk3sExpression" + strconv.Itoa(len(pairs)) + "x"
+		pairs = append(pairs, word, found)
+		return word
+	})
+	return masked, strings.NewReplacer(pairs...).Replace
+}
+
+// commandsEditConfig reports whether a command that runs before K3s starts mentions its configuration. The operator then
+// cannot know every setting.
+func commandsEditConfig(spec *bootstrapv1.KThreesConfigSpec) bool {
+	mentions := func(text string) bool { return strings.Contains(text, path.Base(ConfigPath)) }
+	return slices.ContainsFunc(spec.PreK3sCommands, mentions) || mentions(spec.CloudConfig.AdditionalConfig) ||
+		mentions(spec.Ignition.AdditionalConfig)
+}

@@ -1,0 +1,135 @@
+package k3s
+
+import (
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+)
+
+// WithDropIns returns the settings that K3s reads from this config.yaml and the spec's drop-in files together. Files whose
+// content is unknown are skipped.
+func (c Config) WithDropIns(spec *bootstrapv1.KThreesConfigSpec) Config {
+	return c.merge(dropInsOf(spec))
+}
+
+// WithLeadingDropIns is [Config.WithDropIns] for comparing specs. It stops at the first file whose content is unknown, because
+// that file can override everything before it and nothing after it. It also returns the paths of the merged files.
+func (c Config) WithLeadingDropIns(spec *bootstrapv1.KThreesConfigSpec) (merged Config, paths []string) {
+	files := dropInsOf(spec)
+	if i := slices.IndexFunc(files, func(d dropIn) bool { return d.opaque }); i >= 0 {
+		files = files[:i]
+	}
+	for _, file := range files {
+		paths = append(paths, file.path)
+	}
+	return c.merge(files), paths
+}
+
+// merge applies K3s' rules: a later key replaces an earlier one, and a key that ends with a plus sign appends to it.
+func (c Config) merge(files []dropIn) Config {
+	merged := maps.Clone(c)
+	for _, file := range files {
+		for _, setting := range file.settings {
+			merged.apply(setting)
+		}
+	}
+	// Both names are flags for the same list.
+	merged.setList("kube-controller-manager-arg", slices.Concat(merged.Strings("kube-controller-manager-arg"), merged.Strings("kube-controller-arg")))
+	delete(merged, "kube-controller-arg")
+	return merged
+}
+
+func (c Config) apply(setting dropInSetting) {
+	list, isList := setting.value.([]string)
+	switch {
+	case setting.appends && isList:
+		c[setting.name] = slices.Concat(c.Strings(setting.name), list)
+	case setting.value != nil:
+		c[setting.name] = setting.value
+	case !setting.appends:
+		delete(c, setting.name)
+	}
+}
+
+var plainPath = regexp.MustCompile(`^(/[A-Za-z0-9_.-]+)+$`)
+
+// adoptDropIns copies into config.yaml the drop-in settings on which the rest of the bootstrap data depends, such as the
+// directory for the CAs. K3s reads the same values with and without the copies.
+func (c Config) adoptDropIns(files []dropIn, server bool) {
+	if len(files) == 0 {
+		return
+	}
+	effective := c.merge(files)
+	for _, name := range []string{"data-dir", "private-registry"} {
+		// The bootstrap script cannot use any other path.
+		if dir := path.Clean(effective.text(name)); effective[name] != c[name] && plainPath.MatchString(dir) {
+			c[name] = dir
+		}
+	}
+	for _, name := range []string{"datastore-endpoint", "etcd-s3", "etcd-s3-bucket", "etcd-snapshot-dir"} {
+		if value, set := effective[name]; set && server {
+			c[name] = value
+		}
+	}
+}
+
+// UsesDatastore reports whether servers with this spec use an external datastore, by a field, extraConfig or a drop-in file.
+func UsesDatastore(spec *bootstrapv1.KThreesConfigSpec) bool {
+	c := Config{}
+	if spec.ServerConfig.HasDatastore() {
+		c["datastore-endpoint"] = "set"
+	}
+	return c.WithDropIns(spec).HasDatastore()
+}
+
+// MaySetElsewhere reports whether a machine may get a setting in a way that the operator cannot evaluate: from a command or a
+// script that mentions it, or from a drop-in file whose content is unknown.
+func MaySetElsewhere(spec *bootstrapv1.KThreesConfigSpec, name string) bool {
+	texts := slices.Concat(spec.PreK3sCommands, []string{spec.CloudConfig.AdditionalConfig, spec.Ignition.AdditionalConfig})
+	for i := range spec.Files {
+		if file := &spec.Files[i]; !IsDropIn(file.Path) {
+			texts = append(texts, file.Content)
+		}
+	}
+	return slices.ContainsFunc(dropInsOf(spec), func(d dropIn) bool { return d.opaque }) ||
+		slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, name+":") || strings.Contains(text, "--"+name) })
+}
+
+// Conflict returns the first field whose effective value differs between two specs although all servers must have the same
+// value. It is empty if there is none.
+func Conflict(a, b *bootstrapv1.KThreesConfigSpec) string {
+	key, _ := ConflictingKey(a, b)
+	return key.Owner
+}
+
+// ConflictingKey is [Conflict], and returns the whole setting.
+func ConflictingKey(a, b *bootstrapv1.KThreesConfigSpec) (key Key, found bool) {
+	if equality.Semantic.DeepEqual(a, b) {
+		return Key{}, false
+	}
+	first, err := ServerConfig(Server{}, a)
+	second, nextErr := ServerConfig(Server{}, b)
+	if err != nil || nextErr != nil {
+		return Key{}, false
+	}
+	if UsesDatastore(a) != UsesDatastore(b) {
+		key, _ = lookupKey("datastore-endpoint")
+		key.Owner = "serverConfig.datastore"
+		return key, true
+	}
+	first, second = first.WithDropIns(a).Canonical(), second.WithDropIns(b).Canonical()
+	// A different service-cidr also changes the default of cluster-dns, so it is the one to report.
+	serviceCIDR, _ := lookupKey("service-cidr")
+	for _, key := range append([]Key{serviceCIDR}, keys...) {
+		if key.Critical && first.Effective(key.Name) != second.Effective(key.Name) {
+			return key, true
+		}
+	}
+	return Key{}, false
+}
