@@ -124,6 +124,7 @@ func (c *cluster) objects(servers, workers int32) []client.Object {
 		&clusterv1.Cluster{ObjectMeta: meta, Spec: clusterv1.ClusterSpec{
 			ControlPlaneRef:   c.ref(controlplanev1.GroupVersion.Group, "KThreesControlPlane"),
 			InfrastructureRef: c.ref(infrav1.GroupVersion.Group, "SandboxCluster"),
+			ClusterNetwork:    clusterv1.ClusterNetwork{Services: clusterv1.NetworkRanges{CIDRBlocks: []string{serviceRange}}},
 		}},
 		&clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{
 			ClusterName: c.name,

@@ -35,6 +35,7 @@ func TestMove_ThereAndBackChangesNothing(t *testing.T) {
 	c.scale(3, 2)
 	c.awaitSettled(3, 2)
 	c.requireGrown(before)
+	c.requireServiceIP(inheritedServiceIP)
 }
 
 // move has clusterctl move the cluster and checks that nothing stays behind.

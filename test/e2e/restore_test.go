@@ -64,6 +64,8 @@ func TestRestore_BringsALostClusterBackFromItsBucket(t *testing.T) {
 	c.awaitSettled(3, 1)
 	c.requireWritten(written)
 	c.requireInvariants(kept)
+	c.requireServiceIP(inheritedServiceIP)
+	require.Equal(t, []string{serviceRange}, c.controlPlane().Status.InheritedNetwork.ServiceCidr)
 }
 
 // awaitWrites waits until a writer has created 20 more ConfigMaps.

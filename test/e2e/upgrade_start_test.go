@@ -89,6 +89,9 @@ func (c *releasedCluster) sample(servers, workers int64) []*unstructured.Unstruc
 	objects := c.read(filepath.Join(c.release.SourceDir, "docs", "samples", "cluster.yaml"))
 	for _, object := range objects {
 		switch object.GetKind() {
+		case "Cluster":
+			// The releases ignore this range, so their clusters must not get it later.
+			c.set(object, []any{serviceRange}, "spec.clusterNetwork.services.cidrBlocks")
 		case "KThreesControlPlane":
 			c.set(object, servers, "spec.replicas")
 			if c.sharesShell() {

@@ -57,6 +57,7 @@ func TestUpgradeFromRelease_KeepsAndScalesTheCluster(t *testing.T) {
 			c.awaitSpec(chaos.Cluster{Servers: 3, Workers: 2, Version: version})
 			c.requireGrown(before.keepsakes)
 			c.requireInvariants(before.secrets)
+			c.requireServiceIP(defaultServiceIP)
 			c.requireSharedShell()
 			c.requirePluginStatus(3)
 			c.requireNoRefusedRequest(started)
