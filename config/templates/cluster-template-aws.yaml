@@ -71,7 +71,7 @@ spec:
         spec:
           repo: https://kubernetes.github.io/cloud-provider-aws
           chart: aws-cloud-controller-manager
-          version: 0.0.12
+          version: 0.0.11
           targetNamespace: kube-system
           bootstrap: true # It is installed in spite of the taint.
           valuesContent: |

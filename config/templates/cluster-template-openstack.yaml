@@ -82,7 +82,7 @@ spec:
         spec:
           repo: https://kubernetes.github.io/cloud-provider-openstack
           chart: openstack-cloud-controller-manager
-          version: 2.37.1
+          version: 2.36.0
           targetNamespace: kube-system
           bootstrap: true # It is installed in spite of the taint.
           valuesContent: |

@@ -43,7 +43,7 @@ agentConfig:
 cloudController:
   repo: https://kubernetes.github.io/cloud-provider-aws
   chart: aws-cloud-controller-manager
-  version: 0.0.12
+  version: 0.0.11
   values: |
     hostNetworking: true
     args: [--v=2, --cloud-provider=aws, --configure-cloud-routes=false]

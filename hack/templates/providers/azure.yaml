@@ -63,11 +63,15 @@ files:
 cloudController:
   repo: https://raw.githubusercontent.com/kubernetes-sigs/cloud-provider-azure/master/helm/repo
   chart: cloud-provider-azure
-  version: 1.37.5
+  version: 1.36.0
   values: |
     infra:
       clusterName: ${CLUSTER_NAME}
+    # Without imageTag, this chart has no image for Kubernetes 1.37 and later.
+    cloudNodeManager:
+      imageTag: v1.36.0
     cloudControllerManager:
+      imageTag: v1.36.0
       allocateNodeCidrs: "false" # K3s gives the Nodes their pod ranges, and flannel has the routes.
       configureCloudRoutes: "false"
       nodeSelector:

@@ -41,7 +41,7 @@ agentConfig:
 cloudController:
   repo: https://kubernetes.github.io/cloud-provider-openstack
   chart: openstack-cloud-controller-manager
-  version: 2.37.1
+  version: 2.36.0
   values: |
     cluster:
       name: ${CLUSTER_NAME}
