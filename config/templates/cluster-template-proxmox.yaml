@@ -1,5 +1,5 @@
 # Proxmox VE, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has url, token and secret. There is no
-# cloud controller manager: the provider id comes from the instance data.
+# cloud controller manager: the provider id comes from the instance data. Needs CAPMOX v0.8 or later.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -19,7 +19,7 @@ spec:
     kind: ProxmoxCluster
     name: ${CLUSTER_NAME}
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxCluster
 metadata:
   name: ${CLUSTER_NAME}
@@ -99,7 +99,7 @@ spec:
               path: /etc/rancher/k3s/k3s.yaml
               type: File
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxMachineTemplate
 metadata:
   name: ${CLUSTER_NAME}-control-plane
@@ -117,9 +117,12 @@ spec:
           disk: ${BOOT_VOLUME_DEVICE:=scsi0}
           sizeGb: ${PROXMOX_CONTROL_PLANE_DISK_GB:=40}
       network:
-        default:
+        networkDevices:
+        - name: net0
           bridge: ${BRIDGE:=vmbr0}
           model: virtio
+          defaultIPv4: true
+          defaultIPv6: true
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
@@ -143,7 +146,7 @@ spec:
         kind: ProxmoxMachineTemplate
         name: ${CLUSTER_NAME}-md-0
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxMachineTemplate
 metadata:
   name: ${CLUSTER_NAME}-md-0
@@ -161,9 +164,12 @@ spec:
           disk: ${BOOT_VOLUME_DEVICE:=scsi0}
           sizeGb: ${PROXMOX_WORKER_DISK_GB:=40}
       network:
-        default:
+        networkDevices:
+        - name: net0
           bridge: ${BRIDGE:=vmbr0}
           model: virtio
+          defaultIPv4: true
+          defaultIPv6: true
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate

@@ -36,11 +36,13 @@ spec:
     - name: datastore
       value: ${VSPHERE_DATASTORE}
     - name: folder
-      value: ${VSPHERE_FOLDER:=""}
+      value: ${VSPHERE_FOLDER:=./vm}
     - name: resourcePool
-      value: ${VSPHERE_RESOURCE_POOL:=""}
+      value: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
     - name: template
       value: ${VSPHERE_TEMPLATE}
+    - name: cloneMode
+      value: ${VSPHERE_CLONE_MODE:=fullClone}
     - name: controlPlaneCPUs
       value: ${VSPHERE_CONTROL_PLANE_CPUS:=2}
     - name: controlPlaneMemoryMiB

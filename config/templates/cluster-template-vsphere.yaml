@@ -1,4 +1,5 @@
 # vSphere, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has username and password.
+# Needs CAPV v1.16 or later.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -18,13 +19,13 @@ spec:
     kind: VSphereCluster
     name: ${CLUSTER_NAME}
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereCluster
 metadata:
   name: ${CLUSTER_NAME}
 spec:
   server: ${VSPHERE_SERVER}
-  thumbprint: "${VSPHERE_TLS_THUMBPRINT}"
+  thumbprint: ${VSPHERE_TLS_THUMBPRINT}
   identityRef:
     kind: Secret
     name: ${CLUSTER_NAME}-cloud
@@ -150,7 +151,7 @@ spec:
       --from-file /etc/cloud-controller-manager --dry-run=client --output yaml |
       k3s kubectl apply --server-side --filename -; do sleep 5; done
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereMachineTemplate
 metadata:
   name: ${CLUSTER_NAME}-control-plane
@@ -158,13 +159,13 @@ spec:
   template:
     spec:
       server: ${VSPHERE_SERVER}
-      thumbprint: "${VSPHERE_TLS_THUMBPRINT}"
+      thumbprint: ${VSPHERE_TLS_THUMBPRINT}
       datacenter: ${VSPHERE_DATACENTER}
       datastore: ${VSPHERE_DATASTORE}
-      folder: ${VSPHERE_FOLDER:=""}
-      resourcePool: ${VSPHERE_RESOURCE_POOL:=""}
+      folder: ${VSPHERE_FOLDER:=./vm} # These two defaults select what the provider selects without the fields.
+      resourcePool: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
       template: ${VSPHERE_TEMPLATE}
-      cloneMode: linkedClone
+      cloneMode: ${VSPHERE_CLONE_MODE:=fullClone} # A linkedClone ignores diskGiB.
       numCPUs: ${VSPHERE_CONTROL_PLANE_CPUS:=2}
       memoryMiB: ${VSPHERE_CONTROL_PLANE_MEMORY_MIB:=4096}
       diskGiB: ${VSPHERE_CONTROL_PLANE_DISK_GIB:=40}
@@ -195,7 +196,7 @@ spec:
         kind: VSphereMachineTemplate
         name: ${CLUSTER_NAME}-md-0
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereMachineTemplate
 metadata:
   name: ${CLUSTER_NAME}-md-0
@@ -203,13 +204,13 @@ spec:
   template:
     spec:
       server: ${VSPHERE_SERVER}
-      thumbprint: "${VSPHERE_TLS_THUMBPRINT}"
+      thumbprint: ${VSPHERE_TLS_THUMBPRINT}
       datacenter: ${VSPHERE_DATACENTER}
       datastore: ${VSPHERE_DATASTORE}
-      folder: ${VSPHERE_FOLDER:=""}
-      resourcePool: ${VSPHERE_RESOURCE_POOL:=""}
+      folder: ${VSPHERE_FOLDER:=./vm} # These two defaults select what the provider selects without the fields.
+      resourcePool: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
       template: ${VSPHERE_TEMPLATE}
-      cloneMode: linkedClone
+      cloneMode: ${VSPHERE_CLONE_MODE:=fullClone} # A linkedClone ignores diskGiB.
       numCPUs: ${VSPHERE_WORKER_CPUS:=2}
       memoryMiB: ${VSPHERE_WORKER_MEMORY_MIB:=4096}
       diskGiB: ${VSPHERE_WORKER_DISK_GIB:=40}

@@ -1,5 +1,5 @@
 # Proxmox VE, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has url, token and secret. There is no
-# cloud controller manager: the provider id comes from the instance data.
+# cloud controller manager: the provider id comes from the instance data. Needs CAPMOX v0.8 or later.
 # This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
 # topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -9,7 +9,7 @@ metadata:
 spec:
   infrastructure:
     templateRef:
-      apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+      apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
       kind: ProxmoxClusterTemplate
       name: k3s-proxmox
   controlPlane:
@@ -19,7 +19,7 @@ spec:
       name: k3s-proxmox
     machineInfrastructure:
       templateRef:
-        apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+        apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
         kind: ProxmoxMachineTemplate
         name: k3s-proxmox-control-plane
     healthCheck:
@@ -38,7 +38,7 @@ spec:
           name: k3s-proxmox-worker
       infrastructure:
         templateRef:
-          apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+          apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
           kind: ProxmoxMachineTemplate
           name: k3s-proxmox-worker
       healthCheck:
@@ -182,7 +182,7 @@ spec:
   - name: infrastructure
     definitions:
     - selector:
-        apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+        apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
         kind: ProxmoxClusterTemplate
         matchResources:
           infrastructureCluster: true
@@ -271,7 +271,7 @@ spec:
   - name: serverMachines
     definitions:
     - selector:
-        apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+        apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
         kind: ProxmoxMachineTemplate
         matchResources:
           controlPlane: true
@@ -301,13 +301,18 @@ spec:
         valueFrom:
           variable: controlPlaneDiskGB
       - op: add
-        path: /spec/template/spec/network/default/bridge
+        path: /spec/template/spec/network/networkDevices
         valueFrom:
-          variable: bridge
+          template: |
+            - name: net0
+              bridge: {{ .bridge }}
+              model: virtio
+              defaultIPv4: true
+              defaultIPv6: true
   - name: workerMachines
     definitions:
     - selector:
-        apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+        apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
         kind: ProxmoxMachineTemplate
         matchResources:
           machineDeploymentClass:
@@ -338,9 +343,14 @@ spec:
         valueFrom:
           variable: workerDiskGB
       - op: add
-        path: /spec/template/spec/network/default/bridge
+        path: /spec/template/spec/network/networkDevices
         valueFrom:
-          variable: bridge
+          template: |
+            - name: net0
+              bridge: {{ .bridge }}
+              model: virtio
+              defaultIPv4: true
+              defaultIPv6: true
   # Without these two, K3s would take its own ranges, whatever the Cluster says.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
@@ -413,7 +423,7 @@ spec:
         valueFrom:
           template: *registries
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxClusterTemplate
 metadata:
   name: k3s-proxmox
@@ -444,7 +454,7 @@ spec:
         agentConfig:
           providerID: "proxmox://{{ ds.meta_data.instance_id }}"
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxMachineTemplate
 metadata:
   name: k3s-proxmox-control-plane
@@ -462,9 +472,12 @@ spec:
           disk: scsi0
           sizeGb: 40
       network:
-        default:
+        networkDevices:
+        - name: net0
           bridge: vmbr0
           model: virtio
+          defaultIPv4: true
+          defaultIPv6: true
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -476,7 +489,7 @@ spec:
       agentConfig:
         providerID: "proxmox://{{ ds.meta_data.instance_id }}"
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxMachineTemplate
 metadata:
   name: k3s-proxmox-worker
@@ -494,6 +507,9 @@ spec:
           disk: scsi0
           sizeGb: 40
       network:
-        default:
+        networkDevices:
+        - name: net0
           bridge: vmbr0
           model: virtio
+          defaultIPv4: true
+          defaultIPv6: true

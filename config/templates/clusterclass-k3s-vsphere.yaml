@@ -1,4 +1,5 @@
 # vSphere, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has username and password.
+# Needs CAPV v1.16 or later.
 # This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
 # topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -8,7 +9,7 @@ metadata:
 spec:
   infrastructure:
     templateRef:
-      apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+      apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
       kind: VSphereClusterTemplate
       name: k3s-vsphere
   controlPlane:
@@ -18,7 +19,7 @@ spec:
       name: k3s-vsphere
     machineInfrastructure:
       templateRef:
-        apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
         kind: VSphereMachineTemplate
         name: k3s-vsphere-control-plane
     healthCheck:
@@ -37,7 +38,7 @@ spec:
           name: k3s-vsphere-worker
       infrastructure:
         templateRef:
-          apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+          apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
           kind: VSphereMachineTemplate
           name: k3s-vsphere-worker
       healthCheck:
@@ -106,6 +107,12 @@ spec:
       openAPIV3Schema:
         type: string
         example: ubuntu
+  - name: cloneMode
+    required: true
+    schema:
+      openAPIV3Schema:
+        type: string
+        default: linkedClone
   - name: controlPlaneCPUs
     required: true
     schema:
@@ -181,7 +188,7 @@ spec:
   - name: infrastructure
     definitions:
     - selector:
-        apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
         kind: VSphereClusterTemplate
         matchResources:
           infrastructureCluster: true
@@ -203,6 +210,17 @@ spec:
         path: /spec/template/spec/controlPlaneEndpoint/host
         valueFrom:
           variable: controlPlaneEndpointIP
+  - name: infrastructure-omit-empty-tlsThumbprint
+    enabledIf: "{{ if not .tlsThumbprint }}true{{ end }}"
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: VSphereClusterTemplate
+        matchResources:
+          infrastructureCluster: true
+      jsonPatches:
+      - op: remove
+        path: /spec/template/spec/thumbprint
   - name: servers
     definitions:
     - selector:
@@ -308,7 +326,7 @@ spec:
   - name: serverMachines
     definitions:
     - selector:
-        apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
         kind: VSphereMachineTemplate
         matchResources:
           controlPlane: true
@@ -342,6 +360,10 @@ spec:
         valueFrom:
           variable: template
       - op: add
+        path: /spec/template/spec/cloneMode
+        valueFrom:
+          variable: cloneMode
+      - op: add
         path: /spec/template/spec/numCPUs
         valueFrom:
           variable: controlPlaneCPUs
@@ -359,10 +381,43 @@ spec:
           template: |
             - networkName: {{ .network }}
               dhcp4: true
+  - name: serverMachines-omit-empty-tlsThumbprint
+    enabledIf: "{{ if not .tlsThumbprint }}true{{ end }}"
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: VSphereMachineTemplate
+        matchResources:
+          controlPlane: true
+      jsonPatches:
+      - op: remove
+        path: /spec/template/spec/thumbprint
+  - name: serverMachines-omit-empty-folder
+    enabledIf: "{{ if not .folder }}true{{ end }}"
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: VSphereMachineTemplate
+        matchResources:
+          controlPlane: true
+      jsonPatches:
+      - op: remove
+        path: /spec/template/spec/folder
+  - name: serverMachines-omit-empty-resourcePool
+    enabledIf: "{{ if not .resourcePool }}true{{ end }}"
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: VSphereMachineTemplate
+        matchResources:
+          controlPlane: true
+      jsonPatches:
+      - op: remove
+        path: /spec/template/spec/resourcePool
   - name: workerMachines
     definitions:
     - selector:
-        apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
         kind: VSphereMachineTemplate
         matchResources:
           machineDeploymentClass:
@@ -397,6 +452,10 @@ spec:
         valueFrom:
           variable: template
       - op: add
+        path: /spec/template/spec/cloneMode
+        valueFrom:
+          variable: cloneMode
+      - op: add
         path: /spec/template/spec/numCPUs
         valueFrom:
           variable: workerCPUs
@@ -414,6 +473,42 @@ spec:
           template: |
             - networkName: {{ .network }}
               dhcp4: true
+  - name: workerMachines-omit-empty-tlsThumbprint
+    enabledIf: "{{ if not .tlsThumbprint }}true{{ end }}"
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: VSphereMachineTemplate
+        matchResources:
+          machineDeploymentClass:
+            names: [worker]
+      jsonPatches:
+      - op: remove
+        path: /spec/template/spec/thumbprint
+  - name: workerMachines-omit-empty-folder
+    enabledIf: "{{ if not .folder }}true{{ end }}"
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: VSphereMachineTemplate
+        matchResources:
+          machineDeploymentClass:
+            names: [worker]
+      jsonPatches:
+      - op: remove
+        path: /spec/template/spec/folder
+  - name: workerMachines-omit-empty-resourcePool
+    enabledIf: "{{ if not .resourcePool }}true{{ end }}"
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: VSphereMachineTemplate
+        matchResources:
+          machineDeploymentClass:
+            names: [worker]
+      jsonPatches:
+      - op: remove
+        path: /spec/template/spec/resourcePool
   # Without these two, K3s would take its own ranges, whatever the Cluster says.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
@@ -486,7 +581,7 @@ spec:
         valueFrom:
           template: *registries
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereClusterTemplate
 metadata:
   name: k3s-vsphere
@@ -494,7 +589,7 @@ spec:
   template:
     spec:
       server: vcenter.example.com
-      thumbprint: "AA:BB:CC:DD:EE:FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD"
+      thumbprint: AA:BB:CC:DD:EE:FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD
       identityRef:
         kind: Secret
         name: example-cloud
@@ -519,7 +614,7 @@ spec:
         - >-
           until k3s kubectl create secret generic vsphere-credentials --namespace kube-system --from-file /etc/cloud-controller-manager --dry-run=client --output yaml | k3s kubectl apply --server-side --filename -; do sleep 5; done
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereMachineTemplate
 metadata:
   name: k3s-vsphere-control-plane
@@ -527,13 +622,11 @@ spec:
   template:
     spec:
       server: vcenter.example.com
-      thumbprint: "AA:BB:CC:DD:EE:FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD"
+      thumbprint: AA:BB:CC:DD:EE:FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD
       datacenter: dc
       datastore: store
-      folder: ""
-      resourcePool: ""
       template: ubuntu
-      cloneMode: linkedClone
+      cloneMode: linkedClone # A linkedClone ignores diskGiB.
       numCPUs: 2
       memoryMiB: 4096
       diskGiB: 40
@@ -552,7 +645,7 @@ spec:
       agentConfig:
         cloudProvider: external
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: VSphereMachineTemplate
 metadata:
   name: k3s-vsphere-worker
@@ -560,13 +653,11 @@ spec:
   template:
     spec:
       server: vcenter.example.com
-      thumbprint: "AA:BB:CC:DD:EE:FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD"
+      thumbprint: AA:BB:CC:DD:EE:FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD
       datacenter: dc
       datastore: store
-      folder: ""
-      resourcePool: ""
       template: ubuntu
-      cloneMode: linkedClone
+      cloneMode: linkedClone # A linkedClone ignores diskGiB.
       numCPUs: 2
       memoryMiB: 4096
       diskGiB: 40

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -31,6 +32,8 @@ type patchedValue struct {
 	Path string
 	// Variable is the value, or else what Template makes of variables.
 	Variable, Template string
+	// OmitEmpty adds a patch that removes the field if Variable is empty.
+	OmitEmpty bool
 }
 
 const (
@@ -114,11 +117,16 @@ func (c *class) patchValues(mapping *yaml.Node, path string) []patchedValue {
 		case value.Kind == yaml.MappingNode:
 			values = append(values, c.patchValues(value, below)...)
 		default:
-			values = append(values, c.patchedValue(value, below))
+			patched := c.patchedValue(value, below)
+			patched.OmitEmpty = slices.Contains(c.Class.OmitEmpty, key.Value)
+			values = append(values, patched)
 			if key.Value == "files" {
 				continue
 			}
 			c.fillIn(value)
+			if patched.OmitEmpty && value.Value == "" {
+				continue
+			}
 		}
 		kept = append(kept, key, value)
 	}

@@ -54,6 +54,12 @@ type provider struct {
 	Class struct {
 		Variables yaml.Node `yaml:"variables"`
 		Patches   yaml.Node `yaml:"patches"`
+		// OmitEmpty names optional fields whose CRD refuses an empty string. The class removes such a field if its variable
+		// is empty.
+		OmitEmpty []string `yaml:"omitEmpty"`
+		// Defaults replace the defaults of clusterctl variables in the class, as YAML. They keep the values of a released class,
+		// so that applying a newer class does not replace the Machines of existing Clusters.
+		Defaults map[string]string `yaml:"defaults"`
 	} `yaml:"class"`
 	// Examples are values of the variables that have no default.
 	Examples map[string]yaml.Node `yaml:"examples"`

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -37,10 +38,10 @@ func (c *class) variable(found string) *variable {
 	if i := slices.IndexFunc(c.Variables, func(v *variable) bool { return v.Name == name }); i >= 0 {
 		return c.Variables[i]
 	}
-	added := &variable{Name: name, Expression: found, Default: parts[2]}
+	added := &variable{Name: name, Expression: found, Default: cmp.Or(c.Class.Defaults[parts[1]], parts[2])}
 	value := yaml.Node{}
-	if parts[2] != "" {
-		_ = yaml.Unmarshal([]byte(parts[2]), &value) // A text in any case.
+	if added.Default != "" {
+		_ = yaml.Unmarshal([]byte(added.Default), &value) // A text in any case.
 		value = *value.Content[0]
 	} else {
 		example, ok := c.Examples[parts[1]]

@@ -1,6 +1,7 @@
 package manifests
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"path/filepath"
@@ -46,6 +47,33 @@ func TestTemplates_ClustersOfTheClusterClassesAreAccepted(t *testing.T) {
 			requireSameAsPlain(t, name, cluster, class, objs, generate(t, namespace, "cluster-template-"+name+".yaml"))
 		})
 	}
+}
+
+// A Cluster of the class of v0.6.0 may have empty variables, which CAPV's v1beta2 refuses as fields, and has no cloneMode.
+// A changed machine template would replace its Machines.
+func TestTemplates_VSphereClassKeepsTheMachinesOfExistingClusters(t *testing.T) {
+	t.Parallel()
+	objs := objectsIn(t, filepath.Join(templatesFolder, "clusterclass-k3s-vsphere.yaml"))
+	cluster, class := &clusterv1.Cluster{}, &clusterv1.ClusterClass{}
+	convert(t, one(t, objs, "cluster.x-k8s.io/v1beta2", "ClusterClass", "k3s-vsphere").Object, class)
+	for _, variable := range class.Spec.Variables {
+		schema := variable.Schema.OpenAPIV3Schema
+		value := cmp.Or(schema.Default, schema.Example)
+		if variable.Name == "tlsThumbprint" {
+			value = &apiextensionsv1.JSON{Raw: []byte(`""`)}
+		}
+		if value != nil {
+			cluster.Spec.Topology.Variables = append(cluster.Spec.Topology.Variables, clusterv1.ClusterVariable{Name: variable.Name, Value: *value})
+		}
+	}
+	machines := one(t, objs, "infrastructure.cluster.x-k8s.io/v1beta2", "VSphereMachineTemplate", "k3s-vsphere-control-plane")
+	assert.NotContains(t, toJSON(t, machines), `""`)
+	patch(t, cluster, class, machines,
+		runtimehooksv1.HolderReference{Kind: "KThreesControlPlane", FieldPath: "spec.machineTemplate.spec.infrastructureRef"}, `{}`)
+	assert.JSONEq(t, `{"template": {"spec": {
+		"server": "vcenter.example.com", "datacenter": "dc", "datastore": "store", "template": "ubuntu", "cloneMode": "linkedClone",
+		"numCPUs": 2, "memoryMiB": 4096, "diskGiB": 40, "network": {"devices": [{"networkName": "net", "dhcp4": true}]}
+	}}}`, toJSON(t, machines.Object["spec"]))
 }
 
 // requireRangesOfTheCluster checks that servers get the ranges of the Cluster, and K3s' own if it has none.
@@ -150,12 +178,18 @@ func patch(t *testing.T, cluster *clusterv1.Cluster, class *clusterv1.ClusterCla
 			}
 			require.NoError(t, json.Unmarshal(item.Patch, &changes))
 			for _, change := range changes {
-				require.Equal(t, "add", change.Op)
 				path := strings.Split(change.Path, "/")[1:]
 				parent, found, err := unstructured.NestedFieldNoCopy(obj.Object, path[:len(path)-1]...)
 				require.NoError(t, err)
 				require.True(t, found, "%s has no parent in the template", change.Path)
-				parent.(map[string]any)[path[len(path)-1]] = change.Value
+				fields, name := parent.(map[string]any), path[len(path)-1]
+				if change.Op == "remove" {
+					require.Contains(t, fields, name)
+					delete(fields, name)
+					continue
+				}
+				require.Equal(t, "add", change.Op)
+				fields[name] = change.Value
 			}
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -82,11 +83,11 @@ var flavours = map[string]flavour{
 		chart: "openstack-cloud-controller-manager", serverFiles: metadataRule("k3s"), workerFiles: metadataRule("k3s-agent"),
 	},
 	"proxmox": {
-		infrastructure: "v1alpha1", cluster: "ProxmoxCluster", machine: "ProxmoxMachineTemplate",
+		infrastructure: "v1alpha2", cluster: "ProxmoxCluster", machine: "ProxmoxMachineTemplate",
 		providerID: "proxmox://{{ ds.meta_data.instance_id }}", endpoint: true,
 	},
 	"vsphere": {
-		infrastructure: "v1beta1", cluster: "VSphereCluster", machine: "VSphereMachineTemplate", cloudProvider: external,
+		infrastructure: "v1beta2", cluster: "VSphereCluster", machine: "VSphereMachineTemplate", cloudProvider: external,
 		chart: "vsphere-cpi", endpoint: true,
 	},
 }
@@ -165,6 +166,10 @@ func TestTemplates_MakeClustersThatAreAccepted(t *testing.T) {
 			assert.True(t, *server.ServerConfig.DisableCloudController)
 			assert.Equal(t, []string{podCIDR}, server.ServerConfig.ClusterCidr)
 			assert.Equal(t, []string{serviceCIDR}, server.ServerConfig.ServiceCidr)
+			cluster := &clusterv1.Cluster{}
+			convert(t, one(t, objs, "cluster.x-k8s.io/v1beta2", "Cluster", "example").Object, cluster)
+			assert.Equal(t, server.ServerConfig.ClusterCidr, cluster.Spec.ClusterNetwork.Pods.CIDRBlocks)
+			assert.Equal(t, server.ServerConfig.ServiceCidr, cluster.Spec.ClusterNetwork.Services.CIDRBlocks)
 			assert.Equal(t, want.workerFiles, worker.Files)
 			assert.Subset(t, server.Files, want.serverFiles)
 			if want.endpoint {
@@ -177,6 +182,15 @@ func TestTemplates_MakeClustersThatAreAccepted(t *testing.T) {
 			require.NoError(t, err)
 			assert.EqualValues(t, 3, replicas)
 		})
+	}
+}
+
+// vSphere does not resize the disk of a linked clone.
+func TestTemplates_VSphereMakesFullClones(t *testing.T) {
+	t.Parallel()
+	objs := generate(t, "default", "cluster-template-vsphere.yaml")
+	for _, name := range []string{"example-control-plane", "example-md-0"} {
+		assert.Contains(t, toJSON(t, one(t, objs, "infrastructure.cluster.x-k8s.io/v1beta2", "VSphereMachineTemplate", name)), `"cloneMode":"fullClone"`)
 	}
 }
 

@@ -1,7 +1,7 @@
 about: |
   Proxmox VE, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has url, token and secret. There is no
-  cloud controller manager: the provider id comes from the instance data.
-apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
+  cloud controller manager: the provider id comes from the instance data. Needs CAPMOX v0.8 or later.
+apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 cluster:
   kind: ProxmoxCluster
   spec:
@@ -29,9 +29,12 @@ machine:
         disk: ${BOOT_VOLUME_DEVICE:=scsi0}
         sizeGb: ${PROXMOX_CONTROL_PLANE_DISK_GB:=40}
     network:
-      default:
+      networkDevices:
+      - name: net0
         bridge: ${BRIDGE:=vmbr0}
         model: virtio
+        defaultIPv4: true
+        defaultIPv6: true
 virtualIP: true
 agentConfig:
   providerID: "proxmox://{{ ds.meta_data.instance_id }}"

@@ -1,11 +1,12 @@
 about: |
   vSphere, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has username and password.
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+  Needs CAPV v1.16 or later.
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 cluster:
   kind: VSphereCluster
   spec:
     server: ${VSPHERE_SERVER}
-    thumbprint: "${VSPHERE_TLS_THUMBPRINT}"
+    thumbprint: ${VSPHERE_TLS_THUMBPRINT}
     identityRef:
       kind: Secret
       name: ${CLUSTER_NAME}-cloud
@@ -16,13 +17,13 @@ machine:
   kind: VSphereMachineTemplate
   spec:
     server: ${VSPHERE_SERVER}
-    thumbprint: "${VSPHERE_TLS_THUMBPRINT}"
+    thumbprint: ${VSPHERE_TLS_THUMBPRINT}
     datacenter: ${VSPHERE_DATACENTER}
     datastore: ${VSPHERE_DATASTORE}
-    folder: ${VSPHERE_FOLDER:=""}
-    resourcePool: ${VSPHERE_RESOURCE_POOL:=""}
+    folder: ${VSPHERE_FOLDER:=./vm} # These two defaults select what the provider selects without the fields.
+    resourcePool: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
     template: ${VSPHERE_TEMPLATE}
-    cloneMode: linkedClone
+    cloneMode: ${VSPHERE_CLONE_MODE:=fullClone} # A linkedClone ignores diskGiB.
     numCPUs: ${VSPHERE_CONTROL_PLANE_CPUS:=2}
     memoryMiB: ${VSPHERE_CONTROL_PLANE_MEMORY_MIB:=4096}
     diskGiB: ${VSPHERE_CONTROL_PLANE_DISK_GIB:=40}
@@ -66,6 +67,12 @@ cloudController:
     files:
     - {name: "${VSPHERE_SERVER}.username", key: username}
     - {name: "${VSPHERE_SERVER}.password", key: password}
+class:
+  omitEmpty: [thumbprint, folder, resourcePool]
+  defaults:
+    VSPHERE_CLONE_MODE: linkedClone
+    VSPHERE_FOLDER: '""'
+    VSPHERE_RESOURCE_POOL: '""'
 examples:
   CONTROL_PLANE_ENDPOINT_IP: 192.0.2.10
   VSPHERE_SERVER: vcenter.example.com
