@@ -1,5 +1,6 @@
 # Bare metal with Metal3, with a virtual address that kube-vip holds. Nodes have the names of the BareMetalHosts. The
 # infrastructure provider finds them by a label, and sets the provider ids.
+# Apply metal3-rbac.yaml of the same release first: without it, CAPM3 v1.14 cannot delete a server.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:

@@ -1,5 +1,6 @@
 # Bare metal with Metal3, with a virtual address that kube-vip holds. Nodes have the names of the BareMetalHosts. The
 # infrastructure provider finds them by a label, and sets the provider ids.
+# Apply metal3-rbac.yaml of the same release first: without it, CAPM3 v1.14 cannot delete a server.
 # This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
 # topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
 apiVersion: cluster.x-k8s.io/v1beta2

@@ -1,0 +1,3 @@
+# Released as metal3-rbac.yaml.
+resources:
+- rbac.yaml
