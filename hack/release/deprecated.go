@@ -20,16 +20,15 @@ func (f Files) addPreviousClass() {
 	f["clusterclass-k3s.yaml"] = slices.Concat([]byte(header), previousClass, []byte("---\n"), f["clusterclass-k3s-docker.yaml"])
 }
 
-// plainPluginFile is the name under which v0.1.0 published the plugin for a platform, without an archive.
-func plainPluginFile(platform string) string {
-	name := pluginName + "-" + strings.ReplaceAll(platform, "/", "-")
+// plainPluginFile is the name of a plugin's binary without an archive, as v0.1.0 published it.
+func plainPluginFile(plugin, platform string) string {
 	if strings.HasPrefix(platform, "windows/") {
-		name += ".exe"
+		return pluginFile(plugin, platform, ".exe")
 	}
-	return name
+	return pluginFile(plugin, platform, "")
 }
 
-// isPlainPlugin reports whether a release file is a binary of the plugin, which must be executable.
+// isPlainPlugin reports whether a release file is the binary of a plugin, which must be executable.
 func isPlainPlugin(name string) bool {
-	return strings.HasPrefix(name, pluginName+"-") && !strings.HasSuffix(name, ".tar.gz")
+	return strings.HasPrefix(name, "clusterctl-") && !strings.HasSuffix(name, archiveSuffix) && !strings.HasSuffix(name, sbomSuffix)
 }

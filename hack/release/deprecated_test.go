@@ -16,16 +16,16 @@ import (
 
 func TestBuild_PublishesThePluginAsAnExecutableWithAChecksum(t *testing.T) {
 	programs.DependOn(t, "../../pkg/plugin/cmd/clusterctl-k3s")
-	files, err := Build(Options{Version: options.Version, Image: options.Image, Platforms: []string{here}})
+	files, err := Build(Options{Version: options.Version, Image: options.Image, Platforms: []string{here}, SkipSBOMs: true})
 	require.NoError(t, err)
 	dir := t.TempDir()
 	require.NoError(t, files.WriteTo(dir))
 
-	out, err := exec.Command(filepath.Join(dir, plainPluginFile(here)), "--help").CombinedOutput()
+	out, err := exec.Command(filepath.Join(dir, plainPluginFile("clusterctl-k3s", here)), "--help").CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	assert.Contains(t, string(out), "clusterctl k3s [command]")
-	assert.Contains(t, string(files[ChecksumsFile]), "  "+plainPluginFile(here)+"\n")
-	assert.Equal(t, "clusterctl-k3s-windows-amd64.exe", plainPluginFile("windows/amd64"))
+	assert.Contains(t, string(files[ChecksumsFile]), "  "+plainPluginFile("clusterctl-k3s", here)+"\n")
+	assert.Equal(t, "clusterctl-k3s-windows-amd64.exe", plainPluginFile("clusterctl-k3s", "windows/amd64"))
 }
 
 func TestBuild_PreviousClassFileHasTheReleasedAndTheCurrentClass(t *testing.T) {

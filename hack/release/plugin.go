@@ -7,56 +7,62 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
-
-	"github.com/capk3s/capk3s/hack/checkout"
 )
 
-// pluginName is what the plugin of clusterctl is called.
-const pluginName = "clusterctl-k3s"
+// plugins are the names of the clusterctl plugins, and of their main packages in pkg/plugin/cmd.
+var plugins = []string{"clusterctl-k3s", "clusterctl-rollout"}
 
-const pluginFolder = "./pkg/plugin/cmd/clusterctl-k3s"
+const archiveSuffix = ".tar.gz"
 
-// Platforms are those that a release has the plugin for.
+// Platforms are those that a release has the plugins for.
 var Platforms = []string{"linux/amd64", "linux/arm64", "darwin/amd64", "darwin/arm64", "windows/amd64"}
 
-// addPlugin compiles the plugin of clusterctl for each platform.
-func (f Files) addPlugin(o Options) error {
+// addPlugins compiles each plugin for each platform.
+func (f Files) addPlugins(o Options) error {
 	directory, err := os.MkdirTemp("", "release")
 	if err != nil {
-		return fmt.Errorf("making a directory for the plugin: %w", err)
+		return fmt.Errorf("making a directory for the plugins: %w", err)
 	}
 	defer os.RemoveAll(directory)
-	linking := "-ldflags=-s -w -X github.com/capk3s/capk3s/pkg/plugin.release=" + o.Version
 	for _, platform := range o.Platforms {
-		name := pluginFile(platform)
-		program := filepath.Join(directory, name)
-		// Neither the directory of the checkout nor its state may be in the program.
-		if _, err := goCommand(platform, "build", "-trimpath", "-buildvcs=false", linking, "-o", program, pluginFolder); err != nil {
-			return fmt.Errorf("compiling the plugin for %s: %w", platform, err)
-		}
-		content, err := os.ReadFile(program)
-		if err != nil {
-			return fmt.Errorf("reading the plugin for %s: %w", platform, err)
-		}
-		f[plainPluginFile(platform)] = content
-		if f[name], err = archive(platform, content); err != nil {
-			return fmt.Errorf("packing the plugin for %s: %w", platform, err)
+		for _, plugin := range plugins {
+			if err := f.addPlugin(o, plugin, platform, directory); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
 }
 
-// pluginFile is the name of the archive for a platform.
-func pluginFile(platform string) string {
-	return pluginName + "-" + strings.ReplaceAll(platform, "/", "-") + ".tar.gz"
+// addPlugin compiles a plugin into the directory, and adds its binary, its archive and its SBOM.
+func (f Files) addPlugin(o Options, plugin, platform, directory string) error {
+	plain := plainPluginFile(plugin, platform)
+	binary := filepath.Join(directory, plain)
+	if err := compile(platform, "./pkg/plugin/cmd/"+plugin, binary, "-X", "github.com/capk3s/capk3s/pkg/plugin.release="+o.Version); err != nil {
+		return err
+	}
+	var err error
+	if f[plain], err = os.ReadFile(binary); err != nil {
+		return fmt.Errorf("reading %s: %w", plain, err)
+	}
+	if f[pluginFile(plugin, platform, archiveSuffix)], err = archive(plugin, platform, f[plain]); err != nil {
+		return fmt.Errorf("packing %s: %w", plain, err)
+	}
+	if !o.SkipSBOMs {
+		f[pluginFile(plugin, platform, sbomSuffix)], err = sbom(binary, o.Version)
+	}
+	return err
+}
+
+// pluginFile returns the name of a release file of a plugin.
+func pluginFile(plugin, platform, suffix string) string {
+	return plugin + "-" + strings.ReplaceAll(platform, "/", "-") + suffix
 }
 
 // archive packs the program for a platform, without the time, so that it gives the same bytes again.
-func archive(platform string, program []byte) ([]byte, error) {
-	name := pluginName
+func archive(name, platform string, program []byte) ([]byte, error) {
 	if strings.HasPrefix(platform, "windows/") {
 		name += ".exe"
 	}
@@ -73,22 +79,4 @@ func archive(platform string, program []byte) ([]byte, error) {
 		return nil, err
 	}
 	return packed.Bytes(), nil
-}
-
-// goCommand runs go for a platform, as the image's build does, and returns what it prints.
-func goCommand(platform string, args ...string) (string, error) {
-	system, architecture, found := strings.Cut(platform, "/")
-	if !found {
-		return "", fmt.Errorf("%q is no platform: write it like linux/amd64", platform)
-	}
-	cmd := exec.Command("go", args...)
-	cmd.Dir = checkout.Root()
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+system, "GOARCH="+architecture)
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
-	out, err := cmd.Output()
-	if err != nil {
-		return "", fmt.Errorf("%w: %s", err, bytes.TrimSpace(stderr.Bytes()))
-	}
-	return string(out), nil
 }

@@ -16,6 +16,7 @@ const (
 // The files that are for the users' eyes.
 const (
 	MonitoringFile = "monitoring.yaml"
+	Metal3RBACFile = "metal3-rbac.yaml"
 	SBOMFile       = "sbom.cdx.json"
 	ChecksumsFile  = "SHA256SUMS"
 )
@@ -26,8 +27,10 @@ type Options struct {
 	Version string
 	// Image of the operator without its tag, which is the version.
 	Image string
-	// Platforms to compile clusterctl's plugin for, for example linux/amd64; see [Platforms].
+	// Platforms to compile clusterctl's plugins for, for example linux/amd64; see [Platforms].
 	Platforms []string
+	// SkipSBOMs leaves out the SBOMs, so that cyclonedx-gomod is neither downloaded nor compiled.
+	SkipSBOMs bool
 }
 
 // Files are a release: names and contents.
@@ -42,14 +45,19 @@ func Build(o Options) (Files, error) {
 	if files[MonitoringFile], err = components("monitoring", o); err != nil {
 		return nil, err
 	}
+	if files[Metal3RBACFile], err = components("metal3", o); err != nil {
+		return nil, err
+	}
 	if err := files.addTemplates(); err != nil {
 		return nil, err
 	}
-	if err := files.addPlugin(o); err != nil {
+	if err := files.addPlugins(o); err != nil {
 		return nil, err
 	}
-	if files[SBOMFile], err = sbom(o); err != nil {
-		return nil, err
+	if !o.SkipSBOMs {
+		if err := files.addOperatorSBOM(o); err != nil {
+			return nil, err
+		}
 	}
 	files[ChecksumsFile] = files.checksums()
 	return files, nil

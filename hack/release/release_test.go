@@ -3,6 +3,7 @@ package release
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -10,7 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	cyclonedx "github.com/CycloneDX/cyclonedx-go"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
@@ -20,7 +20,7 @@ import (
 	"github.com/capk3s/capk3s/test/programs"
 )
 
-var options = Options{Version: "v0.6.0", Image: "registry.example.com/k3s/operator"}
+var options = Options{Version: "v0.6.0", Image: "registry.example.com/k3s/operator", SkipSBOMs: true}
 
 // here is the platform of the tests, on which the plugin can be run.
 const here = runtime.GOOS + "/" + runtime.GOARCH
@@ -28,8 +28,11 @@ const here = runtime.GOOS + "/" + runtime.GOARCH
 // Two programs, since the order of a map may differ between runs only.
 func TestRelease_IsTheSameBytesEachTime(t *testing.T) {
 	program := programs.Build(t, "release", "./cmd/release")
-	// That binary compiles the plugin, lists the operator's modules and reads the manifests.
-	programs.DependOn(t, "../../pkg/plugin/cmd/clusterctl-k3s")
+	// That binary compiles the plugins and the operator, runs cyclonedx-gomod and reads the manifests.
+	for _, plugin := range plugins {
+		programs.DependOn(t, "../../pkg/plugin/cmd/"+plugin)
+	}
+	require.FileExists(t, "../release-tools/go.sum")
 	programs.DependOn(t, "../..")
 	_, err := Build(options)
 	require.NoError(t, err)
@@ -38,29 +41,70 @@ func TestRelease_IsTheSameBytesEachTime(t *testing.T) {
 		dir := filepath.Join(t.TempDir(), "made", "by", "it")
 		out, err := exec.Command(program, "--version=v0.6.0", "--out="+dir, "--plugin-platforms="+here).CombinedOutput()
 		require.NoError(t, err, "%s", out)
-		unpacked := t.TempDir()
-		out, err = exec.Command("tar", "-xzf", filepath.Join(dir, pluginFile(here)), "-C", unpacked).CombinedOutput()
-		require.NoError(t, err, "%s", out)
-		plugin, err := os.ReadFile(filepath.Join(unpacked, pluginName))
-		require.NoError(t, err)
-		assert.False(t, strings.Contains(string(plugin), checkout.Root()), "the directory of the checkout is in the plugin")
-		out, err = exec.Command(filepath.Join(unpacked, pluginName), "--help").CombinedOutput()
-		require.NoError(t, err, "%s", out)
-		assert.Contains(t, string(out), "clusterctl k3s [command]")
-		// Without a management cluster it fails, but says this.
-		out, _ = exec.Command(filepath.Join(unpacked, pluginName), "version", "--kubeconfig", os.DevNull).CombinedOutput()
-		assert.Contains(t, string(out), "Plugin: v0.6.0")
+		requirePlugins(t, dir)
 		runs = append(runs, contents(t, dir))
 	}
-	for _, name := range []string{BootstrapComponents, ControlPlaneComponents, MetadataFile, MonitoringFile, SBOMFile, ChecksumsFile, pluginFile(here)} {
+	for _, name := range []string{
+		BootstrapComponents, ControlPlaneComponents, MetadataFile, MonitoringFile, Metal3RBACFile, SBOMFile,
+		pluginFile("clusterctl-k3s", here, archiveSuffix), pluginFile("clusterctl-rollout", here, archiveSuffix),
+	} {
 		assert.Contains(t, runs[0], name)
+		assert.Contains(t, runs[0][ChecksumsFile], "  "+name+"\n")
 	}
-	assert.Contains(t, runs[0][ChecksumsFile], "  "+pluginFile(here)+"\n")
-	assert.Contains(t, runs[0][SBOMFile], "pkg:golang/github.com/spf13/cobra@", "the plugin's modules, too")
+	assert.Contains(t, modulesIn(t, runs[0][SBOMFile]), "sigs.k8s.io/cluster-api")
+	assert.NotContains(t, modulesIn(t, runs[0][SBOMFile]), "sigs.k8s.io/kustomize/api", "only the release tool imports it")
+	assert.Contains(t, modulesIn(t, runs[0][pluginFile("clusterctl-k3s", here, sbomSuffix)]), "filippo.io/age")
+	assert.Contains(t, modulesIn(t, runs[0][pluginFile("clusterctl-rollout", here, sbomSuffix)]), "github.com/spf13/cobra")
 	for name := range runs[0] {
 		assert.True(t, runs[0][name] == runs[1][name], "%s differs", name)
 	}
 	assert.Len(t, runs[1], len(runs[0]))
+}
+
+// requirePlugins unpacks and runs the plugins of a release.
+func requirePlugins(t *testing.T, dir string) {
+	t.Helper()
+	unpacked := t.TempDir()
+	for plugin, usage := range map[string]string{"clusterctl-k3s": "clusterctl k3s [command]", "clusterctl-rollout": "clusterctl rollout [command]"} {
+		out, err := exec.Command("tar", "-xzf", filepath.Join(dir, pluginFile(plugin, here, archiveSuffix)), "-C", unpacked).CombinedOutput()
+		require.NoError(t, err, "%s", out)
+		binary, err := os.ReadFile(filepath.Join(unpacked, plugin))
+		require.NoError(t, err)
+		assert.False(t, strings.Contains(string(binary), checkout.Root()), "the directory of the checkout is in %s", plugin)
+		out, err = exec.Command(filepath.Join(unpacked, plugin), "--help").CombinedOutput()
+		require.NoError(t, err, "%s", out)
+		assert.Contains(t, string(out), usage)
+	}
+	// Without a management cluster it fails, but says this.
+	out, _ := exec.Command(filepath.Join(unpacked, "clusterctl-k3s"), "version", "--kubeconfig", os.DevNull).CombinedOutput()
+	assert.Contains(t, string(out), "Plugin: v0.6.0")
+}
+
+// modulesIn checks that an SBOM has the release's version and a checksum for each module, and returns the modules.
+func modulesIn(t *testing.T, sbom string) []string {
+	t.Helper()
+	type component struct {
+		Name, PURL string
+		Hashes     []struct{ Content string }
+	}
+	var bom struct {
+		BOMFormat  string
+		Metadata   struct{ Component component }
+		Components []component
+	}
+	require.NoError(t, json.Unmarshal([]byte(sbom), &bom))
+	assert.Equal(t, "CycloneDX", bom.BOMFormat)
+	assert.Equal(t, "pkg:golang/github.com/capk3s/capk3s@v0.6.0", bom.Metadata.Component.PURL)
+	var modules []string
+	for _, c := range bom.Components {
+		if c.Name == "std" { // The standard library has no checksum.
+			continue
+		}
+		modules = append(modules, c.Name)
+		require.Len(t, c.Hashes, 1, c.Name)
+		assert.Len(t, c.Hashes[0].Content, 64, c.Name)
+	}
+	return modules
 }
 
 func TestBuild_HasTheTemplatesAsTheyAre(t *testing.T) {
@@ -112,22 +156,6 @@ func TestBuild_BothComponentsHaveTheImageOfTheRelease(t *testing.T) {
 	}
 }
 
-func TestBuild_SBOMListsWhatTheOperatorIsMadeOf(t *testing.T) {
-	files, err := Build(options)
-	require.NoError(t, err)
-	bom := cyclonedx.BOM{}
-	require.NoError(t, cyclonedx.NewBOMDecoder(strings.NewReader(string(files[SBOMFile])), cyclonedx.BOMFileFormatJSON).Decode(&bom))
-	assert.Equal(t, "pkg:golang/github.com/capk3s/capk3s@v0.6.0", bom.Metadata.Component.PackageURL)
-	names := map[string]bool{}
-	for _, c := range *bom.Components {
-		names[c.Name] = true
-		require.Len(t, *c.Hashes, 1, c.Name)
-		assert.Len(t, (*c.Hashes)[0].Value, 64, c.Name)
-	}
-	assert.True(t, names["sigs.k8s.io/cluster-api"])
-	assert.False(t, names["github.com/CycloneDX/cyclonedx-go"], "what makes a release isn't a part of the operator")
-}
-
 func TestBuild_RefusesVersionsThatClusterctlWould(t *testing.T) {
 	for version, message := range map[string]string{
 		"0.6.0":  "write it like v0.6.0",
@@ -145,7 +173,7 @@ func TestBuild_RefusesAPlatformThatIsNone(t *testing.T) {
 }
 
 func TestPluginFile_NamesThePlatform(t *testing.T) {
-	assert.Equal(t, "clusterctl-k3s-darwin-arm64.tar.gz", pluginFile("darwin/arm64"))
+	assert.Equal(t, "clusterctl-k3s-darwin-arm64.tar.gz", pluginFile("clusterctl-k3s", "darwin/arm64", archiveSuffix))
 }
 
 func TestMetadata_IsOfTheContract(t *testing.T) {

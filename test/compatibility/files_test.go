@@ -20,9 +20,10 @@ func TestReleaseFiles_IncludeThoseOfEachRelease(t *testing.T) {
 	t.Parallel()
 	files, err := releasetool.Build(releasetool.Options{
 		Version: releases.Latest().Version, Image: releases.Image, Platforms: []string{runtime.GOOS + "/" + runtime.GOARCH},
+		SkipSBOMs: true, // The quick tier must not build cyclonedx-gomod. The tests of hack/release check the SBOM.
 	})
 	require.NoError(t, err)
-	var names []string
+	names := []string{releasetool.SBOMFile}
 	for name := range files {
 		names = append(names, withoutPlatform(name))
 	}

@@ -1,0 +1,11 @@
+//go:build tools
+
+// Package tools pins the programs that build a release, and crane for its tests. They are not in hack/tools, so that
+// "make test" does not download them.
+package tools
+
+import (
+	_ "github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod"
+	_ "github.com/google/go-containerregistry/cmd/crane"
+	_ "github.com/google/ko"
+)
