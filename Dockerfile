@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 
-# For those who build images with a container engine. Releases are made by "make image-push", which puts the same file into the
-# same place.
+# For those who build images with a container engine. Releases are built by "make image-push" with ko, which uses the same base
+# image and the same path for the binary.
 
 # The compiler runs on the builder's platform and cross-compiles.
 FROM --platform=$BUILDPLATFORM golang:1.26 AS build
@@ -17,7 +17,8 @@ ARG TARGETARCH
 RUN --mount=type=cache,target=/go/pkg/mod --mount=type=cache,target=/root/.cache/go-build \
     CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH go build -trimpath -ldflags '-s -w' -o /manager .
 
-FROM scratch
-COPY --from=build /manager /manager
+# hack/make/build.mk reads the base image from this line. The digest keeps releases reproducible.
+FROM gcr.io/distroless/static-debian13:nonroot@sha256:f7f8f729987ad0fdf6b05eeeae94b26e6a0f613bdf46feea7fc40f7bd72953e6
+COPY --from=build /manager /ko-app/capk3s
 USER 65532:65532
-ENTRYPOINT ["/manager"]
+ENTRYPOINT ["/ko-app/capk3s"]

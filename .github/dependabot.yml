@@ -3,8 +3,8 @@ updates:
 - package-ecosystem: gomod
   directories:
   - /
-  - /hack/image
   - /hack/lint
+  - /hack/release-tools
   - /hack/tools
   - /test/binaries/capi
   - /test/binaries/certmanager

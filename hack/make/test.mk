@@ -1,7 +1,7 @@
 # The linters and the test suites. tiers.mk combines them.
 
 # Go modules besides the root's that have code of this project.
-NESTED_MODULES := hack/image test/k3s test/velero test/capispecs test/monitoring test/fleet
+NESTED_MODULES := test/k3s test/velero test/capispecs test/monitoring test/fleet
 # Build tags of their tests.
 NESTED_TAGS := conformance,e2e
 # Build tags of the end-to-end tests, including the one that needs the machine to itself.
@@ -102,7 +102,7 @@ test-e2e: deps test-binaries ## Run all end-to-end tests (K3S_BINARY=/path/to/k3
 	$(show_totals)
 
 .PHONY: test-release
-test-release: deps test-binaries ## Release the operator into a local registry, and run the commands of the quick start with it
+test-release: deps test-binaries release-test-inputs ## Release the operator into a local registry, and run the commands of the quick start with it
 	$(GO_TEST_E2E) -count=1 -timeout 30m $(GO_TEST_FLAGS) ./test/quickstart
 
 .PHONY: test-fleet

@@ -1,10 +1,11 @@
-# Programs that generate and check, pinned in modules of their own so that the
+# Programs that generate, check and release, pinned in modules of their own so that the
 # operator's module graph doesn't carry them.
 
 CONTROLLER_GEN := $(BIN)/controller-gen
 CRD_REF_DOCS := $(BIN)/crd-ref-docs
 GOLANGCI_LINT := $(BIN)/golangci-lint
 ACTIONLINT := $(BIN)/actionlint
+KO := $(BIN)/ko
 
 $(CONTROLLER_GEN): hack/tools/go.mod
 	cd hack/tools && go build -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
@@ -16,6 +17,11 @@ $(CRD_REF_DOCS): hack/tools/go.mod
 
 $(ACTIONLINT): hack/tools/go.mod
 	cd hack/tools && go build -o $@ github.com/rhysd/actionlint/cmd/actionlint
+	@touch $@
+
+# Silent, because scripts read the output of image-push.
+$(KO): hack/release-tools/go.mod
+	@cd hack/release-tools && go build -o $@ github.com/google/ko
 	@touch $@
 
 # In a new clone, go.mod is newer than the cached binary. The version check avoids a second download.

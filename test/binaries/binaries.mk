@@ -80,11 +80,11 @@ demo-binaries-repo:
 	$(call build,.,the operator,capk3s-manager,.)
 
 # The tests run "make release" inside the test environment, where Go cannot download modules.
-release-test-inputs:
-	@go mod download && go -C hack/image mod download
-	$(call build,hack/image,a registry,registry,github.com/google/go-containerregistry/cmd/registry)
+release-test-inputs: $(KO)
+	@go mod download && go -C hack/release-tools mod download
+	$(call build,hack/release-tools,crane,crane,github.com/google/go-containerregistry/cmd/crane)
 
-test-binaries-repo: release-test-inputs
+test-binaries-repo:
 	$(call build,test/velero,a plugin of Velero,velero-plugins/,-ldflags '-s -w' ./cmd/velero-plugin-folder)
 
 # A cold build takes about 24 CPU minutes, most of it the API server.

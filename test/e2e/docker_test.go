@@ -22,8 +22,10 @@ func TestDocker(t *testing.T) {
 	release := quickstart.Publish(t, here)
 	install := func(n int, name string, variables ...string) *quickstart.User {
 		user := release.NewUser(t, variables...)
-		at := startManagement(t, n, name, func(o *environment.ManagementOptions) { o.Docker, o.Install = engine, user.Install(t) })
-		t.Cleanup(func() { assertNothingRefused(t, at) })
+		user.Install(t, func(install quickstart.InstallFunc) {
+			at := startManagement(t, n, name, func(o *environment.ManagementOptions) { o.Docker, o.Install = engine, install })
+			t.Cleanup(func() { assertNothingRefused(t, at) })
+		})
 		return user
 	}
 	beginner, classUser := install(2, "quick-start"), install(3, "topology", "CLUSTER_TOPOLOGY=true")
@@ -50,7 +52,7 @@ func assertUnprivileged(t *testing.T, engine *environment.Engine, pod *environme
 		require.NoError(t, err)
 		return string(content)
 	}
-	assert.Regexp(t, `^/manager\x00.*--leader-elect\x00`, read("cmdline"))
+	assert.Regexp(t, `^/ko-app/capk3s\x00.*--leader-elect\x00`, read("cmdline"))
 	assert.Regexp(t, `(?m)^\S+ / \S+ ro,`, read("mounts"))
 	for _, line := range []string{"Uid:\t65532\t", "CapBnd:\t0000000000000000", "NoNewPrivs:\t1", "Seccomp:\t2"} {
 		assert.Contains(t, read("status"), line)

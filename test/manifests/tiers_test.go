@@ -13,13 +13,22 @@ import (
 func TestTiers_QuickTierNeedsNoVeleroPostgreSQLOrDocker(t *testing.T) {
 	t.Parallel()
 	quick, all := dryRun(t, "test", "IS_ROOT=yes"), dryRun(t, "test-all", "IS_ROOT=yes")
-	for _, heavy := range []string{"cmd/velero", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet", "debian.sh", "TestDocker"} {
+	for _, heavy := range []string{
+		"cmd/velero", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet", "debian.sh", "TestDocker",
+		"hack/release-tools",
+	} {
 		assert.NotContains(t, quick, heavy)
 		assert.Contains(t, all, heavy)
 	}
 	for _, included := range []string{"generate-check.sh", "golangci-lint run", "/pkg/token", "/controlplane/controllers", "TestSmoke_"} {
 		assert.Contains(t, quick, included)
 	}
+}
+
+func TestTiers_CIBuildsNoReleaseTool(t *testing.T) {
+	t.Parallel()
+	assert.NotContains(t, dryRun(t, "test-extended"), "hack/release-tools")
+	assert.Contains(t, dryRun(t, "test-release"), "hack/release-tools")
 }
 
 func TestTiers_DockerTestsSayInOneLineThatTheyNeedRoot(t *testing.T) {

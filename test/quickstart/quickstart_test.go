@@ -4,6 +4,7 @@ package quickstart
 
 import (
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -15,17 +16,19 @@ import (
 
 func TestQuickStart_WorksWithWhatTheReleaseWorkflowPublishes(t *testing.T) {
 	release := Publish(t, here)
-	program, digest := pull(t, image, version)
+	program, digest := pull(t, image+":"+version, runtime.GOARCH), crane(t, "digest", image+":"+version)
 	for _, command := range []string{"sign --yes ", "attest --yes --type cyclonedx ", "attest --yes --type slsaprovenance1 "} {
 		assert.Regexp(t, `(?m)^`+command+`.*\b`+image+"@"+digest+`$`, release.signed)
 	}
 
 	u := release.NewUser(t)
-	management, err := here.StartManagement(t.Context(), environment.ManagementOptions{
-		Images: map[string]string{image + ":" + version: program}, Install: u.Install(t),
+	u.Install(t, func(install InstallFunc) {
+		management, err := here.StartManagement(t.Context(), environment.ManagementOptions{
+			Images: map[string]string{image + ":" + version: program}, Install: install,
+		})
+		require.NoError(t, err)
+		t.Cleanup(management.Stop)
 	})
-	require.NoError(t, err)
-	t.Cleanup(management.Stop)
 	for _, step := range Steps(t)[1:] {
 		if strings.Contains(step.Commands, "docker port") {
 			continue

@@ -3,14 +3,12 @@
 package quickstart
 
 import (
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -23,9 +21,8 @@ import (
 
 // The published version and its image, which is in a registry of the test environment.
 const (
-	version  = environment.OperatorVersion
-	registry = "localhost:5000"
-	image    = registry + "/capk3s/capk3s"
+	version = environment.OperatorVersion
+	image   = registry + "/capk3s/capk3s"
 )
 
 // Release is a release that the test environment's GitHub and registry serve.
@@ -49,20 +46,6 @@ func Publish(t *testing.T, env *environment.Env) *Release {
 	variables, err := env.ServeReleases(releases)
 	require.NoError(t, err)
 	return &Release{signed: signed, variables: variables}
-}
-
-func startRegistry(t *testing.T) {
-	t.Helper()
-	path, err := programs.Find("registry")
-	require.NoError(t, err)
-	require.NoError(t, exec.CommandContext(t.Context(), path, "--port=5000").Start())
-	require.Eventually(t, func() bool {
-		connection, err := net.Dial("tcp", registry)
-		if err == nil {
-			connection.Close()
-		}
-		return err == nil
-	}, time.Minute, 50*time.Millisecond)
 }
 
 // ghStandIn publishes the files where the environment's GitHub has them. cosignStandIn notes what it was asked to sign, which
@@ -94,7 +77,8 @@ func runWorkflow(t *testing.T, folder string) string {
 		shell := exec.Command("bash", "-e", "-o", "pipefail", "-c", command)
 		shell.Dir = clone
 		shell.Env = append(os.Environ(), "PATH="+standIns+":"+os.Getenv("PATH"), "MAKEFLAGS=", "RELEASES="+folder, "SIGNED="+signed,
-			"VERSION="+version, "IMAGE="+image, "PLATFORMS="+platform, "PLUGIN_PLATFORMS="+platform, "RELEASE_DIR="+filepath.Join(standIns, "release"))
+			"VERSION="+version, "IMAGE="+image, "BASE_IMAGE="+baseImage, "PLATFORMS="+platform, "PLUGIN_PLATFORMS="+platform,
+			"RELEASE_DIR="+filepath.Join(standIns, "release"))
 		out, err := shell.CombinedOutput()
 		require.NoErrorf(t, err, "%s\n%s", command, out)
 		t.Logf("%s\n%s", command, out)

@@ -3,8 +3,6 @@
 package quickstart
 
 import (
-	"context"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -35,32 +33,6 @@ func (r *Release) NewUser(t *testing.T, variables ...string) *User {
 	u := &User{directory: t.TempDir()}
 	u.prelude = "cd " + u.directory + "; export PATH=$PWD:$PATH " + r.variables + " " + strings.Join(variables, " ") + "; exec 2>&1\n"
 	return u
-}
-
-// Install returns a function for [environment.ManagementOptions] that configures clusterctl, runs the first of the [Steps], and
-// installs the plugin.
-func (u *User) Install(t *testing.T) func(context.Context, *environment.Management) error {
-	return func(_ context.Context, at *environment.Management) error {
-		u.At = at
-		u.configure(t)
-		u.Do(t, Steps(t)[0])
-		u.Run(t, "curl -fsSL "+Downloads+"/clusterctl-k3s-linux-"+runtime.GOARCH+".tar.gz | tar -xz")
-		return nil
-	}
-}
-
-// configure writes clusterctl's configuration as its page has it. The test environment replaces cert-manager.
-func (u *User) configure(t *testing.T) {
-	t.Helper()
-	for _, block := range blocksOf(t, "clusterctl.md") {
-		if strings.HasPrefix(block[2], "providers:") {
-			u.Run(t, `mkdir -p $XDG_CONFIG_HOME/cluster-api; cat >$XDG_CONFIG_HOME/cluster-api/clusterctl.yaml <<'END'
-cert-manager: {externallyProvisioned: "true"}
-`+block[2]+"END\n")
-			return
-		}
-	}
-	require.Fail(t, "clusterctl.md has no configuration")
 }
 
 // Do runs a block of the page, and checks what it prints. A block that only reads is repeated until it prints that.

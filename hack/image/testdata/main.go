@@ -1,4 +1,0 @@
-// Command testdata stands for the operator.
-package main
-
-func main() {}

@@ -1,0 +1,88 @@
+//go:build e2e
+
+package quickstart
+
+import (
+	"context"
+	"fmt"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/test/environment"
+)
+
+// InstallFunc is the type of the field Install of [environment.ManagementOptions].
+type InstallFunc = func(context.Context, *environment.Management) error
+
+// Install configures clusterctl, runs the first of the [Steps], and installs the plugins. start must start a management
+// cluster with the given function, and return when its processes are ready.
+//
+// That step waits for the providers' Deployments, and the cluster has no kubelet. So the step runs in the background while
+// the environment starts the processes that stand in for the pods. Only then are the Deployments reported as available.
+func (u *User) Install(t *testing.T, start func(InstallFunc)) {
+	t.Helper()
+	step := Steps(t)[0]
+	var printed string
+	result := make(chan error, 1)
+	start(func(ctx context.Context, at *environment.Management) error {
+		u.At = at
+		u.configure(t)
+		go func() {
+			var err error
+			printed, err = u.try(t, step.Commands)
+			result <- err
+		}()
+		// clusterctl adds a provider to its inventory after it has created all of the provider's objects.
+		return wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, patience, false, func(ctx context.Context) (bool, error) {
+			if len(result) > 0 {
+				return false, fmt.Errorf("clusterctl init ended before the providers were available: %w\n%s", <-result, printed)
+			}
+			inventory, err := at.Kubectl(ctx, "get", "providers.clusterctl.cluster.x-k8s.io", "--all-namespaces", "--output=name")
+			return err == nil && len(strings.Fields(inventory)) == strings.Count(step.output, "Installing provider="), nil
+		})
+	})
+	require.Empty(t, result, "clusterctl init must wait for the providers")
+	u.reportProvidersAvailable(t)
+	err := <-result
+	t.Logf("%s\n%s", step.Commands, printed)
+	require.NoError(t, err)
+	require.Truef(t, step.printed(printed), "the page says that this prints\n%s", step.output)
+
+	for _, plugin := range []string{"clusterctl-k3s", "clusterctl-rollout"} {
+		u.Run(t, "curl -fsSL "+Downloads+"/"+plugin+"-linux-"+runtime.GOARCH+".tar.gz | tar -xz")
+	}
+}
+
+// reportProvidersAvailable sets the condition that the Deployment controller sets when the pods are ready.
+func (u *User) reportProvidersAvailable(t *testing.T) {
+	t.Helper()
+	deployments := &appsv1.DeploymentList{}
+	require.NoError(t, u.At.Client.List(t.Context(), deployments, client.HasLabels{clusterv1.ProviderNameLabel}))
+	for _, deployment := range deployments.Items {
+		deployment.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentAvailable, Status: corev1.ConditionTrue}}
+		require.NoError(t, u.At.Client.Status().Update(t.Context(), &deployment))
+	}
+}
+
+// configure writes clusterctl's configuration as its page has it. The test environment replaces cert-manager.
+func (u *User) configure(t *testing.T) {
+	t.Helper()
+	for _, block := range blocksOf(t, "clusterctl.md") {
+		if strings.HasPrefix(block[2], "providers:") {
+			u.Run(t, `mkdir -p $XDG_CONFIG_HOME/cluster-api; cat >$XDG_CONFIG_HOME/cluster-api/clusterctl.yaml <<'END'
+cert-manager: {externallyProvisioned: "true"}
+`+block[2]+"END\n")
+			return
+		}
+	}
+	require.Fail(t, "clusterctl.md has no configuration")
+}
