@@ -3,10 +3,12 @@ package certs
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -95,6 +97,25 @@ func (r *reconciler) rotate(ctx context.Context, secrets map[Purpose]*corev1.Sec
 func createdBefore(pair KeyPair, before time.Time) bool {
 	certificate, err := parseCertificate(pair.Cert)
 	return err == nil && certificate.NotBefore.Add(backdating).Before(before)
+}
+
+// WhyNotRotatable returns why [Reconcile] would not replace all CAs of a cluster, or "" if it would. It writes nothing. Fingerprints
+// are as in [Input].
+func WhyNotRotatable(ctx context.Context, c client.Client, cluster *clusterv1.Cluster, fingerprints map[string]string, now time.Time) (string, error) {
+	r := reconciler{Input{Keeper: clustersecret.Keeper{Client: c, APIReader: c, Cluster: cluster, Now: now}, Fingerprints: fingerprints}}
+	secrets, err := readSecrets(ctx, c, client.ObjectKeyFromObject(cluster), known)
+	if err != nil {
+		return "", err
+	}
+	// Missing CAs are generated or restored first, and can be judged only then.
+	if len(missingOf(full, secrets)) > 0 {
+		return "", nil
+	}
+	set, err := setOf(secrets, now)
+	if err != nil {
+		return "", err
+	}
+	return r.whyNotRotated(ctx, secrets, set, slices.DeleteFunc(slices.Clone(profiles), func(p profile) bool { return p.purpose == ServiceAccount }))
 }
 
 // whyNotRotated says what speaks against new CAs; empty when nothing does.
