@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -13,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -27,6 +29,12 @@ import (
 // access says how to reach the management cluster.
 type access struct {
 	kubeconfig, context, namespace string
+
+	// program is the running plugin.
+	program program
+
+	// timeout limits each request. Zero means no limit.
+	timeout time.Duration
 }
 
 // subject is the control plane that a command is about.
@@ -41,21 +49,27 @@ type management struct {
 	client.Client
 	host, namespace string
 
-	// flags lead another command to the same management cluster.
-	flags string
+	// program is the running plugin, and flags are the arguments that select the same management cluster in a printed command.
+	program program
+	flags   []string
+}
+
+func (a access) clientConfig() clientcmd.ClientConfig {
+	rules := clientcmd.NewDefaultClientConfigLoadingRules()
+	rules.ExplicitPath = a.kubeconfig
+	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{
+		CurrentContext: a.context, Context: clientcmdapi.Context{Namespace: a.namespace},
+	})
 }
 
 func (a access) connect() (*management, error) {
-	rules := clientcmd.NewDefaultClientConfigLoadingRules()
-	rules.ExplicitPath = a.kubeconfig
-	config := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{
-		CurrentContext: a.context, Context: clientcmdapi.Context{Namespace: a.namespace},
-	})
+	config := a.clientConfig()
 	rest, err := config.ClientConfig()
 	if err != nil {
 		return nil, fmt.Errorf("reading the kubeconfig of the management cluster (--kubeconfig, --kubeconfig-context): %w", err)
 	}
 	rest.QPS = -1 // A backup has hundreds of objects, and the API server protects itself.
+	rest.Timeout = a.timeout
 	namespace, _, err := config.Namespace()
 	if err != nil {
 		return nil, fmt.Errorf("reading the namespace of the kubeconfig's context: %w", err)
@@ -64,12 +78,12 @@ func (a access) connect() (*management, error) {
 	if err != nil {
 		return nil, fmt.Errorf("making a client for the management cluster %s: %w", rest.Host, err)
 	}
-	m := &management{Client: c, host: rest.Host, namespace: namespace}
+	m := &management{Client: c, host: rest.Host, namespace: namespace, program: a.program}
 	if a.kubeconfig != "" {
-		m.flags += " --kubeconfig " + a.kubeconfig
+		m.flags = append(m.flags, "--kubeconfig", a.kubeconfig)
 	}
 	if a.context != "" {
-		m.flags += " --kubeconfig-context " + a.context
+		m.flags = append(m.flags, "--kubeconfig-context", a.context)
 	}
 	return m, nil
 }
@@ -83,20 +97,46 @@ func (a access) findClusters(ctx context.Context, selector labels.Selector, allN
 	if allNamespaces {
 		m.namespace = ""
 	}
+	clusters, err := m.listClusters(ctx, selector)
+	return m, clusters, err
+}
+
+func (m *management) listClusters(ctx context.Context, selector labels.Selector) ([]clusterv1.Cluster, error) {
 	clusters := &clusterv1.ClusterList{}
 	if err := m.List(ctx, clusters, client.InNamespace(m.namespace), client.MatchingLabelsSelector{Selector: selector}); meta.IsNoMatchError(err) {
-		return nil, nil, fmt.Errorf("the cluster at %s has no Cluster API 1.11 or newer (%w): choose another one with --kubeconfig or --kubeconfig-context, or upgrade Cluster API first", m.host, err)
+		return nil, fmt.Errorf("the cluster at %s has no Cluster API 1.11 or newer (%w): choose another one with --kubeconfig or --kubeconfig-context, or upgrade Cluster API first", m.host, err)
 	} else if err != nil {
-		return nil, nil, fmt.Errorf("listing the Clusters: %w", err)
+		return nil, fmt.Errorf("listing the Clusters: %w", err)
 	}
-	return m, slices.DeleteFunc(clusters.Items, func(cluster clusterv1.Cluster) bool {
+	return slices.DeleteFunc(clusters.Items, func(cluster clusterv1.Cluster) bool {
 		return !controlplanev1.IsKThreesControlPlane(cluster.Spec.ControlPlaneRef)
 	}), nil
 }
 
-// find reads the control plane of that name and its Cluster.
-func (a access) find(ctx context.Context, name string) (*subject, error) {
-	wanted, err := parseTarget(name)
+// listReferences lists the objects of a kind that have the labels. It leaves out Clusters whose control plane is not K3s.
+func (m *management) listReferences(ctx context.Context, k resourceKind, selector labels.Selector) ([]reference, error) {
+	var references []reference
+	if k == kindCluster {
+		clusters, err := m.listClusters(ctx, selector)
+		for _, cluster := range clusters {
+			references = append(references, reference{k, cluster.Name})
+		}
+		return references, err
+	}
+	list := &metav1.PartialObjectMetadataList{}
+	list.SetGroupVersionKind(schema.GroupVersionKind{Group: k.group, Version: k.version, Kind: k.name + "List"})
+	if err := m.List(ctx, list, client.InNamespace(m.namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+		return nil, m.explainMissingAPI(fmt.Errorf("listing the %ss: %w", k.name, err))
+	}
+	for _, item := range list.Items {
+		references = append(references, reference{k, item.Name})
+	}
+	return references, nil
+}
+
+// find reads the control plane that the arguments name, and its Cluster.
+func (a access) find(ctx context.Context, args ...string) (*subject, error) {
+	wanted, err := parseTarget(args...)
 	if err != nil {
 		return nil, err
 	}
@@ -104,24 +144,45 @@ func (a access) find(ctx context.Context, name string) (*subject, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &subject{client: m, cluster: &clusterv1.Cluster{}, controlPlane: &controlplanev1.KThreesControlPlane{}}
-	key := client.ObjectKey{Namespace: m.namespace, Name: wanted.name}
-	if wanted.controlPlane {
-		err = s.byControlPlane(ctx, key)
-	} else {
-		err = s.byCluster(ctx, key)
-	}
-	if meta.IsNoMatchError(err) {
-		return nil, fmt.Errorf("the cluster at %s isn't a management cluster for K3s (%w): choose another one with --kubeconfig or --kubeconfig-context, or run clusterctl init --bootstrap k3s --control-plane k3s. "+
-			"If cluster-api-k3s is installed there, run this instead: clusterctl upgrade apply --bootstrap k3s:VERSION --control-plane k3s:VERSION",
-			m.host, err)
-	}
-	return s, err
+	return m.find(ctx, wanted)
 }
 
-// command is what the user can paste to run another command about the same cluster.
-func (s *subject) command(name string) string {
-	return fmt.Sprintf("clusterctl k3s %s %s -n %s%s", name, s.cluster.Name, s.cluster.Namespace, s.client.flags)
+func (m *management) find(ctx context.Context, wanted target) (*subject, error) {
+	s := &subject{client: m, cluster: &clusterv1.Cluster{}, controlPlane: &controlplanev1.KThreesControlPlane{}}
+	read := s.byCluster
+	if wanted.controlPlane {
+		read = s.byControlPlane
+	}
+	return s, m.explainMissingAPI(read(ctx, client.ObjectKey{Namespace: m.namespace, Name: wanted.name}))
+}
+
+// explainMissingAPI adds the remedy to an error about a kind that is not installed. It returns other errors unchanged.
+func (m *management) explainMissingAPI(err error) error {
+	if !meta.IsNoMatchError(err) {
+		return err
+	}
+	return fmt.Errorf("the cluster at %s isn't a management cluster for K3s (%w): choose another one with --kubeconfig or --kubeconfig-context, or run clusterctl init --bootstrap k3s --control-plane k3s. "+
+		"If cluster-api-k3s is installed there, run this instead: clusterctl upgrade apply --bootstrap k3s:VERSION --control-plane k3s:VERSION",
+		m.host, err)
+}
+
+// command returns a shell command that runs a command of "clusterctl k3s" for the same cluster, with these flags.
+func (s *subject) command(name string, flags ...string) string {
+	return "clusterctl k3s " + name + " " + shellWords(slices.Concat([]string{s.cluster.Name, "-n", s.cluster.Namespace}, flags, s.client.flags)...)
+}
+
+// rolloutCommand returns a shell command that runs a rollout verb in the same management cluster.
+func (m *management) rolloutCommand(verb, object, namespace string) string {
+	return m.program.rollout() + " " + shellWords(slices.Concat([]string{verb, object, "-n", namespace}, m.flags)...)
+}
+
+// kubectl returns a shell command that runs kubectl in the same management cluster.
+func (m *management) kubectl(args ...string) string {
+	words := slices.Concat([]string{"kubectl"}, args, m.flags)
+	if i := slices.Index(words, "--kubeconfig-context"); i >= 0 {
+		words[i] = "--context"
+	}
+	return shellWords(words...)
 }
 
 func (s *subject) byCluster(ctx context.Context, key client.ObjectKey) error {
@@ -131,7 +192,7 @@ func (s *subject) byCluster(ctx context.Context, key client.ObjectKey) error {
 	ref := s.cluster.Spec.ControlPlaneRef
 	switch {
 	case !ref.IsDefined():
-		return fmt.Errorf("there is no control plane in Cluster %s: its spec.controlPlaneRef is empty", key)
+		return unlinkedError{fmt.Errorf("there is no control plane in Cluster %s: its spec.controlPlaneRef is empty", key)}
 	case !controlplanev1.IsKThreesControlPlane(ref):
 		return fmt.Errorf("the control plane of Cluster %s is %s %s; this plugin knows only those of K3s", key, ref.Kind, ref.Name)
 	}
@@ -145,6 +206,12 @@ func (s *subject) byCluster(ctx context.Context, key client.ObjectKey) error {
 
 func (s *subject) byControlPlane(ctx context.Context, key client.ObjectKey) error {
 	if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, key, s.controlPlane); err != nil {
+		// Templates and ClusterClasses give the control plane a different name than the Cluster.
+		if apierrors.IsNotFound(err) && s.client.Get(ctx, key, s.cluster) == nil && controlplanev1.IsKThreesControlPlane(s.cluster.Spec.ControlPlaneRef) &&
+			s.cluster.Spec.ControlPlaneRef.Name != key.Name {
+			return notFound("there is no %s %s: for the control plane of the Cluster with this name, use %s", controlplanev1.KThreesControlPlaneKind, key,
+				reference{kindControlPlane, s.cluster.Spec.ControlPlaneRef.Name})
+		}
 		return err
 	}
 	cluster, err := util.GetOwnerCluster(ctx, s.client, s.controlPlane.ObjectMeta)
@@ -152,23 +219,36 @@ func (s *subject) byControlPlane(ctx context.Context, key client.ObjectKey) erro
 		return fmt.Errorf("reading the Cluster of %s %s: %w", controlplanev1.KThreesControlPlaneKind, key, err)
 	}
 	if cluster == nil {
-		return fmt.Errorf("%s %s has no Cluster as its owner, and so nothing is done for it: name it in spec.controlPlaneRef of its Cluster", controlplanev1.KThreesControlPlaneKind, key)
+		return unlinkedError{fmt.Errorf("%s %s has no Cluster as its owner, so it is not reconciled: name it in spec.controlPlaneRef of its Cluster", controlplanev1.KThreesControlPlaneKind, key)}
 	}
 	s.cluster = cluster
 	return nil
 }
 
 func (s *subject) get(ctx context.Context, kind string, key client.ObjectKey, obj client.Object) error {
-	err := s.client.Get(ctx, key, obj)
+	return s.client.get(ctx, kind, key, obj)
+}
+
+func (m *management) get(ctx context.Context, kind string, key client.ObjectKey, obj client.Object) error {
+	err := m.Get(ctx, key, obj)
+	named, isKind := findKind(key.Name)
 	switch {
+	case apierrors.IsUnexpectedServerError(err):
+		// A 404 of a proxy does not mean that the object is absent.
+		return fmt.Errorf("reading %s %s: %s", kind, key, err.Error())
+	case apierrors.IsNotFound(err) && isKind && kind == kindCluster.name:
+		return notFound("there is no Cluster %s in namespace %s: if you mean the kind, add a name, as in %s", key.Name, key.Namespace, reference{named, "NAME"})
 	case apierrors.IsNotFound(err):
-		return notFound("there is no %s %s in namespace %s: choose another namespace with -n, or list what there is with kubectl get clusters,kthreescontrolplanes -A",
-			kind, key.Name, key.Namespace)
+		return notFound("there is no %s %s in namespace %s: choose a different namespace with -n, or list the objects with %s",
+			kind, key.Name, key.Namespace, m.kubectl("get", strings.ToLower(kind)+"s", "-A"))
 	case err != nil:
 		return fmt.Errorf("reading %s %s: %w", kind, key, err)
 	}
 	return nil
 }
+
+// unlinkedError reports that a Cluster and its control plane do not refer to each other. That is normal just after they were created.
+type unlinkedError struct{ error }
 
 func notFound(format string, args ...any) error {
 	return &apierrors.StatusError{ErrStatus: metav1.Status{Reason: metav1.StatusReasonNotFound, Message: fmt.Sprintf(format, args...)}}

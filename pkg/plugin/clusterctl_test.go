@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -50,4 +51,44 @@ func TestClusterctl_RunsThePlugin(t *testing.T) {
 	out, code = run("--help")
 	assert.Zero(t, code)
 	assert.Contains(t, out, "clusterctl k3s [command]")
+}
+
+func TestClusterctl_RunsTheRolloutPlugin(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	workers := f.machineDeployment(t, "w", nil)
+	bin := filepath.Dir(programs.Build(t, "clusterctl-rollout", "./cmd/clusterctl-rollout"))
+	require.NoError(t, os.Symlink(programs.Require(t, "clusterctl"), filepath.Join(bin, "clusterctl")))
+	kubeconfig := filepath.Join(t.TempDir(), "my $(echo x) conf's")
+	require.NoError(t, os.Rename(f.kubeconfig, kubeconfig))
+	shell := func(line string) (string, int) {
+		cmd := exec.Command("/bin/sh", "-c", line)
+		cmd.Env = []string{"PATH=" + bin, "HOME=" + t.TempDir(), "CLUSTERCTL_DISABLE_VERSIONCHECK=true", "FILE=" + kubeconfig}
+		out, _ := cmd.CombinedOutput()
+		return string(out), cmd.ProcessState.ExitCode()
+	}
+	access := ` --kubeconfig "$FILE" --context envtest -n ` + f.cluster.Namespace
+
+	out, code := shell("clusterctl rollout restart kthreescontrolplane/c-control-plane" + access)
+	require.Zero(t, code, out)
+	env.Refresh(t, f.controlPlane)
+	assert.False(t, f.controlPlane.Spec.Rollout.After.IsZero())
+
+	_, printed, _ := strings.Cut(strings.TrimSpace(out), "run: ")
+	require.Contains(t, printed, "clusterctl rollout status")
+	out, code = shell(printed + " --timeout 1ms")
+	assert.Equal(t, 1, code, out)
+	f.finishRollout(t)
+	out, code = shell(printed + " --timeout 1m")
+	assert.Zero(t, code, out)
+	assert.Equal(t, "kthreescontrolplane \"c-control-plane\" successfully rolled out\n", out)
+
+	out, code = shell("clusterctl rollout" + access + " restart MachineDeployment w -v 5")
+	assert.Zero(t, code, out)
+	assert.True(t, restarted(t, workers))
+
+	out, _ = shell("clusterctl-rollout __complete-clusterctl rollout" + access + " status md/")
+	assert.Contains(t, out, "md/w\n")
+	out, _ = shell("clusterctl-rollout __complete-clusterctl ''")
+	assert.Regexp(t, "(?s)^rollout\t.*\ninit\t", out, "the plugins on PATH, and clusterctl's own commands")
 }

@@ -1,6 +1,8 @@
-// Package plugin is what "clusterctl k3s" does: it restarts, pauses and resumes the rollout of a control plane, upgrades many
-// clusters, says what a change would replace, shows a cluster's servers and the cluster's Secrets, lists, saves and restores
-// snapshots, backs up the cluster's objects, rotates its certificate authorities, verifies its token, and plans the move from
+// Package plugin implements two plugins of clusterctl.
+//
+// "clusterctl rollout" restarts, pauses, resumes and waits for the rollouts of control planes and MachineDeployments. "clusterctl k3s" has
+// the same commands. It also upgrades clusters, predicts what a change would replace, shows a cluster's servers and Secrets, lists, saves
+// and restores snapshots, backs up a cluster's objects, rotates its certificate authorities, verifies its token, and plans the move from
 // cluster-api-k3s.
 //
 // It works with the user's access to the management cluster. Secrets are read, and nothing of their values is printed.
@@ -11,6 +13,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -36,10 +39,45 @@ type command struct {
 	now    func() time.Time
 }
 
-// Run runs the plugin and returns its exit code: 0 when it is done, 1 when the answer is no, 2 when it failed.
+// program is one of the two plugins, by the name that follows "clusterctl".
+type program string
+
+const (
+	k3sProgram     program = "k3s"
+	rolloutProgram program = "rollout"
+)
+
+func (p program) binary() string { return "clusterctl-" + string(p) }
+
+// rollout returns the words that precede a rollout verb. Messages name the running program, because the other may not be installed.
+func (p program) rollout() string {
+	if p == rolloutProgram {
+		return "clusterctl rollout"
+	}
+	return "clusterctl k3s rollout"
+}
+
+// examples replaces the placeholders PLUGIN and ROLLOUT in a help text that both programs have.
+func (p program) examples(text string) string {
+	return strings.NewReplacer("PLUGIN", "clusterctl "+string(p), "ROLLOUT", p.rollout()).Replace(text)
+}
+
+// Run runs "clusterctl k3s" and returns its exit code: 0 when it is done, 1 when the answer is no, 2 when it failed.
 func Run(ctx context.Context, args []string, out, errOut io.Writer) int {
+	return k3sProgram.run(ctx, args, out, errOut)
+}
+
+// RunRollout runs "clusterctl rollout" and returns the same exit codes as [Run].
+func RunRollout(ctx context.Context, args []string, out, errOut io.Writer) int {
+	return rolloutProgram.run(ctx, args, out, errOut)
+}
+
+func (p program) run(ctx context.Context, args []string, out, errOut io.Writer) int {
 	log.SetLogger(logr.Discard())
-	root := newRoot(out)
+	if len(args) > 0 && args[0] == completeClusterctl {
+		return routeCompletion(ctx, args[1:], out, errOut)
+	}
+	root := p.root(out)
 	root.SetArgs(args)
 	root.SetOut(out)
 	root.SetErr(errOut)
@@ -49,50 +87,87 @@ func Run(ctx context.Context, args []string, out, errOut io.Writer) int {
 		return exitDone
 	case errors.Is(err, errNo):
 		return exitNo
-	default:
-		fmt.Fprintln(errOut, "Error:", err)
-		return exitFailed
 	}
+	fmt.Fprintln(errOut, "Error:", err)
+	if errors.As(err, new(*timeoutError)) {
+		return exitNo
+	}
+	return exitFailed
 }
 
-func newRoot(out io.Writer) *cobra.Command {
-	c := &command{out: out, now: time.Now}
-	root := &cobra.Command{
-		Use:   "clusterctl-k3s",
-		Short: "Look after K3s control planes",
-		Long: `Look after K3s control planes, with access to the management cluster.
-
-A control plane is named by its Cluster or by itself:
-  my-cluster
-  cluster/my-cluster
-  kthreescontrolplane/my-cluster-control-plane (or k3cp/...)`,
-		Annotations:       map[string]string{cobra.CommandDisplayNameAnnotation: "clusterctl k3s"},
-		SilenceErrors:     true,
-		SilenceUsage:      true,
-		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
-		PersistentPreRunE: func(*cobra.Command, []string) error { return c.checkOutput() },
+func (p program) root(out io.Writer) *cobra.Command {
+	c := &command{access: access{program: p}, out: out, now: time.Now}
+	root := c.rolloutGroup()
+	if p == k3sProgram {
+		root = c.k3sGroup(root)
 	}
-	flags := root.PersistentFlags()
-	flags.StringVar(&c.access.kubeconfig, "kubeconfig", "", "The kubeconfig file for the management cluster. Empty: as kubectl finds it.")
-	flags.StringVar(&c.access.context, "kubeconfig-context", "", "The context in the kubeconfig file. Empty: the current one.")
-	flags.StringVarP(&c.access.namespace, "namespace", "n", "", "The namespace of the Cluster. Empty: that of the context.")
-	flags.StringVarP(&c.output, "output", "o", "", "How to print the result: json, or empty for text.")
-	root.AddCommand(group("rollout", "Restart, pause or resume the rollout of a control plane",
-		c.restart(), c.pause(), c.resume()), c.upgrade(), c.diff(), c.status(), c.snapshots(), c.restore(), c.backup(),
-		group("certificates", "Rotate the certificate authorities", c.rotateCertificates()), group("token", "Verify the join token", c.verify()),
-		group("takeover", "Plan the move from cluster-api-k3s to this operator", c.takeoverPlan()), c.version())
+	root.Use, root.Version = p.binary(), pluginVersion()
+	root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "clusterctl " + string(p)}
+	root.SilenceErrors, root.SilenceUsage, root.CompletionOptions.DisableDefaultCmd = true, true, true
+	root.PersistentPreRunE = func(*cobra.Command, []string) error { return c.checkOutput() }
+	root.AddCommand(c.completion())
+	c.addGlobalFlags(root)
+	formatHelp(root)
 	return root
 }
 
-// group is a command that only holds others. Cobra would take an unknown one for a request for help, which succeeds.
+func (c *command) k3sGroup(rollout *cobra.Command) *cobra.Command {
+	plan := c.takeoverPlan()
+	plan.ValidArgsFunction = c.completeTarget
+	cmd := group("k3s", "Manage K3s control planes",
+		rollout, c.upgrade(), c.diff(), c.status(), c.snapshots(), c.restore(), c.backup(),
+		group("certificates", "Rotate the certificate authorities", c.rotateCertificates()), group("token", "Verify the join token", c.verify()),
+		group("takeover", "Plan the move from cluster-api-k3s to this operator", plan), c.version())
+	cmd.Long = `Manage K3s control planes through the management cluster.
+
+Name a control plane directly or by its Cluster:
+  my-cluster
+  cluster/my-cluster
+  kthreescontrolplane/my-cluster-control-plane (or k3cp/...)`
+	cmd.Example = `  # Show the servers, etcd and the Secrets of a cluster
+  clusterctl k3s status my-cluster -n my-namespace
+
+  # Upgrade its servers and workers
+  clusterctl k3s upgrade my-cluster --version v1.36.3+k3s1`
+	return cmd
+}
+
+func (c *command) addGlobalFlags(root *cobra.Command) {
+	flags := root.PersistentFlags()
+	flags.StringVar(&c.access.kubeconfig, "kubeconfig", "", "The kubeconfig file of the management cluster. By default, the same as in kubectl.")
+	flags.StringVar(&c.access.context, "kubeconfig-context", "", "The context in the kubeconfig file, by default the current one. Alias: --context.")
+	flags.StringVar(&c.access.context, "context", "", "Alias of --kubeconfig-context.")
+	flags.StringVarP(&c.access.namespace, "namespace", "n", "", "The namespace of the Cluster, by default the namespace of the context.")
+	flags.StringVarP(&c.output, "output", "o", "", "The output format: json. By default, text.")
+	// Cobra adds this flag only after it has chosen the command, and until then takes the next argument for its value.
+	flags.BoolP("help", "h", false, "Show the help of a command.")
+	// clusterctl passes its own global flags on to a plugin.
+	flags.String("config", "", "Ignored.")
+	flags.IntP("v", "v", 0, "Ignored.")
+	for _, name := range []string{"context", "config", "v"} {
+		flags.Lookup(name).Hidden = true
+	}
+	completeFlag(root, "kubeconfig-context", c.completeContexts)
+	completeFlag(root, "context", c.completeContexts)
+	completeFlag(root, "namespace", c.completeNamespaces)
+	completeFlag(root, "output", cobra.FixedCompletions([]string{outputJSON}, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// group is a command that only holds others, and shows the example of the first. Cobra would take an unknown command for a request for
+// help, which succeeds.
 func group(use, short string, children ...*cobra.Command) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: use, Short: short,
+		Use: use, Short: short, Example: children[0].Example, Args: cobra.ArbitraryArgs, SuggestionsMinimumDistance: 2,
+		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return cmd.Help()
 			}
-			return fmt.Errorf("there is no command %q in %q; see %s --help", args[0], cmd.CommandPath(), cmd.CommandPath())
+			advice := "see " + cmd.CommandPath() + " --help"
+			if similar := cmd.SuggestionsFor(args[0]); len(similar) > 0 {
+				advice = fmt.Sprintf("use %s, or %s", strings.Join(similar, " or "), advice)
+			}
+			return fmt.Errorf("there is no command %q in %q; %s", args[0], cmd.CommandPath(), advice)
 		},
 	}
 	cmd.AddCommand(children...)
@@ -102,16 +177,13 @@ func group(use, short string, children ...*cobra.Command) *cobra.Command {
 // about is a command about one control plane.
 func (c *command) about(use, short, long string, run func(context.Context, *subject) error) *cobra.Command {
 	return &cobra.Command{
-		Use: use + " NAME", Short: short, Long: long,
-		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) == 1 {
-				return nil
-			}
-			return fmt.Errorf("%s wants one name, of a Cluster or of a control plane (cluster/NAME, kthreescontrolplane/NAME), and got %d",
-				cmd.CommandPath(), len(args))
+		Use: use + " NAME", Short: short, Long: long, ValidArgsFunction: c.completeTarget,
+		Args: func(_ *cobra.Command, args []string) error {
+			_, err := parseTarget(args...)
+			return err
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			s, err := c.access.find(cmd.Context(), args[0])
+			s, err := c.access.find(cmd.Context(), args...)
 			if err != nil {
 				return err
 			}

@@ -2,162 +2,183 @@ package plugin
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"io"
-	"path"
 	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
+	"k8s.io/apimachinery/pkg/labels"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/annotations"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// change is what a rollout command did.
-type change struct {
-	Action string `json:"action"`
+// rollable is a control plane or a MachineDeployment.
+type rollable interface {
+	reference() reference
+	restart(ctx context.Context, now time.Time) (*change, error)
+	pause(ctx context.Context) (*change, error)
+	resume(ctx context.Context) (*change, error)
 
-	// Kind, Namespace and Name are those of the object that was written to.
-	Kind      string `json:"kind"`
-	Namespace string `json:"namespace"`
-	Name      string `json:"name"`
-
-	// Field is what was set or removed.
-	Field string `json:"field"`
-	Value string `json:"value,omitempty"`
-
-	// Note says what follows.
-	Note string `json:"note"`
+	// readRollout reads the object again, and then its Machines. The order matters: if the Cluster or the object reports that a change
+	// was processed, everything that is read afterwards shows its effects.
+	readRollout(ctx context.Context) (*rolloutState, error)
 }
 
-func (c *change) text(w io.Writer) error {
-	did := "set to " + c.Value
-	if c.Value == "" {
-		did = "removed"
-	}
-	_, err := fmt.Fprintf(w, "%s %s/%s: %s %s.\n%s\n", c.Kind, c.Namespace, c.Name, c.Field, did, c.Note)
-	return err
+const (
+	rolloutShort = "Restart, pause, resume or wait for a rollout"
+	rolloutLong  = `Manage the rollout of K3s control planes and MachineDeployments. Name one or more of them as in kubectl:
+
+  kthreescontrolplane/NAME   or k3cp/NAME
+  machinedeployment/NAME     or md/NAME
+  KIND NAME...
+  KIND --selector LABELS
+  NAME                       the control plane of this Cluster`
+	rolloutExample = `  # Replace every server of a control plane, and wait until that is done
+  ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
+  ROLLOUT status kthreescontrolplane/my-cluster-control-plane`
+)
+
+// rolloutGroup is "clusterctl k3s rollout", and the root of "clusterctl rollout".
+func (c *command) rolloutGroup() *cobra.Command {
+	cmd := group("rollout", rolloutShort, c.restart(), c.rolloutStatus(), c.pause(), c.resume())
+	cmd.Long, cmd.Example = rolloutLong, c.access.program.examples(rolloutExample)
+	return cmd
 }
 
 func (c *command) restart() *cobra.Command {
-	return c.about("restart", "Replace every server, one at a time",
-		"Replace every server, one at a time: spec.rollout.after becomes now. For a Cluster with a topology it is set there\n(spec.topology.controlPlane.rollout.after).",
-		func(ctx context.Context, s *subject) error { return c.report(s.restart(ctx, c.now())) })
+	return c.changeRollouts(&cobra.Command{
+		Use: "restart", Short: "Replace every Machine in a rolling update",
+		Long: `Replace every Machine of a control plane or a MachineDeployment in a rolling update, by setting spec.rollout.after to the current
+time. Servers are replaced one at a time. The join token and the certificate authorities do not change.
+
+If a ClusterClass manages the field, it is set in spec.topology of the Cluster.`,
+		Example: `  # Replace the servers
+  ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
+
+  # Replace the workers of two MachineDeployments
+  ROLLOUT restart machinedeployment my-cluster-md-0 my-cluster-md-1
+
+  # Replace the workers of all MachineDeployments of a cluster
+  ROLLOUT restart md -l cluster.x-k8s.io/cluster-name=my-cluster`,
+	}, func(ctx context.Context, r rollable) (*change, error) { return r.restart(ctx, c.now()) })
 }
 
 func (c *command) pause() *cobra.Command {
-	return c.about("pause", "Stop working on a control plane",
-		"Stop working on a control plane: it gets the annotation "+clusterv1.PausedAnnotation+". Until it is resumed, servers are neither\nreplaced nor scaled, and no lost Secret is put back. The servers themselves run on.",
-		func(ctx context.Context, s *subject) error { return c.report(s.pause(ctx)) })
+	return c.changeRollouts(&cobra.Command{
+		Use: "pause", Short: "Pause a control plane or a MachineDeployment",
+		Long: `Pause a control plane with the annotation ` + clusterv1.PausedAnnotation + `. Until it is resumed, servers are neither replaced
+nor scaled, and no lost Secret is restored. The servers keep running.
+
+A MachineDeployment is paused with spec.paused. It still scales, but replaces no Machine.`,
+		Example: `  ROLLOUT pause kthreescontrolplane/my-cluster-control-plane
+  ROLLOUT pause machinedeployment/my-cluster-md-0`,
+	}, func(ctx context.Context, r rollable) (*change, error) { return r.pause(ctx) })
 }
 
 func (c *command) resume() *cobra.Command {
-	return c.about("resume", "Work on a paused control plane again",
-		"Work on a paused control plane again: the annotation "+clusterv1.PausedAnnotation+" is removed.",
-		func(ctx context.Context, s *subject) error { return c.report(s.resume(ctx)) })
+	return c.changeRollouts(&cobra.Command{
+		Use: "resume", Short: "Resume a paused control plane or MachineDeployment",
+		Long: `Resume a control plane by removing the annotation ` + clusterv1.PausedAnnotation + `, or a MachineDeployment by setting spec.paused
+to false.`,
+		Example: `  ROLLOUT resume kthreescontrolplane/my-cluster-control-plane
+  ROLLOUT resume machinedeployment/my-cluster-md-0`,
+	}, func(ctx context.Context, r rollable) (*change, error) { return r.resume(ctx) })
 }
 
-func (s *subject) restart(ctx context.Context, now time.Time) (*change, error) {
-	if err := s.mayRestart(now); err != nil {
-		return nil, err
-	}
-	after := metav1.NewTime(now.UTC().Truncate(time.Second))
-	result := &change{
-		Action: "restart", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
-		Note: "Every server that was made before is replaced, one at a time. " + s.command("status") + " shows how far it is.",
-	}
-	// The topology controller would take back what it didn't write itself. But it can't write the time in older versions of the API.
-	if s.cluster.Spec.Topology.IsDefined() && !s.hasOlderClass() {
-		result.Kind, result.Field = "Cluster", "spec.topology.controlPlane.rollout.after"
-		return result, patch(ctx, s.client, s.cluster, result, func() { s.cluster.Spec.Topology.ControlPlane.Rollout.After = after })
-	}
-	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.After = after })
-}
-
-// hasOlderClass reports whether the ClusterClass names an API version without spec.rollout.after. The topology controller
-// writes in the version that the class names.
-func (s *subject) hasOlderClass() bool {
-	return slices.ContainsFunc(s.controlPlane.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
-		version := path.Base(entry.APIVersion)
-		return entry.Manager == "capi-topology" && (version == "v1beta1" || version == "v1beta2")
-	})
-}
-
-// mayRestart refuses what would have no effect, or take a planned rollout away.
-func (s *subject) mayRestart(now time.Time) error {
-	after := s.controlPlane.Spec.Rollout.After
-	if s.cluster.Spec.Topology.IsDefined() && !s.cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero() {
-		after = s.cluster.Spec.Topology.ControlPlane.Rollout.After
-	}
-	if after.After(now) {
-		return fmt.Errorf("a rollout of %s %s is planned for %s already: remove it (rollout.after) first",
-			controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), after.UTC().Format(time.RFC3339))
-	}
-	return s.mayReplaceServers()
-}
-
-// mayReplaceServers says why no server would be replaced.
-func (s *subject) mayReplaceServers() error {
-	name := client.ObjectKeyFromObject(s.controlPlane)
-	switch {
-	case !s.controlPlane.DeletionTimestamp.IsZero():
-		return fmt.Errorf("%s %s is being deleted: its servers aren't replaced any more", controlplanev1.KThreesControlPlaneKind, name)
-	case s.clusterPaused():
-		return fmt.Errorf("nothing would be replaced, because Cluster %s is paused: set its spec.paused to false first", s.cluster.Name)
-	case annotations.HasPaused(s.controlPlane):
-		return fmt.Errorf("%s %s is paused, nothing would be replaced: run %s first", controlplanev1.KThreesControlPlaneKind, name, s.command("rollout resume"))
-	}
-	return nil
-}
-
-func (s *subject) pause(ctx context.Context) (*change, error) {
-	if annotations.HasPaused(s.controlPlane) {
-		return nil, fmt.Errorf("%s %s is paused already", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
-	}
-	result := &change{
-		Action: "pause", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation, Value: "true",
-		Note: "Servers are neither replaced nor scaled, and no lost Secret is put back, until " + s.command("rollout resume") + ". The servers themselves run on.",
-	}
-	return result, patch(ctx, s.client, s.controlPlane, result, func() {
-		metav1.SetMetaDataAnnotation(&s.controlPlane.ObjectMeta, clusterv1.PausedAnnotation, result.Value)
-	})
-}
-
-func (s *subject) resume(ctx context.Context) (*change, error) {
-	if !annotations.HasPaused(s.controlPlane) {
-		err := fmt.Errorf("%s %s isn't paused", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
-		if s.clusterPaused() {
-			err = fmt.Errorf("%w itself, but its Cluster %s is: set spec.paused of the Cluster to false", err, s.cluster.Name)
+// changeRollouts makes cmd apply a change to each named object. Nothing is changed unless all of them exist, because a mistyped kind
+// reads as the name of a Cluster. An object that refuses the change does not stop the others.
+func (c *command) changeRollouts(cmd *cobra.Command, apply func(context.Context, rollable) (*change, error)) *cobra.Command {
+	return c.aboutRollouts(cmd, func(ctx context.Context, m *management, references []reference) error {
+		var objects []rollable
+		for _, r := range references {
+			object, err := m.findRollable(ctx, r)
+			if err != nil {
+				return err
+			}
+			if !slices.ContainsFunc(objects, func(other rollable) bool { return other.reference() == object.reference() }) {
+				objects = append(objects, object)
+			}
 		}
-		return nil, err
-	}
-	result := &change{
-		Action: "resume", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation,
-		Note: "The control plane is worked on again.",
-	}
-	if s.clusterPaused() {
-		result.Note = fmt.Sprintf("Nothing happens yet: Cluster %s is paused, too. Set its spec.paused to false.", s.cluster.Name)
-	}
-	return result, patch(ctx, s.client, s.controlPlane, result, func() { delete(s.controlPlane.Annotations, clusterv1.PausedAnnotation) })
+		var failed error
+		for _, object := range objects {
+			failed = errors.Join(failed, c.report(apply(ctx, object)))
+		}
+		return failed
+	})
 }
 
-func (s *subject) clusterPaused() bool { return ptr.Deref(s.cluster.Spec.Paused, false) }
+// aboutRollouts adds the arguments and flags that select objects to a rollout command.
+func (c *command) aboutRollouts(cmd *cobra.Command, run func(context.Context, *management, []reference) error) *cobra.Command {
+	selector := ""
+	cmd.Flags().StringVarP(&selector, "selector", "l", "", "Select the objects of KIND by their labels, as in kubectl.")
+	cmd.Use += " (KIND/NAME... | KIND NAME... | CLUSTER...)"
+	cmd.Example = c.access.program.examples(cmd.Example)
+	cmd.ValidArgsFunction = c.completeReferences(kindControlPlane, kindMachineDeployment)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		c.access.timeout = rolloutRequestTimeout
+		m, references, err := c.access.selectObjects(cmd.Context(), args, selector)
+		if err != nil {
+			return err
+		}
+		return run(cmd.Context(), m, references)
+	}
+	return cmd
+}
 
-// patch writes what mutate changes in obj, and names the object in the result.
-func patch(ctx context.Context, c client.Client, obj client.Object, result *change, mutate func(), options ...client.PatchOption) error {
-	result.Namespace, result.Name = obj.GetNamespace(), obj.GetName()
-	before, ok := obj.DeepCopyObject().(client.Object)
-	if !ok {
-		return fmt.Errorf("%T is no object", obj)
+// selectObjects connects, and returns the objects that the arguments name. With a selector, the only argument is a list of kinds.
+func (a access) selectObjects(ctx context.Context, args []string, selector string) (*management, []reference, error) {
+	if selector != "" {
+		return a.selectByLabels(ctx, args, selector)
 	}
-	mutate()
-	if err := c.Patch(ctx, obj, client.MergeFrom(before), options...); err != nil {
-		return fmt.Errorf("changing %s of %s %s: %w", result.Field, result.Kind, client.ObjectKeyFromObject(obj), err)
+	if len(args) == 0 {
+		return nil, nil, errors.New("no object is named: add kthreescontrolplane/NAME, machinedeployment/NAME or the name of a Cluster")
 	}
-	return nil
+	references, err := parseReferences(args)
+	if err != nil {
+		return nil, nil, err
+	}
+	m, err := a.connect()
+	return m, references, err
+}
+
+func (a access) selectByLabels(ctx context.Context, args []string, selector string) (*management, []reference, error) {
+	if len(args) != 1 {
+		return nil, nil, errors.New("--selector needs a kind and no name, as in: machinedeployment --selector " + shellWords(selector))
+	}
+	kinds, err := parseKinds(args[0])
+	if err != nil {
+		return nil, nil, err
+	}
+	labelled, err := labels.Parse(selector)
+	if err != nil {
+		return nil, nil, fmt.Errorf("reading --selector: %w", err)
+	}
+	if labelled.Empty() {
+		return nil, nil, errors.New("--selector has no label: add one, such as env=staging")
+	}
+	m, err := a.connect()
+	if err != nil {
+		return nil, nil, err
+	}
+	var references []reference
+	for _, k := range kinds {
+		found, err := m.listReferences(ctx, k, labelled)
+		if err != nil {
+			return nil, nil, err
+		}
+		references = append(references, found...)
+	}
+	if len(references) == 0 {
+		return nil, nil, fmt.Errorf("no %s in namespace %s has the labels %s: check the labels, or choose a different namespace with -n",
+			args[0], m.namespace, labelled)
+	}
+	return m, references, nil
+}
+
+// findRollable reads an object and its Cluster. A Cluster stands for its control plane.
+func (m *management) findRollable(ctx context.Context, r reference) (rollable, error) {
+	if r.kind == kindMachineDeployment {
+		return m.findWorkerGroup(ctx, r.name)
+	}
+	return m.find(ctx, target{name: r.name, controlPlane: r.kind == kindControlPlane})
 }

@@ -4,12 +4,13 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"math"
+	"strconv"
 	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -65,6 +66,11 @@ plane endpoint must be reachable from here.`,
 			}
 			return c.report(s.snapshots(ctx))
 		})
+	cmd.Example = `  # List the snapshots
+  clusterctl k3s snapshots my-cluster
+
+  # Save a snapshot now
+  clusterctl k3s snapshots my-cluster --save`
 	cmd.Flags().BoolVar(&save, "save", false, "Save a snapshot now.")
 	return cmd
 }
@@ -109,9 +115,20 @@ func (r *snapshots) text(w io.Writer) error {
 		if s.Token == olderToken {
 			s.Token += " (" + s.TokenHash + ")"
 		}
-		row(t, s.Name, s.Created.UTC().Format(time.RFC3339), resource.NewQuantity(s.Size, resource.BinarySI).String(), s.Version, s.Token, s.Node, s.Location)
+		row(t, s.Name, s.Created.UTC().Format(time.RFC3339), sizeText(s.Size), s.Version, s.Token, s.Node, s.Location)
 	}
 	return t.Flush()
+}
+
+// sizeText rounds a number of bytes to one decimal of a binary unit, as in 12.3Mi.
+func sizeText(bytes int64) string {
+	size, unit := float64(bytes), ""
+	for _, larger := range []string{"Ki", "Mi", "Gi", "Ti"} {
+		if math.Round(size*10)/10 >= 1024 {
+			size, unit = size/1024, larger
+		}
+	}
+	return strconv.FormatFloat(math.Round(size*10)/10, 'f', -1, 64) + unit
 }
 
 func (s *subject) saveSnapshot(ctx context.Context, now time.Time) (*savedSnapshot, error) {

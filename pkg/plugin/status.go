@@ -74,9 +74,12 @@ type etcd struct {
 }
 
 func (c *command) status() *cobra.Command {
-	return c.about("status", "Show the servers, etcd, and the cluster's Secrets",
+	cmd := c.about("status", "Show the servers, etcd, and the cluster's Secrets",
 		"Show the servers with their etcd members, the Secrets with the token and the certificates (who controls them and when\nthey expire, never what they hold), and the conditions of the control plane. All of it is read from the management\ncluster.",
 		func(ctx context.Context, s *subject) error { return c.report(s.status(ctx, c.now())) })
+	cmd.Example = `  clusterctl k3s status my-cluster -n my-namespace
+  clusterctl k3s status kthreescontrolplane/my-cluster-control-plane -o json`
+	return cmd
 }
 
 func (s *subject) status(ctx context.Context, now time.Time) (*status, error) {

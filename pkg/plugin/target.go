@@ -2,10 +2,114 @@ package plugin
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// target is what a command names.
+// resourceKind is a kind that arguments can name.
+type resourceKind struct {
+	name, shortName, group, version string
+}
+
+var (
+	kindCluster           = resourceKind{"Cluster", "cl", clusterv1.GroupVersion.Group, clusterv1.GroupVersion.Version}
+	kindMachineDeployment = resourceKind{"MachineDeployment", "md", clusterv1.GroupVersion.Group, clusterv1.GroupVersion.Version}
+	kindControlPlane      = resourceKind{
+		controlplanev1.KThreesControlPlaneKind, "k3cp", controlplanev1.GroupVersion.Group, controlplanev1.GroupVersion.Version,
+	}
+
+	// kindKubeadm is recognized only to name the command that handles it.
+	kindKubeadm = resourceKind{"KubeadmControlPlane", "kcp", controlplanev1.GroupVersion.Group, ""}
+)
+
+func (k resourceKind) singular() string { return strings.ToLower(k.name) }
+
+var versionPrefix = regexp.MustCompile(`^v\d+((alpha|beta)\d+)?(\.|$)`)
+
+// findKind reads RESOURCE[.VERSION][.GROUP] as kubectl does: singular, plural or short, in any case, with the group or a prefix of it.
+func findKind(word string) (resourceKind, bool) {
+	resource, group, _ := strings.Cut(strings.ToLower(word), ".")
+	group = versionPrefix.ReplaceAllString(group, "")
+	for _, k := range []resourceKind{kindCluster, kindControlPlane, kindMachineDeployment, kindKubeadm} {
+		if slices.Contains([]string{k.singular(), k.singular() + "s", k.shortName}, resource) && strings.HasPrefix(k.group, group) {
+			return k, true
+		}
+	}
+	return resourceKind{}, false
+}
+
+// parseKinds reads a comma-separated list of kinds.
+func parseKinds(list string) ([]resourceKind, error) {
+	var kinds []resourceKind
+	for word := range strings.SplitSeq(list, ",") {
+		switch k, found := findKind(word); {
+		case !found:
+			return nil, fmt.Errorf("unknown kind %q: use cluster/NAME, kthreescontrolplane/NAME or, in rollout commands, machinedeployment/NAME", word)
+		case k == kindKubeadm:
+			return nil, fmt.Errorf("this plugin does not handle %s: use clusterctl alpha rollout", k.name)
+		default:
+			kinds = append(kinds, k)
+		}
+	}
+	return kinds, nil
+}
+
+// reference is an object that the arguments name.
+type reference struct {
+	kind resourceKind
+	name string
+}
+
+func (r reference) String() string { return r.kind.singular() + "/" + r.name }
+
+// startsWithKind reports whether the arguments have the form KIND NAME.... A single argument is always a name, because a Cluster may be
+// called "cluster".
+func startsWithKind(args []string) bool {
+	if len(args) < 2 || strings.Contains(args[0], "/") {
+		return false
+	}
+	first, _, _ := strings.Cut(args[0], ",")
+	_, found := findKind(first)
+	return found
+}
+
+// parseReferences reads KIND/NAME... or KIND NAME..., as kubectl does. A NAME without a kind is a Cluster. Duplicates are dropped.
+func parseReferences(args []string) ([]reference, error) {
+	defaultKinds, hasKind := kindCluster.singular(), startsWithKind(args)
+	if hasKind {
+		defaultKinds, args = args[0], args[1:]
+	}
+	var references []reference
+	for _, arg := range args {
+		list, name, qualified := strings.Cut(arg, "/")
+		if !qualified {
+			list, name = defaultKinds, arg
+		}
+		switch {
+		case name == "" || strings.Contains(name, "/"):
+			return nil, fmt.Errorf("%q is no name: use NAME or KIND/NAME, and -n for the namespace", arg)
+		case qualified && hasKind:
+			return nil, fmt.Errorf("%q follows the kind %q: use either KIND NAME or KIND/NAME", arg, defaultKinds)
+		}
+		kinds, err := parseKinds(list)
+		if err != nil {
+			return nil, err
+		}
+		for _, k := range kinds {
+			if r := (reference{k, name}); !slices.Contains(references, r) {
+				references = append(references, r)
+			}
+		}
+	}
+	return references, nil
+}
+
+// target names a control plane, directly or through its Cluster.
 type target struct {
 	name string
 
@@ -13,25 +117,22 @@ type target struct {
 	controlPlane bool
 }
 
-// parseTarget reads NAME or KIND/NAME, with the kind as kubectl takes and prints it.
-func parseTarget(s string) (target, error) {
-	kind, name, found := strings.Cut(s, "/")
-	if !found {
-		kind, name = "cluster", s
+func (r reference) target() (target, error) {
+	if r.kind == kindMachineDeployment {
+		return target{}, fmt.Errorf("%s is not a control plane: name its Cluster. Only the rollout commands accept MachineDeployments", r)
 	}
-	if name == "" || strings.Contains(name, "/") {
-		return target{}, fmt.Errorf("%q is no name: use NAME or cluster/NAME of a Cluster, or kthreescontrolplane/NAME", s)
+	return target{name: r.name, controlPlane: r.kind == kindControlPlane}, nil
+}
+
+// parseTarget reads the arguments of a command that accepts exactly one control plane.
+func parseTarget(args ...string) (target, error) {
+	references, err := parseReferences(args)
+	if err != nil {
+		return target{}, err
 	}
-	// kubectl -o name gives the group after a dot.
-	resource, _, _ := strings.Cut(strings.ToLower(kind), ".")
-	switch resource {
-	case "cluster", "clusters":
-		return target{name: name}, nil
-	case "kthreescontrolplane", "kthreescontrolplanes", "k3cp":
-		return target{name: name, controlPlane: true}, nil
-	case "machinedeployment", "machinedeployments":
-		return target{}, fmt.Errorf("%q isn't a control plane: for MachineDeployments use clusterctl alpha rollout", s)
-	default:
-		return target{}, fmt.Errorf("unknown kind %q in %q: use cluster/NAME or kthreescontrolplane/NAME", kind, s)
+	if len(references) != 1 {
+		return target{}, fmt.Errorf("the command wants one name, of a Cluster or of a control plane (cluster/NAME, kthreescontrolplane/NAME), and got %d",
+			len(references))
 	}
+	return references[0].target()
 }

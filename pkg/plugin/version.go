@@ -1,9 +1,11 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
+	"runtime/debug"
 	"text/tabwriter"
 
 	"github.com/spf13/cobra"
@@ -12,8 +14,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// release is the version of the plugin. The build of a release sets it.
-var release = "devel"
+// release is the version of the plugin. The build of a release sets it; otherwise it is empty.
+var release string
+
+func pluginVersion() string {
+	info, _ := debug.ReadBuildInfo()
+	return versionOf(release, info)
+}
+
+// versionOf prefers the version that the linker set to the module version, which "go install" records. Info may be nil.
+func versionOf(linked string, info *debug.BuildInfo) string {
+	if linked == "" && info != nil && info.Main.Version != "(devel)" {
+		linked = info.Main.Version
+	}
+	return cmp.Or(linked, "devel")
+}
 
 // versions are those of the plugin and of what runs in the management cluster.
 type versions struct {
@@ -44,9 +59,13 @@ func (c *command) version() *cobra.Command {
 	return &cobra.Command{
 		Use: "version", Short: "Show the versions of the plugin, Cluster API and its providers",
 		Long: "Show the version of the plugin, and the images of Cluster API and its providers in the management cluster.",
-		Args: cobra.NoArgs,
+		Example: `  clusterctl k3s version
+
+  # Show only the version of the plugin, without a management cluster
+  clusterctl k3s --version`,
+		Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			result := &versions{Plugin: release}
+			result := &versions{Plugin: pluginVersion()}
 			var err error
 			result.Providers, err = c.providers(cmd.Context())
 			// The plugin's own version needs no management cluster.

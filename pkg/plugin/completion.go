@@ -1,0 +1,83 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+// clusterctl does not pass completion requests on to plugins. The scripts of "completion" therefore send the requests for clusterctl to
+// the plugin, which answers those for the two plugins and passes the others to clusterctl.
+
+// completeClusterctl is the first argument of a completion request for a command line that starts with "clusterctl".
+const completeClusterctl = "__complete-clusterctl"
+
+// completionRequest matches the command that cobra's scripts run, in the syntax of bash, zsh, fish and PowerShell.
+var completionRequest = regexp.MustCompile(`(\$\{words\[[01]\]\}|\$args\[1\]|\$Program) ` + cobra.ShellCompRequestCmd + `\b`)
+
+var completionScripts = map[string]func(*cobra.Command, io.Writer) error{
+	"bash":       func(cmd *cobra.Command, w io.Writer) error { return cmd.GenBashCompletionV2(w, true) },
+	"zsh":        (*cobra.Command).GenZshCompletion,
+	"fish":       func(cmd *cobra.Command, w io.Writer) error { return cmd.GenFishCompletion(w, true) },
+	"powershell": (*cobra.Command).GenPowerShellCompletionWithDesc,
+}
+
+func (c *command) completion() *cobra.Command {
+	p := c.access.program
+	return &cobra.Command{
+		Use: "completion SHELL", Short: "Print a completion script for bash, zsh, fish or powershell",
+		Long: `Print a script that completes commands, flags, contexts, namespaces and the names of objects, for "clusterctl k3s" and
+"clusterctl rollout". It also completes clusterctl's own commands. Load it instead of "clusterctl completion", or after it: clusterctl's
+script does not complete plugins.`,
+		Example: p.examples(`  # bash (needs the package bash-completion), in ~/.bashrc
+  source <(PLUGIN completion bash)
+
+  # zsh, in ~/.zshrc after compinit
+  source <(PLUGIN completion zsh)
+
+  # fish, in ~/.config/fish/config.fish
+  PLUGIN completion fish | source`),
+		ValidArgs: []string{"bash", "zsh", "fish", "powershell"},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 || completionScripts[args[0]] == nil {
+				return fmt.Errorf("name one shell: %s", strings.Join(cmd.ValidArgs, ", "))
+			}
+			generate, script := completionScripts[args[0]], &strings.Builder{}
+			if err := generate(&cobra.Command{Use: "clusterctl"}, script); err != nil {
+				return err
+			}
+			fmt.Fprintln(c.out, completionRequest.ReplaceAllLiteralString(script.String(), p.binary()+" "+completeClusterctl))
+			return generate(cmd.Root(), c.out)
+		},
+	}
+}
+
+// routeCompletion completes the words after "clusterctl", the last of which is incomplete, and returns the exit code.
+func routeCompletion(ctx context.Context, words []string, out, errOut io.Writer) int {
+	for _, p := range []program{k3sProgram, rolloutProgram} {
+		switch {
+		case len(words) > 1 && words[0] == string(p):
+			return p.run(ctx, slices.Concat([]string{cobra.ShellCompRequestCmd}, words[1:]), out, errOut)
+		case len(words) == 1 && strings.HasPrefix(string(p), words[0]):
+			if _, err := exec.LookPath(p.binary()); err == nil {
+				fmt.Fprintln(out, cobra.CompletionWithDesc(string(p), p.root(io.Discard).Short))
+			}
+		}
+	}
+	clusterctl := exec.CommandContext(ctx, "clusterctl", slices.Concat([]string{cobra.ShellCompRequestCmd}, words)...)
+	// The check for a newer release would delay each completion.
+	clusterctl.Env = append(os.Environ(), "CLUSTERCTL_DISABLE_VERSIONCHECK=true")
+	clusterctl.Stdout, clusterctl.Stderr = out, errOut
+	if err := clusterctl.Run(); err != nil {
+		fmt.Fprintln(errOut, "Error: running clusterctl:", err)
+		return exitFailed
+	}
+	return exitDone
+}

@@ -1,0 +1,127 @@
+package plugin
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/snapshot"
+)
+
+// completionTimeout limits each request, so that an unreachable management cluster does not block the shell.
+const completionTimeout = 3 * time.Second
+
+// completer returns a completion function that offers the candidates which start with the typed text and are not arguments yet. If the
+// management cluster cannot be read, it offers nothing.
+func (c *command) completer(candidates func(ctx context.Context, m *management, args []string, typed string) ([]string, error)) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		c.access.timeout = completionTimeout
+		m, err := c.access.connect()
+		var all []string
+		if err == nil {
+			all, err = candidates(cmd.Context(), m, args, typed)
+		}
+		if err != nil {
+			cobra.CompErrorln(err.Error())
+		}
+		all = slices.DeleteFunc(all, func(s string) bool { return !strings.HasPrefix(s, typed) || slices.Contains(args, s) })
+		if len(all) == 1 && strings.HasSuffix(all[0], "/") {
+			return all, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
+		}
+		return all, cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+// completeReferences completes NAME, KIND/NAME and KIND NAME, for Clusters and the given kinds.
+func (c *command) completeReferences(kinds ...resourceKind) cobra.CompletionFunc {
+	return c.completer(func(ctx context.Context, m *management, args []string, typed string) ([]string, error) {
+		word, prefix := kindCluster.singular(), ""
+		var candidates []string
+		if before, _, qualified := strings.Cut(typed, "/"); qualified {
+			word, prefix = before, before+"/"
+		} else if startsWithKind(append(slices.Clone(args), typed)) {
+			word = args[0]
+		} else {
+			for _, k := range kinds {
+				candidates = append(candidates, k.singular()+"/")
+			}
+		}
+		k, _ := findKind(word)
+		if k != kindCluster && !slices.Contains(kinds, k) {
+			return nil, nil
+		}
+		references, err := m.listReferences(ctx, k, labels.Everything())
+		for _, r := range references {
+			candidates = append(candidates, prefix+r.name)
+		}
+		return candidates, err
+	})
+}
+
+// completeTarget completes the arguments of a command that accepts one control plane.
+func (c *command) completeTarget(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+	if len(args) > 1 || len(args) == 1 && !startsWithKind([]string{args[0], typed}) {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	return c.completeReferences(kindControlPlane)(cmd, args, typed)
+}
+
+func (c *command) completeContexts(_ *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
+	config, err := c.access.clientConfig().RawConfig()
+	if err != nil {
+		cobra.CompErrorln(err.Error())
+	}
+	names := slices.Sorted(maps.Keys(config.Contexts))
+	return slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, typed) }), cobra.ShellCompDirectiveNoFileComp
+}
+
+func (c *command) completeNamespaces(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
+	// The arguments are left out, because a namespace often has the name of its Cluster.
+	return c.completer(func(ctx context.Context, m *management, _ []string, _ string) ([]string, error) {
+		list := &corev1.NamespaceList{}
+		err := m.List(ctx, list)
+		var names []string
+		for _, namespace := range list.Items {
+			names = append(names, namespace.Name)
+		}
+		return names, err
+	})(cmd, nil, typed)
+}
+
+// snapshotNames returns the values for "restore --from".
+func snapshotNames(ctx context.Context, m *management, args []string, _ string) ([]string, error) {
+	names := []string{controlplanev1.LatestSnapshot}
+	if len(args) == 0 {
+		return names, nil
+	}
+	wanted, err := parseTarget(args...)
+	if err != nil {
+		return nil, err
+	}
+	s, err := m.find(ctx, wanted)
+	if err != nil {
+		return nil, err
+	}
+	recorded, err := snapshot.RecordOf(s.controlPlane)
+	for _, taken := range recorded {
+		// The names come from the workload cluster, and not every shell quotes a completion.
+		if plainWord.MatchString(taken.Name) {
+			names = append(names, taken.Name)
+		}
+	}
+	return names, err
+}
+
+// completeFlag sets the completion of a flag that cmd defines.
+func completeFlag(cmd *cobra.Command, flag string, complete cobra.CompletionFunc) {
+	if err := cmd.RegisterFlagCompletionFunc(flag, complete); err != nil {
+		panic(err) // The flags are fixed at build time.
+	}
+}

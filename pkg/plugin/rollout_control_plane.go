@@ -1,0 +1,151 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+)
+
+func (s *subject) reference() reference { return reference{kindControlPlane, s.controlPlane.Name} }
+
+func (s *subject) rolloutCommand(verb string) string {
+	return s.client.rolloutCommand(verb, s.cluster.Name, s.cluster.Namespace)
+}
+
+func (s *subject) restart(ctx context.Context, now time.Time) (*change, error) {
+	if err := s.mayRestart(now); err != nil {
+		return nil, err
+	}
+	after := metav1.NewTime(now.UTC().Truncate(time.Second))
+	result := &change{
+		Action: "restart", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
+		Note: "Every server that was created earlier will be replaced, one at a time. To wait for that, run: " + s.rolloutCommand("status"),
+	}
+	// The topology controller would take back what it didn't write itself. But it can't write the time in older versions of the API.
+	if s.cluster.Spec.Topology.IsDefined() && !s.hasOlderClass() {
+		result.Kind, result.Field = "Cluster", "spec.topology.controlPlane.rollout.after"
+		return result, patch(ctx, s.client, s.cluster, result, func() { s.cluster.Spec.Topology.ControlPlane.Rollout.After = after })
+	}
+	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.After = after })
+}
+
+// hasOlderClass reports whether the ClusterClass names an API version without spec.rollout.after. The topology controller
+// writes in the version that the class names.
+func (s *subject) hasOlderClass() bool {
+	return slices.ContainsFunc(s.controlPlane.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
+		version := path.Base(entry.APIVersion)
+		return entry.Manager == "capi-topology" && (version == "v1beta1" || version == "v1beta2")
+	})
+}
+
+// mayRestart refuses what would have no effect, or take a planned rollout away.
+func (s *subject) mayRestart(now time.Time) error {
+	after := s.controlPlane.Spec.Rollout.After
+	if s.cluster.Spec.Topology.IsDefined() && !s.cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero() {
+		after = s.cluster.Spec.Topology.ControlPlane.Rollout.After
+	}
+	if after.After(now) {
+		return plannedRolloutError(controlplanev1.KThreesControlPlaneKind+" "+client.ObjectKeyFromObject(s.controlPlane).String(), after.Time)
+	}
+	return s.mayReplaceServers()
+}
+
+// mayReplaceServers says why no server would be replaced.
+func (s *subject) mayReplaceServers() error {
+	switch {
+	case !s.controlPlane.DeletionTimestamp.IsZero():
+		return fmt.Errorf("%s %s is being deleted: its servers aren't replaced any more", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+	case s.whyPaused() != "":
+		return fmt.Errorf("nothing would be replaced, because %s", s.whyPaused())
+	}
+	return nil
+}
+
+// whyPaused returns why no server is replaced and how to resume, or "" if nothing is paused.
+func (s *subject) whyPaused() string {
+	switch {
+	case s.clusterPaused():
+		return clusterPausedMessage(s.cluster)
+	case annotations.HasPaused(s.controlPlane):
+		return fmt.Sprintf("%s %s is paused: run %s", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), s.rolloutCommand("resume"))
+	}
+	return ""
+}
+
+func (s *subject) pause(ctx context.Context) (*change, error) {
+	if annotations.HasPaused(s.controlPlane) {
+		return nil, fmt.Errorf("%s %s is paused already", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+	}
+	result := &change{
+		Action: "pause", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation, Value: "true",
+		Note: "The servers keep running. They are neither replaced nor scaled, and no lost Secret is restored, until you run: " + s.rolloutCommand("resume"),
+	}
+	return result, patch(ctx, s.client, s.controlPlane, result, func() {
+		metav1.SetMetaDataAnnotation(&s.controlPlane.ObjectMeta, clusterv1.PausedAnnotation, result.Value)
+	})
+}
+
+func (s *subject) resume(ctx context.Context) (*change, error) {
+	if !annotations.HasPaused(s.controlPlane) {
+		err := fmt.Errorf("%s %s isn't paused", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+		if s.clusterPaused() {
+			err = fmt.Errorf("%w itself, but its Cluster %s is: set spec.paused of the Cluster to false", err, s.cluster.Name)
+		}
+		return nil, err
+	}
+	result := &change{
+		Action: "resume", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation,
+		Note: "The operator reconciles the control plane again.",
+	}
+	if s.clusterPaused() {
+		result.Note = fmt.Sprintf("Nothing happens yet: Cluster %s is paused, too. Set its spec.paused to false.", s.cluster.Name)
+	}
+	return result, patch(ctx, s.client, s.controlPlane, result, func() { delete(s.controlPlane.Annotations, clusterv1.PausedAnnotation) })
+}
+
+func (s *subject) clusterPaused() bool { return ptr.Deref(s.cluster.Spec.Paused, false) }
+
+func clusterPausedMessage(cluster *clusterv1.Cluster) string {
+	return fmt.Sprintf("Cluster %s is paused: set its spec.paused to false", cluster.Name)
+}
+
+func plannedRolloutError(object string, after time.Time) error {
+	return fmt.Errorf("a rollout of %s is planned for %s already: remove it (rollout.after) first", object, after.UTC().Format(time.RFC3339))
+}
+
+func (s *subject) readRollout(ctx context.Context) (*rolloutState, error) {
+	cp := &controlplanev1.KThreesControlPlane{}
+	if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), cp); err != nil {
+		return nil, err
+	}
+	s.controlPlane = cp
+	machines, err := s.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	if err != nil {
+		return nil, err
+	}
+	state := &rolloutState{
+		object: cp, paused: s.whyPaused(), version: cp.Spec.Version, desired: ptr.Deref(cp.Spec.Replicas, 1), machines: machines,
+		after:    latest(cp.Spec.Rollout.After.Time, s.cluster.Spec.Topology.ControlPlane.Rollout.After.Time),
+		reported: []*int32{cp.Status.Replicas, cp.Status.UpToDateReplicas, cp.Status.AvailableReplicas},
+
+		observedGeneration: cp.Status.ObservedGeneration,
+	}
+	// A rotation that is due replaces the servers, but the conditions show that only after the CAs were generated.
+	if rotation := cp.Spec.Rollout.RotateCAsAfter.Time; rotation.Before(time.Now()) {
+		state.after = latest(state.after, rotation)
+	}
+	if s.cluster.Spec.Topology.IsDefined() {
+		state.topology = s.cluster
+	}
+	return state, nil
+}

@@ -1,0 +1,205 @@
+package plugin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+)
+
+const onDeleteMessage = "The rollout strategy is OnDelete: an old Machine is replaced only when you delete it"
+
+// rolloutState is the input from which the progress of a control plane or a MachineDeployment is computed.
+//
+// The status of the object is not enough. It lags behind the spec, and it still looks complete after a restart until the conditions of the
+// Machines have been updated. Therefore old Machines are also recognized by their age and by their MachineSet.
+type rolloutState struct {
+	object interface {
+		client.Object
+		conditions.Getter
+	}
+	version            string
+	desired            int32
+	observedGeneration int64
+	onDelete           bool
+
+	// topology is the Cluster if its topology manages the object, and nil otherwise.
+	topology *clusterv1.Cluster
+
+	// paused says what is paused. It is empty if nothing is.
+	paused string
+
+	// after is the time before which an old Machine was created. It may be zero, or in the future.
+	after time.Time
+
+	// reported has the numbers of replicas in the status. Each equals desired when the rollout is complete.
+	reported []*int32
+
+	// sets is empty for a control plane.
+	sets     []clusterv1.MachineSet
+	machines []clusterv1.Machine
+}
+
+// rolloutCounts counts Machines. Old includes all that are being deleted, and Available counts only updated ones.
+type rolloutCounts struct {
+	Desired   int32 `json:"desired"`
+	Updated   int32 `json:"updated"`
+	Available int32 `json:"available"`
+	Old       int32 `json:"old"`
+}
+
+func (r *rolloutState) count() rolloutCounts {
+	counts := rolloutCounts{Desired: r.desired}
+	for i := range r.machines {
+		machine := &r.machines[i]
+		if r.isOld(machine) {
+			counts.Old++
+			continue
+		}
+		counts.Updated++
+		if conditions.IsTrue(machine, clusterv1.MachineAvailableCondition) {
+			counts.Available++
+		}
+	}
+	return counts
+}
+
+func (r *rolloutState) isOld(machine *clusterv1.Machine) bool {
+	created := machine.CreationTimestamp
+	if i := slices.IndexFunc(r.sets, func(set clusterv1.MachineSet) bool { return metav1.IsControlledBy(machine, &set) }); i >= 0 {
+		if revisionOf(r.sets[i]) < revisionOf(*r.newestSet()) {
+			return true
+		}
+		// Cluster API compares rollout.after with the age of the MachineSet.
+		created = r.sets[i].CreationTimestamp
+	}
+	return created.Time.Before(r.after) || !machine.DeletionTimestamp.IsZero() || conditions.IsFalse(machine, clusterv1.MachineUpToDateCondition)
+}
+
+// newestSet returns the MachineSet with the highest revision, or nil if there is none.
+func (r *rolloutState) newestSet() *clusterv1.MachineSet {
+	if len(r.sets) == 0 {
+		return nil
+	}
+	return ptr.To(slices.MaxFunc(r.sets, func(a, b clusterv1.MachineSet) int { return cmp.Compare(revisionOf(a), revisionOf(b)) }))
+}
+
+// revisionOf returns 0 for a MachineSet without a valid revision.
+func revisionOf(set clusterv1.MachineSet) int {
+	revision, _ := strconv.Atoi(set.Annotations[clusterv1.RevisionAnnotation])
+	return revision
+}
+
+// waitsFor returns why the rollout is not complete, or "" if it is.
+func (r *rolloutState) waitsFor(now time.Time) string {
+	if reason := cmp.Or(r.paused, r.waitsForTopology()); reason != "" {
+		return reason
+	}
+	rollingOut := conditions.Get(r.object, clusterv1.RollingOutCondition)
+	switch counts := r.count(); {
+	case r.after.After(now):
+		return "the rollout is scheduled for " + r.after.UTC().Format(time.RFC3339) + " (rollout.after)"
+	case r.observedGeneration < r.object.GetGeneration(), rollingOut != nil && rollingOut.ObservedGeneration < r.object.GetGeneration():
+		return "the controller has not processed the latest spec yet"
+	case conditions.GetReason(r.object, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason:
+		return "a snapshot is being restored"
+	case counts.Updated < counts.Desired:
+		return fmt.Sprintf("%d of %d Machines have been updated", counts.Updated, counts.Desired)
+	case counts.Available < counts.Desired:
+		return fmt.Sprintf("%d of %d updated Machines are available", counts.Available, counts.Desired)
+	case counts.Old+counts.Updated > counts.Desired:
+		return fmt.Sprintf("%d of %d Machines are pending deletion", counts.Old+counts.Updated-counts.Desired, counts.Old+counts.Updated)
+	case conditions.GetReason(r.object, controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason:
+		return "the certificate authorities are being rotated"
+	case conditions.IsTrue(r.object, clusterv1.RollingOutCondition),
+		slices.ContainsFunc(r.reported, func(replicas *int32) bool { return ptr.Deref(replicas, 0) != r.desired }):
+		return "the controller has not reported all Machines as updated and available yet"
+	}
+	return ""
+}
+
+// waitsForTopology returns why the object may lack a change of the Cluster's topology, or "" if it has all of them.
+func (r *rolloutState) waitsForTopology() string {
+	if r.topology == nil {
+		return ""
+	}
+	reconciled := conditions.Get(r.topology, clusterv1.ClusterTopologyReconciledCondition)
+	if reconciled == nil || reconciled.ObservedGeneration < r.topology.Generation {
+		return "the topology of Cluster " + r.topology.Name + " has not been applied yet"
+	}
+	// The upgrade of other parts of the cluster does not concern an object that already has the version.
+	upgrading := slices.Contains([]string{
+		clusterv1.ClusterTopologyReconciledClusterUpgradingReason,
+		clusterv1.ClusterTopologyReconciledMachineDeploymentsUpgradeDeferredReason,
+		clusterv1.ClusterTopologyReconciledMachinePoolsUpgradeDeferredReason,
+	}, reconciled.Reason)
+	if reconciled.Status != metav1.ConditionTrue && (!upgrading || r.version != r.topology.Spec.Topology.Version) {
+		return "the topology of Cluster " + r.topology.Name + " is not fully applied: " + oneLine(reconciled.Message)
+	}
+	return ""
+}
+
+// obstacles are the conditions whose messages explain a rollout that is in progress or blocked, with the status in which they do not.
+var obstacles = []metav1.Condition{
+	{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionFalse},
+	{Type: clusterv1.ScalingUpCondition, Status: metav1.ConditionFalse},
+	{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionFalse},
+	{Type: clusterv1.RemediatingCondition, Status: metav1.ConditionFalse},
+	{Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionTrue},
+	{Type: controlplanev1.TokenAvailableCondition, Status: metav1.ConditionTrue},
+	{Type: controlplanev1.CertificatesAvailableCondition, Status: metav1.ConditionTrue},
+	{Type: clusterv1.AvailableCondition, Status: metav1.ConditionTrue},
+	{Type: clusterv1.MachinesReadyCondition, Status: metav1.ConditionTrue},
+}
+
+// details returns the controllers' explanations of the wait, one in each element.
+func (r *rolloutState) details() []string {
+	if r.paused != "" {
+		return nil // The conditions are not updated during a pause.
+	}
+	seen := messages{}
+	var details []string
+	add := func(obj conditions.Getter, conditionType string, unless metav1.ConditionStatus) {
+		if c := conditions.Get(obj, conditionType); c != nil && c.Status != unless {
+			details = append(details, seen.next(c.Message)...)
+		}
+	}
+	for _, obstacle := range obstacles {
+		add(r.object, obstacle.Type, obstacle.Status)
+	}
+	if conditions.GetReason(r.object, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason {
+		add(r.object, controlplanev1.RestoredCondition, metav1.ConditionTrue)
+	}
+	// Only the MachineSet reports failed preflight checks.
+	if set := r.newestSet(); set != nil {
+		add(set, clusterv1.ScalingUpCondition, metav1.ConditionFalse)
+	}
+	// Only the Machine names the Pods that block its drain.
+	for i := range r.machines {
+		if c := conditions.Get(&r.machines[i], clusterv1.MachineDeletingCondition); c != nil && c.Status == metav1.ConditionTrue && c.Message != "" {
+			details = append(details, "Machine "+r.machines[i].Name+": "+oneLine(c.Message))
+		}
+	}
+	if r.onDelete && r.count().Old > 0 {
+		details = append(details, onDeleteMessage)
+	}
+	for i, detail := range details {
+		details[i] = nestedBullets.Replace(detail)
+	}
+	return details
+}
+
+// nestedBullets turns a list that was folded into one line into a sentence.
+var nestedBullets = strings.NewReplacer(": * ", ": ", " * ", "; ")
+
+func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }

@@ -1,0 +1,251 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/wait"
+)
+
+// rolloutRequestTimeout limits each request of a rollout command, so that "rollout status" retries on a connection that hangs.
+const rolloutRequestTimeout = 30 * time.Second
+
+// rolloutProgress is the state of one rollout.
+type rolloutProgress struct {
+	Kind      string        `json:"kind"`
+	Namespace string        `json:"namespace"`
+	Name      string        `json:"name"`
+	Complete  bool          `json:"complete"`
+	Machines  rolloutCounts `json:"machines"`
+
+	// Message says why the rollout is not complete, and Details has the explanations of the controllers.
+	Message string   `json:"message,omitempty"`
+	Details []string `json:"details,omitempty"`
+}
+
+func (p *rolloutProgress) text(w io.Writer) error {
+	_, err := fmt.Fprint(w, p.changesSince(&rolloutProgress{}))
+	return err
+}
+
+// changesSince returns the lines that were not printed for the previous state.
+func (p *rolloutProgress) changesSince(previous *rolloutProgress) string {
+	name := fmt.Sprintf("%s %q", strings.ToLower(p.Kind), p.Name)
+	if p.Complete {
+		return name + " successfully rolled out\n"
+	}
+	lines := &strings.Builder{}
+	if p.Message != previous.Message {
+		fmt.Fprintf(lines, "Waiting for %s rollout to finish: %s\n", name, p.Message)
+	}
+	for _, detail := range p.Details {
+		if !slices.Contains(previous.Details, detail) {
+			fmt.Fprintf(lines, "  %s\n", detail)
+		}
+	}
+	return lines.String()
+}
+
+func (c *command) rolloutStatus() *cobra.Command {
+	var watch bool
+	var timeout time.Duration
+	cmd := &cobra.Command{
+		Use: "status", Short: "Show the progress of a rollout, and wait until it is complete",
+		Long: `Show the progress of a rollout, and wait until all Machines are updated and available and the old ones are deleted. If the rollout
+is paused, scheduled for later or blocked, the command prints the cause and keeps waiting. It also waits through an outage of the management
+cluster. Interrupting it does not affect the rollout.
+
+The exit code is 0 when the rollout is complete, 1 after --timeout, and 2 after an error. With --watch=false it is 0 in any state, as in
+kubectl; read "complete" from -o json.`,
+		Example: `  # Wait for the servers, for at most 30 minutes
+  ROLLOUT status k3cp/my-cluster-control-plane --timeout 30m
+
+  # Show the state of the workers without waiting
+  ROLLOUT status machinedeployment/my-cluster-md-0 --watch=false`,
+	}
+	cmd.Flags().BoolVarP(&watch, "watch", "w", true, "Wait until the rollout is complete.")
+	cmd.Flags().DurationVar(&timeout, "timeout", 0, "How long to wait, such as 30m. Zero means no limit.")
+	return c.aboutRollouts(cmd, func(ctx context.Context, m *management, references []reference) error {
+		if timeout < 0 {
+			return errors.New("--timeout is negative: use a duration such as 30m, or 0 for no limit")
+		}
+		w := &rolloutWatcher{client: m, now: c.now, out: c.out, errOut: cmd.ErrOrStderr(), references: references}
+		if c.output == outputJSON {
+			w.out = w.errOut
+		}
+		if err := w.start(ctx); err != nil {
+			return err
+		}
+		var err error
+		if watch {
+			err = w.wait(ctx, timeout)
+		}
+		if c.output == outputJSON || !watch {
+			for _, progress := range w.progress {
+				if err := c.print(progress); err != nil {
+					return err
+				}
+			}
+		}
+		return err
+	})
+}
+
+// rolloutWatcher follows the rollouts of several objects.
+type rolloutWatcher struct {
+	client      *management
+	now         func() time.Time
+	out, errOut io.Writer
+
+	// progress has the last known state of each of the references.
+	references []reference
+	progress   []*rolloutProgress
+
+	// printed is the index of the rollout that was printed last.
+	printed int
+
+	// failing reports that the last poll failed, and that the user was warned.
+	failing bool
+}
+
+// start reads the first states. It does not retry, so that a wrong name or kubeconfig is reported at once.
+func (w *rolloutWatcher) start(ctx context.Context) error {
+	for _, r := range w.references {
+		progress, err := w.read(ctx, r)
+		if err != nil {
+			return err
+		}
+		w.progress = append(w.progress, progress)
+	}
+	return nil
+}
+
+// errBeingDeleted ends the wait for an object, because its rollout can never complete.
+var errBeingDeleted = errors.New("is being deleted")
+
+func (w *rolloutWatcher) read(ctx context.Context, r reference) (*rolloutProgress, error) {
+	progress := &rolloutProgress{Kind: r.kind.name, Namespace: w.client.namespace, Name: r.name}
+	object, err := w.client.findRollable(ctx, r)
+	if errors.As(err, &unlinkedError{}) {
+		progress.Message = err.Error()
+		return progress, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	progress.Kind, progress.Name = object.reference().kind.name, object.reference().name
+	state, err := object.readRollout(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if !state.object.GetDeletionTimestamp().IsZero() {
+		return nil, fmt.Errorf("%s %s/%s %w", progress.Kind, progress.Namespace, progress.Name, errBeingDeleted)
+	}
+	progress.Machines, progress.Message = state.count(), state.waitsFor(w.now())
+	if progress.Complete = progress.Message == ""; !progress.Complete {
+		progress.Details = state.details()
+	}
+	return progress, nil
+}
+
+// wait prints the progress until all rollouts are complete. A timeout of zero means no limit.
+func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error {
+	for i, progress := range w.progress {
+		if err := progress.text(w.out); err != nil {
+			return err
+		}
+		w.printed = i
+	}
+	if w.complete() {
+		return nil
+	}
+	limited := ctx
+	if timeout > 0 {
+		var cancel context.CancelFunc
+		limited, cancel = context.WithTimeout(ctx, timeout)
+		defer cancel()
+	}
+	switch err := wait.PollUntilContextCancel(limited, lookInterval, false, w.poll); {
+	case err == nil:
+		return nil
+	case ctx.Err() != nil:
+		return errors.New("interrupted: the rollout continues")
+	case limited.Err() != nil:
+		return &timeoutError{timeout: timeout, state: w.pending()}
+	default:
+		return err
+	}
+}
+
+// poll retries after all errors except a deletion. An API server that is starting can even answer Forbidden.
+func (w *rolloutWatcher) poll(ctx context.Context) (bool, error) {
+	for i, r := range w.references {
+		if w.progress[i].Complete {
+			continue
+		}
+		progress, err := w.read(ctx, r)
+		switch {
+		case err == nil:
+			w.update(i, progress)
+		case ctx.Err() != nil, errors.Is(err, errBeingDeleted), apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err):
+			return false, err
+		default:
+			if !w.failing {
+				fmt.Fprintln(w.errOut, "Warning: cannot read the rollout, retrying:", oneLine(err.Error()))
+			}
+			w.failing = true
+			return false, nil
+		}
+	}
+	w.failing = false
+	return w.complete(), nil
+}
+
+// update prints what has changed in a rollout. New details get their headline again if a different rollout was printed in between.
+func (w *rolloutWatcher) update(i int, progress *rolloutProgress) {
+	previous := w.progress[i]
+	w.progress[i] = progress
+	if progress.changesSince(previous) == "" {
+		return
+	}
+	if w.printed != i {
+		previous = &rolloutProgress{Details: previous.Details}
+	}
+	fmt.Fprint(w.out, progress.changesSince(previous))
+	w.printed = i
+}
+
+func (w *rolloutWatcher) complete() bool {
+	return !slices.ContainsFunc(w.progress, func(p *rolloutProgress) bool { return !p.Complete })
+}
+
+// pending describes the rollouts that are not complete.
+func (w *rolloutWatcher) pending() string {
+	state := &strings.Builder{}
+	if w.failing {
+		state.WriteString("The management cluster cannot be read, so this is the last known state.\n")
+	}
+	for _, progress := range w.progress {
+		if !progress.Complete {
+			state.WriteString(progress.changesSince(&rolloutProgress{}))
+		}
+	}
+	return strings.TrimSpace(state.String())
+}
+
+// timeoutError ends the program with exitNo, as in kubectl.
+type timeoutError struct {
+	timeout time.Duration
+	state   string
+}
+
+func (e *timeoutError) Error() string {
+	return fmt.Sprintf("timed out after %s waiting for the rollout, which was not cancelled.\n%s", e.timeout, e.state)
+}

@@ -1,0 +1,188 @@
+package plugin
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// workerGroup is the MachineDeployment that a rollout command is about. Its Cluster may have any kind of control plane.
+type workerGroup struct {
+	client     *management
+	cluster    *clusterv1.Cluster
+	deployment *clusterv1.MachineDeployment
+}
+
+func (m *management) findWorkerGroup(ctx context.Context, name string) (*workerGroup, error) {
+	g := &workerGroup{client: m, cluster: &clusterv1.Cluster{}, deployment: &clusterv1.MachineDeployment{}}
+	if err := m.get(ctx, kindMachineDeployment.name, client.ObjectKey{Namespace: m.namespace, Name: name}, g.deployment); err != nil {
+		return nil, m.explainMissingAPI(err)
+	}
+	return g, m.get(ctx, kindCluster.name, client.ObjectKey{Namespace: m.namespace, Name: g.deployment.Spec.ClusterName}, g.cluster)
+}
+
+func (g *workerGroup) reference() reference {
+	return reference{kindMachineDeployment, g.deployment.Name}
+}
+
+func (g *workerGroup) String() string {
+	return kindMachineDeployment.name + " " + client.ObjectKeyFromObject(g.deployment).String()
+}
+
+func (g *workerGroup) rolloutCommand(verb string) string {
+	return g.client.rolloutCommand(verb, g.reference().String(), g.deployment.Namespace)
+}
+
+// topologyIndex returns the index of the MachineDeployment in the Cluster's topology, or -1 if the topology does not manage it.
+func (g *workerGroup) topologyIndex() int {
+	if _, owned := g.deployment.Labels[clusterv1.ClusterTopologyOwnedLabel]; !owned {
+		return -1
+	}
+	return slices.IndexFunc(g.cluster.Spec.Topology.Workers.MachineDeployments, func(d clusterv1.MachineDeploymentTopology) bool {
+		return d.Name == g.deployment.Labels[clusterv1.ClusterTopologyMachineDeploymentNameLabel]
+	})
+}
+
+// topologyAfter returns rollout.after in the Cluster's topology. It is zero if the topology does not set it.
+func (g *workerGroup) topologyAfter() time.Time {
+	if i := g.topologyIndex(); i >= 0 {
+		return g.cluster.Spec.Topology.Workers.MachineDeployments[i].Rollout.After.Time
+	}
+	return time.Time{}
+}
+
+// whyPaused returns why no Machine is replaced and how to resume, or "" if nothing is paused.
+func (g *workerGroup) whyPaused() string {
+	switch {
+	case ptr.Deref(g.cluster.Spec.Paused, false):
+		return clusterPausedMessage(g.cluster)
+	case g.paused():
+		return fmt.Sprintf("%s is paused: run %s", g, g.rolloutCommand("resume"))
+	}
+	return ""
+}
+
+func (g *workerGroup) paused() bool {
+	return ptr.Deref(g.deployment.Spec.Paused, false) || annotations.HasPaused(g.deployment)
+}
+
+func (g *workerGroup) restart(ctx context.Context, now time.Time) (*change, error) {
+	switch planned := latest(g.deployment.Spec.Rollout.After.Time, g.topologyAfter()); {
+	case !g.deployment.DeletionTimestamp.IsZero():
+		return nil, fmt.Errorf("%s is being deleted", g)
+	case g.whyPaused() != "":
+		return nil, fmt.Errorf("nothing would be replaced, because %s", g.whyPaused())
+	case planned.After(now):
+		return nil, plannedRolloutError(g.String(), planned)
+	}
+	after := metav1.NewTime(now.UTC().Truncate(time.Second))
+	result := &change{
+		Action: "restart", Kind: kindMachineDeployment.name, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
+		Note: "Every Machine that was created earlier will be replaced. To wait for that, run: " + g.rolloutCommand("status"),
+	}
+	if g.deployment.Spec.Rollout.Strategy.Type == clusterv1.OnDeleteMachineDeploymentStrategyType {
+		result.Note = onDeleteMessage + "."
+	}
+	// The topology controller reverts the field only if the topology sets it. Otherwise the topology must stay as it is: any value under
+	// its "rollout" discards the rollout strategy of the ClusterClass.
+	if g.topologyAfter().IsZero() {
+		return result, patch(ctx, g.client, g.deployment, result, func() { g.deployment.Spec.Rollout.After = after })
+	}
+	return result, g.restartInTopology(ctx, result)
+}
+
+// restartInTopology uses a JSON patch, because a merge patch would overwrite concurrent changes to the list of MachineDeployments.
+func (g *workerGroup) restartInTopology(ctx context.Context, result *change) error {
+	i := g.topologyIndex()
+	name, entry := g.cluster.Spec.Topology.Workers.MachineDeployments[i].Name, "/spec/topology/workers/machineDeployments/"+strconv.Itoa(i)
+	result.Kind, result.Namespace, result.Name = kindCluster.name, g.cluster.Namespace, g.cluster.Name
+	result.Field = "spec.topology.workers.machineDeployments[" + name + "].rollout.after"
+	operations, err := json.Marshal([]map[string]string{
+		{"op": "test", "path": entry + "/name", "value": name},
+		{"op": "replace", "path": entry + "/rollout/after", "value": result.Value},
+	})
+	if err == nil {
+		err = g.client.Patch(ctx, g.cluster, client.RawPatch(types.JSONPatchType, operations))
+	}
+	if err != nil {
+		return fmt.Errorf("changing %s of Cluster %s: %w", result.Field, client.ObjectKeyFromObject(g.cluster), err)
+	}
+	return nil
+}
+
+func (g *workerGroup) pause(ctx context.Context) (*change, error) {
+	if ptr.Deref(g.deployment.Spec.Paused, false) {
+		return nil, fmt.Errorf("%s is paused already", g)
+	}
+	result := &change{
+		Action: "pause", Kind: kindMachineDeployment.name, Field: "spec.paused", Value: "true",
+		Note: "No Machine is replaced until you run: " + g.rolloutCommand("resume"),
+	}
+	return result, patch(ctx, g.client, g.deployment, result, func() { g.deployment.Spec.Paused = ptr.To(true) })
+}
+
+func (g *workerGroup) resume(ctx context.Context) (*change, error) {
+	clusterPaused := ptr.Deref(g.cluster.Spec.Paused, false)
+	switch {
+	case !g.paused() && clusterPaused:
+		return nil, fmt.Errorf("%s is not paused itself, but %s", g, clusterPausedMessage(g.cluster))
+	case !g.paused():
+		return nil, fmt.Errorf("%s is not paused", g)
+	}
+	result := &change{Action: "resume", Kind: kindMachineDeployment.name, Field: "spec.paused", Value: "false", Note: "Rollouts continue."}
+	if !ptr.Deref(g.deployment.Spec.Paused, false) {
+		result.Field, result.Value = "annotation "+clusterv1.PausedAnnotation, ""
+	}
+	if clusterPaused {
+		result.Note = "Nothing happens yet, because " + clusterPausedMessage(g.cluster) + "."
+	}
+	return result, patch(ctx, g.client, g.deployment, result, func() {
+		g.deployment.Spec.Paused = ptr.To(false)
+		delete(g.deployment.Annotations, clusterv1.PausedAnnotation)
+	})
+}
+
+func (g *workerGroup) readRollout(ctx context.Context) (*rolloutState, error) {
+	d := &clusterv1.MachineDeployment{}
+	if err := g.client.get(ctx, kindMachineDeployment.name, client.ObjectKeyFromObject(g.deployment), d); err != nil {
+		return nil, err
+	}
+	g.deployment = d
+	selector, err := metav1.LabelSelectorAsSelector(&d.Spec.Selector)
+	if err != nil {
+		return nil, fmt.Errorf("reading spec.selector of %s: %w", g, err)
+	}
+	sets, machines := &clusterv1.MachineSetList{}, &clusterv1.MachineList{}
+	for _, list := range []client.ObjectList{sets, machines} {
+		if err := g.client.List(ctx, list, client.InNamespace(d.Namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+			return nil, fmt.Errorf("listing the MachineSets and Machines of %s: %w", g, err)
+		}
+	}
+	// Selectors of different MachineDeployments can overlap.
+	foreign := func(obj metav1.Object) bool {
+		owner, labelled := obj.GetLabels()[clusterv1.MachineDeploymentNameLabel]
+		return labelled && owner != d.Name
+	}
+	state := &rolloutState{
+		object: d, paused: g.whyPaused(), version: d.Spec.Template.Spec.Version, desired: ptr.Deref(d.Spec.Replicas, 1),
+		after: latest(d.Spec.Rollout.After.Time, g.topologyAfter()), observedGeneration: d.Status.ObservedGeneration,
+		reported: []*int32{d.Status.Replicas, d.Status.UpToDateReplicas, d.Status.AvailableReplicas},
+		onDelete: d.Spec.Rollout.Strategy.Type == clusterv1.OnDeleteMachineDeploymentStrategyType,
+		sets:     slices.DeleteFunc(sets.Items, func(set clusterv1.MachineSet) bool { return foreign(&set) }),
+		machines: slices.DeleteFunc(machines.Items, func(machine clusterv1.Machine) bool { return foreign(&machine) }),
+	}
+	if g.topologyIndex() >= 0 {
+		state.topology = g.cluster
+	}
+	return state, nil
+}
