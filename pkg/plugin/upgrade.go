@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/labels"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -59,8 +60,9 @@ func (u *fleetUpgrade) in(states ...string) bool {
 	return slices.ContainsFunc(u.Clusters, func(c *clusterUpgrade) bool { return slices.Contains(states, c.State) })
 }
 
-// upgradeOptions are the flags of the command.
+// upgradeOptions are the arguments and flags of the command.
 type upgradeOptions struct {
+	names                  []string
 	selector, version      string
 	maxParallel, stopAfter int
 	timeout                time.Duration
@@ -70,25 +72,34 @@ type upgradeOptions struct {
 func (c *command) upgrade() *cobra.Command {
 	o := upgradeOptions{}
 	cmd := &cobra.Command{
-		Use: "upgrade --selector LABELS --version VERSION", Short: "Upgrade many clusters, a few at a time",
-		Long: `Upgrade many clusters, a few at a time: those whose Cluster has the labels. The version of the control plane is changed first, and
-that of the MachineDeployments and MachinePools when its servers are replaced. For a Cluster with a topology, spec.topology.version is
-changed. The next cluster begins when one is healthy again. When too many clusters fail, no other one begins.
+		Use: "upgrade (NAME... | --selector LABELS) --version VERSION", Short: "Upgrade one or more clusters, a few at a time",
+		Long: `Upgrade the named clusters, or the clusters whose Cluster has the labels. The control plane gets the version first, and the
+MachineDeployments and MachinePools get it after the servers were replaced. For a Cluster with a topology, spec.topology.version is
+changed. The next cluster starts when the previous one is healthy again. After --stop-after failures, no further cluster starts.
 
-The command may be ended at any time: what has begun goes on. The same command continues.
-The exit code is 0 when all clusters run the version, 1 when some don't, 2 when that couldn't be found out. With --dry-run it is 1 only
-when some are refused.`,
-		Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return c.runUpgrade(cmd.Context(), cmd.ErrOrStderr(), o) },
+You can interrupt the command at any time: rollouts that have started continue, and the same command resumes the upgrade.
+
+The exit code is 0 if all clusters run the version, 1 if some do not, and 2 after an error. With --dry-run it is 1 only if a cluster
+would be refused.`,
+		Example: `  # Upgrade one cluster
+  clusterctl k3s upgrade my-cluster --version v1.36.3+k3s1
+
+  # Check which staging clusters can be upgraded
+  clusterctl k3s upgrade -l env=staging --version v1.36.3+k3s1 --dry-run`,
+		ValidArgsFunction: c.completeReferences(kindControlPlane),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			o.names = args
+			return c.runUpgrade(cmd.Context(), cmd.ErrOrStderr(), o)
+		},
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&o.selector, "selector", "l", "", "The labels of the Clusters, as for kubectl: env=staging,region!=eu.")
-	flags.StringVar(&o.version, "version", "", "The version of K3s that the clusters get.")
-	flags.IntVar(&o.maxParallel, "max-parallel", 1, "How many clusters are upgraded at the same time.")
-	flags.IntVar(&o.stopAfter, "stop-after", 1, "After how many failed clusters no other one begins.")
-	flags.DurationVar(&o.timeout, "timeout", time.Hour, "The time in which a cluster has to be upgraded and healthy, or it has failed.")
+	flags.StringVarP(&o.selector, "selector", "l", "", "The labels of the Clusters, as in kubectl: env=staging,region!=eu.")
+	flags.StringVar(&o.version, "version", "", "The K3s version to upgrade to.")
+	flags.IntVar(&o.maxParallel, "max-parallel", 1, "The number of clusters that are upgraded at the same time.")
+	flags.IntVar(&o.stopAfter, "stop-after", 1, "Stop starting upgrades after this many clusters have failed.")
+	flags.DurationVar(&o.timeout, "timeout", time.Hour, "A cluster has failed if it is not upgraded and healthy after this time.")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "Only list what would happen.")
-	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "Look at the clusters of all namespaces.")
+	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "With --selector: select Clusters in all namespaces.")
 	return cmd
 }
 
@@ -97,8 +108,12 @@ func (o *upgradeOptions) check() (labels.Selector, error) {
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("reading --selector: %w", err)
-	case selector.Empty():
-		return nil, errors.New("--selector is missing: write labels of the Clusters to upgrade, for example env=staging")
+	case len(o.names) > 0 && (!selector.Empty() || o.all):
+		return nil, errors.New("names cannot be combined with --selector or --all-namespaces: use one or the other")
+	case len(o.names) == 0 && selector.Empty():
+		return nil, errors.New("NAME or --selector is missing: name the Clusters to upgrade, or select them by labels such as env=staging")
+	case o.version == "":
+		return nil, errors.New("--version is missing: add the K3s version to upgrade to, such as v1.36.3+k3s1")
 	case o.maxParallel < 1 || o.stopAfter < 1 || o.timeout <= 0:
 		return nil, errors.New("--max-parallel and --stop-after must be 1 or more, and --timeout more than 0")
 	}
@@ -106,12 +121,41 @@ func (o *upgradeOptions) check() (labels.Selector, error) {
 	return selector, err
 }
 
+// findNamedClusters returns the Clusters that the arguments name, in their order and each once. It fails if any is missing.
+func (a access) findNamedClusters(ctx context.Context, args []string) (*management, []clusterv1.Cluster, error) {
+	m, references, err := a.selectObjects(ctx, args, "")
+	if err != nil {
+		return nil, nil, err
+	}
+	var clusters []clusterv1.Cluster
+	for _, r := range references {
+		wanted, err := r.target()
+		if err != nil {
+			return nil, nil, err
+		}
+		s, err := m.find(ctx, wanted)
+		if err != nil {
+			return nil, nil, err
+		}
+		if !slices.ContainsFunc(clusters, func(cluster clusterv1.Cluster) bool { return cluster.Name == s.cluster.Name }) {
+			clusters = append(clusters, *s.cluster)
+		}
+	}
+	return m, clusters, nil
+}
+
 func (c *command) runUpgrade(ctx context.Context, progress io.Writer, o upgradeOptions) error {
 	selector, err := o.check()
 	if err != nil {
 		return err
 	}
-	m, clusters, err := c.access.findClusters(ctx, selector, o.all)
+	var m *management
+	var clusters []clusterv1.Cluster
+	if len(o.names) > 0 {
+		m, clusters, err = c.access.findNamedClusters(ctx, o.names)
+	} else {
+		m, clusters, err = c.access.findClusters(ctx, selector, o.all)
+	}
 	if err != nil {
 		return err
 	}

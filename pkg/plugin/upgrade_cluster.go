@@ -18,7 +18,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -179,14 +178,8 @@ func (s *subject) mayUpgrade(ctx context.Context, steps [][]*versioned, version 
 	case !conditions.IsTrue(s.controlPlane, controlplanev1.AvailableCondition):
 		return refusal.New(upgradeRefused, "its control plane isn't available: see %s", s.command("status"))
 	}
-	if !s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.HasDatastore() {
-		var running []string
-		for _, v := range s.controlPlane.Status.Versions {
-			running = append(running, v.Version)
-		}
-		if from, through := k3s.UpgradeThrough(running, version); through != "" {
-			return refusal.New(upgradeRefused, "upgrading directly from %s to %s is unsafe for etcd: upgrade to %s first", from, version, through)
-		}
+	if err := s.checkEtcdUpgrade(ctx, version); err != nil {
+		return err
 	}
 	for _, v := range slices.Concat(steps...) {
 		before := *v.version

@@ -1,0 +1,59 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+// checkEtcdUpgrade refuses an upgrade if one of its steps is unsafe for the embedded etcd.
+func (s *subject) checkEtcdUpgrade(ctx context.Context, version string) error {
+	if s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.HasDatastore() {
+		return nil
+	}
+	class := &clusterv1.ClusterClass{}
+	if s.cluster.Spec.Topology.IsDefined() {
+		// If the class cannot be read, the upgrade is checked as a single step.
+		if err := s.client.Get(ctx, s.cluster.GetClassKey(), class); err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
+			return fmt.Errorf("reading ClusterClass %s: %w", s.cluster.GetClassKey(), err)
+		}
+	}
+	if class.Spec.Upgrade.External.GenerateUpgradePlanExtension != "" {
+		return nil // Only the extension knows the steps. The operator checks each of them.
+	}
+	var running []string
+	for _, v := range s.controlPlane.Status.Versions {
+		running = append(running, v.Version)
+	}
+	for i, step := range upgradePath(class.Spec.KubernetesVersions, s.controlPlane.Spec.Version, version) {
+		switch from, through := k3s.UpgradeThrough(running, step); {
+		case through == "":
+			running = []string{step}
+		case i == 0:
+			return refusal.New(upgradeRefused, "upgrading directly from %s to %s is unsafe for etcd: upgrade to %s first", from, step, through)
+		default:
+			return refusal.New(upgradeRefused, "ClusterClass %s upgrades from %s to %s, which is unsafe for etcd: add %s to its spec.kubernetesVersions",
+				class.Name, from, step, through)
+		}
+	}
+	return nil
+}
+
+// upgradePath returns the versions that the control plane gets in turn, ending with to. Cluster API takes the last listed version of each
+// minor version between from and to. Listed is spec.kubernetesVersions of a ClusterClass, which is in ascending order and may be empty.
+func upgradePath(listed []string, from, to string) []string {
+	var path []string
+	for _, version := range listed {
+		if k3s.Compare(version, from) <= 0 || k3s.Compare(version, to) >= 0 || k3s.SameMinor(version, from) || k3s.SameMinor(version, to) {
+			continue
+		}
+		path = append(slices.DeleteFunc(path, func(step string) bool { return k3s.SameMinor(step, version) }), version)
+	}
+	return append(path, to)
+}
