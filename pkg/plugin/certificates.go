@@ -6,18 +6,27 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 func (c *command) rotateCertificates() *cobra.Command {
-	return c.about("rotate", "Replace the certificate authorities, and then every server, one at a time",
+	cmd := c.about("rotate", "Replace the certificate authorities, and then every server",
 		`Replace the certificate authorities: spec.rollout.rotateCAsAfter becomes now. The operator generates new ones, gives them to K3s,
 and replaces every server, one at a time. CAs that share a root are separated. The join token stays.
-Restart or replace the workers before the previous authorities expire. Copies of an old kubeconfig may stop working.`,
+Restart or replace the workers before the previous authorities expire. Copies of an old kubeconfig may stop working.
+
+The command refuses certificate authorities that you provided: rotate those with "k3s certificate rotate-ca" on a server.`,
 		func(ctx context.Context, s *subject) error { return c.report(s.rotateCertificates(ctx, c.now())) })
+	cmd.Example = `  # Rotate the certificate authorities, and wait for the new servers
+  clusterctl k3s certificates rotate my-cluster
+  clusterctl k3s rollout status my-cluster`
+	return cmd
 }
 
 func (s *subject) rotateCertificates(ctx context.Context, now time.Time) (*change, error) {
@@ -30,7 +39,29 @@ func (s *subject) rotateCertificates(ctx context.Context, now time.Time) (*chang
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
 		Action: "rotate", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.rotateCAsAfter", Value: after.Format(time.RFC3339),
-		Note: "The certificate authorities are replaced, and then every server, one at a time. " + s.command("status") + " shows how far it is.",
+		Note: "The certificate authorities will be replaced, and then every server, one at a time. To wait for that, run: " + s.rolloutCommand("status"),
+	}
+	// The operator would refuse, too, but CertificatesAvailable would then stay false until the field is removed.
+	switch why, err := s.whyCAsCannotRotate(ctx, now); {
+	case apierrors.IsForbidden(err):
+		result.Note = "You cannot read the Secrets, so it was not checked whether the operator can rotate these certificate authorities. " +
+			"To see its decision, run: " + s.rolloutCommand("status")
+	case err != nil:
+		return nil, err
+	case why != "":
+		return nil, fmt.Errorf("nothing was changed. The certificate authorities of Cluster %s cannot be rotated: %s", s.cluster.Name, why)
 	}
 	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.RotateCAsAfter = after })
+}
+
+func (s *subject) whyCAsCannotRotate(ctx context.Context, now time.Time) (string, error) {
+	record, err := initialization.RecordOf(s.controlPlane)
+	if err != nil {
+		return "", err
+	}
+	var fingerprints map[string]string
+	if record != nil {
+		fingerprints = record.Certificates
+	}
+	return certs.WhyNotRotatable(ctx, s.client, s.cluster, fingerprints, now)
 }
