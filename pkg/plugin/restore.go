@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,20 +40,28 @@ func (c *command) restore() *cobra.Command {
 	f := &restoreFlags{}
 	var cmd *cobra.Command
 	cmd = c.about("restore", "Restore the data of a cluster, or of many, from a snapshot",
-		`Restore the cluster's data from a snapshot of etcd: spec.restore is set, and the operator replaces all servers by new ones. The
-command shows how far that is, and may be ended at any time: the restore goes on. Until it has ended, the same command shows it again. The
-exit code is 0 when the data are restored, 1 when they aren't because the restore was refused.
+		`Restore the cluster's data from an etcd snapshot. The command sets spec.restore, and the operator replaces all servers. If the control
+plane is reachable, the operator refuses that without --discard-current-data.
 
-With --all or --selector and no NAME, the clusters whose control planes aren't available are restored side by side.`,
+The command shows the progress. Interrupting it does not stop the restore, and the same command shows the progress again. The exit code
+is 0 if the data was restored, and 1 if the restore was refused.
+
+With --all or --selector and no NAME, the clusters whose control planes are unavailable are restored in parallel.`,
 		func(ctx context.Context, s *subject) error { return c.restoreSnapshots(ctx, cmd, f, []*subject{s}) })
+	cmd.Example = `  # Restore a cluster that has lost its servers
+  clusterctl k3s restore my-cluster --from latest
+
+  # Roll a running cluster back to a snapshot
+  clusterctl k3s restore my-cluster --from SNAPSHOT --discard-current-data`
 	flags := cmd.Flags()
 	flags.StringVar(&f.from, "from", "", "The snapshot: its name in the bucket, latest, or the path of a file on the new server.")
-	flags.BoolVar(&f.discard, "discard-current-data", false, "Replace the control plane although it answers.")
+	flags.BoolVar(&f.discard, "discard-current-data", false, "Restore even if the control plane is reachable. Deletes its servers and all data written since the snapshot.")
 	flags.BoolVar(&f.ignoreTokenHash, "ignore-token-hash", false, "Use the current token even if the snapshot is labelled with a different one.")
 	flags.BoolVarP(&f.yes, "yes", "y", false, "Don't ask before data are lost, unless --discard-current-data would repeat a restore that ended less than an hour ago.")
 	flags.BoolVar(&f.all, "all", false, "Restore all clusters of the namespace that aren't available.")
 	flags.StringVarP(&f.selector, "selector", "l", "", "Restore those of them whose Clusters have these labels, such as site=berlin.")
 	flags.BoolVarP(&f.allNamespaces, "all-namespaces", "A", false, "With --all or --selector: those of all namespaces.")
+	completeFlag(cmd, "from", c.completer(snapshotNames))
 	cmd.MarkFlagsMutuallyExclusive("all", "selector")
 	cmd.MarkFlagsMutuallyExclusive("all", "discard-current-data")
 	cmd.MarkFlagsMutuallyExclusive("selector", "discard-current-data")
@@ -81,7 +90,7 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 			failed = errors.Join(failed, err)
 		// Of many clusters, some may be restored from another snapshot that somebody has chosen.
 		case (last.Reason != "" || f.all || f.selector != "") && s.isRestoring(c.now()):
-			restores = append(restores, &restoration{subject: s, requestedAt: s.controlPlane.Spec.Restore.RequestedAt})
+			restores = append(restores, newRestoration(s))
 		default:
 			wanted = append(wanted, s)
 			if s.isRestoring(c.now()) {
@@ -108,13 +117,20 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 			failed = errors.Join(failed, err)
 			continue
 		}
-		restores = append(restores, &restoration{subject: s, requestedAt: s.controlPlane.Spec.Restore.RequestedAt})
+		requested := newRestoration(s)
+		restores = append(restores, requested)
+		if c.output != outputJSON {
+			failed = errors.Join(failed, c.print(&requested.result))
+		}
 	}
 	err := followRestores(ctx, cmd.ErrOrStderr(), restores)
-	if failed != nil {
-		return failed
+	// JSON is printed last, so that each cluster has one document, which includes the result.
+	if c.output == outputJSON {
+		for _, r := range restores {
+			failed = errors.Join(failed, c.print(&r.result))
+		}
 	}
-	return err
+	return cmp.Or(failed, err)
 }
 
 // mayRestore refuses what would have no effect.
@@ -190,7 +206,7 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 // confirmRestore asks the user, who may lose data.
 func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *restoreFlags, subjects []*subject) error {
 	out := cmd.ErrOrStderr()
-	fmt.Fprintf(out, "In the management cluster %s, all servers of these clusters are replaced, and what was written since their snapshots is lost:\n",
+	fmt.Fprintf(out, "In the management cluster %s, a restore replaces all servers of these clusters, and discards the data written since their snapshots:\n",
 		subjects[0].client.host)
 	for _, s := range subjects {
 		wanted, err := s.snapshotOf(ctx, f.from)
@@ -203,6 +219,9 @@ func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *res
 		}
 		if last := s.lastRestore(f); last.Status == metav1.ConditionTrue {
 			taken += fmt.Sprintf("; the same restore ended %s ago", duration.HumanDuration(c.now().Sub(last.LastTransitionTime.Time)))
+		}
+		if !f.discard && conditions.IsTrue(s.controlPlane, controlplanev1.AvailableCondition) {
+			taken += "; the control plane was available recently. If it still is, the restore is refused without --discard-current-data"
 		}
 		fmt.Fprintf(out, "  %s: snapshot %s%s\n", client.ObjectKeyFromObject(s.cluster), oneLine(wanted.Name), taken)
 	}
@@ -229,11 +248,7 @@ func (c *command) requestRestore(ctx context.Context, s *subject, f *restoreFlag
 		request.IgnoreTokenHash = ptr.To(true)
 	}
 	key, requestedAt := client.ObjectKeyFromObject(s.controlPlane), s.controlPlane.Spec.Restore.RequestedAt
-	result := &change{
-		Action: "restore", Kind: controlplanev1.KThreesControlPlaneKind, Namespace: key.Namespace, Name: key.Name,
-		Field: "spec.restore.snapshot", Value: f.from, Note: "All servers are replaced by new ones with the data of the snapshot.",
-	}
-	return c.report(result, retry.RetryOnConflict(retry.DefaultRetry, func() error {
+	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		s.controlPlane = &controlplanev1.KThreesControlPlane{}
 		if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, key, s.controlPlane); err != nil {
 			return err
@@ -248,7 +263,7 @@ func (c *command) requestRestore(ctx context.Context, s *subject, f *restoreFlag
 			return fmt.Errorf("changing spec.restore of %s %s: %w", controlplanev1.KThreesControlPlaneKind, key, err)
 		}
 		return nil
-	}))
+	})
 }
 
 // isRestoring reports whether the operator carries out the last request.

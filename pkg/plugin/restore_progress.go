@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,14 +23,39 @@ import (
 // lookInterval is the time between two looks at how far restores are.
 const lookInterval = time.Second
 
-// restoration is a restore that was asked for.
+// restoreSuperseded is the result of a restore whose request or control plane was removed before it ended.
+const restoreSuperseded = "Superseded"
+
+// restoreResult is a restore request and its outcome.
+type restoreResult struct {
+	change
+
+	// Result is the reason of the condition Restored, or restoreSuperseded. It is Restoring until the restore has ended.
+	Result string `json:"result"`
+
+	// Message is the last line of progress.
+	Message string `json:"message"`
+}
+
+// restoration is a restore that was requested.
 type restoration struct {
 	*subject
-	requestedAt metav1.Time
+	request controlplanev1.RestoreSpec
 
-	// message is what was printed last.
-	message         string
-	ended, restored bool
+	result   restoreResult
+	restored bool
+}
+
+// newRestoration follows the request in the control plane's spec.
+func newRestoration(s *subject) *restoration {
+	request := s.controlPlane.Spec.Restore
+	return &restoration{subject: s, request: *request.DeepCopy(), result: restoreResult{
+		Result: controlplanev1.RestoringReason,
+		change: change{
+			Action: "restore", Kind: controlplanev1.KThreesControlPlaneKind, Namespace: s.controlPlane.Namespace, Name: s.controlPlane.Name,
+			Field: "spec.restore.snapshot", Value: request.Snapshot, Note: "Requested the restore. The operator checks it before it replaces any server.",
+		},
+	}}
 }
 
 // followRestores prints how far each restore is, whenever that changes, until all have ended.
@@ -37,12 +64,15 @@ func followRestores(ctx context.Context, out io.Writer, restores []*restoration)
 	err := wait.PollUntilContextCancel(ctx, lookInterval, false, func(ctx context.Context) (bool, error) {
 		before := len(left)
 		left = slices.DeleteFunc(left, func(r *restoration) bool {
-			last := r.message
+			last := r.result.Message
 			r.look(ctx)
-			if r.message != last {
-				fmt.Fprintf(out, "%s: %s\n", client.ObjectKeyFromObject(r.cluster), oneLine(r.message))
+			if r.result.Message != last {
+				fmt.Fprintf(out, "%s: %s\n", client.ObjectKeyFromObject(r.cluster), oneLine(r.result.Message))
+				if retry := r.retryCommand(); retry != "" && !r.restored {
+					fmt.Fprintln(out, "  To set these fields, run:", retry)
+				}
 			}
-			return r.ended
+			return r.result.Result != controlplanev1.RestoringReason
 		})
 		if len(left) < before && len(restores) > 1 {
 			fmt.Fprintf(out, "%d of %d restores have ended.\n", len(restores)-len(left), len(restores))
@@ -58,20 +88,37 @@ func followRestores(ctx context.Context, out io.Writer, restores []*restoration)
 	return nil
 }
 
-// look reads what the operator says about the restore. A failure is told like that, too: the restore goes on.
+// look reads the operator's report on the restore. An error is reported as progress, because the restore continues.
 func (r *restoration) look(ctx context.Context) {
 	err := r.client.Get(ctx, client.ObjectKeyFromObject(r.controlPlane), r.controlPlane)
-	c := conditions.Get(r.controlPlane, controlplanev1.RestoredCondition)
+	c, result := conditions.Get(r.controlPlane, controlplanev1.RestoredCondition), &r.result
 	switch {
 	case apierrors.IsNotFound(err):
-		r.message, r.ended = "the control plane was deleted", true
+		result.Message, result.Result = "the control plane was deleted", restoreSuperseded
 	case err != nil:
-		r.message = err.Error()
-	case !r.controlPlane.Spec.Restore.RequestedAt.Equal(&r.requestedAt):
-		r.message, r.ended = "spec.restore was changed by somebody else meanwhile", true
+		result.Message = err.Error()
+	case !r.controlPlane.Spec.Restore.RequestedAt.Equal(&r.request.RequestedAt):
+		result.Message, result.Result = "spec.restore was changed by somebody else meanwhile", restoreSuperseded
 	case c != nil && c.ObservedGeneration >= r.controlPlane.Generation:
-		r.message, r.ended, r.restored = c.Message, c.Reason != controlplanev1.RestoringReason, c.Status == metav1.ConditionTrue
-	case r.message == "":
-		r.message = "waiting for the operator. If nothing follows, see whether it runs: kubectl get deployments -A -l " + clusterv1.ProviderNameLabel + "=control-plane-k3s"
+		result.Message, result.Result, r.restored = c.Message, c.Reason, c.Status == metav1.ConditionTrue
+	case result.Message == "":
+		result.Message = "waiting for the operator. If nothing follows, see whether it runs: " +
+			r.client.kubectl("get", "deployments", "-A", "-l", clusterv1.ProviderNameLabel+"=control-plane-k3s")
 	}
+}
+
+// retryCommand returns the command that sets the fields of spec.restore which the operator's message asks for, or "" if it names none.
+func (r *restoration) retryCommand() string {
+	names := func(field string) bool { return strings.Contains(r.result.Message, "spec.restore."+field) }
+	if !names("requestedAt") && !names("discardCurrentData") && !names("ignoreTokenHash") {
+		return ""
+	}
+	flags := []string{"--from", r.request.Snapshot}
+	if names("discardCurrentData") || ptr.Deref(r.request.DiscardCurrentData, false) {
+		flags = append(flags, "--discard-current-data")
+	}
+	if names("ignoreTokenHash") || ptr.Deref(r.request.IgnoreTokenHash, false) {
+		flags = append(flags, "--ignore-token-hash")
+	}
+	return r.command("restore", flags...)
 }

@@ -2,6 +2,7 @@ package plugin_test
 
 import (
 	"context"
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"strings"
@@ -261,4 +262,20 @@ func TestRestore_SaysThatAnotherOneIsUnderWay(t *testing.T) {
 	r := f.runWatched(t, "waiting for the operator", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "snapshot", "--yes")
 	assert.Contains(t, r.err, says)
 	assert.NotContains(t, r.err, "[y/N]", "a script would wait for ever")
+}
+
+func TestRestore_ReportsARefusalWithTheFlagAndInJSON(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	const refusal = "the control plane still answers: set spec.restore.discardCurrentData to true"
+	r := f.runWatched(t, "waiting for the operator", func(context.CancelFunc) {
+		env.Refresh(t, f.controlPlane)
+		f.report(t, controlplanev1.RestoreRefusedReason, refusal)
+	}, "restore", "c", "--from", "/my $file", "--yes", "-o", "json")
+	assert.Equal(t, 1, r.code, r.err)
+	assert.Contains(t, r.err, "clusterctl k3s restore c -n "+f.cluster.Namespace+" --from '/my $file' --discard-current-data --kubeconfig ")
+	type outcome struct{ Action, Value, Result, Message string }
+	var result outcome
+	require.NoError(t, json.Unmarshal([]byte(r.out), &result))
+	assert.Equal(t, outcome{"restore", "/my $file", controlplanev1.RestoreRefusedReason, refusal}, result)
 }
