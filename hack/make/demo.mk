@@ -5,7 +5,7 @@
 DEMO := $(BIN)/capk3s-demo
 
 .PHONY: demo
-demo: demo-deps demo-binaries ## Create, scale and delete a K3s cluster (KEEP=1 leaves it running, K3S_BINARY= uses a real K3s)
+demo: demo-deps demo-binaries plugin ## Create, scale, restart and delete a K3s cluster (KEEP=1 leaves it running, K3S_BINARY= uses a real K3s)
 	@KEEP=$(KEEP) K3S_BINARY=$(K3S_BINARY) exec $(DEMO)
 
 .PHONY: demo-shell

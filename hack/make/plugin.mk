@@ -1,6 +1,13 @@
-# The plugin of clusterctl. With its directory on PATH it is called as "clusterctl k3s".
+# The plugins of clusterctl. With their directory on PATH they are called as "clusterctl k3s" and "clusterctl rollout".
 
-.PHONY: plugin
-plugin: ## Build clusterctl-k3s, the plugin of clusterctl, into the cache
+.PHONY: plugin rollout-plugin
+plugin: rollout-plugin ## Build clusterctl-k3s and clusterctl-rollout, the plugins of clusterctl, into the cache
 	@mkdir -p $(BIN)
 	go build -o $(BIN)/clusterctl-k3s ./pkg/plugin/cmd/clusterctl-k3s
+
+rollout-plugin:
+	@mkdir -p $(BIN)
+	go build -o $(BIN)/clusterctl-rollout ./pkg/plugin/cmd/clusterctl-rollout
+
+# The end-to-end tests run it through clusterctl.
+demo-binaries: rollout-plugin

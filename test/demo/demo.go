@@ -56,10 +56,15 @@ func (d *demo) run(ctx context.Context) error {
 	if err := d.createCluster(ctx); err != nil {
 		return err
 	}
-	for _, servers := range []int32{1, 3} {
-		if err := d.scale(ctx, servers); err != nil {
-			return err
-		}
+	if err := d.scale(ctx, 1); err != nil {
+		return err
+	}
+	// Each server takes about a minute to replace, so the restart comes while there is only one.
+	if err := d.restart(ctx, 1); err != nil {
+		return err
+	}
+	if err := d.scale(ctx, 3); err != nil {
+		return err
 	}
 	if err := d.summary(ctx); err != nil {
 		return err

@@ -82,12 +82,13 @@ func (d *demo) checkToken(ctx context.Context) error {
 	}
 	digest := sha256.Sum256(secret.Data["value"])
 	short := hex.EncodeToString(digest[:6])
+	state := "unchanged"
 	if d.digest == "" {
-		d.digest = short
+		d.digest, state = short, "created"
 	}
 	if d.digest != short {
 		return errors.New("the token has changed")
 	}
-	d.detail("token: controlled by %s %s alone, digest of its value %s", keepers[0], secret.OwnerReferences[0].Name, short)
+	d.detail("token %s: controlled by %s %s alone, digest of its value %s", state, keepers[0], secret.OwnerReferences[0].Name, short)
 	return nil
 }

@@ -1,6 +1,6 @@
 // Command demo shows the operator at work: in an environment of its own it sets up a
 // management cluster, initializes a K3s cluster with three servers and two workers,
-// scales its control plane down and up again, and deletes it.
+// scales its control plane down, restarts it, scales it up again, and deletes it.
 //
 //	demo         run it; with KEEP=1 in the environment the cluster is left running
 //	demo shell   open a shell in the environment of a demo that runs

@@ -20,6 +20,7 @@ echo "This shell is in the demo's environment."
 echo "  kubectl get cluster,kthreescontrolplane,machine     the management cluster"
 echo "  workload get nodes                                  the workload cluster"
 echo "  clusterctl describe cluster example                 all of it at a glance"
+echo "  clusterctl rollout restart k3cp/example             replace the servers"
 echo "  ip netns exec example_MACHINE ...                   the network of a machine"
 kubectl config set-context --current --namespace=example >/dev/null
 workload() { kubectl --kubeconfig=/run/environment/management/example_example.kubeconfig "$@"; }

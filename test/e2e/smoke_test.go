@@ -5,8 +5,11 @@ package e2e
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/test/chaos"
+	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/totals"
 )
 
@@ -39,7 +43,11 @@ func TestSmoke_KeepsTheTokenThroughItsDeletionAndARollingRestart(t *testing.T) {
 func (c *cluster) deleteTokenAndRestart(want chaos.Cluster) {
 	c.t.Helper()
 	secret := c.tokenSecret()
-	token, servers, workers := secret.Data["value"], c.serverNames(), slices.Collect(maps.Keys(c.workers()))
+	token, workers := secret.Data["value"], slices.Collect(maps.Keys(c.workers()))
+	var old []string
+	for _, machine := range c.machines() {
+		old = append(old, machine.Name)
+	}
 	require.NotEmpty(c.t, token)
 
 	require.NoError(c.t, c.at.Client.Delete(c.t.Context(), secret))
@@ -49,14 +57,24 @@ func (c *cluster) deleteTokenAndRestart(want chaos.Cluster) {
 	c.requireSecretsKept(token)
 
 	c.throughout(token, func() {
-		c.clusterctl("rollout", "restart", c.name)
-		_, err := c.at.Clusterctl(c.t.Context(), "alpha", "rollout", "restart", "machinedeployment/"+cmp.Or(c.workersName, c.name), "--namespace", c.namespace)
-		require.NoError(c.t, err)
+		objects := []string{"kthreescontrolplane/" + c.controlPlane().Name, "machinedeployment/" + cmp.Or(c.workersName, c.name)}
+		c.rollout("restart", objects...)
+		c.rollout("status --timeout 30m", objects...)
 
-		for _, server := range servers {
-			c.awaitMachineGone(server)
+		// When "rollout status" returns, the old Machines must be gone already.
+		for _, machine := range c.machines() {
+			require.NotContains(c.t, old, machine.Name)
 		}
 		c.awaitReplaced(workers)
 		c.awaitSpec(want)
 	})
+}
+
+// rollout runs a command of the rollout plugin through clusterctl.
+func (c *cluster) rollout(command string, objects ...string) {
+	c.t.Helper()
+	line := fmt.Sprintf("clusterctl rollout %s %s -n %s", command, strings.Join(objects, " "), c.namespace)
+	out, err := c.at.Shell(c.t.Context(), fmt.Sprintf(`PATH='%s':"$PATH" %s`, filepath.Dir(programs.Require(c.t, "clusterctl-rollout")), line))
+	c.t.Logf("%s:\n%s", line, out)
+	require.NoError(c.t, err)
 }
