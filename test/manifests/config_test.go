@@ -70,6 +70,17 @@ var configCases = []configCase{
 		"advertise address of the instance", server(func(s *bootstrapv1.ServerConfig) { s.AdvertiseAddress = "{{ ds.meta_data.local_ipv4 }}" }),
 		refusal{},
 	},
+	{"placeholders of infrastructure providers", func(s *bootstrapv1.KThreesConfigSpec) {
+		s.ServerConfig.AdvertiseAddress, s.ServerConfig.BindAddress = "[[[ .NodeIP ]]]", "NODE_IP"
+		s.AgentConfig = bootstrapv1.AgentConfig{
+			NodeName: "node-[[[ .NodeIP ]]]", ProviderID: "PROVIDER_ID", NodeIPs: []string{"[[[ .NodeIP ]]]"}, NodeExternalIPs: []string{"PUBLIC_IP"},
+			NodeLabels: []string{"ip=[[[ .NodeIP ]]]", "a={% if v1.a %}b{% endif %}"}, NodeTaints: []string{"ip=[[[ .NodeIP ]]]:NoSchedule"},
+		}
+	}, refusal{}},
+	{
+		"advertise address that clusterctl did not substitute", server(func(s *bootstrapv1.ServerConfig) { s.AdvertiseAddress = "${NODE_IP}" }),
+		refusal{"serverConfig.advertiseAddress", "must be an IP address"},
+	},
 	{
 		"advertise address that is a name", server(func(s *bootstrapv1.ServerConfig) { s.AdvertiseAddress = "host" }),
 		refusal{"serverConfig.advertiseAddress", "must be an IP address"},

@@ -15,7 +15,7 @@ const (
 	GzipBase64 Encoding = "gzip+base64"
 )
 
-// File is a file that is written to the machine. Its content arrives byte for byte.
+// File is a file that is written to the machine. Its content arrives byte for byte, unless compatibility is ClusterAPIK3s.
 // +kubebuilder:validation:XValidation:rule="!(has(self.content) && has(self.contentFrom))",message="set either content or contentFrom, not both"
 // +kubebuilder:validation:XValidation:rule="!has(self.content) || !has(self.encoding) || self.encoding != 'gzip'",message="inline content can't hold raw gzip bytes; use encoding gzip+base64"
 type File struct {
@@ -58,7 +58,7 @@ type File struct {
 	// +kubebuilder:validation:MaxLength=10240
 	Content string `json:"content,omitempty"`
 
-	// contentFrom names a source of the content. It is never rendered.
+	// contentFrom names a source of the content. It is not rendered, unless compatibility is ClusterAPIK3s.
 	// +optional
 	ContentFrom FileSource `json:"contentFrom,omitempty,omitzero"`
 }

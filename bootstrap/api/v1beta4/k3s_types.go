@@ -57,7 +57,7 @@ type ServerConfig struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.contains('{{')",message="must be an IP address, for example 0.0.0.0, or an expression over the instance data, for example {{ ds.meta_data.local_ipv4 }}"
+	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="must be an IP address, for example 0.0.0.0, an expression such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the infrastructure provider"
 	BindAddress string `json:"bindAddress,omitempty"`
 
 	// httpsListenPort is the port of the supervisor and the kube-apiserver (https-listen-port). Defaults to 6443.
@@ -70,7 +70,7 @@ type ServerConfig struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.contains('{{')",message="must be an IP address or an expression over the instance data, for example {{ ds.meta_data.local_ipv4 }}"
+	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="must be an IP address, an expression such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the infrastructure provider"
 	AdvertiseAddress string `json:"advertiseAddress,omitempty"`
 
 	// advertisePort is the port kube-apiserver advertises (advertise-port). Defaults to httpsListenPort.
@@ -222,7 +222,8 @@ type ServerConfig struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.cloudProvider) || !has(self.kubeletArgs) || !self.kubeletArgs.exists(a, a.startsWith('cloud-provider='))",message="set either cloudProvider or cloud-provider in kubeletArgs, not both"
 type AgentConfig struct {
 	// nodeName is the name of the Node (node-name). Defaults to the host's name. Where several machines are made
-	// from it, it must be an expression over the instance data, for example {{ ds.meta_data.local_hostname }}.
+	// from it, it must contain an expression over the instance data, for example {{ ds.meta_data.local_hostname }}, or a
+	// placeholder of the infrastructure provider.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -233,7 +234,7 @@ type AgentConfig struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.all(l, l.contains('{{') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))",message="each entry must be key=value, as Kubernetes writes labels; the value may be empty"
+	// +kubebuilder:validation:XValidation:rule="self.all(l, l.contains('{{') || l.contains('{%') || l.contains('[[[') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))",message="each entry must be key=value, as Kubernetes writes labels; the value may be empty"
 	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.split('=')[0].matches('^([^/]*[.])?(kubernetes|k8s)[.]io/') && !l.startsWith('node-role.kubernetes.io/') && !l.split('=')[0].matches('^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/') && !(l.split('=')[0] in ['kubernetes.io/hostname', 'kubernetes.io/arch', 'kubernetes.io/os', 'beta.kubernetes.io/arch', 'beta.kubernetes.io/os', 'beta.kubernetes.io/instance-type', 'topology.kubernetes.io/zone', 'topology.kubernetes.io/region', 'failure-domain.beta.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/region']))",message="a kubelet doesn't start with labels of kubernetes.io and k8s.io that aren't its own: use a prefix of yours, or, for node-restriction.kubernetes.io, put the label on the Machine, in the metadata of the machine template, and Cluster API keeps it on the Node"
 	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.startsWith('node-role.kubernetes.io/'))",message="a kubelet may not give itself a role: put the node-role.kubernetes.io label on the Machine, in the metadata of the machine template, and Cluster API keeps it on the Node"
 	NodeLabels []string `json:"nodeLabels,omitempty"`
@@ -243,7 +244,7 @@ type AgentConfig struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.all(t, t.contains('{{') || t.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))*$'))",message="each entry must be key=value:effect or key:effect, with the effect NoSchedule, PreferNoSchedule or NoExecute"
+	// +kubebuilder:validation:XValidation:rule="self.all(t, t.contains('{{') || t.contains('{%') || t.contains('[[[') || t.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))*$'))",message="each entry must be key=value:effect or key:effect, with the effect NoSchedule, PreferNoSchedule or NoExecute"
 	NodeTaints []string `json:"nodeTaints,omitempty"`
 
 	// kubeletArgs are flags of the kubelet as name=value (kubelet-arg).
@@ -274,7 +275,7 @@ type AgentConfig struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=2
 	// +kubebuilder:validation:items:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.contains('{{'))",message="each entry must be an IP address or an expression over the instance data, for example {{ ds.meta_data.local_ipv4 }}"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, an expression such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the infrastructure provider"
 	NodeIPs []string `json:"nodeIPs,omitempty"`
 
 	// nodeExternalIPs are the addresses at which the Node is reached from outside, one per IP family
@@ -284,7 +285,7 @@ type AgentConfig struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=2
 	// +kubebuilder:validation:items:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.contains('{{'))",message="each entry must be an IP address or an expression over the instance data, for example {{ ds.meta_data.public_ipv4 }}"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, an expression such as {{ ds.meta_data.public_ipv4 }}, or a placeholder of the infrastructure provider"
 	NodeExternalIPs []string `json:"nodeExternalIPs,omitempty"`
 
 	// withNodeID adds an id of the machine to the Node's name (with-node-id), for hosts that may share a name.

@@ -55,6 +55,18 @@ const (
 	SharedCommandShell CommandShell = "Shared"
 )
 
+// Compatibility selects whose rules apply to files and commands.
+// +kubebuilder:validation:Enum=None;ClusterAPIK3s
+type Compatibility string
+
+const (
+	// NoCompatibility applies this project's rules; it is the default.
+	NoCompatibility Compatibility = "None"
+
+	// ClusterAPIK3sCompatibility applies the rules of cluster-api-k3s.
+	ClusterAPIK3sCompatibility Compatibility = "ClusterAPIK3s"
+)
+
 // KThreesConfigSpec is what a user may say about a K3s node. The K3s version is not part of it: the Machine's
 // or MachinePool's version decides.
 // +kubebuilder:validation:XValidation:rule="!has(self.compression) || !has(self.format) || self.format == 'cloud-config'",message="compression is for the format cloud-config: remove it"
@@ -90,6 +102,12 @@ type KThreesConfigSpec struct {
 	// proxy names the machine's proxies.
 	// +optional
 	Proxy ProxySpec `json:"proxy,omitempty,omitzero"`
+
+	// compatibility ClusterAPIK3s gives files and commands the meaning that they have under cluster-api-k3s: they are Jinja
+	// templates, text files end with a newline, and the commands are lines of one script. It is set for objects with files or
+	// commands that are written in the API versions v1beta1 and v1beta2. Changing it replaces no Machine. Defaults to None.
+	// +optional
+	Compatibility Compatibility `json:"compatibility,omitempty"`
 
 	// files are written to the machine before K3s is installed.
 	// +optional
@@ -229,7 +247,7 @@ type KThreesConfigTemplateSpec struct {
 }
 
 // KThreesConfigTemplateResource is a KThreesConfig without a name.
-// +kubebuilder:validation:XValidation:rule="!has(self.spec) || !has(self.spec.agentConfig) || !has(self.spec.agentConfig.nodeName) || self.spec.agentConfig.nodeName.contains('{{')",message="every machine needs a name of its own: leave nodeName out, or write an expression such as {{ ds.meta_data.local_hostname }}"
+// +kubebuilder:validation:XValidation:rule="!has(self.spec) || !has(self.spec.agentConfig) || !has(self.spec.agentConfig.nodeName) || self.spec.agentConfig.nodeName.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="every machine needs a name of its own: leave nodeName out, or write an expression such as {{ ds.meta_data.local_hostname }}"
 type KThreesConfigTemplateResource struct {
 	// metadata is copied to the KThreesConfigs made from this template.
 	// +optional

@@ -1355,10 +1355,10 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: each entry must be an IP address or an expression over
-                        the instance data, for example {{ ds.meta_data.public_ipv4
-                        }}
-                      rule: self.all(a, isIP(a) || a.contains('{{'))
+                    - message: each entry must be an IP address, an expression such
+                        as {{ ds.meta_data.public_ipv4 }}, or a placeholder of the
+                        infrastructure provider
+                      rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                   nodeIPs:
                     items:
                       maxLength: 253
@@ -1368,10 +1368,10 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: each entry must be an IP address or an expression over
-                        the instance data, for example {{ ds.meta_data.local_ipv4
-                        }}
-                      rule: self.all(a, isIP(a) || a.contains('{{'))
+                    - message: each entry must be an IP address, an expression such
+                        as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the
+                        infrastructure provider
+                      rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                   nodeLabels:
                     items:
                       maxLength: 512
@@ -1382,7 +1382,8 @@ spec:
                     x-kubernetes-validations:
                     - message: each entry must be key=value, as Kubernetes writes
                         labels; the value may be empty
-                      rule: self.all(l, l.contains('{{') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
+                      rule: self.all(l, l.contains('{{') || l.contains('{%') || l.contains('[[[')
+                        || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
                     - message: 'a kubelet doesn''t start with labels of kubernetes.io
                         and k8s.io that aren''t its own: use a prefix of yours, or,
                         for node-restriction.kubernetes.io, put the label on the Machine,
@@ -1413,7 +1414,8 @@ spec:
                     x-kubernetes-validations:
                     - message: each entry must be key=value:effect or key:effect,
                         with the effect NoSchedule, PreferNoSchedule or NoExecute
-                      rule: self.all(t, t.contains('{{') || t.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))*$'))
+                      rule: self.all(t, t.contains('{{') || t.contains('{%') || t.contains('[[[')
+                        || t.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))*$'))
                   privateRegistry:
                     maxLength: 512
                     minLength: 1
@@ -1484,6 +1486,11 @@ spec:
                 enum:
                 - Separate
                 - Shared
+                type: string
+              compatibility:
+                enum:
+                - None
+                - ClusterAPIK3s
                 type: string
               compression:
                 enum:
@@ -1685,9 +1692,9 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: must be an IP address or an expression over the instance
-                        data, for example {{ ds.meta_data.local_ipv4 }}
-                      rule: isIP(self) || self.contains('{{')
+                    - message: must be an IP address, an expression such as {{ ds.meta_data.local_ipv4
+                        }}, or a placeholder of the infrastructure provider
+                      rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                   advertisePort:
                     format: int32
                     maximum: 65535
@@ -1698,10 +1705,10 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: must be an IP address, for example 0.0.0.0, or an expression
-                        over the instance data, for example {{ ds.meta_data.local_ipv4
-                        }}
-                      rule: isIP(self) || self.contains('{{')
+                    - message: must be an IP address, for example 0.0.0.0, an expression
+                        such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of
+                        the infrastructure provider
+                      rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                   cloudProviderName:
                     type: string
                     x-kubernetes-validations:
@@ -3283,10 +3290,10 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: each entry must be an IP address or an expression over
-                        the instance data, for example {{ ds.meta_data.public_ipv4
-                        }}
-                      rule: self.all(a, isIP(a) || a.contains('{{'))
+                    - message: each entry must be an IP address, an expression such
+                        as {{ ds.meta_data.public_ipv4 }}, or a placeholder of the
+                        infrastructure provider
+                      rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                   nodeIPs:
                     description: |-
                       nodeIPs are the addresses of the Node, one per IP family (node-ip). An expression over the instance data, such
@@ -3299,10 +3306,10 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: each entry must be an IP address or an expression over
-                        the instance data, for example {{ ds.meta_data.local_ipv4
-                        }}
-                      rule: self.all(a, isIP(a) || a.contains('{{'))
+                    - message: each entry must be an IP address, an expression such
+                        as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the
+                        infrastructure provider
+                      rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                   nodeLabels:
                     description: nodeLabels are labels of the Node at registration
                       as key=value (node-label).
@@ -3315,7 +3322,8 @@ spec:
                     x-kubernetes-validations:
                     - message: each entry must be key=value, as Kubernetes writes
                         labels; the value may be empty
-                      rule: self.all(l, l.contains('{{') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
+                      rule: self.all(l, l.contains('{{') || l.contains('{%') || l.contains('[[[')
+                        || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
                     - message: 'a kubelet doesn''t start with labels of kubernetes.io
                         and k8s.io that aren''t its own: use a prefix of yours, or,
                         for node-restriction.kubernetes.io, put the label on the Machine,
@@ -3335,7 +3343,8 @@ spec:
                   nodeName:
                     description: |-
                       nodeName is the name of the Node (node-name). Defaults to the host's name. Where several machines are made
-                      from it, it must be an expression over the instance data, for example {{ ds.meta_data.local_hostname }}.
+                      from it, it must contain an expression over the instance data, for example {{ ds.meta_data.local_hostname }}, or a
+                      placeholder of the infrastructure provider.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -3351,7 +3360,8 @@ spec:
                     x-kubernetes-validations:
                     - message: each entry must be key=value:effect or key:effect,
                         with the effect NoSchedule, PreferNoSchedule or NoExecute
-                      rule: self.all(t, t.contains('{{') || t.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))*$'))
+                      rule: self.all(t, t.contains('{{') || t.contains('{%') || t.contains('[[[')
+                        || t.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))*$'))
                   privateRegistry:
                     description: |-
                       privateRegistry is the path of the registries file on the machine (private-registry).
@@ -3457,6 +3467,15 @@ spec:
                 - Separate
                 - Shared
                 type: string
+              compatibility:
+                description: |-
+                  compatibility ClusterAPIK3s gives files and commands the meaning that they have under cluster-api-k3s: they are Jinja
+                  templates, text files end with a newline, and the commands are lines of one script. It is set for objects with files or
+                  commands that are written in the API versions v1beta1 and v1beta2. Changing it replaces no Machine. Defaults to None.
+                enum:
+                - None
+                - ClusterAPIK3s
+                type: string
               compression:
                 description: |-
                   compression of the bootstrap data as a whole, for clouds with a low limit. The infrastructure provider must
@@ -3468,7 +3487,7 @@ spec:
                 description: files are written to the machine before K3s is installed.
                 items:
                   description: File is a file that is written to the machine. Its
-                    content arrives byte for byte.
+                    content arrives byte for byte, unless compatibility is ClusterAPIK3s.
                   properties:
                     append:
                       description: append specifies whether the content is added to
@@ -3484,7 +3503,7 @@ spec:
                       type: string
                     contentFrom:
                       description: contentFrom names a source of the content. It is
-                        never rendered.
+                        not rendered, unless compatibility is ClusterAPIK3s.
                       properties:
                         secret:
                           description: secret whose value is the content.
@@ -3731,9 +3750,9 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: must be an IP address or an expression over the instance
-                        data, for example {{ ds.meta_data.local_ipv4 }}
-                      rule: isIP(self) || self.contains('{{')
+                    - message: must be an IP address, an expression such as {{ ds.meta_data.local_ipv4
+                        }}, or a placeholder of the infrastructure provider
+                      rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                   advertisePort:
                     description: advertisePort is the port kube-apiserver advertises
                       (advertise-port). Defaults to httpsListenPort.
@@ -3748,10 +3767,10 @@ spec:
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: must be an IP address, for example 0.0.0.0, or an expression
-                        over the instance data, for example {{ ds.meta_data.local_ipv4
-                        }}
-                      rule: isIP(self) || self.contains('{{')
+                    - message: must be an IP address, for example 0.0.0.0, an expression
+                        such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of
+                        the infrastructure provider
+                      rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                   clusterCidr:
                     description: |-
                       clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to 10.42.0.0/16:
