@@ -13,6 +13,7 @@ import (
 	"encoding/pem"
 	"io"
 	"math/big"
+	"strings"
 	"testing"
 	"time"
 
@@ -237,11 +238,11 @@ type userData struct {
 func parseUserData(t testing.TB, data []byte) userData {
 	t.Helper()
 	var parsed struct {
-		RunCmd     [][]string                                 `json:"runcmd"`
+		RunCmd     []string                                   `json:"runcmd"`
 		WriteFiles []struct{ Path, Encoding, Content string } `json:"write_files"`
 	}
 	require.NoError(t, yaml.Unmarshal(data, &parsed))
-	u := userData{raw: string(data), run: parsed.RunCmd[0], files: map[string]string{}}
+	u := userData{raw: string(data), run: strings.Fields(parsed.RunCmd[0]), files: map[string]string{}}
 	for _, file := range parsed.WriteFiles {
 		content := []byte(file.Content)
 		if file.Encoding != "" {

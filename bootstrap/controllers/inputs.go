@@ -75,7 +75,7 @@ func (in *inputs) machine(s *scope, role bootdata.Role) (bootdata.Machine, error
 	m.Role, m.Version, m.Endpoint, m.Peers = role, s.owner.version, endpoint, in.peers
 	m.Registries, m.SettingsFiles, m.Files = in.content.registries, in.content.settingsFiles, in.content.files
 	m.DockerProvider = s.owner.onDocker()
-	m.PlainFiles = m.DockerProvider
+	m.PlainFiles, m.PackInline = m.DockerProvider, s.owner.onLimitedCloud()
 	if err := in.refuseVisibleToken(&s.config.Spec); err != nil {
 		return m, invalid(err)
 	}

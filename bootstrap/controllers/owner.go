@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -135,4 +136,12 @@ var dockerKinds = []string{"DockerMachine", "DockerMachinePool", "DevMachine", "
 // compressed files, and has no size limit.
 func (o *owner) onDocker() bool {
 	return slices.Contains(dockerKinds, o.infrastructure)
+}
+
+// limitedClouds are the prefixes of the infrastructure kinds for the clouds in sizeLimits.
+var limitedClouds = []string{"AWS", "HCloud", "OpenStack", "Azure", "GCP"}
+
+// onLimitedCloud reports whether the cloud limits the size of the bootstrap data. Its provider replaces no placeholders.
+func (o *owner) onLimitedCloud() bool {
+	return slices.ContainsFunc(limitedClouds, func(prefix string) bool { return strings.HasPrefix(o.infrastructure, prefix) })
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -35,7 +36,19 @@ func (in *inputs) poolIsCurrent(s *scope, rendered map[string][]byte) bool {
 	if digest, recorded := s.secret.Annotations[inputsAnnotation]; recorded {
 		return digest == in.poolDigest(s, stored)
 	}
-	return bytes.Equal(stored[formatKey], rendered[formatKey]) && legacy.SameWorker(stored[valueKey], rendered[valueKey])
+	return bytes.Equal(stored[formatKey], rendered[formatKey]) && legacy.SameWorker(stored[valueKey], in.asReleased(s))
+}
+
+// asReleased returns a worker's bootstrap data without spec.compatibility, which no release without digests had. It returns nil
+// if the data cannot be rendered.
+func (in *inputs) asReleased(s *scope) []byte {
+	machine, err := in.machine(s, bootdata.Worker)
+	if err != nil {
+		return nil
+	}
+	machine.ClusterAPIK3s = false
+	data, _ := render(&s.config.Spec, machine)
+	return data
 }
 
 // annotatePoolData records that the data in the Secret matches the inputs. It does nothing for a Machine.
@@ -76,6 +89,8 @@ func (in *inputs) poolDigest(s *scope, data map[string][]byte) string {
 // workerSpec returns the part of a spec that workers use, as JSON with sorted keys.
 func workerSpec(spec bootstrapv1.KThreesConfigSpec) []byte {
 	spec.ServerConfig = bootstrapv1.ServerConfig{}
+	// The conversion may add this field when an unchanged manifest is applied again.
+	spec.Compatibility = ""
 	// Neither call can fail for a spec that was decoded from JSON.
 	fields, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
 	encoded, _ := json.Marshal(fields)

@@ -84,6 +84,16 @@ func TestReconcile_PoolKeepsTheDataOfEveryRelease(t *testing.T) {
 	}
 }
 
+// The conversion sets spec.compatibility when a manifest of cluster-api-k3s replaces the object, before or after the upgrade.
+func TestReconcile_PoolKeepsItsDataWhenCompatibilityIsSet(t *testing.T) {
+	t.Parallel()
+	p := newReleasedPool(t, "v0.6.0", "full")
+	for _, compatibility := range []bootstrapv1.Compatibility{bootstrapv1.ClusterAPIK3sCompatibility, ""} {
+		p.update(p.config, func() { p.config.Spec.Compatibility = compatibility })
+		require.True(t, p.keepsData())
+	}
+}
+
 // The docker provider replaces instances only for a different image, so its pools can get the provider's mark at once.
 func TestReconcile_DockerPoolOfAReleaseIsRenderedAgainOnce(t *testing.T) {
 	t.Parallel()

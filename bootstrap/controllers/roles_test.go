@@ -188,6 +188,20 @@ func TestReconcile_DataFitEverywhere(t *testing.T) {
 	}
 }
 
+func TestReconcile_InlineFilesArePackedOnlyForCloudsWithALimit(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).withGeneratedSecrets().initialize()
+	line := "a line of a long file\n"
+	for infrastructure, visible := range map[string]bool{"TinkerbellMachine": true, "AWSMachine": false} {
+		config := f.machine(strings.ToLower(infrastructure), "worker", func(m *clusterv1.Machine, c *bootstrapv1.KThreesConfig) {
+			m.Spec.InfrastructureRef.Kind = infrastructure
+			c.Spec.Files = []bootstrapv1.File{{Path: "/a", Content: strings.Repeat(line, 400)}}
+		})
+		f.mustReconcile(config)
+		require.Equal(t, visible, strings.Contains(string(f.secret(config).Data["value"]), line), infrastructure)
+	}
+}
+
 // withGeneratedSecrets adds the CAs and the token as the control plane generates them, so that they have their real size.
 func (f *fixture) withGeneratedSecrets() *fixture {
 	f.t.Helper()

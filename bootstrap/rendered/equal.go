@@ -93,6 +93,8 @@ func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error
 // it, since it may mean something to another script or a later K3s.
 func dropDefaults(m *bootdata.Machine) {
 	m.Config, _ = m.Config.WithoutDefaults().WithoutIgnored(m.Version)
+	// Objects that v0.6.0 converted lack spec.compatibility, and an unchanged manifest must replace no Machine.
+	m.ClusterAPIK3s = false
 	dropDefault(&m.Install.ScriptURL, "https://get.k3s.io")
 	dropDefault(&m.Install.ArtifactURL, "https://github.com/k3s-io/k3s/releases/download")
 	if string(m.Kubelet) == "{}" {

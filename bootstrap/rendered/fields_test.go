@@ -102,6 +102,7 @@ agentConfig:
 func TestEqual_NoticesAChangeOfAnyField(t *testing.T) {
 	document := parse(t, everything)
 	before, untested := specOf(t, document), fields(t)
+	delete(untested, "compatibility") // It replaces no Machine; package conversion tests that.
 	eachLeaf("", document, nil, func(path string, leaf any, set func(any)) {
 		set(another(leaf))
 		after := specOf(t, document)

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"net/url"
+	"regexp"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -87,7 +88,9 @@ func parseDocument(data []byte) (*document, error) {
 			return nil, err
 		}
 	}
-	doc.templated = bytes.HasPrefix(data, []byte("## template: jinja\n"))
+	if doc.templated = bytes.HasPrefix(data, []byte("## template: jinja\n")); doc.templated {
+		data = sameTags(data)
+	}
 	// Ignition's JSON is YAML too.
 	if data, err = yaml.YAMLToJSON(data); err != nil || doc.split(data) != nil {
 		return nil, errFormat
@@ -103,6 +106,13 @@ func (d *document) split(data []byte) (err error) {
 	}
 	files := top["write_files"]
 	delete(top, "write_files")
+	// v0.1.0 and v0.6.0 wrote the command as a list of words, none of which needs quotes.
+	var commands [][]string
+	if json.Unmarshal(top["runcmd"], &commands) == nil && len(commands) == 1 {
+		if top["runcmd"], err = json.Marshal([]string{strings.Join(commands[0], " ")}); err != nil {
+			return err
+		}
+	}
 	if json.Unmarshal(top["storage"], &storage) == nil && files == nil {
 		files = storage["files"]
 		delete(storage, "files")
@@ -116,21 +126,39 @@ func (d *document) split(data []byte) (err error) {
 	return json.Unmarshal(files, &d.files)
 }
 
+var (
+	// rawPlaceholder is a placeholder such as {{ .NodeIP }}, of which v0.1.0 and v0.6.0 escaped the braces.
+	rawPlaceholder = regexp.MustCompile(`\{% raw %\}\{\{([^{}]*\}\})\{% endraw %\}`)
+
+	// escapedName is an expression that is now written as it is, for the infrastructure providers that replace it.
+	escapedName = regexp.MustCompile(`\{\{ \(+ds\.meta_data\|default\(\{\}\)\)\.(hostname|failuredomain)\|string(?:\|tojson\)\[1:-1\])+ \}\}`)
+)
+
+// sameTags gives one spelling to the Jinja tags that releases wrote differently.
+func sameTags(data []byte) []byte {
+	data = rawPlaceholder.ReplaceAll(data, []byte("{{ '{{' }}$1"))
+	return escapedName.ReplaceAll(data, []byte("{{ ds.meta_data.$1 }}"))
+}
+
 // unescapeJinja restores the text that the operator escaped in a template.
 var unescapeJinja = strings.NewReplacer("{{ '{{' }}", "{{", "{{ '{%' }}", "{%", "{{ '{#' }}", "{#")
 
 // contentOf returns the decoded content of a file, or nil if the document does not write it. Jinja expressions stay as they are.
 func (d *document) contentOf(path string) ([]byte, error) {
 	for _, f := range d.files {
-		if f.Path != path {
-			continue
+		if f.Path == path {
+			return d.unescaped(f).decode()
 		}
-		if d.templated && f.Encoding == "" {
-			f.Content = unescapeJinja.Replace(f.Content)
-		}
-		return f.decode()
 	}
 	return nil, nil
+}
+
+// unescaped returns a file without the escapes that it has as plain text in a template.
+func (d *document) unescaped(f file) file {
+	if d.templated && f.Encoding == "" {
+		f.Content = unescapeJinja.Replace(f.Content)
+	}
+	return f
 }
 
 func (f file) decode() ([]byte, error) {

@@ -27,7 +27,9 @@ func SameWorker(stored, rendered []byte) bool {
 	}
 	b, err := parseDocument(rendered)
 	return err == nil && a.gzipped == b.gzipped && a.templated == b.templated && a.sharesShell() == b.sharesShell() &&
-		bytes.Equal(a.rest, b.rest) && slices.EqualFunc(a.withoutScripts(), b.withoutScripts(), sameFile)
+		bytes.Equal(a.rest, b.rest) && slices.EqualFunc(a.withoutScripts(), b.withoutScripts(), func(first, second file) bool {
+		return sameFile(a.unescaped(first), b.unescaped(second))
+	})
 }
 
 func (d *document) has(path string) bool {
@@ -46,7 +48,7 @@ func (d *document) withoutScripts() []file {
 	})
 }
 
-// sameFile compares decoded contents, because the output of a compressor can change with the version of Go.
+// sameFile compares decoded contents, because releases differ in which files they compress, and how.
 func sameFile(a, b file) bool {
 	if bytes.Equal(a.entry, b.entry) {
 		return true

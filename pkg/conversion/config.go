@@ -42,6 +42,9 @@ func specFromV1Beta2(old *bootstrapv1beta2.KThreesConfigSpec) bootstrapv1.KThree
 	if len(old.PreK3sCommands)+len(old.PostK3sCommands) > 0 {
 		spec.CommandFailurePolicy = bootstrapv1.IgnoreCommandFailure
 	}
+	if len(old.Files)+len(old.PreK3sCommands)+len(old.PostK3sCommands) > 0 {
+		spec.Compatibility = bootstrapv1.ClusterAPIK3sCompatibility
+	}
 	if old.AgentConfig.AirGapped {
 		spec.Install.AirGapped = ptr.To(true)
 		spec.Install.ScriptPath = old.AgentConfig.AirGappedInstallScriptPath

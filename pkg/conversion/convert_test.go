@@ -55,7 +55,12 @@ func TestConvert_SaysWhatClusterAPIK3sMeant(t *testing.T) {
 		},
 		{
 			"commands that may fail", "v1beta1", `{preK3sCommands: ["false"]}`,
-			`{commandFailurePolicy: Ignore, preK3sCommands: ["false"], serverConfig: {kubeAPIServerArg: [anonymous-auth=true]}, agentConfig: {cloudProvider: external}}`,
+			`{compatibility: ClusterAPIK3s, commandFailurePolicy: Ignore, preK3sCommands: ["false"],
+			  serverConfig: {kubeAPIServerArg: [anonymous-auth=true]}, agentConfig: {cloudProvider: external}}`,
+		},
+		{
+			"files that are templates", "v1beta2", `{files: [{path: /a}]}`,
+			`{compatibility: ClusterAPIK3s, files: [{path: /a}], serverConfig: {kubeAPIServerArg: [anonymous-auth=true]}, agentConfig: {cloudProvider: external}}`,
 		},
 		{
 			"the path of an install script that isn't used", "v1beta2", `{agentConfig: {airGappedInstallScriptPath: /opt/other.sh}}`,

@@ -37,3 +37,15 @@ func TestConvert_ServersOfClusterAPIK3sMatchTheirControlPlane(t *testing.T) {
 		assert.NotZero(t, compared)
 	}
 }
+
+// v0.6.0 converted and stored objects without spec.compatibility. Others get it when they are replaced or converted later.
+func TestConvert_SpecsMatchThoseThatAnEarlierReleaseConverted(t *testing.T) {
+	old := config(t, "v1beta2", `{files: [{path: /a, content: a}, {path: /b, contentFrom: {secret: {name: s, key: k}}}], preK3sCommands: [a, b]}`)
+	now := &bootstrapv1.KThreesConfig{}
+	require.NoError(t, runtime.DefaultUnstructuredConverter.FromUnstructured(mustConvert(t, old, hub).Object, now))
+	earlier := now.DeepCopy()
+	earlier.Spec.Compatibility = ""
+	require.NotEqual(t, earlier.Spec, now.Spec)
+	assert.True(t, rendered.Equal(&earlier.Spec, &now.Spec, "v1.36.3+k3s1"))
+	assert.True(t, rendered.Equal(&now.Spec, &earlier.Spec, "v1.36.3+k3s1"))
+}

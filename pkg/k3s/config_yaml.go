@@ -3,6 +3,7 @@ package k3s
 import (
 	"bytes"
 	"fmt"
+	"regexp"
 	"strconv"
 
 	"go.yaml.in/yaml/v3"
@@ -18,17 +19,33 @@ func (c Config) YAML() ([]byte, error) {
 // between double quotes, so a template language's expression survives if it holds neither double quotes nor
 // backslashes.
 func (c Config) YAMLFunc(text func(string) string) ([]byte, error) {
+	return c.encode(text, false)
+}
+
+// CompactYAMLFunc is [Config.YAMLFunc] in the layout of cluster-api-k3s: lists are not indented, and a string has no quotes if
+// it has no braces and K3s cannot take it for another type.
+func (c Config) CompactYAMLFunc(text func(string) string) ([]byte, error) {
+	return c.encode(text, true)
+}
+
+func (c Config) encode(text func(string) string, compact bool) ([]byte, error) {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	for _, key := range c.Keys() {
 		value, err := valueNode(c[key], text)
 		if err != nil {
 			return nil, fmt.Errorf("encoding config.yaml: %s: %w", key, err)
 		}
+		if compact {
+			unquote(value)
+		}
 		root.Content = append(root.Content, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: key}, value)
 	}
 	var out bytes.Buffer
 	encoder := yaml.NewEncoder(&out)
 	encoder.SetIndent(2)
+	if compact {
+		encoder.CompactSeqIndent()
+	}
 	if err := encoder.Encode(root); err != nil {
 		return nil, fmt.Errorf("encoding config.yaml: %w", err)
 	}
@@ -36,6 +53,20 @@ func (c Config) YAMLFunc(text func(string) string) ([]byte, error) {
 		return nil, fmt.Errorf("encoding config.yaml: %w", err)
 	}
 	return out.Bytes(), nil
+}
+
+// simpleText is printable ASCII without braces, double quotes and backslashes.
+var simpleText = regexp.MustCompile(`^[ !#-\[\]-z|~]+$`)
+
+// unquote removes the quotes of the strings in a node that the encoder would write without quotes by itself.
+func unquote(node *yaml.Node) {
+	for _, element := range node.Content {
+		unquote(element)
+	}
+	var chosen yaml.Node
+	if node.Style == yaml.DoubleQuotedStyle && simpleText.MatchString(node.Value) && chosen.Encode(node.Value) == nil && chosen.Style == 0 {
+		node.Style = 0
+	}
 }
 
 func valueNode(value any, text func(string) string) (*yaml.Node, error) {

@@ -17,6 +17,7 @@ boot_script_url=https://get.k3s.io
 boot_script=
 boot_script_sum=
 boot_ca_file=
+boot_missing=boot_fail
 # Where K3s comes from and the proxies, as the spec has them.
 [ ! -e "$boot_dir/environment" ] || . "$boot_dir/environment"
 [ "${INSTALL_K3S_SKIP_DOWNLOAD:-}" != true ] || boot_tries=1
@@ -63,7 +64,7 @@ boot_append() {
 boot_check_rendered() {
 	for boot_file in /etc/rancher/k3s/config.yaml "$boot_dir"/*K3sCommands/*; do
 		! grep -qis CI_MISSING_JINJA_VAR/ "$boot_file" ||
-			boot_fail "$boot_file has an expression over instance data that this machine doesn't have: $(
+			$boot_missing "$boot_file has an expression over instance data that this machine doesn't have: $(
 				grep -aio 'CI_MISSING_JINJA_VAR/[A-Za-z0-9_]*' "$boot_file" | head -n 1
 			)"
 	done

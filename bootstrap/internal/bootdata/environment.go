@@ -2,6 +2,7 @@ package bootdata
 
 import (
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -49,6 +50,10 @@ func (m Machine) environment() string {
 	case airGapped:
 		set("", "boot_script", airGappedScript)
 	}
+	if m.OneScript() {
+		// Missing instance data did not stop the bootstrap of cluster-api-k3s.
+		set("", "boot_missing", "boot_say")
+	}
 	return lines.String()
 }
 
@@ -65,6 +70,19 @@ func (m Machine) exportProxy(export func(name, value string)) {
 		export(strings.ToUpper(variable.name), variable.value)
 		export(variable.name, variable.value)
 	}
+}
+
+var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./+-]+$`)
+
+// CommandLine returns the plan's command as a line for a shell.
+func (p Plan) CommandLine() string {
+	words := slices.Clone(p.Command)
+	for i, word := range words {
+		if !plainWord.MatchString(word) {
+			words[i] = quoted(word)
+		}
+	}
+	return strings.Join(words, " ")
 }
 
 // quoted returns a word of a shell that means text.

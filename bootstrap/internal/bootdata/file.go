@@ -36,6 +36,35 @@ type File struct {
 
 	// Rendered reports whether expressions over cloud-init's instance data in Content are rendered on the machine.
 	Rendered bool
+
+	// Template says whether Content may use all of Jinja.
+	Template Template
+
+	// Inline reports whether Content has text from the spec, in which an infrastructure provider may replace placeholders.
+	// Rendered implies it.
+	Inline bool
+}
+
+// Template is the way in which the content of a file is a Jinja template.
+type Template int
+
+const (
+	// NoTemplate content has at most the expressions of [File.Rendered].
+	NoTemplate Template = iota
+
+	// SettingTemplate content is rendered like a value of config.yaml.
+	SettingTemplate
+
+	// QuotedTemplate content is rendered like a command of cluster-api-k3s.
+	QuotedTemplate
+
+	// BlockTemplate content is rendered like a file of cluster-api-k3s.
+	BlockTemplate
+)
+
+func inline(file File) File {
+	file.Inline = true
+	return file
 }
 
 // secretPermissions are those of a file that holds a secret.

@@ -3,7 +3,6 @@ package bootdata
 import (
 	_ "embed"
 	"errors"
-	"fmt"
 	"net/netip"
 	"path"
 	"regexp"
@@ -35,9 +34,6 @@ const (
 var scriptSource []byte
 
 var script = compact(scriptSource)
-
-//go:embed shared.sh
-var sharedShellSource []byte
 
 // plainPath are paths that mean the same to systemd, to a shell and to K3s, without quotes.
 var plainPath = regexp.MustCompile(`^(/[A-Za-z0-9_.-]+)+$`)
@@ -114,6 +110,19 @@ type Machine struct {
 	// SharedShell runs the commands in the shell of the bootstrap script, instead of a subshell for each.
 	SharedShell bool
 
+	// ClusterAPIK3s gives files, commands and config.yaml the form and the meaning that they have under cluster-api-k3s.
+	ClusterAPIK3s bool
+
+	// separateShell says that the spec asks for a subshell for each command explicitly.
+	separateShell bool
+
+	// specFiles are the sources of Files, in the same order.
+	specFiles []bootstrapv1.File
+
+	// PackInline allows compressing what the user wrote inline, unless it has a known placeholder. It is for clouds with a
+	// size limit whose infrastructure provider replaces no text in the data.
+	PackInline bool
+
 	// PlainFiles says that nobody would unpack the files of a cloud-config, so that they aren't compressed.
 	PlainFiles bool
 
@@ -146,7 +155,7 @@ func (m Machine) Plan() (Plan, error) {
 		return Plan{}, err
 	}
 	plan := Plan{
-		Files:   slices.Concat(m.Files, own),
+		Files:   slices.Concat(m.userFiles(), own),
 		Command: []string{"sh", scriptPath, m.command(), m.Version, m.Config.DataDir()},
 	}
 	if m.DockerProvider {
@@ -163,26 +172,35 @@ func (m Machine) command() string {
 	return "server"
 }
 
+// ConfigYAML returns config.yaml, with each string replaced by the result of text.
+func (m Machine) ConfigYAML(text func(string) string) ([]byte, error) {
+	if m.ClusterAPIK3s {
+		// Commands may edit the file with sed.
+		return m.Config.CompactYAMLFunc(text)
+	}
+	return m.Config.YAMLFunc(text)
+}
+
 // ownFiles are the files that the operator writes.
 func (m Machine) ownFiles() ([]File, error) {
-	config, err := m.Config.YAML()
+	config, err := m.ConfigYAML(func(value string) string { return value })
 	if err != nil {
 		return nil, err
 	}
-	files := append([]File{SecretFile(k3s.ConfigPath, config)}, m.SettingsFiles...)
+	files := append([]File{inline(SecretFile(k3s.ConfigPath, config))}, m.SettingsFiles...)
 	if len(m.Registries) > 0 {
 		file, err := registriesFile(m.Config, m.Registries)
 		if err != nil {
 			return nil, err
 		}
-		files = append(files, file)
+		files = append(files, inline(file))
 	}
 	if len(m.Kubelet) > 0 {
 		file, err := kubeletFile(m.Config, m.Kubelet)
 		if err != nil {
 			return nil, err
 		}
-		files = append(files, file)
+		files = append(files, inline(file))
 	}
 	if m.Hardened {
 		files = append(files, m.hardeningFiles()...)
@@ -211,44 +229,15 @@ func (m Machine) ownFiles() ([]File, error) {
 	}
 	files = append(files, m.joinFiles()...)
 	if environment := m.environment(); environment != "" {
-		files = append(files, SecretFile(Dir+"/environment", []byte(environment)))
+		files = append(files, inline(SecretFile(Dir+"/environment", []byte(environment))))
 	}
-	if m.SharedShell && len(m.PreCommands)+len(m.PostCommands) > 0 {
-		files = append(files, SecretFile(Dir+"/shared.sh", compact(sharedShellSource)))
-	}
-	files = append(files, commandFiles(Dir+"/preK3sCommands", m.PreCommands, m.IgnoreFailures)...)
+	files = append(files, m.shellFiles()...)
+	files = append(files, m.commandFiles(Dir+"/preK3sCommands", m.PreCommands)...)
 	files = append(files, m.snapshotDirFiles()...)
-	files = append(files, commandFiles(Dir+"/postK3sCommands", m.PostCommands, m.IgnoreFailures)...)
+	files = append(files, m.commandFiles(Dir+"/postK3sCommands", m.PostCommands)...)
 	return append(files, SecretFile(scriptPath, script)), nil
 }
 
 func noRejoin(dataDir string) string {
 	return "[Service]\nExecStartPre=/bin/sh -c '! test -e " + path.Join(dataDir, "server/db/etcd/tombstone") + "'\n"
-}
-
-// A command whose failure stops nothing is between these lines. What it sets lasts, exported or not, as in the one script
-// that cloud-init makes of all runcmds.
-const (
-	beforeIgnored = "set -a\n"
-	afterIgnored  = `
-boot_status=$?
-[ $boot_status -eq 0 ] || boot_say "$boot_command ended with status $boot_status, which is ignored" >&2
-`
-)
-
-// commandFiles makes a file of each command, which the script reads in the order of their names.
-func commandFiles(dir string, commands []string, ignoreFailures bool) []File {
-	files := make([]File, 0, len(commands))
-	for i, command := range commands {
-		if ignoreFailures {
-			command = beforeIgnored + command + afterIgnored
-		}
-		files = append(files, File{
-			Path:        fmt.Sprintf("%s/%03d", dir, i),
-			Permissions: secretPermissions,
-			Content:     []byte(command),
-			Rendered:    true,
-		})
-	}
-	return files
 }

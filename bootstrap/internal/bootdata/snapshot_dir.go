@@ -9,7 +9,7 @@ func (m Machine) snapshotDirFiles() []File {
 	}
 	// The path is in a file, so that instance data in it never becomes shell code.
 	name := SecretFile(Dir+"/snapshot-dir", []byte(dir))
-	name.Rendered = true
+	name.Rendered, name.Template = true, SettingTemplate
 	// K3s resolves a relative path in its server directory.
 	server := m.Config.DataDir() + "/server"
 	command := "(mkdir -p -m 700 " + server + " && cd " + server + ` && mkdir -p -m 700 -- "$(cat ` + name.Path + `)") || true` + "\n"

@@ -14,6 +14,9 @@ func FromSpec(spec *bootstrapv1.KThreesConfigSpec) Machine {
 		PostCommands:   spec.PostK3sCommands,
 		IgnoreFailures: spec.CommandFailurePolicy == bootstrapv1.IgnoreCommandFailure,
 		SharedShell:    spec.CommandShell == bootstrapv1.SharedCommandShell,
+		ClusterAPIK3s:  spec.Compatibility == bootstrapv1.ClusterAPIK3sCompatibility,
+		separateShell:  spec.CommandShell == bootstrapv1.SeparateCommandShell,
+		specFiles:      spec.Files,
 	}
 }
 

@@ -14,8 +14,8 @@ type document struct {
 	// files are written in this order.
 	files []file
 
-	// run is the command line that runcmd starts.
-	run []string
+	// run is the command line that runcmd starts. It is a string because several infrastructure providers cannot decode a list.
+	run string
 
 	// additional are the keys and values of the user's own cloud-config, in turn.
 	additional []*yaml.Node
@@ -25,6 +25,9 @@ type document struct {
 
 	// plain says that files aren't compressed one by one.
 	plain bool
+
+	// packInline is [bootdata.Machine.PackInline].
+	packInline bool
 }
 
 func (d document) encode() ([]byte, error) {
@@ -36,14 +39,10 @@ func (d document) encode() ([]byte, error) {
 		}
 		files.Content = append(files.Content, entry)
 	}
-	command := &yaml.Node{Kind: yaml.SequenceNode, Style: yaml.FlowStyle}
-	for _, word := range d.run {
-		command.Content = append(command.Content, d.quoted(word))
-	}
 	root := &yaml.Node{Kind: yaml.MappingNode, Content: []*yaml.Node{
 		plain("write_files"), files,
 		plain("runcmd"),
-		{Kind: yaml.SequenceNode, Content: []*yaml.Node{command}},
+		{Kind: yaml.SequenceNode, Content: []*yaml.Node{d.quoted(d.run)}},
 	}}
 	d.adopt(d.additional)
 	root.Content = append(root.Content, d.additional...)

@@ -17,8 +17,8 @@ type file struct {
 	text string
 }
 
-// content returns content and encoding of an entry of write_files: the text itself if it is one, unless compressing
-// makes it smaller.
+// content returns content and encoding of an entry of write_files: the text itself if it is one, unless it may be
+// compressed and that makes it smaller.
 func (d document) content(f file) (content, encoding string, err error) {
 	if f.text != "" {
 		return f.text, "", nil
@@ -31,13 +31,15 @@ func (d document) content(f file) (content, encoding string, err error) {
 	}
 	best := base64.StdEncoding.EncodeToString(f.Content)
 	encoding = "b64"
-	if isText(f.Content) {
+	visible := d.mustBeVisible(f)
+	// Between double quotes, YAML can escape any character.
+	if isText(f.Content) || visible && utf8.Valid(f.Content) && !bytes.HasPrefix(f.Content, []byte(byteOrderMark)) {
 		best, encoding = string(f.Content), ""
 		if d.templated {
 			best = escape(best)
 		}
 	}
-	if d.plain {
+	if d.plain || visible {
 		return best, encoding, nil
 	}
 	compressed, err := bootdata.Compress(f.Content)
@@ -48,6 +50,11 @@ func (d document) content(f file) (content, encoding string, err error) {
 		return packed, "gz+b64", nil
 	}
 	return best, encoding, nil
+}
+
+// mustBeVisible reports whether the infrastructure provider may look for placeholders in a file.
+func (d document) mustBeVisible(f file) bool {
+	return (f.Inline || f.Rendered) && (!d.packInline || knownPlaceholder.Match(f.Content))
 }
 
 // worthCompressing is how many bytes compression must save to be worth a content that nobody can read.

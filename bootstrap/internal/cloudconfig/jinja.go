@@ -3,17 +3,20 @@ package cloudconfig
 import (
 	"regexp"
 	"strings"
+
+	"github.com/capk3s/capk3s/bootstrap/internal/jinja"
 )
 
 // jinjaHeader makes cloud-init render the document with its instance data before it reads it.
 const jinjaHeader = "## template: jinja\n"
 
-// missing is what cloud-init puts before the name of instance data that aren't there. The bootstrap script looks for it.
-const missing = "CI_MISSING_JINJA_VAR/"
-
 const byteOrderMark = "\ufeff"
 
-// The grammar of the expressions that are rendered: a path into the instance data, with indices, method calls and
+// emptyExpression goes before a leading byte order mark. The YAML encoder escapes every character of a string that starts with
+// this mark, including those of tags.
+const emptyExpression = "{{ '' }}"
+
+// The grammar of the expressions that are rendered in any text: a path into the instance data, with indices, method calls and
 // filters whose arguments are literals. String literals hold neither quotes nor backslashes, so that an expression,
 // written with single quotes, means the same inside the double quotes of YAML.
 const (
@@ -25,17 +28,13 @@ const (
 	indexForm   = `\[\s*(?:` + literalForm + `|(?:-?[0-9]+)?:(?:-?[0-9]+)?)\s*\]`
 	accessForm  = `(?:\.` + nameForm + `|` + indexForm + `|` + argsForm + `)`
 	filterForm  = `\s*\|\s*` + nameForm + `(?:` + argsForm + `)?`
-
-	// rootForm are the top-level names of cloud-init's instance data and the documented aliases of its v1 keys.
-	rootForm = `(?:ds|v1|sys_info|merged_cfg|merged_system_cfg|features|availability_zone|cloud_id|cloud_name|distro|` +
-		`distro_release|distro_version|instance_id|kernel_release|local_hostname|machine|platform|public_ssh_keys|` +
-		`python_version|region|subplatform|system_platform|variant)`
 )
 
 var (
-	expression = regexp.MustCompile(`^\{\{\s*(` + rootForm + accessForm + `*(?:` + filterForm + `)*)\s*\}\}`)
+	expression = regexp.MustCompile(`^\{\{\s*(` + jinja.Roots + accessForm + `*(?:` + filterForm + `)*)\s*\}\}`)
 	// opening finds what Jinja takes for the start of an expression, a statement or a comment.
 	opening       = regexp.MustCompile(`\{[{%#]`)
+	escaped       = regexp.MustCompile(bracedPlaceholder + `|` + opening.String())
 	stringLiteral = regexp.MustCompile(stringForm)
 )
 
@@ -48,7 +47,13 @@ func HasExpression(text string) bool {
 
 // escape returns a template whose rendering is text.
 func escape(text string) string {
-	return opening.ReplaceAllStringFunc(text, escapeOpening)
+	return escaped.ReplaceAllStringFunc(text, func(found string) string {
+		if strings.HasSuffix(found, "}}") {
+			// A placeholder stays in one piece.
+			return "{% raw %}" + found + "{% endraw %}"
+		}
+		return escapeOpening(found)
+	})
 }
 
 func escapeOpening(brace string) string {
@@ -61,17 +66,33 @@ func escapeOpening(brace string) string {
 func template(text string, levels int) string {
 	var out strings.Builder
 	if strings.HasPrefix(text, byteOrderMark) {
-		// The YAML encoder escapes every character of a string that starts with this mark, those of expressions too.
-		out.WriteString("{{ '' }}")
+		out.WriteString(emptyExpression)
 	}
 	scan(text, func(part string) { out.WriteString(escape(part)) }, func(path string) {
-		value := forgiving(singleQuoted(path)) + "|string"
-		for range levels {
-			value = "(" + value + "|tojson)[1:-1]"
+		value := forgiving(singleQuoted(path))
+		tag, found := providerExpressions[value]
+		if !found {
+			tag = escapedValue(value, levels)
 		}
-		out.WriteString("{{ " + value + " }}")
+		out.WriteString(tag)
 	})
 	return out.String()
+}
+
+// escapedValue returns the tag for an expression whose value is between double quotes, levels deep.
+func escapedValue(value string, levels int) string {
+	value += "|string"
+	for range levels {
+		value = "(" + value + "|tojson)[1:-1]"
+	}
+	return "{{ " + value + " }}"
+}
+
+// literals returns the parts of text between its expressions over the instance data.
+func literals(text string) []string {
+	var parts []string
+	scan(text, func(part string) { parts = append(parts, part) }, func(string) {})
+	return parts
 }
 
 // scan calls expr with the inside of each expression over the instance data, and literal with what is between them.
@@ -84,7 +105,7 @@ func scan(text string, literal, expr func(string)) {
 		}
 		end += at[0]
 		found := expression.FindStringSubmatch(text[end:])
-		if found == nil {
+		if found == nil || !jinja.IsExpression(found[1]) {
 			end += len("{{")
 			continue
 		}
@@ -97,7 +118,7 @@ func scan(text string, literal, expr func(string)) {
 }
 
 var (
-	root      = regexp.MustCompile(`^` + rootForm + `\b`)
+	root      = regexp.MustCompile(`^` + jinja.Roots + `\b`)
 	access    = regexp.MustCompile(`^` + accessForm)
 	plainName = regexp.MustCompile(`[A-Za-z0-9_-]+`)
 )
@@ -114,9 +135,9 @@ func forgiving(path string) string {
 		switch isCall := strings.HasPrefix(access.FindString(rest), "("); {
 		case strings.HasPrefix(step, "("):
 		case strings.HasPrefix(step, "[") && strings.Contains(stringLiteral.ReplaceAllString(step, ""), ":"): // a slice
-			out = "(" + out + "|default(['" + missing + name + "']))"
+			out = "(" + out + "|default(['" + jinja.Missing + name + "']))"
 		case isCall:
-			out = "(" + out + "|default('" + missing + name + "'))"
+			out = "(" + out + "|default('" + jinja.Missing + name + "'))"
 		case out != "ds" && out != "v1": // these two are always there
 			out = "(" + out + "|default({}))"
 		}

@@ -20,15 +20,23 @@ func Render(m bootdata.Machine, additional string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := document{run: plan.Command, additional: theirs, plain: m.PlainFiles}
+	d := document{run: plan.CommandLine(), additional: theirs, plain: m.PlainFiles, packInline: m.PackInline}
 	for _, f := range bootdata.ForCloudInit(plan.Files) {
 		d.files = append(d.files, file{File: f})
 	}
-	if err := d.renderOnMachine(m.Config); err != nil {
+	if err := d.renderOnMachine(m); err != nil {
 		return nil, err
 	}
-	return d.encode()
+	data, err := d.encode()
+	if len(data) > maxUnpacked {
+		d.packInline = true
+		return d.encode()
+	}
+	return data, err
 }
+
+// maxUnpacked is the size above which inline files are compressed for any provider, so that the data fits into a Secret.
+const maxUnpacked = 960 << 10
 
 // RenderCompressed is [Render] with the whole cloud-config gzipped, which cloud-init takes as well.
 func RenderCompressed(m bootdata.Machine, additional string) ([]byte, error) {
@@ -40,25 +48,29 @@ func RenderCompressed(m bootdata.Machine, additional string) ([]byte, error) {
 	return bootdata.Compress(data)
 }
 
-// renderOnMachine makes a template of the document if a file, a setting or the user's own cloud-config holds an
-// expression over cloud-init's instance data.
-func (d *document) renderOnMachine(config k3s.Config) error {
-	d.templated = slices.ContainsFunc(d.files, func(f file) bool { return f.Rendered && HasExpression(string(f.Content)) }) ||
+// renderOnMachine makes a template of the document if a file, a setting or the user's own cloud-config needs Jinja.
+func (d *document) renderOnMachine(m bootdata.Machine) error {
+	t := templates{everySetting: m.ClusterAPIK3s && !m.DockerProvider}
+	for i := range d.files {
+		f := &d.files[i]
+		if f.Path != k3s.ConfigPath {
+			t.translate(f)
+			continue
+		}
+		inConfig := false
+		text, err := m.ConfigYAML(func(value string) string {
+			text, rendered := t.setting(value)
+			inConfig = inConfig || rendered
+			return text
+		})
+		if err != nil {
+			return err
+		}
+		if inConfig {
+			f.text = string(text)
+		}
+	}
+	d.templated = slices.ContainsFunc(d.files, func(f file) bool { return f.text != "" || f.Rendered && HasExpression(string(f.Content)) }) ||
 		slices.ContainsFunc(nodes(d.additional), func(node *yaml.Node) bool { return HasExpression(node.Value) })
-	inConfig := false
-	text, err := config.YAMLFunc(func(value string) string {
-		inConfig = inConfig || HasExpression(value)
-		// A value is in the config.yaml, which is in the cloud-config.
-		return template(value, 2)
-	})
-	if err != nil {
-		return err
-	}
-	if !inConfig {
-		return nil
-	}
-	d.templated = true
-	i := slices.IndexFunc(d.files, func(f file) bool { return f.Path == k3s.ConfigPath })
-	d.files[i].text = string(text)
 	return nil
 }

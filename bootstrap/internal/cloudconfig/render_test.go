@@ -61,7 +61,7 @@ func testMachine(role bootdata.Role) bootdata.Machine {
 }
 
 type parsed struct {
-	RunCmd     [][]string  `json:"runcmd"`
+	RunCmd     []string    `json:"runcmd"`
 	WriteFiles []writeFile `json:"write_files"`
 }
 
