@@ -70,11 +70,19 @@ func (t *takeover) text(w io.Writer) error {
 func (c *command) takeoverPlan() *cobra.Command {
 	all := false
 	cmd := &cobra.Command{
-		Use: "plan [NAME]", Short: "Say what this operator would do with the clusters of cluster-api-k3s",
-		Long: `Say what this operator would do with the clusters of cluster-api-k3s: which Machines it would replace, what isn't as it
-should be, and what it does about that. Run it before the upgrade; it changes nothing. Without a name it looks at all
-clusters of the namespace. It also asks the servers, at the control plane endpoints, whether they use what is in the Secrets.
-The exit code is 0 when there is nothing to say, 1 when there is, 2 when it couldn't be found out.`,
+		Use: "plan [NAME]", Short: "Show what this operator would do with the clusters of cluster-api-k3s",
+		Long: `Show what this operator would do with the clusters of cluster-api-k3s: which Machines it would
+replace, which settings it refuses or cannot preserve, and which Secrets it would repair.
+
+Run it before the upgrade. It changes nothing. Without a name, it checks all clusters in the
+namespace. It connects to each control plane endpoint to compare the Secrets with the servers.
+
+The exit code is 0 without findings, 1 with findings, and 2 if the check failed.`,
+		Example: `  # Check all clusters in all namespaces
+  clusterctl k3s takeover plan -A
+
+  # Check one cluster, and print the findings as JSON
+  clusterctl k3s takeover plan my-cluster -o json`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			wanted := target{}
@@ -99,7 +107,7 @@ The exit code is 0 when there is nothing to say, 1 when there is, 2 when it coul
 			return nil
 		},
 	}
-	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "Look at the clusters of all namespaces.")
+	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "Check the clusters in all namespaces.")
 	return cmd
 }
 

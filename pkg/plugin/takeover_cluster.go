@@ -61,7 +61,7 @@ func (s *subject) planTakeover(ctx context.Context, now time.Time) (*takenOver, 
 		result.find("KThreesControlPlane "+s.controlPlane.Name, fmt.Sprintf("it has %d servers, and wants %d", result.Servers, desired), "scales it")
 	}
 	s.findUnsafeUpgrade(machines, result)
-	if err := s.findRefused(ctx, result); err != nil {
+	if err := s.findInSpecs(ctx, result); err != nil {
 		return nil, err
 	}
 	s.findWrongSecrets(ctx, result, now)
@@ -137,50 +137,6 @@ func (s *subject) outdatedReasons(ctx context.Context, machine *clusterv1.Machin
 		return nil, err
 	}
 	return outdated.Reasons(&s.controlPlane.Spec, server, now), nil
-}
-
-// findRefused looks for settings that cluster-api-k3s took and this API doesn't: of the servers, and of the workers that
-// are still to come.
-func (s *subject) findRefused(ctx context.Context, result *takenOver) error {
-	err := result.findRefusedIn(ctx, "KThreesControlPlane "+s.controlPlane.Name, controlPlaneRules,
-		&controlplanev1.KThreesControlPlane{Spec: s.controlPlane.Spec})
-	if err != nil {
-		return err
-	}
-	workers := &clusterv1.MachineDeploymentList{}
-	if err := s.client.List(ctx, workers, client.InNamespace(s.cluster.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: s.cluster.Name}); err != nil {
-		return fmt.Errorf("listing the MachineDeployments: %w", err)
-	}
-	for i := range workers.Items {
-		ref, template := workers.Items[i].Spec.Template.Spec.Bootstrap.ConfigRef, &bootstrapv1.KThreesConfigTemplate{}
-		if ref.APIGroup != bootstrapv1.GroupVersion.Group {
-			continue
-		}
-		if err := s.getConverted(ctx, ref, template); apierrors.IsNotFound(err) {
-			result.find("MachineDeployment "+workers.Items[i].Name, "there is no KThreesConfigTemplate "+ref.Name, "can't make new workers; create it again")
-			continue
-		} else if err != nil {
-			return err
-		}
-		err := result.findRefusedIn(ctx, "KThreesConfigTemplate "+ref.Name, configRules,
-			&bootstrapv1.KThreesConfig{Spec: template.Spec.Template.Spec})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (t *takenOver) findRefusedIn(ctx context.Context, about string, read func() (*rules, error), object any) error {
-	rules, err := read()
-	if err != nil {
-		return err
-	}
-	problems, err := rules.refused(ctx, object)
-	for _, problem := range problems {
-		t.find(about, problem, "lets the machines run that there are; correct this before you need new ones, or move the cluster")
-	}
-	return err
 }
 
 // findWrongSecrets compares the token and etcd's CA with what a server uses: cluster-api-k3s makes another one when it
