@@ -132,6 +132,8 @@ func secretsOf(spec bootstrapv1.KThreesConfigSpec) []bootstrapv1.SecretFileSourc
 // dropDefaults drops what the install script, cloud-init and Ignition do anyway. Bootstrap data keeps it, because it may mean
 // something to a different script.
 func dropDefaults(m *bootdata.Machine) {
+	// Objects that v0.6.0 converted lack spec.compatibility, and an unchanged manifest must replace no Machine.
+	m.ClusterAPIK3s = false
 	dropDefault(&m.Install.ScriptURL, "https://get.k3s.io")
 	dropDefault(&m.Install.ArtifactURL, "https://github.com/k3s-io/k3s/releases/download")
 	if string(m.Kubelet) == "{}" {
