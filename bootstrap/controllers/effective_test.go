@@ -36,6 +36,7 @@ func TestReconcile_WarnsAboutAWorkersSettingsAndRendersThem(t *testing.T) {
 	f := newFixture(t).complete().initialize()
 	worker := f.machine("worker", "worker", withSpec(func(spec *bootstrapv1.KThreesConfigSpec) {
 		spec.AgentConfig.ProviderID = "{{ ds.meta_data.provider_id }}"
+		spec.AgentConfig.NodeLabels = []string{"site={{ hunter2 }}"}
 		spec.AgentConfig.Registries.Content = "configs: {a: {endpoint: [hunter2]}}"
 		spec.Files = []bootstrapv1.File{{Path: k3s.DropInDir + "/20-mine.yaml", Content: "kubelet-arg: [max-pods=200]"}}
 	}))
@@ -45,5 +46,6 @@ func TestReconcile_WarnsAboutAWorkersSettingsAndRendersThem(t *testing.T) {
 	events := strings.Join(f.events(), "\n")
 	require.Contains(t, events, "Warning SettingsIgnored spec.files[0]: /etc/rancher/k3s/config.yaml.d/20-mine.yaml replaces the list kubelet-arg")
 	require.Contains(t, events, "spec.agentConfig.registries: line 1 has an unknown or repeated key")
+	require.Contains(t, events, "spec.agentConfig.nodeLabels[0] has braces that K3s gets as text")
 	require.NotContains(t, events, "hunter2")
 }

@@ -39,14 +39,17 @@ func (in *inputs) poolIsCurrent(s *scope, rendered map[string][]byte) bool {
 	return bytes.Equal(stored[formatKey], rendered[formatKey]) && legacy.SameWorker(stored[valueKey], in.asReleased(s))
 }
 
-// asReleased returns a worker's bootstrap data without spec.compatibility, which no release without digests had. It returns nil
-// if the data cannot be rendered.
+// asReleased returns a worker's bootstrap data with the config.yaml of the releases without digests, and without
+// spec.compatibility, which they lacked. It returns nil if the data cannot be rendered.
 func (in *inputs) asReleased(s *scope) []byte {
 	machine, err := in.machine(s, bootdata.Worker)
 	if err != nil {
 		return nil
 	}
 	machine.ClusterAPIK3s = false
+	if machine.Config, err = legacy.WorkerConfig(agentOf(s, machine.Config.Effective("token")), s.config.Spec); err != nil {
+		return nil
+	}
 	data, _ := render(&s.config.Spec, machine)
 	return data
 }

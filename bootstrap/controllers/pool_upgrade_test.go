@@ -70,8 +70,9 @@ func (p *releasedPool) keepsData() bool {
 
 func TestReconcile_PoolKeepsTheDataOfEveryRelease(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{"v0.1.0", "v0.6.0"} {
-		for _, spec := range []string{"default", "gzip", "templated", "full", "ignition"} {
+	common := []string{"default", "gzip", "templated", "full", "ignition"}
+	for release, specs := range map[string][]string{"v0.1.0": common, "v0.6.0": append(common, "corrected")} {
+		for _, spec := range specs {
 			t.Run(release+"/"+spec, func(t *testing.T) {
 				p := newReleasedPool(t, release, spec)
 				require.True(t, p.keepsData())

@@ -1,11 +1,13 @@
 package controllers
 
 import (
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -27,7 +29,7 @@ func (r *Reconciler) warnAboutSettings(s *scope, in *inputs, role bootdata.Role)
 	for _, problem := range problems {
 		warnings = append(warnings, problem.Message)
 	}
-	warnings = append(warnings, bootdata.SkippedRegistryKeys(in.content.registries)...)
+	warnings = slices.Concat(warnings, bootdata.SkippedRegistryKeys(in.content.registries), cloudconfig.Notices(&s.config.Spec))
 	if len(warnings) > 0 {
 		r.event(s.config, corev1.EventTypeWarning, settingsIgnoredEvent, "spec.%s", strings.Join(warnings, ". spec."))
 	}

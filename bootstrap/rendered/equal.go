@@ -39,14 +39,14 @@ func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 }
 
 // Check returns an error if the bootstrap data of a server with that version of K3s cannot be rendered from the spec.
-// Otherwise it returns the settings that K3s would ignore because their names are wrong.
+// Otherwise it returns the settings that K3s would ignore because their names are wrong, and the [Notices].
 func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
 	if _, err := render(spec, version); err != nil {
 		return nil, err
 	}
 	config, err := k3s.ServerConfig(k3s.Server{}, spec)
 	_, ignored = config.WithoutIgnored(version)
-	return append(ignored, bootdata.SkippedRegistryKeys([]byte(spec.AgentConfig.Registries.Content))...), err
+	return slices.Concat(ignored, bootdata.SkippedRegistryKeys([]byte(spec.AgentConfig.Registries.Content)), cloudconfig.Notices(spec)), err
 }
 
 // server is what a server that joins a cluster gets from a spec. The first one gets nothing else from it.

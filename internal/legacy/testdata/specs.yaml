@@ -42,3 +42,14 @@ ignition:
   format: ignition
   ignition:
     additionalConfig: '{"ignition": {"version": "3.4.0"}, "passwd": {"users": [{"name": "core"}]}}'
+# Settings from which the operator now renders a different config.yaml. Only v0.6.0 has data for it.
+corrected:
+  profile: cis
+  agentConfig:
+    nodeLabels: ["a=1,b=2"]
+    nodeTaints: ["a:NoSchedule,b:NoExecute"]
+    nodeIPs: [192.0.2.1, "2001:db8::1"]
+    kubeletArgs: [--streaming-connection-idle-timeout=1h]
+    kubeletConfiguration: {tlsCipherSuites: [TLS_AES_256_GCM_SHA384]}
+  files:
+  - {path: /etc/rancher/k3s/config.yaml.d/10-own.yaml, content: "data-dir: /data\nprotect-kernel-defaults: false\n"}
