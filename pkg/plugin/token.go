@@ -40,10 +40,12 @@ func (v *verification) text(w io.Writer) error {
 }
 
 func (c *command) verify() *cobra.Command {
-	return c.about("verify", "Ask the servers whether they accept the token",
-		`Ask the servers whether they accept the token of the cluster's Secret, that of servers and that of workers, and whether
-their CA is that of its Secret. They are asked at the control plane endpoint, which must be reachable from here; a server
-with another CA isn't sent the token. The exit code is 0 when machines can join, 1 when they can't, 2 when it couldn't be found out.`,
+	cmd := c.about("verify", "Check that the servers accept the token",
+		`Check that the servers accept the server token and the agent token in the cluster's Secret, and
+that their CA is the one in the CA's Secret. The control plane endpoint must be reachable from
+here. The token is not sent to a server with a different CA.
+
+Exit code: 0 if machines can join, 1 if they cannot, 2 if the check failed.`,
 		func(ctx context.Context, s *subject) error {
 			result, err := s.verification(ctx)
 			if err != nil {
@@ -57,6 +59,12 @@ with another CA isn't sent the token. The exit code is 0 when machines can join,
 			}
 			return nil
 		})
+	cmd.Example = `  # Check that new machines can join my-cluster
+  clusterctl k3s token verify my-cluster
+
+  # Print the result and its reason as JSON
+  clusterctl k3s token verify my-cluster -o json`
+	return cmd
 }
 
 // verification tells what the user must know of the token from what failed.

@@ -55,7 +55,7 @@ func TestVerify_AsksTheServers(t *testing.T) {
 			change: func(t *testing.T, f *fixture, _ *servers) {
 				f.change(t, "c-token", func(s *corev1.Secret) { delete(s.Data, "agent-token") })
 			},
-			code: 1, reason: "TokenDrifted", says: "into its key agent-token: it ends /var/lib/rancher/k3s/server/agent-token", sent: true,
+			code: 1, reason: "TokenDrifted", says: "into its key agent-token: it is in /var/lib/rancher/k3s/server/agent-token", sent: true,
 		},
 		"one token for all": {
 			change: func(t *testing.T, f *fixture, servers *servers) {

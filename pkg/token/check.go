@@ -47,13 +47,13 @@ func (r *reconciler) check(ctx context.Context, token *Token) *refusal.Error {
 // Refusal returns a [*refusal.Error] for a token that the servers of a cluster refuse as that of user, [k3s.ServerUser]
 // or [k3s.NodeUser]. It says what to do about it.
 func Refusal(cluster *clusterv1.Cluster, user string) *refusal.Error {
-	// K3s names the setting, and the file in which a server keeps the token, alike.
-	key, name := serverKey, "token"
+	key := serverKey
 	if user == k3s.NodeUser {
-		key, name = agentKey, "agent-token"
+		key = agentKey
 	}
+	name := fileOf(key) // K3s' setting has the same name as the file.
 	return refusal.New(controlplanev1.TokenDriftedReason,
-		"the servers at %s refuse the %s token in Secret %s, so no machine is given it. Write the value that they use into its key %s: it ends /var/lib/rancher/k3s/server/%s on each of them after the last colon. If the token was just rotated, write the new one into %s: of /etc/rancher/k3s/config.yaml on every server in turn and restart K3s there, since running servers refuse it until then",
+		"the servers at %s refuse the %s token in Secret %s, so no machine is given it. Write the token that they use into its key %s: it is in /var/lib/rancher/k3s/server/%s on each server. If the token was just rotated, write the new one into %s: of /etc/rancher/k3s/config.yaml on every server in turn and restart K3s there, since running servers refuse it until then",
 		k3s.EndpointOf(cluster), whose(user), SecretName(cluster.Name), key, name, name).RetryIn(retry)
 }
 

@@ -67,7 +67,7 @@ func TestReconcile_LetsTheClusterJudgeAnotherTokenOfWorkers(t *testing.T) {
 		},
 		"left out": {
 			secret: map[string]string{"value": oldToken}, agent: agentToken, asked: "node:" + oldToken,
-			reason: controlplanev1.TokenDriftedReason, says: "into its key agent-token: it ends /var/lib/rancher/k3s/server/agent-token",
+			reason: controlplanev1.TokenDriftedReason, says: "into its key agent-token: it is in /var/lib/rancher/k3s/server/agent-token",
 		},
 		"no server answers": {
 			secret: map[string]string{"value": oldToken}, asked: "node:" + oldToken,

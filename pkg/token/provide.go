@@ -48,6 +48,6 @@ func (r *reconciler) restore(ctx context.Context, wrong *corev1.Secret) (*corev1
 			r.name(), serverKey).RetryIn(retry)
 	}
 	return nil, refusal.New(controlplanev1.TokenLostReason,
-		"Secret %s is missing, and the token could not be recovered from Secret %s, bootstrap data or a server. No new token is generated, because the servers could not use it. Create the Secret with type cluster.x-k8s.io/secret and the previous token under key %s. The token is the text after the last colon in /var/lib/rancher/k3s/server/token on any server. If the workers have their own token, copy it from server/agent-token to key %s in the same way",
+		"Secret %s is missing, and the token could not be recovered from Secret %s, bootstrap data or a server. No new token is generated, because the servers could not use it. Create the Secret with type cluster.x-k8s.io/secret and the previous token under key %s. The token is in /var/lib/rancher/k3s/server/token on any server. If the workers have their own token, copy it from server/agent-token to key %s in the same way",
 		r.name(), SnapshotSecretName(r.Cluster.Name), serverKey, agentKey).RetryIn(retry)
 }

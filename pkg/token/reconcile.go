@@ -4,9 +4,12 @@ import (
 	"bytes"
 	"context"
 	"maps"
+	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/legacy"
@@ -83,11 +86,25 @@ func (r *reconciler) use(ctx context.Context, secret *corev1.Secret) (*Token, er
 	if err := r.Keeper.Check(secret); err != nil {
 		return nil, err
 	}
-	token, err := fromSecret(secret)
+	readings, err := r.readings(ctx, secret)
 	if err != nil {
 		return nil, err
 	}
-	signature, unverified := r.verify(ctx, token, secret)
+	var chosen reading
+	var signature string
+	var unverified *refusal.Error
+	for i, candidate := range readings {
+		if err := candidate.checkCA(secret, r.ServerCA, r.Cluster.Name); err != nil {
+			return nil, err
+		}
+		// A later reading counts only if the servers accept it.
+		if signed, refused := r.verify(ctx, candidate.token(), secret); i == 0 || refused == nil {
+			chosen, signature, unverified = candidate, signed, refused
+		}
+		if unverified == nil || unverified.Reason != controlplanev1.TokenDriftedReason {
+			break
+		}
+	}
 	if unverified != nil && unverified.Reason == controlplanev1.TokenDriftedReason && clustersecret.HoldsOlderProvidersData(secret) {
 		restored, err := r.restore(ctx, secret)
 		if err == nil {
@@ -97,7 +114,7 @@ func (r *reconciler) use(ctx context.Context, secret *corev1.Secret) (*Token, er
 			return nil, err
 		}
 	}
-	r.annotate(signature)
+	r.annotate(signature, chosen.caHashes()...)
 	kept, err := r.Keeper.EnsureMetadata(ctx, secret)
 	switch {
 	case kept == nil:
@@ -111,14 +128,34 @@ func (r *reconciler) use(ctx context.Context, secret *corev1.Secret) (*Token, er
 	if contested := refusal.In(err); contested != nil {
 		contested.Reason = controlplanev1.TokenContestedReason
 	}
-	return token, err
+	return chosen.token(), err
 }
 
-// annotate sets the annotations that [Lookup] checks. While the server CA is unavailable, the Secret keeps its CA hash.
-func (r *reconciler) annotate(signature string) {
+// readings returns the meanings of the Secret in the order in which to check them with the servers. Without a record, a new cluster
+// gets the cleaned value, and an initialized one starts with the literal value, which an earlier release may have used.
+func (r *reconciler) readings(ctx context.Context, secret *corev1.Secret) ([]reading, error) {
+	readings, err := readingsOf(secret)
+	if err != nil {
+		return nil, err
+	}
+	first, err := recordedReading(ctx, readings, secret, r.ServerCA, client.ObjectKeyFromObject(r.Cluster), r.APIReader)
+	switch {
+	case err != nil:
+		return nil, err
+	case first >= 0:
+		readings[0], readings[first] = readings[first], readings[0]
+	case !r.Initialized:
+		slices.Reverse(readings)
+	}
+	return readings, nil
+}
+
+// annotate sets the annotations that [Lookup] checks. While the server CA is unavailable, the Secret keeps its CA hashes.
+func (r *reconciler) annotate(signature string, matchedCAHashes ...string) {
 	r.Annotations = map[string]string{controlplanev1.TokenVerifiedAnnotation: signature}
 	if hash := caHash(r.ServerCA); hash != "" {
 		r.Annotations[controlplanev1.TokenCAHashAnnotation] = hash
+		r.Annotations[controlplanev1.TokenMatchedCAHashesAnnotation] = strings.Join(matchedCAHashes, ",")
 	}
 }
 

@@ -195,7 +195,8 @@ func TestReconcile_LeavesAnInvalidTokenUntouched(t *testing.T) {
 	for name, data := range map[string]map[string]string{
 		"no value":                      {"other": "5ec2e7"},
 		"empty value":                   {"value": ""},
-		"trailing newline":              {"value": oldToken + "\n"},
+		"two lines":                     {"value": oldToken + "\n" + newToken},
+		"only white space":              {"value": " \n"},
 		"shaped like a bootstrap token": {"value": "5ec2e7.0123456789abcdef"},
 		"full form that is none":        {"value": "K105ec2e7"},
 		"empty agent token":             {"value": oldToken, "agent-token": ""},

@@ -74,35 +74,55 @@ func (Token) MarshalJSON() ([]byte, error) { return []byte(`"` + redacted + `"`)
 // with reason TokenInvalid, and one with a token that [Reconcile] hasn't verified, or not with this server CA, a
 // [*refusal.Error] with reason TokenUnverified.
 func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair) (*Token, error) {
-	secret, token, err := read(ctx, reader, cluster)
+	secret, readings, err := read(ctx, reader, cluster)
 	if err != nil {
 		return nil, err
 	}
-	signature := token.Signature(serverCA)
+	signed := signedReading(readings, secret, serverCA)
 	// An earlier release recorded no hash.
-	hash := secret.Annotations[controlplanev1.TokenCAHashAnnotation]
-	if signature == "" || hash != "" && hash != caHash(serverCA) || !hmac.Equal([]byte(signature), []byte(secret.Annotations[controlplanev1.TokenVerifiedAnnotation])) {
+	if hash := secret.Annotations[controlplanev1.TokenCAHashAnnotation]; signed < 0 || hash != "" && hash != caHash(serverCA) {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"waiting for the control plane to verify the token in Secret %s; if that takes long, the condition TokenAvailable of the KThreesControlPlane says why",
 			secret.Name)
 	}
-	return token, nil
+	if err := readings[signed].checkCA(secret, serverCA, cluster.Name); err != nil {
+		return nil, err
+	}
+	return readings[signed].token(), nil
 }
 
 // Stored reads the token of a cluster as [Lookup] does, verified or not. It is for asking the servers with it, not for
 // machines.
 func Stored(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*Token, error) {
-	_, token, err := read(ctx, reader, cluster)
-	return token, err
+	secret, readings, err := read(ctx, reader, cluster)
+	if err != nil {
+		return nil, err
+	}
+	var serverCA certs.KeyPair
+	if len(readings) > 1 || len(readings[0].caHashes()) > 0 {
+		// A lost or invalid CA is no error here: the token is needed to recover it.
+		if serverCA, err = certs.LookupPair(ctx, reader, cluster, certs.ServerCA); client.IgnoreNotFound(err) != nil && refusal.In(err) == nil {
+			return nil, err
+		}
+	}
+	recorded, err := recordedReading(ctx, readings, secret, serverCA, cluster, reader)
+	if err != nil {
+		return nil, err
+	}
+	chosen := readings[max(recorded, 0)]
+	if err := chosen.checkCA(secret, serverCA, cluster.Name); err != nil {
+		return nil, err
+	}
+	return chosen.token(), nil
 }
 
-func read(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*corev1.Secret, *Token, error) {
+func read(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*corev1.Secret, []reading, error) {
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: SecretName(cluster.Name)}, reader)
 	if err != nil {
 		return nil, nil, err
 	}
-	token, err := fromSecret(secret)
-	return secret, token, err
+	readings, err := readingsOf(secret)
+	return secret, readings, err
 }
 
 // Signature returns the value of [controlplanev1.TokenVerifiedAnnotation] for a token: an HMAC with the private key of
@@ -120,26 +140,6 @@ func (t Token) Signature(serverCA certs.KeyPair) string {
 func caHash(serverCA certs.KeyPair) string {
 	hash, _ := k3s.CAHash(serverCA.Cert)
 	return hash
-}
-
-func fromSecret(secret *corev1.Secret) (*Token, error) {
-	token := &Token{Server: string(secret.Data[serverKey]), Agent: string(secret.Data[agentKey])}
-	if err := k3s.ValidateToken(token.Server); err != nil {
-		return nil, invalid(secret.Name, serverKey, err)
-	}
-	if _, ok := secret.Data[agentKey]; !ok {
-		return token, nil
-	}
-	if err := k3s.ValidateToken(token.Agent); err != nil {
-		return nil, invalid(secret.Name, agentKey, err)
-	}
-	return token, nil
-}
-
-func invalid(secret, key string, err error) error {
-	return refusal.New(controlplanev1.TokenInvalidReason,
-		"Secret %s, key %s: %v. Write the token into it that the cluster uses: /var/lib/rancher/k3s/server/token on a server ends with it, after the last colon",
-		secret, key, err)
 }
 
 // data returns the token as a Secret holds it, with the server token under the key.

@@ -56,7 +56,7 @@ func TestLookup(t *testing.T) {
 	require.NoError(t, err)
 	require.True(t, want == *got)
 
-	secret.Data["value"] = []byte(" " + oldToken)
+	secret.Data["value"] = []byte(oldToken + "\n" + newToken)
 	require.NoError(t, env.Client.Update(ctx, secret))
 	_, err = token.Lookup(ctx, reader, key, serverCA)
 	var typed *refusal.Error

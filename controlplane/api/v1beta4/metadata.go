@@ -23,6 +23,10 @@ const (
 	// verified. While the server CA has a different hash, machines could not join and are not given the token.
 	TokenCAHashAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-ca-hash" //nolint:gosec // the name of an annotation
 
+	// TokenMatchedCAHashesAnnotation on the Secret with a cluster's join token lists, separated by commas, the CA hashes in its
+	// full-form tokens (K10...) that have matched the server CA. Those tokens stay valid when a rotation changes the CA's hash.
+	TokenMatchedCAHashesAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-matched-ca-hashes" //nolint:gosec // the name of an annotation
+
 	// AllowInitAnnotation on a KThreesControlPlane, set by the user to "true", lets the operator initialize a cluster
 	// again that lost all its servers. The operator removes it once it was used, or when the API answers after all.
 	AllowInitAnnotation = "controlplane.cluster.x-k8s.io/k3s-allow-init"

@@ -1,0 +1,55 @@
+// Package tokentext reads a join token as users write it into a Secret.
+package tokentext
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/capk3s/capk3s/internal/input"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// Reading is one meaning of a value.
+type Reading struct {
+	// Password is the token in K3s' short form.
+	Password string
+
+	// CAHash and User come from the full form, K10<CAHash>::<User>:<Password>. They are empty for the short form.
+	CAHash, User string
+}
+
+// Parse returns the meanings of a value. Like K3s with its token file, it ignores surrounding white space and takes the password
+// from the full form. It also decodes the value as [input.Text] does. Errors never quote the value.
+//
+// A value has two meanings if it starts with a byte order mark and is a valid token as it is. Releases up to v0.6.0 made the mark
+// a part of the password, and their clusters still use it. That literal meaning comes first.
+func Parse(value []byte) ([]Reading, error) {
+	cleaned, err := clean(value)
+	literal := Reading{Password: string(value)}
+	switch {
+	case k3s.ValidateToken(literal.Password) != nil && err != nil:
+		return nil, err
+	case k3s.ValidateToken(literal.Password) != nil:
+		return []Reading{cleaned}, nil
+	case err != nil || cleaned == literal:
+		return []Reading{literal}, nil
+	}
+	return []Reading{literal, cleaned}, nil
+}
+
+func clean(value []byte) (Reading, error) {
+	hash, user, password, err := k3s.ParseToken(strings.TrimSpace(strings.Join(input.Lines(value), "\n")))
+	if err != nil {
+		return Reading{}, err
+	}
+	return Reading{Password: password, CAHash: hash, User: user}, k3s.ValidateToken(password)
+}
+
+// Same reports whether two values are equal or can mean the same password.
+func Same(a, b []byte) bool {
+	first, _ := Parse(a) // An invalid value has no meaning.
+	second, _ := Parse(b)
+	return slices.Equal(a, b) || slices.ContainsFunc(first, func(x Reading) bool {
+		return slices.ContainsFunc(second, func(y Reading) bool { return x.Password == y.Password })
+	})
+}

@@ -1,0 +1,112 @@
+package token
+
+import (
+	"context"
+	"crypto/hmac"
+	"errors"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/tokentext"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+var errWorkersToken = errors.New("the value is the workers' token (K10<CA hash>::node:<password>), which belongs in key " + agentKey)
+
+// reading is one meaning of the token Secret. There are several only for a value that [tokentext.Parse] finds ambiguous.
+type reading struct {
+	server, agent tokentext.Reading
+}
+
+func (r reading) token() *Token { return &Token{Server: r.server.Password, Agent: r.agent.Password} }
+
+// readingsOf returns the meanings of a token Secret: the literal one first, the fully cleaned one last.
+func readingsOf(secret *corev1.Secret) ([]reading, error) {
+	servers, err := tokentext.Parse(secret.Data[serverKey])
+	if err == nil && servers[0].User == k3s.NodeUser {
+		err = errWorkersToken
+	}
+	if err != nil {
+		return nil, invalid(secret.Name, serverKey, err)
+	}
+	// The agent token may name either user: without one, K3s links server/agent-token to server/token.
+	agents := []tokentext.Reading{{}}
+	if value, found := secret.Data[agentKey]; found {
+		if agents, err = tokentext.Parse(value); err != nil {
+			return nil, invalid(secret.Name, agentKey, err)
+		}
+	}
+	var readings []reading
+	for _, server := range servers {
+		for _, agent := range agents {
+			readings = append(readings, reading{server, agent})
+		}
+	}
+	return readings, nil
+}
+
+func invalid(secret, key string, err error) error {
+	return refusal.New(controlplanev1.TokenInvalidReason,
+		"Secret %s, key %s: %v. Write the cluster's token into that key. It is in /var/lib/rancher/k3s/server/%s on any server",
+		secret, key, err, fileOf(key))
+}
+
+// fileOf returns the name of the file in which a server stores the token of a key of the Secret.
+func fileOf(key string) string {
+	if key == agentKey {
+		return "agent-token"
+	}
+	return "token"
+}
+
+// signedReading returns the index of the reading that [Reconcile] has verified with this server CA, or -1.
+func signedReading(readings []reading, secret *corev1.Secret, serverCA certs.KeyPair) int {
+	return slices.IndexFunc(readings, func(r reading) bool {
+		signature := r.token().Signature(serverCA)
+		return signature != "" && hmac.Equal([]byte(signature), []byte(secret.Annotations[controlplanev1.TokenVerifiedAnnotation]))
+	})
+}
+
+// recordedReading returns the index of the reading that the cluster is known to use, or -1. The signature does not survive a CA
+// rotation or the replacement of the Secret, so the copies of the tokens count, too.
+func recordedReading(ctx context.Context, readings []reading, secret *corev1.Secret, serverCA certs.KeyPair, cluster client.ObjectKey, reader client.Reader) (int, error) {
+	if len(readings) == 1 {
+		return 0, nil
+	}
+	if signed := signedReading(readings, secret, serverCA); signed >= 0 {
+		return signed, nil
+	}
+	kept, err := ReadKept(ctx, cluster, reader)
+	return slices.IndexFunc(readings, func(r reading) bool {
+		copied, found := kept.ByHash[k3s.TokenHash(r.server.Password)]
+		return found && (copied.Agent == "" || r.agent.Password == "" || copied.Agent == r.agent.Password)
+	}), err
+}
+
+// caHashes returns the CA hashes of the tokens that are in the full form.
+func (r reading) caHashes() []string {
+	return slices.Compact(slices.DeleteFunc([]string{r.server.CAHash, r.agent.CAHash}, func(hash string) bool { return hash == "" }))
+}
+
+// checkCA returns a [*refusal.Error] if a token in the full form belongs to a different server CA. A hash that matched once stays
+// valid, so that a CA rotation does not block the cluster. Without a server CA, nothing is checked.
+func (r reading) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, cluster string) error {
+	current, matched := caHash(serverCA), strings.Split(secret.Annotations[controlplanev1.TokenMatchedCAHashesAnnotation], ",")
+	for i, hash := range []string{r.server.CAHash, r.agent.CAHash} {
+		if hash == "" || current == "" || hash == current || slices.Contains(matched, hash) {
+			continue
+		}
+		return refusal.New(controlplanev1.TokenInvalidReason,
+			"Secret %s, key %s: the CA hash in the token (K10<CA hash>::<user>:<password>) does not match the server CA in Secret %s. "+
+				"The token is from a different cluster or from before a CA rotation, or the cluster got new CAs because you did not supply yours. "+
+				"Copy the token from a server of this cluster, or supply the CAs that belong to it. To use the password with the present CAs, write only the password",
+			secret.Name, []string{serverKey, agentKey}[i], certs.ServerCA.SecretName(cluster))
+	}
+	return nil
+}
