@@ -1,0 +1,107 @@
+package manifest
+
+import (
+	"bytes"
+	"fmt"
+	"unicode/utf8"
+
+	"github.com/capk3s/capk3s/internal/input"
+)
+
+// MaxDocument limits the bytes of one YAML document or JSON file, also with its aliases expanded. The API server accepts no
+// object above 3 MiB.
+const MaxDocument = 4 << 20
+
+// Position is a line of a file.
+type Position struct {
+	File string
+	Line int
+}
+
+func (p Position) String() string { return fmt.Sprintf("%s:%d", p.File, p.Line) }
+
+func (p Position) errorf(format string, args ...any) error {
+	return fmt.Errorf("%s, line %d: %s", p.File, p.Line, fmt.Sprintf(format, args...))
+}
+
+// document is the text between two document markers.
+type document struct {
+	start Position
+	text  []byte
+}
+
+// at returns the position of a line of the document, counted from 1.
+func (d document) at(line int) Position {
+	return Position{File: d.start.File, Line: d.start.Line + line - 1}
+}
+
+// atOffset returns the position of a byte of the document.
+func (d document) atOffset(offset int) Position {
+	return d.at(1 + bytes.Count(d.text[:min(offset, len(d.text))], []byte("\n")))
+}
+
+// appendDocuments splits a file at the markers "---" and "...". It drops documents that have only comments and directives.
+func appendDocuments(documents []document, file string, text []byte) ([]document, error) {
+	if bytes.Contains(text, []byte("\n"+input.BOM)) { // Concatenated files keep their marks.
+		text = bytes.ReplaceAll(text, []byte("\n"+input.BOM), []byte("\n"))
+	}
+	start, from, empty := Position{File: file, Line: 1}, 0, true
+	end := func(to int) error {
+		if empty {
+			return nil
+		}
+		documents = append(documents, document{start: start, text: text[from:to]})
+		if len(documents) > input.MaxObjects {
+			return tooManyObjects(start)
+		}
+		return documents[len(documents)-1].check()
+	}
+	offset, number := 0, 0
+	for line := range bytes.Lines(text) {
+		number++
+		content := line
+		if isMarker(line) {
+			if err := end(offset); err != nil {
+				return nil, err
+			}
+			start.Line, from, empty, content = number, offset+len("---"), true, line[len("---"):]
+		}
+		if trimmed := bytes.TrimSpace(content); len(trimmed) > 0 && trimmed[0] != '#' && !isDirective(content) {
+			empty = false
+		}
+		offset += len(line)
+	}
+	err := end(offset)
+	return documents, err
+}
+
+func isMarker(line []byte) bool {
+	return (bytes.HasPrefix(line, []byte("---")) || bytes.HasPrefix(line, []byte("..."))) && (len(line) == 3 || line[3] <= ' ' || line[3] == '#')
+}
+
+func isDirective(line []byte) bool {
+	return bytes.HasPrefix(line, []byte("%YAML ")) || bytes.HasPrefix(line, []byte("%TAG "))
+}
+
+// check refuses a document that is not text, or that would need too much memory.
+func (d document) check() error {
+	for offset := 0; offset < len(d.text); {
+		r, size := utf8.DecodeRune(d.text[offset:])
+		if r == utf8.RuneError && size == 1 || r < ' ' && r != '\n' && r != '\t' {
+			return d.atOffset(offset).errorf("the file is not UTF-8 or UTF-16 text. Save it as UTF-8, or unpack it if it is compressed")
+		}
+		offset += size
+	}
+	if len(d.text) > MaxDocument || input.CountValues(d.text) > input.MaxValues {
+		return d.tooLarge("")
+	}
+	return nil
+}
+
+func (d document) tooLarge(how string) error {
+	return d.start.errorf("the document%s exceeds the limit of %d MiB or %d values. Split it, or leave it out", how, MaxDocument>>20, input.MaxValues)
+}
+
+func tooManyObjects(at Position) error {
+	return at.errorf("the input has more than the limit of %d objects. Pass only the manifests of this cluster", input.MaxObjects)
+}

@@ -1,0 +1,154 @@
+package manifest
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"io"
+	"regexp"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	kjson "k8s.io/apimachinery/pkg/util/json"
+
+	"github.com/capk3s/capk3s/internal/input"
+)
+
+// maxListDepth bounds lists in lists, each of which is decoded again.
+const maxListDepth = 4
+
+// identifier matches an API version, a kind or a namespace. These are printed, so they must not be arbitrary text.
+var identifier = regexp.MustCompile(`^[\w./${}-]*$`)
+
+// Object is an object of a manifest. It stays encoded until it is needed, because decoded objects are many times larger.
+type Object struct {
+	metav1.TypeMeta
+	Namespace, Name string
+
+	// Source is the line at which the object starts. For an item of a list, it is the start of the list.
+	Source Position
+
+	encoded []byte
+}
+
+// Decode returns a new copy of the object.
+func (o Object) Decode() (*unstructured.Unstructured, error) {
+	object := &unstructured.Unstructured{}
+	if err := kjson.Unmarshal(o.encoded, &object.Object); err != nil {
+		return nil, o.Source.errorf("the object has a number that is out of range")
+	}
+	object.SetGroupVersionKind(o.GroupVersionKind())
+	return object, nil
+}
+
+// parser collects the objects of documents.
+type parser struct {
+	objects []Object
+	size    int
+}
+
+func (p *parser) parse(d document) error {
+	if trimmed := bytes.TrimSpace(d.text); trimmed[0] == '{' || trimmed[0] == '[' {
+		return p.parseJSON(d)
+	}
+	return p.parseYAML(d)
+}
+
+func (p *parser) parseYAML(d document) error {
+	encoded, at, err := yamlToJSON(d)
+	if err != nil {
+		return err
+	}
+	return p.add(encoded, at, metav1.TypeMeta{}, 0)
+}
+
+// parseJSON reads a sequence of JSON values. Like kubectl, it falls back to YAML, whose flow style starts in the same way.
+func (p *parser) parseJSON(d document) error {
+	decoder := json.NewDecoder(bytes.NewReader(d.text))
+	at, counted := d.start, 0
+	for first := true; ; first = false {
+		var value json.RawMessage
+		err := decoder.Decode(&value)
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return p.recoverJSON(d, first, int(decoder.InputOffset()))
+		}
+		start := int(decoder.InputOffset()) - len(value)
+		at.Line, counted = at.Line+bytes.Count(d.text[counted:start], []byte("\n")), start
+		if err := p.add(value, at, metav1.TypeMeta{}, 0); err != nil {
+			return err
+		}
+	}
+}
+
+// recoverJSON handles the text from offset on, which is not valid JSON.
+func (p *parser) recoverJSON(d document, first bool, offset int) error {
+	rest := document{start: d.atOffset(offset), text: d.text[offset:]}
+	if first || bytes.HasPrefix(bytes.TrimSpace(rest.text), []byte("#")) {
+		if encoded, at, err := yamlToJSON(rest); err == nil {
+			return p.add(encoded, at, metav1.TypeMeta{}, 0)
+		}
+	}
+	// Only Unmarshal reports the offset in the text. Its message quotes the text.
+	at := rest.atOffset(len(bytes.TrimRight(rest.text, " \t\n")))
+	if syntax := (*json.SyntaxError)(nil); errors.As(json.Unmarshal(rest.text, &struct{}{}), &syntax) {
+		at = rest.atOffset(max(int(syntax.Offset)-1, 0))
+	}
+	return at.errorf("invalid JSON. Look for a missing comma, quote or bracket")
+}
+
+// header is the part of an object that identifies it.
+type header struct {
+	metav1.TypeMeta `json:",inline"`
+	Metadata        struct {
+		Namespace string `json:"namespace"`
+		Name      string `json:"name"`
+	} `json:"metadata"`
+	Items json.RawMessage `json:"items"`
+}
+
+// add adds an object, or the items of a list or an array. The items of a typed list may lack the type, and then get itemType.
+func (p *parser) add(encoded []byte, at Position, itemType metav1.TypeMeta, depth int) error {
+	switch {
+	case string(encoded) == "null":
+		return nil
+	case encoded[0] == '[':
+		return p.addItems(encoded, at, itemType, depth)
+	}
+	h := header{}
+	err := kjson.Unmarshal(encoded, &h)
+	h.APIVersion, h.Kind = cmp.Or(h.APIVersion, itemType.APIVersion), cmp.Or(h.Kind, itemType.Kind)
+	switch {
+	case err != nil || !identifier.MatchString(h.APIVersion+h.Kind+h.Metadata.Namespace) || strings.ContainsAny(h.Metadata.Name, "\n\r\x1b"):
+		return at.errorf("not a Kubernetes object: apiVersion, kind, metadata.name and metadata.namespace must be plain strings")
+	case h.APIVersion == "" || h.Kind == "":
+		return at.errorf("not a Kubernetes object: apiVersion or kind is missing")
+	case strings.HasSuffix(h.Kind, "List") && h.Items != nil:
+		return p.addItems(h.Items, at, metav1.TypeMeta{APIVersion: h.APIVersion, Kind: strings.TrimSuffix(h.Kind, "List")}, depth)
+	case len(p.objects) == input.MaxObjects:
+		return tooManyObjects(at)
+	}
+	// Quotes and escapes make JSON larger than YAML.
+	if p.size += len(encoded); p.size > 2*input.MaxManifests {
+		return at.errorf("as JSON with its aliases expanded, the input is larger than the limit of %d MiB", 2*input.MaxManifests>>20)
+	}
+	p.objects = append(p.objects, Object{TypeMeta: h.TypeMeta, Namespace: h.Metadata.Namespace, Name: h.Metadata.Name, Source: at, encoded: encoded})
+	return nil
+}
+
+func (p *parser) addItems(encoded []byte, at Position, itemType metav1.TypeMeta, depth int) error {
+	var items []json.RawMessage
+	if depth == maxListDepth || json.Unmarshal(encoded, &items) != nil {
+		return at.errorf("not a list of Kubernetes objects")
+	}
+	for _, item := range items {
+		if err := p.add(item, at, itemType, depth+1); err != nil {
+			return err
+		}
+	}
+	return nil
+}

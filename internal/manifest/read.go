@@ -1,0 +1,159 @@
+// Package manifest reads Kubernetes objects from files, directories and the standard input, as kubectl -f does. Its errors name
+// the file and the line, and never quote the content.
+package manifest
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/capk3s/capk3s/internal/input"
+)
+
+// MaxFiles limits the number of files and directories that one call of [Read] visits.
+const MaxFiles = 10_000
+
+var (
+	// extensions are those of the files that kubectl reads from a directory.
+	extensions = []string{".json", ".yaml", ".yml"}
+
+	errTooManyFiles = fmt.Errorf("the input has more than the limit of %d files: pass only the manifests of this cluster", MaxFiles)
+)
+
+// Set is the result of [Read].
+type Set struct {
+	// Objects are in the order of the input. A list is replaced by its items.
+	Objects []Object
+
+	// Unread are the subdirectories and the files with other extensions that were left out of a directory, except hidden ones.
+	Unread []Unread
+}
+
+// Unread is a directory entry that was not read.
+type Unread struct {
+	Path      string
+	Directory bool
+}
+
+// Read reads the objects at paths. A path is a file, a directory, [input.Stdin], a glob pattern, or several of these separated by
+// commas. All files are checked against the size limits before the first one is parsed.
+func Read(paths []string, recursive bool, stdin io.Reader) (*Set, error) {
+	r := &reader{recursive: recursive, stdin: stdin, seen: map[string]bool{}}
+	for _, path := range paths {
+		for _, name := range expand(path) {
+			if err := r.readPath(name); err != nil {
+				return nil, err
+			}
+		}
+	}
+	p := &parser{}
+	for _, d := range r.documents {
+		if err := p.parse(d); err != nil {
+			return nil, err
+		}
+	}
+	return &Set{Objects: p.objects, Unread: r.unread}, nil
+}
+
+// expand splits a path at commas and expands patterns, unless a file has exactly that name.
+func expand(path string) []string {
+	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
+		return []string{path}
+	}
+	var names []string
+	for part := range strings.SplitSeq(path, ",") {
+		matches, _ := filepath.Glob(part) // A malformed pattern is reported as a missing file.
+		if len(matches) == 0 {
+			matches = []string{part}
+		}
+		names = append(names, matches...)
+	}
+	return names
+}
+
+type reader struct {
+	recursive bool
+	stdin     io.Reader
+
+	seen      map[string]bool
+	visited   int
+	size      int64
+	documents []document
+	unread    []Unread
+}
+
+func (r *reader) readPath(path string) error {
+	if r.visited++; r.visited > MaxFiles {
+		return errTooManyFiles
+	}
+	if strings.HasPrefix(path, "https://") || strings.HasPrefix(path, "http://") {
+		return errors.New("reading a URL is not supported: download the file, or pipe it to -f -")
+	}
+	if info, err := os.Stat(path); path != input.Stdin && err == nil && info.IsDir() {
+		return r.readDirectory(path)
+	}
+	return r.readFile(path)
+}
+
+func (r *reader) readDirectory(path string) error {
+	entries, err := r.list(path)
+	if err != nil {
+		return err
+	}
+	for _, entry := range entries {
+		name := filepath.Join(path, entry.Name())
+		switch {
+		case entry.IsDir() && r.recursive && entry.Name() != ".git":
+			err = r.readDirectory(name)
+		case !entry.IsDir() && slices.Contains(extensions, filepath.Ext(name)):
+			err = r.readFile(name)
+		case !strings.HasPrefix(entry.Name(), "."):
+			r.unread = append(r.unread, Unread{Path: name, Directory: entry.IsDir()})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// list returns the sorted entries of a directory. Unlike [os.ReadDir], it stops at the limit.
+func (r *reader) list(path string) ([]fs.DirEntry, error) {
+	directory, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer directory.Close()
+	entries, err := directory.ReadDir(MaxFiles + 1)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, err
+	}
+	if r.visited += len(entries); r.visited > MaxFiles {
+		return nil, errTooManyFiles
+	}
+	slices.SortFunc(entries, func(a, b fs.DirEntry) int { return strings.Compare(a.Name(), b.Name()) })
+	return entries, nil
+}
+
+func (r *reader) readFile(name string) error {
+	if r.seen[filepath.Clean(name)] {
+		return nil
+	}
+	r.seen[filepath.Clean(name)] = true
+	content, err := input.Read(name, r.stdin, input.MaxManifests-r.size)
+	if tooLarge := (*input.TooLargeError)(nil); errors.As(err, &tooLarge) {
+		return fmt.Errorf("with %s, the input is larger than the limit of %d MiB: pass only the manifests of this cluster",
+			tooLarge.Name, input.MaxManifests>>20)
+	}
+	if err != nil {
+		return err
+	}
+	r.size += int64(len(content))
+	r.documents, err = appendDocuments(r.documents, input.DisplayName(name), input.Text(content))
+	return err
+}

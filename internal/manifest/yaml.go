@@ -1,0 +1,160 @@
+package manifest
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"regexp"
+	"runtime"
+	"strconv"
+
+	yamlv2 "go.yaml.in/yaml/v2"
+	yamlv3 "go.yaml.in/yaml/v3"
+	"sigs.k8s.io/yaml"
+
+	"github.com/capk3s/capk3s/internal/input"
+)
+
+// maxNodes allows a key and a value for each value that [input.CountValues] counts.
+const maxNodes = 2*input.MaxValues + 1
+
+var (
+	// syntaxError matches the errors of YAML's scanner and parser. Their messages are constants; other errors quote the input.
+	syntaxError = regexp.MustCompile(`^yaml: line (\d+): ([^\n]*)$`)
+
+	// parserProblem matches the errors for which the library counts lines from 0.
+	parserProblem = regexp.MustCompile(`^(did not find expected (key|node content|'-' indicator|',' or|<)|found undefined tag handle)`)
+
+	unknownAnchor = regexp.MustCompile(`^yaml: unknown anchor '(.*)' referenced$`)
+)
+
+// yamlToJSON converts a document as kubectl does, and returns where its content starts.
+func yamlToJSON(d document) ([]byte, Position, error) {
+	at, large, err := inspect(d)
+	if err != nil {
+		return nil, at, err
+	}
+	if large {
+		// Each step leaves a tree of up to 60 MB behind, and the collector would let the heap grow to twice their sum.
+		runtime.GC()
+		defer runtime.GC()
+	}
+	encoded, err := yaml.YAMLToJSON(d.text)
+	if err != nil {
+		return nil, at, at.errorf("the YAML document cannot be converted to JSON. Look for an unquoted {{ }}, a key that is not a string, a wrong tag, or too many aliases")
+	}
+	return encoded, at, nil
+}
+
+// inspect checks the syntax tree of a document for what the conversion does not report: it expands aliases without a size limit, drops
+// text after the first value, and merges two objects that have no marker between them.
+func inspect(d document) (start Position, large bool, err error) {
+	decoder, root := yamlv3.NewDecoder(bytes.NewReader(d.text)), &yamlv3.Node{}
+	if err := decoder.Decode(root); errors.Is(err, io.EOF) {
+		return d.start, false, nil
+	} else if err != nil {
+		return d.start, false, d.syntaxError()
+	}
+	if err := decoder.Decode(&yamlv3.Node{}); !errors.Is(err, io.EOF) {
+		return d.start, false, d.syntaxError()
+	}
+	top := root.Content[0]
+	if line := repeatedKey(top); line > 0 {
+		return d.start, false, d.at(line).errorf(`a top-level key is repeated. Separate objects with a line "---"`)
+	}
+	left := budget{bytes: MaxDocument, nodes: maxNodes}
+	if !left.spend(top) {
+		return d.start, false, d.tooLarge(", as JSON with its aliases expanded,")
+	}
+	return d.at(top.Line), left.bytes < MaxDocument*3/4 || left.nodes < maxNodes*3/4, nil
+}
+
+// syntaxError describes why the document cannot be parsed. It uses version 2 of the library, which reports the line of the problem;
+// version 3 reports the start of the enclosing block.
+func (d document) syntaxError() error {
+	// The library reports no line number for the first line, so add one. An empty struct expands no alias.
+	decoder := yamlv2.NewDecoder(io.MultiReader(bytes.NewReader([]byte("\n")), bytes.NewReader(d.text)))
+	err := decoder.Decode(&struct{}{})
+	if mismatch := (*yamlv2.TypeError)(nil); err == nil || errors.As(err, &mismatch) {
+		err = decoder.Decode(&struct{}{})
+	}
+	if err == nil {
+		return d.start.errorf("invalid YAML")
+	}
+	if match := unknownAnchor.FindStringSubmatch(err.Error()); match != nil {
+		return d.atOffset(max(bytes.Index(d.text, []byte("*"+match[1])), 0)).errorf("invalid YAML: unknown alias. Quote a value that starts with *")
+	}
+	match := syntaxError.FindStringSubmatch(err.Error())
+	if match == nil {
+		return d.start.errorf("invalid YAML")
+	}
+	line, _ := strconv.Atoi(match[1]) // The pattern admits only digits.
+	if !parserProblem.MatchString(match[2]) {
+		line--
+	}
+	return d.at(line).errorf("invalid YAML: %s%s", match[2], d.hint(line))
+}
+
+// hint names the invisible or pasted characters that commonly break a line or its predecessor.
+func (d document) hint(line int) string {
+	number := 0
+	for text := range bytes.Lines(d.text) {
+		switch number++; {
+		case number < line-1 || number > line:
+		case bytes.HasPrefix(bytes.TrimLeft(text, " "), []byte("\t")):
+			return ". Indent with spaces, not tabs"
+		case bytes.HasPrefix(text, []byte("```")):
+			return ". Remove the Markdown code fence"
+		case bytes.ContainsRune(text, '\u00a0'):
+			return ". Replace the non-breaking space by a normal one"
+		}
+	}
+	return ""
+}
+
+// repeatedKey returns the line of the first key that a mapping has twice, or 0.
+func repeatedKey(node *yamlv3.Node) int {
+	seen := map[string]bool{}
+	for i := 0; node.Kind == yamlv3.MappingNode && i < len(node.Content); i += 2 {
+		key := node.Content[i]
+		if seen[key.Value] && key.Value != "<<" {
+			return key.Line
+		}
+		seen[key.Value] = true
+	}
+	return 0
+}
+
+// budget is what a document may still expand to.
+type budget struct {
+	bytes, nodes int
+}
+
+// spend charges a node with its aliases expanded, and reports whether it fits. It walks breadth first and without recursion, so that
+// an alias that contains itself only exhausts the budget.
+func (b *budget) spend(top *yamlv3.Node) bool {
+	b.nodes--
+	for queue := []*yamlv3.Node{top}; len(queue) > 0; queue = queue[1:] {
+		node := queue[0]
+		if node.Alias != nil {
+			node = node.Alias
+		}
+		b.bytes, b.nodes = b.bytes-jsonSize(node), b.nodes-len(node.Content)
+		if b.bytes < 0 || b.nodes < 0 {
+			return false
+		}
+		queue = append(queue, node.Content...)
+	}
+	return true
+}
+
+// jsonSize estimates the size of a scalar in JSON, which writes some characters as escapes of six bytes.
+func jsonSize(node *yamlv3.Node) int {
+	size := len(node.Value)
+	for _, r := range node.Value {
+		if r == '<' || r == '>' || r == '&' || r < ' ' && r != '\n' && r != '\t' || node.Tag == "!!binary" {
+			size += 5
+		}
+	}
+	return size
+}

@@ -1,0 +1,170 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/core/reconcilers/machinedeployment/mdutil"
+	"sigs.k8s.io/cluster-api/util/collections"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/rendered"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/manifest"
+	"github.com/capk3s/capk3s/pkg/conversion"
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// compareControlPlane uses the operator's own code to find the servers that do not match the changed control plane.
+func (c *comparison) compareControlPlane(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
+	before, after, err := c.dryRun(ctx, wanted)
+	if err != nil {
+		return err
+	}
+	o := newObjectDiff(source, before, after)
+	o.Deleted = removedReplicas(wanted, before, after)
+	changed := *c.subject
+	if changed.controlPlane, err = asControlPlane(after); err != nil {
+		return manifest.Redact(err, after)
+	}
+	spec := &changed.controlPlane.Spec
+	if o.Ignored, err = rendered.Check(&spec.KThreesConfigSpec, spec.Version); err != nil {
+		return fmt.Errorf("no server can be made of the changed spec: %w", err)
+	}
+	machines, err := c.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	if err != nil {
+		return err
+	}
+	if err := c.checkSharedSettings(ctx, &spec.KThreesConfigSpec, machines); err != nil {
+		return err
+	}
+	var ofAll []string
+	if due := spec.Rollout.RotateCAsAfter; due.After(c.controlPlane.Spec.Rollout.RotateCAsAfter.Time) && !due.After(c.now) {
+		ofAll = append(ofAll, "spec.rollout.rotateCAsAfter asks for new certificate authorities")
+	}
+	if requested := initialization.RequestedRestore(changed.controlPlane); requested != nil && ptr.Deref(requested.DiscardCurrentData, false) {
+		ofAll = append(ofAll, "spec.restore discards what was written since snapshot "+requested.Snapshot)
+	}
+	for i := range machines {
+		reasons, err := changed.outdatedReasons(ctx, &machines[i], c.now)
+		if err != nil {
+			return err
+		}
+		o.replace(&machines[i], append(reasons, ofAll...))
+	}
+	return c.addWithTemplates(ctx, o, spec.MachineTemplate.Spec.InfrastructureRef)
+}
+
+func asControlPlane(object *unstructured.Unstructured) (*controlplanev1.KThreesControlPlane, error) {
+	converted, err := conversion.Convert(object, controlplanev1.GroupVersion.Version)
+	if err != nil {
+		return nil, err
+	}
+	controlPlane := &controlplanev1.KThreesControlPlane{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(converted.Object, controlPlane); err != nil {
+		return nil, fmt.Errorf("decoding the changed %s: %w", object.GetKind(), err)
+	}
+	return controlPlane, nil
+}
+
+// checkSharedSettings returns an error if the change affects a setting that all servers must share. A change back to the value of the
+// running servers is allowed.
+func (c *comparison) checkSharedSettings(ctx context.Context, spec *bootstrapv1.KThreesConfigSpec, servers []clusterv1.Machine) error {
+	field := k3s.Conflict(&c.controlPlane.Spec.KThreesConfigSpec, spec)
+	if field == "" {
+		return nil
+	}
+	matching, conflicting := 0, 0
+	for i := range servers {
+		config := &bootstrapv1.KThreesConfig{}
+		switch err := c.getConverted(ctx, servers[i].Spec.Bootstrap.ConfigRef, config); {
+		case apierrors.IsNotFound(err), !servers[i].DeletionTimestamp.IsZero():
+		case err != nil:
+			return err
+		case k3s.Conflict(&config.Spec, spec) == "":
+			matching++
+		default:
+			conflicting++
+		}
+	}
+	if matching > 0 && conflicting == 0 {
+		return nil
+	}
+	return fmt.Errorf("the operator will refuse the change of %s %s: all servers must have the same %s, so no new server could join. "+
+		"Keep the present value, or create a new cluster", controlPlaneKind.Kind, c.controlPlane.Name, field)
+}
+
+// compareDeployment uses Cluster API's own code to find out whether a MachineDeployment replaces its machines.
+func (c *comparison) compareDeployment(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
+	wanted, err := toCurrentVersion(ctx, wanted)
+	if err != nil {
+		return err
+	}
+	before, after, err := c.dryRun(ctx, wanted)
+	if apierrors.IsNotFound(err) {
+		return c.skipNewDeployment(ctx, source, wanted)
+	} else if err != nil {
+		return err
+	}
+	o := newObjectDiff(source, before, after)
+	o.Deleted = removedReplicas(wanted, before, after)
+	var old, changed clusterv1.MachineDeployment
+	converter := runtime.DefaultUnstructuredConverter
+	if err := errors.Join(converter.FromUnstructured(before.Object, &old), converter.FromUnstructured(after.Object, &changed)); err != nil {
+		return fmt.Errorf("decoding MachineDeployment %s: %w", o.Name, manifest.Redact(err, after))
+	}
+	_, result := mdutil.MachineTemplateUpToDate(&old.Spec.Template, &changed.Spec.Template)
+	rolloutAfter := collections.ShouldRolloutAfter(&metav1.Time{Time: c.now}, changed.Spec.Rollout.After)
+	machines, err := c.machines(ctx, client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: o.Name})
+	if err != nil {
+		return err
+	}
+	for i := range machines {
+		reasons := result.ConditionMessages
+		if rolloutAfter(&machines[i]) {
+			reasons = append(slices.Clone(reasons), "spec.rollout.after has passed since it was created")
+		}
+		o.replace(&machines[i], reasons)
+	}
+	return c.addWithTemplates(ctx, o, changed.Spec.Template.Spec.InfrastructureRef, changed.Spec.Template.Spec.Bootstrap.ConfigRef)
+}
+
+// skipNewDeployment skips a MachineDeployment that does not exist yet, and names the templates that it would miss.
+func (c *comparison) skipNewDeployment(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
+	deployment := &clusterv1.MachineDeployment{}
+	if err := decodeStrictly(wanted, deployment); err != nil {
+		return err
+	}
+	warnings, err := c.useTemplates(ctx, deployment.Spec.Template.Spec.InfrastructureRef, deployment.Spec.Template.Spec.Bootstrap.ConfigRef)
+	if err != nil {
+		return err
+	}
+	c.skipNew(source, warnings...)
+	return nil
+}
+
+func (c *comparison) addWithTemplates(ctx context.Context, o objectDiff, templates ...clusterv1.ContractVersionedObjectReference) (err error) {
+	o.Warnings, err = c.useTemplates(ctx, templates...)
+	c.result.Objects = append(c.result.Objects, o)
+	return err
+}
+
+// removedReplicas returns by how many spec.replicas falls. Without a number in the manifest, the present one stays.
+func removedReplicas(wanted, before, after *unstructured.Unstructured) int64 {
+	if _, given, _ := unstructured.NestedFieldNoCopy(wanted.Object, "spec", "replicas"); !given {
+		return 0
+	}
+	replicas, _, _ := unstructured.NestedInt64(before.Object, "spec", "replicas")
+	fewer, _, _ := unstructured.NestedInt64(after.Object, "spec", "replicas")
+	return max(0, replicas-fewer)
+}

@@ -1,0 +1,226 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/util/retry"
+	clusterv1beta1 "sigs.k8s.io/cluster-api/api/core/v1beta1" //nolint:staticcheck // users' manifests still have this version
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	coreconversion "sigs.k8s.io/cluster-api/core/webhooks/conversion"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/internal/manifest"
+)
+
+func newObjectDiff(source manifest.Object, before, after *unstructured.Unstructured) objectDiff {
+	return objectDiff{
+		Kind: source.Kind, Name: source.Name, Source: source.Source.String(), Replaced: []replacedMachine{},
+		Changed: changedFields("spec", before.Object["spec"], after.Object["spec"]),
+	}
+}
+
+// dryRun returns an object as it is, and as the API server would store it with the wanted spec.
+func (c *comparison) dryRun(ctx context.Context, wanted *unstructured.Unstructured) (before, after *unstructured.Unstructured, err error) {
+	return c.dryRunWith(ctx, wanted, func(_, spec any) any { return spec })
+}
+
+// dryRunMerged is dryRun for objects whose controllers fill in fields of the spec. Fields that the manifest lacks keep their values.
+func (c *comparison) dryRunMerged(ctx context.Context, wanted *unstructured.Unstructured) (before, after *unstructured.Unstructured, err error) {
+	return c.dryRunWith(ctx, wanted, overlay)
+}
+
+func (c *comparison) dryRunWith(ctx context.Context, wanted *unstructured.Unstructured, combine func(live, wanted any) any) (before, after *unstructured.Unstructured, err error) {
+	// A controller may update the status between the two requests.
+	err = retry.RetryOnConflict(retry.DefaultRetry, func() error {
+		before = &unstructured.Unstructured{}
+		before.SetGroupVersionKind(wanted.GroupVersionKind())
+		if err := c.client.Get(ctx, client.ObjectKey{Namespace: c.cluster.Namespace, Name: wanted.GetName()}, before); err != nil {
+			return fmt.Errorf("reading %s %s: %w", wanted.GetKind(), wanted.GetName(), err)
+		}
+		after = before.DeepCopy()
+		for key, value := range wanted.Object {
+			// A wrongly indented field must reach the API server, which refuses it.
+			if key != "metadata" && key != "status" && key != "spec" {
+				after.Object[key] = value
+			}
+		}
+		after.Object["spec"] = combine(after.Object["spec"], wanted.Object["spec"])
+		if err := c.client.Update(ctx, after, client.DryRunAll, client.FieldValidation(metav1.FieldValidationStrict)); err != nil {
+			return fmt.Errorf("the API server refuses the change of %s %s: %w", wanted.GetKind(), wanted.GetName(), manifest.Redact(err, wanted))
+		}
+		return nil
+	})
+	return before, after, err
+}
+
+// lacksPermission reports whether authorization denied a request. A webhook that refuses a change uses the same status.
+func lacksPermission(err error) bool {
+	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "is forbidden: User ")
+}
+
+// overlay returns the live JSON value with the fields that the wanted one sets.
+func overlay(live, wanted any) any {
+	fields, isObject := live.(map[string]any)
+	changes, stillObject := wanted.(map[string]any)
+	switch {
+	case wanted == nil:
+		return live
+	case !isObject || !stillObject:
+		return wanted
+	}
+	merged := maps.Clone(fields)
+	for key, value := range changes {
+		merged[key] = overlay(fields[key], value)
+	}
+	return merged
+}
+
+// compareCluster reports a different control plane as the replacement of all servers.
+func (c *comparison) compareCluster(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
+	wanted, err := toCurrentVersion(ctx, wanted)
+	if err != nil {
+		return err
+	}
+	if topology, _, _ := unstructured.NestedFieldNoCopy(wanted.Object, "spec", "topology"); topology != nil {
+		c.skipUndetermined(source, "it adds a topology, whose ClusterClass would determine the machines")
+		return nil
+	}
+	before, after, err := c.dryRunMerged(ctx, wanted)
+	if lacksPermission(err) {
+		// Users who may change only the control plane can still compare the references.
+		after, err = before.DeepCopy(), nil
+		after.Object["spec"] = overlay(before.Object["spec"], wanted.Object["spec"])
+	}
+	if err != nil {
+		return err
+	}
+	changed, err := asCluster(after)
+	if err != nil {
+		return manifest.Redact(err, wanted)
+	}
+	o := newObjectDiff(source, before, after)
+	if changed.Spec.ControlPlaneRef != c.cluster.Spec.ControlPlaneRef {
+		servers, err := c.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+		if err != nil {
+			return err
+		}
+		for i := range servers {
+			o.replace(&servers[i], []string{"spec.controlPlaneRef names a different control plane"})
+		}
+		const effect = "spec.controlPlaneRef changes. Deleting the previous control plane deletes its servers, the token and the certificate authorities: keep the name "
+		if len(o.Replaced) == 0 {
+			c.skipUndetermined(source, effect+c.controlPlane.Name)
+		} else {
+			o.Warnings = append(o.Warnings, effect+c.controlPlane.Name)
+		}
+	}
+	if live := c.cluster.Spec.InfrastructureRef; live.IsDefined() && changed.Spec.InfrastructureRef != live {
+		c.skipUndetermined(source, "spec.infrastructureRef changes. Deleting the previous object may delete the network and the load balancer of all machines")
+	}
+	c.result.Objects = append(c.result.Objects, o)
+	return nil
+}
+
+// compareTemplate compares a template that the cluster uses. Machines are compared with the name of their template, not its content.
+func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
+	before, after, err := c.dryRun(ctx, wanted)
+	switch {
+	case apierrors.IsNotFound(err):
+		c.skipNew(source)
+		return nil
+	case lacksPermission(err):
+		c.skip(source, "you may not read or update it. A template that changes in place replaces no machine")
+		return nil
+	case err != nil:
+		return err
+	}
+	o := newObjectDiff(source, before, after)
+	if len(o.Changed) > 0 {
+		o.Warnings = []string{"the template changes in place, so only new machines get the change. To replace the machines, give the template a new name"}
+	}
+	c.result.Objects = append(c.result.Objects, o)
+	return nil
+}
+
+// compareUnpredictable compares an object for which only its provider or controller knows the effect of a change.
+func (c *comparison) compareUnpredictable(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
+	before, after, err := c.dryRunMerged(ctx, wanted)
+	if apierrors.IsNotFound(err) {
+		c.skipNew(source)
+		return nil
+	} else if err != nil {
+		return err
+	}
+	o := newObjectDiff(source, before, after)
+	if len(o.Changed) > 0 {
+		c.skipUndetermined(source, "the effect on machines is not known for this kind, and these fields change: "+strings.Join(o.Changed, ", "))
+	}
+	c.result.Objects = append(c.result.Objects, o)
+	return nil
+}
+
+// useTemplates records templates as used, and returns a warning for each one that is neither in the input nor in the namespace.
+func (c *comparison) useTemplates(ctx context.Context, refs ...clusterv1.ContractVersionedObjectReference) (warnings []string, err error) {
+	for _, ref := range slices.DeleteFunc(refs, func(ref clusterv1.ContractVersionedObjectReference) bool { return !ref.IsDefined() }) {
+		if c.templates.Insert(refTo(ref)); c.given.Has(refTo(ref)) {
+			continue
+		}
+		switch _, err := c.getReferenced(ctx, ref); {
+		case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
+			warnings = append(warnings, fmt.Sprintf("%s %s does not exist and is not in the input. No machine can be created until it exists", ref.Kind, ref.Name))
+		case apierrors.IsForbidden(err):
+			warnings = append(warnings, fmt.Sprintf("you may not read %s %s, so it is not known whether it exists", ref.Kind, ref.Name))
+		case err != nil:
+			return nil, err
+		}
+	}
+	return warnings, nil
+}
+
+// toCurrentVersion converts a Cluster or a MachineDeployment from v1beta1, as Cluster API's webhook does.
+func toCurrentVersion(ctx context.Context, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	switch {
+	case object.GetAPIVersion() == clusterv1.GroupVersion.String():
+		return object, nil
+	case object.GetAPIVersion() != clusterv1beta1.GroupVersion.String():
+		return nil, fmt.Errorf("%s %s is written in %s: write it in %s", object.GetKind(), object.GetName(), object.GetAPIVersion(), clusterv1.GroupVersion)
+	case isCluster(object):
+		return convertCore(ctx, object, coreconversion.ConvertClusterV1Beta1ToHub)
+	}
+	return convertCore(ctx, object, coreconversion.ConvertMachineDeploymentV1Beta1ToHub)
+}
+
+func convertCore[Old, New any](ctx context.Context, object *unstructured.Unstructured, convert func(context.Context, *Old, *New) error) (*unstructured.Unstructured, error) {
+	old, current := new(Old), new(New)
+	if err := decodeStrictly(object, old); err != nil {
+		return nil, err
+	}
+	if err := convert(ctx, old, current); err != nil {
+		return nil, fmt.Errorf("converting %s %s: %w", object.GetKind(), object.GetName(), manifest.Redact(err, object))
+	}
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(current)
+	if err != nil {
+		return nil, fmt.Errorf("encoding %s %s: %w", object.GetKind(), object.GetName(), err)
+	}
+	converted := &unstructured.Unstructured{Object: fields}
+	converted.SetAPIVersion(clusterv1.GroupVersion.String())
+	converted.SetKind(object.GetKind())
+	return converted, nil
+}
+
+// decodeStrictly decodes a manifest into its Go type, and refuses unknown fields.
+func decodeStrictly[T any](object *unstructured.Unstructured, into *T) error {
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(object.Object, into, true); err != nil {
+		return fmt.Errorf("decoding %s %s: %w", object.GetKind(), object.GetName(), manifest.Redact(err, object))
+	}
+	return nil
+}

@@ -1,0 +1,147 @@
+package plugin
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/util/sets"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+)
+
+// specDiff is the effect of manifests on a cluster.
+type specDiff struct {
+	Namespace string `json:"namespace"`
+	Cluster   string `json:"cluster"`
+
+	// Objects were compared. The control plane and the MachineDeployments come first.
+	Objects []objectDiff `json:"objects"`
+
+	// Skipped were not compared, or not completely.
+	Skipped []skippedObject `json:"skipped"`
+}
+
+type objectDiff struct {
+	Kind string `json:"kind"`
+	Name string `json:"name"`
+
+	// Source is the file and line of the manifest.
+	Source string `json:"source"`
+
+	// Changed are the paths of the fields. Their values may be secret.
+	Changed []string `json:"changedFields"`
+
+	// Ignored are settings whose names K3s doesn't know.
+	Ignored  []string          `json:"ignoredSettings,omitempty"`
+	Warnings []string          `json:"warnings,omitempty"`
+	Replaced []replacedMachine `json:"machinesToReplace"`
+
+	// Deleted is by how many spec.replicas falls.
+	Deleted int64 `json:"machinesToDelete,omitempty"`
+}
+
+type replacedMachine struct {
+	Machine string   `json:"machine"`
+	Reasons []string `json:"reasons"`
+}
+
+// skippedObject is an object of the input, a live object that the input lacks (no Source), or an unread path (only Source).
+type skippedObject struct {
+	Kind      string `json:"kind,omitempty"`
+	Namespace string `json:"namespace,omitempty"`
+	Name      string `json:"name,omitempty"`
+	Source    string `json:"source,omitempty"`
+	Reason    string `json:"reason"`
+
+	// Undetermined reports that the object may replace or delete machines of the cluster. The command then fails.
+	Undetermined bool `json:"undetermined,omitempty"`
+}
+
+func (o skippedObject) String() string {
+	name := strings.TrimSpace(o.Kind + " " + strings.TrimPrefix(o.Namespace+"/"+o.Name, "/"))
+	if name != "" && o.Source != "" {
+		return fmt.Sprintf("%s (%s): %s", name, o.Source, o.Reason)
+	}
+	return name + o.Source + ": " + o.Reason
+}
+
+// summarize describes the first few objects in one line.
+func summarize(skipped []skippedObject) string {
+	const shown = 5
+	var parts []string
+	for _, o := range skipped[:min(shown, len(skipped))] {
+		parts = append(parts, o.String())
+	}
+	if len(skipped) > shown {
+		parts = append(parts, fmt.Sprintf("and %d more", len(skipped)-shown))
+	}
+	return strings.Join(parts, "; ")
+}
+
+func (d *specDiff) text(to io.Writer) error {
+	w := bufio.NewWriter(to)
+	for _, o := range d.Objects {
+		changed := "no field"
+		if len(o.Changed) > 0 {
+			changed = strings.Join(o.Changed, ", ")
+		}
+		fmt.Fprintf(w, "%s %s/%s: %s changes.\n", o.Kind, d.Namespace, o.Name, changed)
+		for _, ignored := range o.Ignored {
+			fmt.Fprintf(w, "Ignored: %s.\n", ignored)
+		}
+		for _, machine := range o.Replaced {
+			fmt.Fprintf(w, "Machine %s is replaced: %s.\n", machine.Machine, strings.Join(machine.Reasons, ", "))
+		}
+		if o.Deleted > 0 {
+			fmt.Fprintf(w, "Machines to delete: %d.\n", o.Deleted)
+		}
+		for _, warning := range o.Warnings {
+			fmt.Fprintf(w, "Warning: %s.\n", warning)
+		}
+	}
+	for _, o := range d.Skipped {
+		fmt.Fprintf(w, "Not compared: %s.\n", o)
+	}
+	switch {
+	case d.removes() || len(d.undetermined()) > 0:
+	case len(d.Skipped) > 0:
+		fmt.Fprintf(w, "The compared objects replace no machine. Not compared: %d, listed above.\n", len(d.Skipped))
+	default:
+		fmt.Fprintln(w, "No machine is replaced.")
+	}
+	return w.Flush()
+}
+
+func (d *specDiff) removes() bool {
+	return slices.ContainsFunc(d.Objects, func(o objectDiff) bool { return len(o.Replaced) > 0 || o.Deleted > 0 })
+}
+
+func (d *specDiff) undetermined() []skippedObject {
+	return slices.DeleteFunc(slices.Clone(d.Skipped), func(o skippedObject) bool { return !o.Undetermined })
+}
+
+func (o *objectDiff) replace(machine *clusterv1.Machine, reasons []string) {
+	if len(reasons) > 0 && machine.DeletionTimestamp.IsZero() {
+		o.Replaced = append(o.Replaced, replacedMachine{Machine: machine.Name, Reasons: reasons})
+	}
+}
+
+// changedFields lists the paths at which two values differ, down to what isn't an object. The result is never nil.
+func changedFields(path string, before, after any) []string {
+	paths := []string{}
+	if equality.Semantic.DeepEqual(before, after) {
+		return paths
+	}
+	old, isObject := before.(map[string]any)
+	changed, stillObject := after.(map[string]any)
+	if !isObject || !stillObject {
+		return []string{path}
+	}
+	for _, key := range sets.List(sets.KeySet(old).Union(sets.KeySet(changed))) {
+		paths = append(paths, changedFields(path+"."+key, old[key], changed[key])...)
+	}
+	return paths
+}
