@@ -14,6 +14,8 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/capk3s/capk3s/internal/backupfile"
+	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -46,14 +48,17 @@ func (c *command) backup() *cobra.Command {
 	key := &backupKey{}
 	var cmd *cobra.Command
 	cmd = c.about("backup", "Back up a cluster's Secrets and objects, or restore them",
-		`Write into one encrypted file what another management cluster needs to go on with the cluster: its token and certificate
-authorities, its objects, and the Secrets that they name. The cluster isn't paused or changed. Its data aren't in the file: they are in
-the snapshots of etcd. The command fails if the token or a certificate authority is known to be wrong.
+		`Write one encrypted file with what another management cluster needs to manage the cluster: its
+token and certificate authorities, its objects, and the Secrets that they name. The cluster is not
+paused or changed. Its data is in the etcd snapshots, not in this file. The command fails if the
+token or a certificate authority is known to be wrong.
 
-With --restore FILE and no NAME the file is brought back, into the namespace that it comes from. What exists isn't changed. No other
-management cluster may still look after the cluster: whoever deletes the Cluster in one of them deletes the real machines.
+With --restore FILE and no NAME, create the objects of a backup in their original namespace.
+Existing objects are not changed. No other management cluster may still manage the cluster:
+deleting the Cluster in either of them deletes the real machines.
 
-The format is that of age, https://age-encryption.org. "age --decrypt FILE" prints a list that kubectl can create.`,
+The format is age (https://age-encryption.org), binary or armored. "age --decrypt FILE" prints a
+list that kubectl can create. A backup may have 256 MiB, a key or passphrase file 1 MiB.`,
 		func(ctx context.Context, s *subject) error {
 			result, err := s.backUp(ctx, cmp.Or(file, s.cluster.Name+".age"), key)
 			if err != nil {
@@ -64,12 +69,29 @@ The format is that of age, https://age-encryption.org. "age --decrypt FILE" prin
 			}
 			return c.print(result)
 		})
-	cmd.Flags().StringVar(&file, "file", "", "The file to write, which must not exist. Empty: CLUSTER.age.")
-	cmd.Flags().StringVar(&from, "restore", "", "Restore this file.")
-	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "With --restore: don't ask before the objects are created.")
+	cmd.Example = `  # Write my-cluster.age, and prompt for a passphrase
+  clusterctl k3s backup my-cluster
+
+  # Back up without a prompt, to a public key from age-keygen
+  clusterctl k3s backup my-cluster --recipients-file key.pub --file nightly.age
+
+  # Restore that backup
+  clusterctl k3s backup --restore nightly.age --identity key.txt`
+	cmd.Flags().StringVar(&file, "file", "", "The new file to write. Default: CLUSTER.age.")
+	cmd.Flags().StringVar(&from, "restore", "", "Restore this file, or - for standard input.")
+	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "With --restore: do not ask for confirmation.")
 	key.addFlags(cmd.Flags())
+	cmd.PreRunE = func(*cobra.Command, []string) error { return key.load(cmd.InOrStdin(), from != "") }
 	return or(cmd, func() bool { return from != "" }, func(ctx context.Context) error {
-		return c.report(c.restoreBackup(ctx, from, key, func(warning string) error {
+		source, err := backupfile.Open(from, cmd.InOrStdin())
+		if err != nil {
+			return fmt.Errorf("reading the backup: %w", err)
+		}
+		defer source.Close()
+		if err := key.unlock(ctx, source, cmd.ErrOrStderr()); err != nil {
+			return err
+		}
+		return c.report(c.restoreBackup(ctx, input.DisplayName(from), source, func(warning string) error {
 			fmt.Fprint(cmd.ErrOrStderr(), warning)
 			if yes {
 				return nil
@@ -118,7 +140,10 @@ func (s *subject) backUp(ctx context.Context, file string, key *backupKey) (*bac
 		return nil, err
 	}
 	result := newBackup(file, objects)
-	result.Warnings = warnings
+	result.Warnings = append(warnings, key.unusedForBackup()...)
+	if len(encrypted) > input.MaxBackup || len(objects) > input.MaxObjects {
+		result.Warnings = append(result.Warnings, "The backup exceeds the size limit of --restore. Restore it with: age --decrypt FILE | kubectl create --filename=-")
+	}
 	return result, nil
 }
 

@@ -7,30 +7,115 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
-	"strings"
 
 	"filippo.io/age"
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
+
+	"github.com/capk3s/capk3s/internal/backupfile"
+	"github.com/capk3s/capk3s/internal/input"
 )
 
 // backupKey is what backups are encrypted with, in the format of age: a passphrase, unless there is a pair of keys.
 type backupKey struct {
-	recipients               []string
-	identity, passphraseFile string
+	recipients, recipientFiles []string
+	identity, passphraseFile   string
+
+	// The parsed flags and files; see [backupKey.load].
+	public           []age.Recipient
+	private          []age.Identity
+	passphraseSource []byte
 }
 
 func (k *backupKey) addFlags(flags *pflag.FlagSet) {
-	flags.StringArrayVar(&k.recipients, "recipient", nil, "Encrypt with this public key of age, and not with a passphrase. Can be repeated.")
-	flags.StringVar(&k.identity, "identity", "", "The file with the private key of age, for --restore.")
-	flags.StringVar(&k.passphraseFile, "passphrase-file", "", "The file with the passphrase. Empty: ask for it.")
+	flags.StringArrayVar(&k.recipients, "recipient", nil, "Encrypt to this age public key. Can be repeated.")
+	flags.StringArrayVar(&k.recipientFiles, "recipients-file", nil, "Encrypt to the age public keys in this file. Can be repeated.")
+	flags.StringVar(&k.identity, "identity", "", "With --restore: the file with the age private key.")
+	flags.StringVar(&k.passphraseFile, "passphrase-file", "", "The file with the passphrase. Default: prompt for it.")
+}
+
+func (k *backupKey) hasRecipients() bool { return len(k.recipients)+len(k.recipientFiles) > 0 }
+
+// load reads the keys that a backup or a restore uses, so that a wrong file is reported before any other work.
+func (k *backupKey) load(stdin io.Reader, restoring bool) error {
+	if !restoring && k.hasRecipients() {
+		return k.loadRecipients(stdin)
+	}
+	if restoring && k.identity != "" {
+		content, err := input.Read(k.identity, stdin, input.MaxKeyFile)
+		if err != nil {
+			return fmt.Errorf("reading the private key (--identity): %w", err)
+		}
+		if k.private, err = backupfile.ParseIdentities(content); err != nil {
+			return fmt.Errorf("--identity wants a file as age-keygen writes it: %s: %w", input.DisplayName(k.identity), err)
+		}
+	}
+	if k.passphraseFile == "" {
+		return nil
+	}
+	var err error
+	if k.passphraseSource, err = input.Read(k.passphraseFile, stdin, input.MaxKeyFile); err != nil {
+		return fmt.Errorf("reading the passphrase (--passphrase-file): %w", err)
+	}
+	// A release accepted a passphrase of only white space, so that can still open a backup.
+	if len(backupfile.Passphrases(k.passphraseSource)) == 0 || !restoring && backupfile.Passphrase(k.passphraseSource) == "" {
+		return fmt.Errorf("there is no passphrase in %s", input.DisplayName(k.passphraseFile))
+	}
+	return nil
+}
+
+func (k *backupKey) loadRecipients(stdin io.Reader) error {
+	for _, value := range k.recipients {
+		recipients, err := backupfile.ParseRecipients([]byte(value))
+		if err != nil {
+			return errors.New("--recipient wants a public key as age-keygen prints it (age1...). For a file with public keys, use --recipients-file")
+		}
+		k.public = append(k.public, recipients...)
+	}
+	for _, file := range k.recipientFiles {
+		content, err := input.Read(file, stdin, input.MaxKeyFile)
+		if err != nil {
+			return fmt.Errorf("reading the public keys (--recipients-file): %w", err)
+		}
+		recipients, err := backupfile.ParseRecipients(content)
+		if err != nil {
+			return fmt.Errorf("--recipients-file wants one public key per line, as age-keygen -y prints it: %s: %w", input.DisplayName(file), err)
+		}
+		k.public = append(k.public, recipients...)
+	}
+	return nil
+}
+
+// unusedForBackup returns a warning for each flag that has no effect on a new backup. Releases accepted these combinations, so
+// they are not errors: a scheduled backup must not stop.
+func (k *backupKey) unusedForBackup() []string {
+	var warnings []string
+	if k.hasRecipients() && k.passphraseFile != "" {
+		warnings = append(warnings, "--passphrase-file is ignored, because age cannot combine a passphrase with --recipient or --recipients-file. "+
+			"Only the private key opens this backup. Remove one of the flags.")
+	}
+	if k.identity != "" {
+		warnings = append(warnings, "--identity is ignored without --restore. To encrypt to its public key, use --recipient.")
+	}
+	return warnings
 }
 
 func (k *backupKey) encrypt(ctx context.Context, content []byte) ([]byte, error) {
-	recipients, err := k.public(ctx)
-	if err != nil {
-		return nil, err
+	recipients := k.public
+	if len(recipients) == 0 {
+		source, err := k.passphrase(ctx, "Passphrase for the backup: ", "The same again: ")
+		if err != nil {
+			return nil, err
+		}
+		passphrase := string(source)
+		if k.passphraseFile != "" {
+			passphrase = backupfile.Passphrase(source)
+		}
+		recipient, err := age.NewScryptRecipient(passphrase)
+		if err != nil {
+			return nil, fmt.Errorf("using the passphrase: %w", err)
+		}
+		recipients = []age.Recipient{recipient}
 	}
 	encrypted := &bytes.Buffer{}
 	to, err := age.Encrypt(encrypted, recipients...)
@@ -44,98 +129,54 @@ func (k *backupKey) encrypt(ctx context.Context, content []byte) ([]byte, error)
 	return encrypted.Bytes(), nil
 }
 
-func (k *backupKey) public(ctx context.Context) ([]age.Recipient, error) {
-	if len(k.recipients) > 0 {
-		recipients, err := age.ParseRecipients(strings.NewReader(strings.Join(k.recipients, "\n")))
-		if err != nil {
-			return nil, fmt.Errorf("--recipient wants a public key as age-keygen prints it (age1...): %w", err)
-		}
-		return recipients, nil
-	}
-	passphrase, err := k.passphrase(ctx, "Passphrase for the backup: ", "The same again: ")
-	if err != nil {
-		return nil, err
-	}
-	recipient, err := age.NewScryptRecipient(passphrase)
-	if err != nil {
-		return nil, fmt.Errorf("using the passphrase: %w", err)
-	}
-	return []age.Recipient{recipient}, nil
-}
-
-func (k *backupKey) decrypt(ctx context.Context, encrypted []byte) ([]byte, error) {
-	identities, err := k.private(ctx)
-	if err != nil {
-		return nil, err
-	}
-	decrypted, err := age.Decrypt(bytes.NewReader(encrypted), identities...)
-	var noMatch *age.NoIdentityMatchError
-	if errors.As(err, &noMatch) {
-		return nil, errors.New(k.mismatch(slices.Contains(noMatch.StanzaTypes, "scrypt")))
-	}
-	if err != nil {
-		return nil, fmt.Errorf("decrypting the backup: %w", err)
-	}
-	content, err := io.ReadAll(decrypted)
-	if err != nil {
-		return nil, fmt.Errorf("decrypting the backup: %w", err)
-	}
-	return content, nil
-}
-
-// mismatch says why the key doesn't fit.
-func (k *backupKey) mismatch(hasPassphrase bool) string {
+// unlock opens a backup with the kind of key that it needs. It reports slow progress to notes.
+func (k *backupKey) unlock(ctx context.Context, file *backupfile.File, notes io.Writer) error {
 	switch {
-	case hasPassphrase && k.identity != "":
-		return "the backup is encrypted with a passphrase: leave out --identity"
-	case hasPassphrase:
-		return "the passphrase is wrong"
-	case k.identity != "":
-		return "the backup isn't encrypted for the private key in " + k.identity
+	case file.HasPassphrase() && k.identity != "" && k.passphraseFile == "":
+		return errors.New("the backup is encrypted with a passphrase: leave out --identity")
+	case file.HasPassphrase():
+		return k.unlockWithPassphrase(ctx, file, notes)
+	case k.identity == "":
+		return errors.New("the backup is encrypted with a public key: name the file with the private key with --identity")
 	}
-	return "the backup is encrypted with a public key: name the file with the private key with --identity"
+	err := file.Unlock(k.private...)
+	if errors.Is(err, backupfile.ErrWrongKey) {
+		return errors.New("the backup isn't encrypted for the private key in " + input.DisplayName(k.identity))
+	}
+	return err
 }
 
-func (k *backupKey) private(ctx context.Context) ([]age.Identity, error) {
-	if k.identity != "" {
-		file, err := os.Open(k.identity)
-		if err != nil {
-			return nil, fmt.Errorf("opening the private key (--identity): %w", err)
-		}
-		defer file.Close()
-		identities, err := age.ParseIdentities(file)
-		if err != nil {
-			return nil, fmt.Errorf("--identity wants a file as age-keygen writes it: %w", err)
-		}
-		return identities, nil
-	}
-	passphrase, err := k.passphrase(ctx, "Passphrase of the backup: ")
+func (k *backupKey) unlockWithPassphrase(ctx context.Context, file *backupfile.File, notes io.Writer) error {
+	source, err := k.passphrase(ctx, "Passphrase of the backup: ")
 	if err != nil {
+		return err
+	}
+	for i, passphrase := range backupfile.Passphrases(source) {
+		if i == 1 {
+			fmt.Fprintln(notes, "The passphrase does not match. Trying the encodings that earlier releases may have used for it.")
+		}
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if err := file.UnlockWithPassphrase(passphrase); !errors.Is(err, backupfile.ErrWrongKey) {
+			return err
+		}
+	}
+	return errors.New("the passphrase is wrong. If v0.6.0 or earlier wrote the backup with --passphrase-file, pass that file unchanged")
+}
+
+// passphrase returns the content of the file, or asks with each of the questions, whose answers must be the same.
+func (k *backupKey) passphrase(ctx context.Context, questions ...string) ([]byte, error) {
+	if err := backupfile.CheckPassphraseMemory(); err != nil {
 		return nil, err
 	}
-	identity, err := age.NewScryptIdentity(passphrase)
-	if err != nil {
-		return nil, fmt.Errorf("using the passphrase: %w", err)
-	}
-	return []age.Identity{identity}, nil
-}
-
-// passphrase reads it from the file, or asks for it with each of the questions, whose answers must be the same.
-func (k *backupKey) passphrase(ctx context.Context, questions ...string) (string, error) {
 	if k.passphraseFile != "" {
-		content, err := os.ReadFile(k.passphraseFile)
-		if err != nil {
-			return "", fmt.Errorf("reading the passphrase (--passphrase-file): %w", err)
-		}
-		if passphrase := strings.TrimRight(string(content), "\r\n"); passphrase != "" {
-			return passphrase, nil
-		}
-		return "", fmt.Errorf("there is no passphrase in %s", k.passphraseFile)
+		return k.passphraseSource, nil
 	}
 	terminal := int(os.Stdin.Fd())
 	state, err := term.GetState(terminal)
 	if err != nil {
-		return "", errors.New("there is no terminal to ask for the passphrase: use --passphrase-file, or a pair of keys with --recipient and --identity")
+		return nil, errors.New("there is no terminal to ask for the passphrase: use --passphrase-file, or a pair of keys with --recipient and --identity")
 	}
 	var first string
 	for i, question := range questions {
@@ -151,13 +192,13 @@ func (k *backupKey) passphrase(ctx context.Context, questions ...string) (string
 		}
 		switch {
 		case err != nil:
-			return "", fmt.Errorf("reading the passphrase: %w", err)
+			return nil, fmt.Errorf("reading the passphrase: %w", err)
 		case len(answer) == 0:
-			return "", errors.New("the passphrase is empty")
+			return nil, errors.New("the passphrase is empty")
 		case i > 0 && answer != first:
-			return "", errors.New("the passphrases differ")
+			return nil, errors.New("the passphrases differ")
 		}
 		first = answer
 	}
-	return first, nil
+	return []byte(first), nil
 }

@@ -1,10 +1,10 @@
 package plugin
 
 import (
+	"bytes"
 	"context"
 	"fmt"
-	"os"
-	"reflect"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,38 +13,35 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/backupfile"
+	"github.com/capk3s/capk3s/internal/manifest"
+	"github.com/capk3s/capk3s/internal/tokentext"
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
 // restoreBackup creates the objects of a backup that don't exist. It can be repeated until all of them do.
-func (c *command) restoreBackup(ctx context.Context, file string, key *backupKey, ask func(warning string) error) (*backup, error) {
-	encrypted, err := os.ReadFile(file)
-	if err != nil {
-		return nil, fmt.Errorf("reading the backup: %w", err)
-	}
-	content, err := key.decrypt(ctx, encrypted)
+func (c *command) restoreBackup(ctx context.Context, file string, source *backupfile.File, ask func(warning string) error) (*backup, error) {
+	index, err := indexOf(source)
 	if err != nil {
 		return nil, err
 	}
-	list := &unstructured.UnstructuredList{}
-	if err := list.UnmarshalJSON(content); err != nil {
-		return nil, fmt.Errorf("%s isn't the backup of a cluster: it doesn't hold a list of objects", file)
-	}
-	b := newBackup(file, list.Items)
+	b := newBackup(file, index)
 	switch {
 	case b.Cluster == "":
 		return nil, fmt.Errorf("%s isn't the backup of a cluster: there is no Cluster in it", file)
 	case c.access.namespace != "" && c.access.namespace != b.Namespace:
 		return nil, fmt.Errorf("%s holds Cluster %s of namespace %s, and can't be restored into another one: leave out -n", file, b.Cluster, b.Namespace)
 	}
-	for i := range list.Items {
+	for i := range index {
 		// Whoever can write to where the backups are kept may have put it there.
-		if object := &list.Items[i]; object.GetNamespace() != b.Namespace {
+		if object := &index[i]; object.GetNamespace() != b.Namespace {
 			return nil, fmt.Errorf("nothing was restored: %s isn't in namespace %s like Cluster %s, and no backup has such an object: find out who changed the file",
 				nameOf(object), b.Namespace, b.Cluster)
 		}
@@ -53,7 +50,7 @@ func (c *command) restoreBackup(ctx context.Context, file string, key *backupKey
 	if err != nil {
 		return nil, err
 	}
-	if err := b.restore(ctx, m, list.Items, ask); err != nil {
+	if err := b.restore(ctx, m, source, ask); err != nil {
 		return nil, err
 	}
 	cluster := &clusterv1.Cluster{}
@@ -64,9 +61,23 @@ func (c *command) restoreBackup(ctx context.Context, file string, key *backupKey
 	return b, nil
 }
 
+// indexOf reads a whole backup, which verifies it, and returns its objects with only their kinds, namespaces and names.
+func indexOf(source *backupfile.File) ([]unstructured.Unstructured, error) {
+	var index []unstructured.Unstructured
+	err := source.Each(func(object *unstructured.Unstructured) error {
+		entry := unstructured.Unstructured{}
+		entry.SetGroupVersionKind(object.GroupVersionKind())
+		entry.SetNamespace(object.GetNamespace())
+		entry.SetName(object.GetName())
+		index = append(index, entry)
+		return nil
+	})
+	return index, err
+}
+
 // restore creates what is missing, if the user agrees.
-func (b *backup) restore(ctx context.Context, m *management, objects []unstructured.Unstructured, ask func(warning string) error) error {
-	if err := b.compare(ctx, m, objects); err != nil || b.missing() == 0 {
+func (b *backup) restore(ctx context.Context, m *management, source *backupfile.File, ask func(warning string) error) error {
+	if err := b.compare(ctx, m, source); err != nil || b.missing() == 0 {
 		return err
 	}
 	warning := fmt.Sprintf("In the management cluster %s, %d objects of Cluster %s/%s are created.\n"+
@@ -76,7 +87,7 @@ func (b *backup) restore(ctx context.Context, m *management, objects []unstructu
 		return err
 	}
 	// The answer may have taken long enough for a GitOps tool to apply the cluster.
-	if err := b.compare(ctx, m, objects); err != nil || b.missing() == 0 {
+	if err := b.compare(ctx, m, source); err != nil || b.missing() == 0 {
 		return err
 	}
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: b.Namespace}}
@@ -84,58 +95,80 @@ func (b *backup) restore(ctx context.Context, m *management, objects []unstructu
 	if err := m.Create(ctx, namespace); err != nil && !apierrors.IsAlreadyExists(err) && !apierrors.IsForbidden(err) {
 		return fmt.Errorf("creating namespace %s: %w", b.Namespace, err)
 	}
-	for i := range objects {
+	existing := sets.New(b.Existing...)
+	return source.Each(func(object *unstructured.Unstructured) error {
 		var err error
-		switch object := &objects[i]; {
-		case !slices.Contains(b.Existing, nameOf(object)):
+		switch {
+		case object.GetNamespace() != b.Namespace:
+			err = fmt.Errorf("%s changed during the restore: restore it again", b.File)
+		case !existing.Has(nameOf(object)):
 			err = create(ctx, m, object)
 		case object.GetKind() == controlplanev1.KThreesControlPlaneKind:
 			err = addRecord(ctx, m, object)
 		case isCluster(object):
 			err = completeCluster(ctx, m, object)
 		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+		return manifest.Redact(err, object)
+	})
 }
 
 // compare finds out what exists, and refuses the backup if the cluster has other keys here, is being deleted, or may not be added to.
-func (b *backup) compare(ctx context.Context, m *management, objects []unstructured.Unstructured) error {
+func (b *backup) compare(ctx context.Context, m *management, source *backupfile.File) error {
 	b.Existing = nil
-	keys := keySecrets(b.Cluster)
-	for i := range objects {
-		object, existing := &objects[i], &unstructured.Unstructured{}
-		existing.SetGroupVersionKind(object.GroupVersionKind())
-		err := m.Get(ctx, client.ObjectKeyFromObject(object), existing)
-		switch {
-		case apierrors.IsNotFound(err):
-			continue
-		case meta.IsNoMatchError(err):
-			return fmt.Errorf("the cluster at %s doesn't know the kind of %s (%w): install the same providers with clusterctl init first", m.host, nameOf(object), err)
-		case err != nil:
-			return fmt.Errorf("reading %s: %w", nameOf(object), err)
-		case existing.GetDeletionTimestamp() != nil:
-			return fmt.Errorf("nothing was restored: %s is being deleted. Wait until it is gone, and restore the backup again. While the Cluster is paused "+
-				"it stays; when you set spec.paused to false, its machines are deleted, too", nameOf(object))
+	var saved *clusterv1.Cluster
+	err := source.Each(func(object *unstructured.Unstructured) (err error) {
+		if isCluster(object) {
+			if saved, err = asCluster(object); err != nil {
+				return manifest.Redact(err, object)
+			}
 		}
-		isKey := object.GetKind() == "Secret" && slices.Contains(keys, object.GetName())
-		if isKey && !reflect.DeepEqual(object.Object["data"], existing.Object["data"]) {
-			return fmt.Errorf("nothing was restored: Secret %s in namespace %s has other data than the backup. Either the backup is too old, since the "+
-				"token or the certificate authorities of Cluster %s were rotated: restore a newer one. Or another cluster has the same name here",
-				object.GetName(), b.Namespace, b.Cluster)
-		}
-		b.Existing = append(b.Existing, nameOf(object))
+		return b.compareObject(ctx, m, object)
+	})
+	if err != nil || saved == nil || b.missing() == 0 {
+		return err
 	}
-	if b.missing() == 0 {
+	return b.mayCreate(ctx, m, saved)
+}
+
+func (b *backup) compareObject(ctx context.Context, m *management, object *unstructured.Unstructured) error {
+	existing := &unstructured.Unstructured{}
+	existing.SetGroupVersionKind(object.GroupVersionKind())
+	err := m.Get(ctx, client.ObjectKeyFromObject(object), existing)
+	switch {
+	case apierrors.IsNotFound(err):
 		return nil
+	case meta.IsNoMatchError(err):
+		return fmt.Errorf("the cluster at %s doesn't know the kind of %s (%w): install the same providers with clusterctl init first", m.host, nameOf(object), err)
+	case err != nil:
+		return fmt.Errorf("reading %s: %w", nameOf(object), err)
+	case existing.GetDeletionTimestamp() != nil:
+		return fmt.Errorf("nothing was restored: %s is being deleted. Wait until it is gone, and restore the backup again. While the Cluster is paused "+
+			"it stays; when you set spec.paused to false, its machines are deleted, too", nameOf(object))
 	}
-	return b.mayCreate(ctx, m, objects)
+	isKey := object.GetKind() == "Secret" && slices.Contains(keySecrets(b.Cluster), object.GetName())
+	if isKey && !b.sameKeys(object, existing) {
+		return fmt.Errorf("nothing was restored: Secret %s in namespace %s has other data than the backup. Either the backup is too old, since the "+
+			"token or the certificate authorities of Cluster %s were rotated: restore a newer one. Or another cluster has the same name here",
+			object.GetName(), b.Namespace, b.Cluster)
+	}
+	b.Existing = append(b.Existing, nameOf(object))
+	return nil
+}
+
+// sameKeys reports whether two versions of a Secret hold the same keys. The same token may be written in different forms.
+func (b *backup) sameKeys(saved, existing *unstructured.Unstructured) bool {
+	same := bytes.Equal
+	if saved.GetName() == token.SecretName(b.Cluster) {
+		same = tokentext.Same
+	}
+	var first, second corev1.Secret
+	converter := runtime.DefaultUnstructuredConverter
+	return converter.FromUnstructured(saved.Object, &first) == nil && converter.FromUnstructured(existing.Object, &second) == nil &&
+		maps.EqualFunc(first.Data, second.Data, same)
 }
 
 // mayCreate refuses to add to a cluster that is looked after here: what it misses was deleted, as lost servers are.
-func (b *backup) mayCreate(ctx context.Context, m *management, objects []unstructured.Unstructured) error {
+func (b *backup) mayCreate(ctx context.Context, m *management, saved *clusterv1.Cluster) error {
 	cluster := &clusterv1.Cluster{}
 	err := m.Get(ctx, client.ObjectKey{Namespace: b.Namespace, Name: b.Cluster}, cluster)
 	switch {
@@ -147,21 +180,12 @@ func (b *backup) mayCreate(ctx context.Context, m *management, objects []unstruc
 		return fmt.Errorf("nothing was restored: Cluster %s/%s exists, and isn't paused. If it came from Git before the backup, set its spec.paused to true "+
 			"and restore again", b.Namespace, b.Cluster)
 	}
-	for i := range objects {
-		if !isCluster(&objects[i]) {
-			continue
-		}
-		saved, err := asCluster(&objects[i])
-		if err != nil {
-			return err
-		}
-		for _, refs := range [][2]clusterv1.ContractVersionedObjectReference{
-			{cluster.Spec.ControlPlaneRef, saved.Spec.ControlPlaneRef}, {cluster.Spec.InfrastructureRef, saved.Spec.InfrastructureRef},
-		} {
-			if refs[0].IsDefined() && refs[0] != refs[1] {
-				return fmt.Errorf("nothing was restored: Cluster %s/%s exists and names %s %s, and in the backup %s %s. If it has no data and no keys that you need, "+
-					"delete that Cluster, set its spec.paused to false so that it goes, and restore the backup again", b.Namespace, b.Cluster, refs[0].Kind, refs[0].Name, refs[1].Kind, refs[1].Name)
-			}
+	for _, refs := range [][2]clusterv1.ContractVersionedObjectReference{
+		{cluster.Spec.ControlPlaneRef, saved.Spec.ControlPlaneRef}, {cluster.Spec.InfrastructureRef, saved.Spec.InfrastructureRef},
+	} {
+		if refs[0].IsDefined() && refs[0] != refs[1] {
+			return fmt.Errorf("nothing was restored: Cluster %s/%s exists and names %s %s, and in the backup %s %s. If it has no data and no keys that you need, "+
+				"delete that Cluster, set its spec.paused to false so that it goes, and restore the backup again", b.Namespace, b.Cluster, refs[0].Kind, refs[0].Name, refs[1].Kind, refs[1].Name)
 		}
 	}
 	return nil

@@ -263,6 +263,7 @@ func TestBackup_NeedsAKey(t *testing.T) {
 	file, passphrase, wrong := filepath.Join(directory, "c.age"), filepath.Join(directory, "passphrase"), filepath.Join(directory, "wrong")
 	require.NoError(t, os.WriteFile(passphrase, []byte("correct horse\n"), 0o600))
 	require.NoError(t, os.WriteFile(wrong, []byte("battery staple\n"), 0o600))
+	released := writeEmptyBackup(t, "\ufeffcorrect horse") // A release kept the byte order mark of the passphrase file.
 	assert.Contains(t, f.run(t, "backup", "c", "--file", file, "--passphrase-file", passphrase).err, "Secret c-token is missing")
 	f.createSecrets(t)
 	for _, step := range []struct {
@@ -274,8 +275,9 @@ func TestBackup_NeedsAKey(t *testing.T) {
 		{[]string{"c", "--passphrase-file", passphrase, "--file", "-"}, "isn't written to the standard output"},
 		{[]string{"c", "--passphrase-file", passphrase}, ""},
 		{[]string{"c", "--passphrase-file", passphrase}, "exists and isn't overwritten"},
-		{[]string{"--restore", file, "--passphrase-file", wrong}, "the passphrase is wrong"},
-		{[]string{"--restore", passphrase, "--passphrase-file", passphrase}, "decrypting the backup"},
+		{[]string{"--restore", released, "--passphrase-file", wrong}, "the passphrase is wrong"},
+		{[]string{"--restore", released, "--passphrase-file", passphrase}, "there is no Cluster in it"},
+		{[]string{"--restore", passphrase, "--passphrase-file", passphrase}, "is not a backup"},
 		{[]string{"--restore", file, "--passphrase-file", passphrase}, ""},
 	} {
 		r := f.run(t, append([]string{"backup", "--file", file}, step.args...)...)

@@ -1,0 +1,148 @@
+// Package backupfile reads the backups of the plugin: a JSON list of objects, encrypted with age, binary or in ASCII armor. It streams
+// the file, so that memory does not depend on its size. Its errors never quote the file or a key, which age's errors do.
+package backupfile
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"runtime"
+	"strings"
+
+	"filippo.io/age"
+	"filippo.io/age/armor"
+
+	"github.com/capk3s/capk3s/internal/input"
+)
+
+const (
+	binaryIntro = "age-encryption.org/"
+
+	// maxWorkFactor limits scrypt to 512 MiB. The plugin and the age program write 18, which needs 256 MiB.
+	maxWorkFactor = 19
+)
+
+// ErrWrongKey means that no given key or passphrase opens the backup.
+var ErrWrongKey = errors.New("no key opens the backup")
+
+// File is an open backup.
+type File struct {
+	name    string
+	source  *input.File
+	armored bool
+	header  []byte
+
+	// key is the file key, so that scrypt runs only once for all passes over the file.
+	key age.Identity
+}
+
+// Open checks the size and the format of a backup. It needs no key.
+func Open(name string, stdin io.Reader) (*File, error) {
+	f := &File{name: input.DisplayName(name)}
+	err := f.open(name, stdin)
+	if tooLarge := (*input.TooLargeError)(nil); errors.As(err, &tooLarge) {
+		err = fmt.Errorf("%w for a backup. If it is one, restore it with: age --decrypt FILE | kubectl create --filename=-", err)
+	}
+	if err != nil {
+		f.Close()
+		return nil, err
+	}
+	return f, nil
+}
+
+func (f *File) open(name string, stdin io.Reader) (err error) {
+	if f.source, err = input.Open(name, stdin, input.MaxBackup); err != nil {
+		return err
+	}
+	head, err := f.source.Head()
+	if err != nil {
+		return err
+	}
+	text := bytes.TrimSpace(input.Text(head))
+	f.armored = bytes.HasPrefix(text, []byte(armor.Header))
+	switch {
+	case f.armored, bytes.HasPrefix(head, []byte(binaryIntro)):
+	case bytes.HasPrefix(text, []byte(binaryIntro)):
+		return f.damaged()
+	default:
+		return fmt.Errorf("%s is not a backup: it is not encrypted with age. Pass the file that clusterctl k3s backup wrote", f.name)
+	}
+	encrypted, err := f.encrypted()
+	if err != nil {
+		return err
+	}
+	if f.header, err = age.ExtractHeader(encrypted); err != nil {
+		return f.damaged()
+	}
+	return nil
+}
+
+// Close closes the file.
+func (f *File) Close() {
+	if f.source != nil {
+		f.source.Close()
+	}
+}
+
+// HasPassphrase reports whether the backup is encrypted with a passphrase, and not with public keys.
+func (f *File) HasPassphrase() bool { return bytes.Contains(f.header, []byte("\n-> scrypt ")) }
+
+// Unlock finds the file key with private keys. It returns [ErrWrongKey] if none fits.
+func (f *File) Unlock(identities ...age.Identity) error {
+	key, err := age.DecryptHeader(f.header, identities...)
+	switch noMatch := (*age.NoIdentityMatchError)(nil); {
+	case errors.As(err, &noMatch):
+		return ErrWrongKey
+	case err != nil && strings.Contains(err.Error(), "work factor too large"):
+		return fmt.Errorf("the passphrase of %s needs more than the limit of 512 MiB of memory. Encrypt the file again with the age program", f.name)
+	case err != nil:
+		return f.damaged()
+	}
+	f.key = age.NewInjectedFileKeyIdentity(key)
+	return nil
+}
+
+// UnlockWithPassphrase is [File.Unlock] with a passphrase. It takes about a second.
+func (f *File) UnlockWithPassphrase(passphrase string) error {
+	identity, err := age.NewScryptIdentity(passphrase)
+	if err != nil {
+		return err
+	}
+	identity.SetMaxWorkFactor(maxWorkFactor)
+	defer runtime.GC() // The next attempt can then reuse scrypt's memory.
+	return f.Unlock(identity)
+}
+
+func (f *File) damaged() error {
+	return fmt.Errorf("%s is damaged: it is incomplete, or was changed or converted as text. Use another copy of the backup", f.name)
+}
+
+// encrypted returns the file in age's binary format.
+func (f *File) encrypted() (io.Reader, error) {
+	r, err := f.source.Reader()
+	if err != nil || !f.armored {
+		return r, err
+	}
+	return armor.NewReader(&trimmedLines{lines: bufio.NewScanner(input.NewTextReader(r))}), nil
+}
+
+// trimmedLines drops blank lines and the white space around lines, which age's armor forbids.
+type trimmedLines struct {
+	lines   *bufio.Scanner
+	pending bytes.Buffer
+}
+
+func (t *trimmedLines) Read(p []byte) (int, error) {
+	for t.pending.Len() < len(p) && t.lines.Scan() {
+		if line := bytes.TrimSpace(t.lines.Bytes()); len(line) > 0 {
+			t.pending.Write(line)
+			t.pending.WriteByte('\n')
+		}
+	}
+	if err := t.lines.Err(); err != nil {
+		return 0, err
+	}
+	return t.pending.Read(p)
+}

@@ -1,0 +1,145 @@
+package backupfile
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	"filippo.io/age"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/capk3s/capk3s/internal/input"
+)
+
+// Limits of one object. They are above what the API server stores, even with JSON's escapes.
+const (
+	maxObjectBytes = 10 << 20
+	maxObjectNodes = 300_000
+)
+
+var (
+	errNoList         = errors.New("it does not hold a list of objects")
+	errObjectTooLarge = fmt.Errorf("an object exceeds the limit of %d MiB or %d values", maxObjectBytes>>20, maxObjectNodes)
+	errTooManyObjects = fmt.Errorf("it holds more than the limit of %d objects", input.MaxObjects)
+)
+
+// Each decrypts the unlocked backup and calls visit with each object in turn, until visit returns an error. Damage near the end of the
+// file is found only after the earlier objects were visited, so make one pass without side effects first.
+func (f *File) Each(visit func(*unstructured.Unstructured) error) error {
+	encrypted, err := f.encrypted()
+	if err != nil {
+		return err
+	}
+	plain, err := age.Decrypt(encrypted, f.key)
+	if err != nil {
+		return f.damaged()
+	}
+	source := &objectSource{from: plain}
+	var visitErr error
+	err = eachItem(source, func(object *unstructured.Unstructured) bool {
+		visitErr = visit(object)
+		return visitErr == nil
+	})
+	switch {
+	case visitErr != nil:
+		return visitErr
+	case source.damaged:
+		return f.damaged()
+	case errors.Is(err, errObjectTooLarge), errors.Is(err, errTooManyObjects):
+		return fmt.Errorf("%s cannot be restored: %w", f.name, err)
+	case err != nil:
+		return fmt.Errorf("%s is not the backup of a cluster: %w", f.name, errNoList)
+	}
+	return nil
+}
+
+// eachItem decodes the items of a JSON list, one at a time.
+func eachItem(source *objectSource, visit func(*unstructured.Unstructured) bool) error {
+	decoder := json.NewDecoder(source)
+	if token, err := decoder.Token(); err != nil || token != json.Delim('{') {
+		return errNoList
+	}
+	for count := 0; decoder.More(); {
+		key, err := decoder.Token()
+		if err != nil {
+			return err
+		}
+		if key != "items" {
+			if err := decoder.Decode(&json.RawMessage{}); err != nil {
+				return err
+			}
+			continue
+		}
+		if token, err := decoder.Token(); err != nil || token != json.Delim('[') {
+			return errNoList
+		}
+		for ; decoder.More(); count++ {
+			if count == input.MaxObjects {
+				return errTooManyObjects
+			}
+			source.read = 0
+			object, err := decodeItem(decoder)
+			if err != nil || !visit(object) {
+				return err
+			}
+		}
+		if _, err := decoder.Token(); err != nil {
+			return err
+		}
+	}
+	if _, err := decoder.Token(); err != nil {
+		return err
+	}
+	// age detects a truncated file only at its end.
+	if _, err := decoder.Token(); !errors.Is(err, io.EOF) {
+		return errNoList
+	}
+	return nil
+}
+
+func decodeItem(decoder *json.Decoder) (*unstructured.Unstructured, error) {
+	var encoded json.RawMessage
+	if err := decoder.Decode(&encoded); err != nil {
+		return nil, err
+	}
+	if countNodes(encoded) > maxObjectNodes {
+		return nil, errObjectTooLarge
+	}
+	object := &unstructured.Unstructured{}
+	return object, object.UnmarshalJSON(encoded)
+}
+
+// countNodes counts the values of valid JSON. Unlike [input.CountValues], it ignores the content of strings, so that no stored
+// ConfigMap exceeds the limit.
+func countNodes(encoded []byte) int {
+	count, inString := 0, false
+	for i := 0; i < len(encoded); i++ {
+		switch b := encoded[i]; {
+		case b == '\\':
+			i++
+		case b == '"':
+			inString = !inString
+		case !inString && (b == ',' || b == '[' || b == '{'):
+			count++
+		}
+	}
+	return count
+}
+
+// objectSource limits the bytes of one object, and tells a failed decryption from malformed JSON.
+type objectSource struct {
+	from    io.Reader
+	read    int
+	damaged bool
+}
+
+func (s *objectSource) Read(p []byte) (int, error) {
+	if s.read > maxObjectBytes {
+		return 0, errObjectTooLarge
+	}
+	n, err := s.from.Read(p)
+	s.read += n
+	s.damaged = s.damaged || err != nil && err != io.EOF // Not errors.Is: age may wrap io.EOF for a truncated file
+	return n, err
+}
