@@ -8,12 +8,12 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -129,8 +129,7 @@ func (in *inputs) effectiveSpec(s *scope) (*bootstrapv1.KThreesConfigSpec, error
 }
 
 func agentOf(s *scope, token string) k3s.Agent {
-	taint := clusterv1.NodeUninitializedTaint
-	return k3s.Agent{Endpoint: k3s.EndpointOf(s.cluster), Token: token, Taints: []string{taint.Key + ":" + string(taint.Effect)}}
+	return k3s.Agent{Endpoint: k3s.EndpointOf(s.cluster), Token: token, Taints: speccheck.WorkerTaints()}
 }
 
 // snapshotOf returns what a restored server starts from. K3s reads a bucket only with settings of the machine itself.

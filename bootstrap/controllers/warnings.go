@@ -1,13 +1,13 @@
 package controllers
 
 import (
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -21,15 +21,17 @@ func (r *Reconciler) warnAboutSettings(s *scope, in *inputs, role bootdata.Role)
 	if err != nil {
 		return
 	}
-	problems := k3s.CheckAgent(agentOf(s, ""), spec, s.owner.version)
-	if role != bootdata.Worker {
-		problems = k3s.CheckServer(spec, k3s.EndpointOf(s.cluster), s.owner.version)
-	}
 	var warnings []string
-	for _, problem := range problems {
-		warnings = append(warnings, problem.Message)
+	if role == bootdata.Worker {
+		warnings = speccheck.Worker(spec, s.owner.version)
+	} else {
+		// SpecValid has most of these, but a server need not belong to a KThreesControlPlane.
+		for _, problem := range k3s.CheckServer(spec, k3s.EndpointOf(s.cluster), s.owner.version) {
+			warnings = append(warnings, problem.Message)
+		}
+		warnings = append(warnings, cloudconfig.Notices(spec)...)
 	}
-	warnings = slices.Concat(warnings, bootdata.SkippedRegistryKeys(in.content.registries), cloudconfig.Notices(&s.config.Spec))
+	warnings = append(warnings, bootdata.SkippedRegistryKeys(in.content.registries)...)
 	if len(warnings) > 0 {
 		r.event(s.config, corev1.EventTypeWarning, settingsIgnoredEvent, "spec.%s", strings.Join(warnings, ". spec."))
 	}

@@ -3,6 +3,7 @@ package plugin
 import (
 	"context"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -22,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -63,6 +65,12 @@ func (a access) clientConfig() clientcmd.ClientConfig {
 }
 
 func (a access) connect() (*management, error) {
+	// client-go would read a file of any size. A pipe can be read only once, so it is left to client-go.
+	if info, err := os.Stat(a.kubeconfig); err == nil && info.Mode()&os.ModeNamedPipe == 0 {
+		if _, err := input.Read(a.kubeconfig, nil, input.MaxManifests); err != nil {
+			return nil, fmt.Errorf("reading the kubeconfig (--kubeconfig): %w", err)
+		}
+	}
 	config := a.clientConfig()
 	rest, err := config.ClientConfig()
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,12 +18,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/manifest"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/conversion"
 	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // compareControlPlane uses the operator's own code to find the servers that do not match the changed control plane.
@@ -38,14 +38,11 @@ func (c *comparison) compareControlPlane(ctx context.Context, source manifest.Ob
 		return manifest.Redact(err, after)
 	}
 	spec := &changed.controlPlane.Spec
-	if o.Ignored, err = rendered.Check(&spec.KThreesConfigSpec, spec.Version); err != nil {
-		return fmt.Errorf("no server can be made of the changed spec: %w", err)
-	}
 	machines, err := c.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
 	if err != nil {
 		return err
 	}
-	if err := c.checkSharedSettings(ctx, &spec.KThreesConfigSpec, machines); err != nil {
+	if o.Ignored, err = c.checkServerSpec(ctx, spec, machines); err != nil {
 		return err
 	}
 	var ofAll []string
@@ -77,31 +74,35 @@ func asControlPlane(object *unstructured.Unstructured) (*controlplanev1.KThreesC
 	return controlPlane, nil
 }
 
-// checkSharedSettings returns an error if the change affects a setting that all servers must share. A change back to the value of the
-// running servers is allowed.
-func (c *comparison) checkSharedSettings(ctx context.Context, spec *bootstrapv1.KThreesConfigSpec, servers []clusterv1.Machine) error {
-	field := k3s.Conflict(&c.controlPlane.Spec.KThreesConfigSpec, spec)
-	if field == "" {
-		return nil
-	}
-	matching, conflicting := 0, 0
+// checkServerSpec returns the warnings that the condition SpecValid would have, or an error if the operator would create no server.
+func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.KThreesControlPlaneSpec, servers []clusterv1.Machine) ([]string, error) {
+	machines, configs := collections.New(), map[string]*bootstrapv1.KThreesConfig{}
+	specs := []*bootstrapv1.KThreesConfigSpec{&spec.KThreesConfigSpec}
 	for i := range servers {
 		config := &bootstrapv1.KThreesConfig{}
-		switch err := c.getConverted(ctx, servers[i].Spec.Bootstrap.ConfigRef, config); {
-		case apierrors.IsNotFound(err), !servers[i].DeletionTimestamp.IsZero():
-		case err != nil:
-			return err
-		case k3s.Conflict(&config.Spec, spec) == "":
-			matching++
-		default:
-			conflicting++
+		if err := c.getConverted(ctx, servers[i].Spec.Bootstrap.ConfigRef, config); apierrors.IsNotFound(err) {
+			continue
+		} else if err != nil {
+			return nil, err
 		}
+		machines.Insert(&servers[i])
+		configs[servers[i].Name], specs = config, append(specs, &config.Spec)
 	}
-	if matching > 0 && conflicting == 0 {
-		return nil
+	dropIns, err := speccheck.ReadDropIns(ctx, c.cluster.Namespace, specs, c.client)
+	var unread []string
+	if lacksPermission(err) {
+		unread = []string{"files: drop-in files from Secrets were not checked, because you may not read the Secrets"}
+	} else if err != nil {
+		return nil, err
 	}
-	return fmt.Errorf("the operator will refuse the change of %s %s: all servers must have the same %s, so no new server could join. "+
-		"Keep the present value, or create a new cluster", controlPlaneKind.Kind, c.controlPlane.Name, field)
+	result := speccheck.Check(speccheck.Input{
+		Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: c.cluster, Network: c.controlPlane.Status.InheritedNetwork,
+		Servers: speccheck.JoinedServers(machines, configs), DropIns: dropIns,
+	})
+	if len(result.Errors) > 0 {
+		return nil, fmt.Errorf("the operator will refuse the change of %s %s: %s", controlPlaneKind.Kind, c.controlPlane.Name, strings.Join(result.Errors, "; "))
+	}
+	return append(result.Warnings, unread...), nil
 }
 
 // compareDeployment uses Cluster API's own code to find out whether a MachineDeployment replaces its machines.

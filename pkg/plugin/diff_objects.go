@@ -18,7 +18,10 @@ import (
 	coreconversion "sigs.k8s.io/cluster-api/core/webhooks/conversion"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/manifest"
+	"github.com/capk3s/capk3s/internal/speccheck"
+	"github.com/capk3s/capk3s/pkg/conversion"
 )
 
 func newObjectDiff(source manifest.Object, before, after *unstructured.Unstructured) objectDiff {
@@ -135,7 +138,7 @@ func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object
 	before, after, err := c.dryRun(ctx, wanted)
 	switch {
 	case apierrors.IsNotFound(err):
-		c.skipNew(source)
+		c.skipNew(source, c.workerWarnings(wanted)...)
 		return nil
 	case lacksPermission(err):
 		c.skip(source, "you may not read or update it. A template that changes in place replaces no machine")
@@ -147,8 +150,23 @@ func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object
 	if len(o.Changed) > 0 {
 		o.Warnings = []string{"the template changes in place, so only new machines get the change. To replace the machines, give the template a new name"}
 	}
+	o.Ignored = c.workerWarnings(after)
 	c.result.Objects = append(c.result.Objects, o)
 	return nil
+}
+
+// workerWarnings returns the problems of a KThreesConfigTemplate's effective configuration. It returns none for other kinds, and for
+// an object that cannot be decoded, which the API server refuses.
+func (c *comparison) workerWarnings(object *unstructured.Unstructured) []string {
+	if object.GetKind() != bootstrapv1.KThreesConfigKind+"Template" {
+		return nil
+	}
+	template := &bootstrapv1.KThreesConfigTemplate{}
+	converted, err := conversion.Convert(object, bootstrapv1.GroupVersion.Version)
+	if err != nil || runtime.DefaultUnstructuredConverter.FromUnstructured(converted.Object, template) != nil {
+		return nil
+	}
+	return speccheck.Worker(&template.Spec.Template.Spec, c.controlPlane.Spec.Version)
 }
 
 // compareUnpredictable compares an object for which only its provider or controller knows the effect of a change.

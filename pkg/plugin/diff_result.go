@@ -34,7 +34,7 @@ type objectDiff struct {
 	// Changed are the paths of the fields. Their values may be secret.
 	Changed []string `json:"changedFields"`
 
-	// Ignored are settings whose names K3s doesn't know.
+	// Ignored are settings that lack the intended effect.
 	Ignored  []string          `json:"ignoredSettings,omitempty"`
 	Warnings []string          `json:"warnings,omitempty"`
 	Replaced []replacedMachine `json:"machinesToReplace"`

@@ -132,7 +132,7 @@ func sizeText(bytes int64) string {
 }
 
 func (s *subject) saveSnapshot(ctx context.Context, now time.Time) (*savedSnapshot, error) {
-	if s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.HasDatastore() {
+	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
 		return nil, fmt.Errorf("the servers of Cluster %s use an external datastore, of which K3s takes no snapshots", s.cluster.Name)
 	}
 	servers, err := s.supervisor(ctx, now)

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // status is a control plane at a glance.
@@ -91,7 +92,7 @@ func (s *subject) status(ctx context.Context, now time.Time) (*status, error) {
 	if err != nil {
 		return nil, err
 	}
-	external := s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.HasDatastore()
+	external := k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec)
 	servers := serversOf(machines, external)
 	return &status{
 		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name,

@@ -83,12 +83,12 @@ The exit code is 0 without findings, 1 with findings, and 2 if the check failed.
 
   # Check one cluster, and print the findings as JSON
   clusterctl k3s takeover plan my-cluster -o json`,
-		Args: cobra.MaximumNArgs(1),
+		Args: cobra.MaximumNArgs(2),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			wanted := target{}
 			if len(args) > 0 {
 				var err error
-				if wanted, err = parseTarget(args[0]); err != nil {
+				if wanted, err = parseTarget(args...); err != nil {
 					return err
 				}
 			}

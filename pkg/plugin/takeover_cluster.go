@@ -70,7 +70,7 @@ func (s *subject) planTakeover(ctx context.Context, now time.Time) (*takenOver, 
 
 // findUnsafeUpgrade reports a pending upgrade that the operator will hold back to protect etcd.
 func (s *subject) findUnsafeUpgrade(machines []clusterv1.Machine, result *takenOver) {
-	if s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.HasDatastore() {
+	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
 		return
 	}
 	var running []string

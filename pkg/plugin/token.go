@@ -170,7 +170,7 @@ func (s *subject) ask(ctx context.Context, serverCAs []byte, stored *token.Token
 		}
 	}
 	// With an external datastore, servers do not join through the endpoint.
-	if !s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.HasDatastore() && servers.LacksEndpointName(ctx) {
+	if !k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) && servers.LacksEndpointName(ctx) {
 		return refusal.New(controlplanev1.EndpointNotInCertificatesReason, "%s", endpoint.MissingNameMessage())
 	}
 	return nil

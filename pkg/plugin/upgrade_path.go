@@ -14,7 +14,7 @@ import (
 
 // checkEtcdUpgrade refuses an upgrade if one of its steps is unsafe for the embedded etcd.
 func (s *subject) checkEtcdUpgrade(ctx context.Context, version string) error {
-	if s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.HasDatastore() {
+	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
 		return nil
 	}
 	class := &clusterv1.ClusterClass{}
