@@ -155,5 +155,8 @@ func versionInOrder(s *scope) string {
 
 // sharedSettingsKept names a setting that differs from the running servers', with which K3s lets no server join.
 func sharedSettingsKept(s *scope) string {
+	if s.datastoreChanged {
+		return speccheck.DatastoreMessage
+	}
 	return speccheck.Conflict(s.specInput(s.network()))
 }

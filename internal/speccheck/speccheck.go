@@ -82,6 +82,9 @@ func Check(in Input) Result {
 		}
 	}
 	result.Warnings = append(result.Warnings, clusternetwork.Differences(clusternetwork.OfCluster(in.Cluster), spec)...)
+	if DatastoreChanged(in) {
+		result.Errors = append(result.Errors, DatastoreMessage)
+	}
 	if message, certain := in.conflict(); certain {
 		result.Errors = append(result.Errors, message)
 	} else if message != "" {
@@ -109,7 +112,7 @@ func (in Input) conflict() (message string, certain bool) {
 		if !found {
 			return "", false
 		}
-		certain = !key.Critical || !k3s.MaySetElsewhere(running, key.Name) && !k3s.MaySetElsewhere(spec, key.Name)
+		certain = !k3s.MaySetElsewhere(running, key.Name) && !k3s.MaySetElsewhere(spec, key.Name)
 		consequence := "so a new server cannot join"
 		if !certain {
 			consequence = "unless a command or another file sets it. A server with a different value cannot join"
@@ -119,6 +122,10 @@ func (in Input) conflict() (message string, certain bool) {
 	}
 	return message, certain
 }
+
+// DatastoreMessage is the error for [DatastoreChanged].
+const DatastoreMessage = "serverConfig.datastore (datastore-endpoint) differs from the running servers, and a cluster cannot move between " +
+	"the embedded etcd and an external datastore. Restore the previous setting"
 
 // DatastoreChanged reports whether the spec and the first of the servers disagree about using an external datastore.
 func DatastoreChanged(in Input) bool {

@@ -52,6 +52,8 @@ func TestCheck(t *testing.T) {
 		"moved from a command": {
 			spec: dropIn("disable-network-policy: true"), servers: []string{`preK3sCommands: ["echo disable-network-policy: true >$f"]`}, warnings: conflict,
 		},
+		"a datastore is added":          {spec: dropIn("datastore-endpoint: a"), servers: []string{""}, errors: DatastoreMessage},
+		"a datastore is moved":          {spec: "serverConfig: {datastore: {endpoint: a}}", servers: []string{dropIn("datastore-endpoint: a")}},
 		"one server has joined with it": {spec: noPolicy, servers: []string{noPolicy, ""}},
 
 		"a file that K3s cannot read":       {spec: dropIn("a: ["), servers: []string{""}, errors: "is not a YAML map"},

@@ -118,11 +118,6 @@ func ConflictingKey(a, b *bootstrapv1.KThreesConfigSpec) (key Key, found bool) {
 	if err != nil || nextErr != nil {
 		return Key{}, false
 	}
-	if UsesDatastore(a) != UsesDatastore(b) {
-		key, _ = lookupKey("datastore-endpoint")
-		key.Owner = "serverConfig.datastore"
-		return key, true
-	}
 	first, second = first.WithDropIns(a).Canonical(), second.WithDropIns(b).Canonical()
 	// A different service-cidr also changes the default of cluster-dns, so it is the one to report.
 	serviceCIDR, _ := lookupKey("service-cidr")

@@ -146,7 +146,6 @@ func TestConflict_ComparesEffectiveValues(t *testing.T) {
 		},
 		"both DNS addresses": {specWith(t, "serverConfig: {"+dual+"}"), specWith(t, "serverConfig: {"+dual+", clusterDNS: [10.43.0.10, 'fd00:43::a']}"), ""},
 		"the service range":  {specWith(t, ""), specWith(t, "", "service-cidr: 10.96.0.0/12"), "serverConfig.serviceCidr"},
-		"a datastore":        {specWith(t, ""), specWith(t, "", "datastore-endpoint: postgres://db"), "serverConfig.datastore"},
 	} {
 		assert.Equal(t, tc.want, Conflict(tc.a, tc.b), name)
 		assert.Equal(t, tc.want, Conflict(tc.b, tc.a), name)
