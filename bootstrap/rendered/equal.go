@@ -38,17 +38,6 @@ func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 	return reflect.DeepEqual(first, second)
 }
 
-// Check returns an error if the bootstrap data of a server with that version of K3s cannot be rendered from the spec.
-// Otherwise it returns the settings that K3s would ignore because their names are wrong, and the [Notices].
-func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
-	if _, err := render(spec, version); err != nil {
-		return nil, err
-	}
-	config, err := k3s.ServerConfig(k3s.Server{}, spec)
-	_, ignored = config.WithoutIgnored(version)
-	return slices.Concat(ignored, bootdata.SkippedRegistryKeys([]byte(spec.AgentConfig.Registries.Content)), cloudconfig.Notices(spec)), err
-}
-
 // server is what a server that joins a cluster gets from a spec. The first one gets nothing else from it.
 type server struct {
 	plan    bootdata.Plan
@@ -67,14 +56,15 @@ type server struct {
 	compression      bootstrapv1.Compression
 }
 
-func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error) {
-	config, err := k3s.ServerConfig(k3s.Server{}, spec)
-	if err != nil {
-		return nil, err
-	}
+// joiningServer returns the machine that joins a cluster with the spec, without the values from the cluster and from Secrets.
+func joiningServer(spec *bootstrapv1.KThreesConfigSpec, version string) (bootdata.Machine, error) {
 	m := bootdata.FromSpec(spec)
-	m.Role, m.Version, m.Config = bootdata.JoiningServer, version, config
+	m.Role, m.Version = bootdata.JoiningServer, version
 	m.Registries = []byte(spec.AgentConfig.Registries.Content)
+	var err error
+	if m.Config, err = k3s.ServerConfig(k3s.Server{}, spec); err != nil {
+		return m, err
+	}
 	for _, file := range spec.Files {
 		// The encoding stands for a content that isn't known here, and that couldn't be decoded.
 		var content []byte
@@ -83,9 +73,17 @@ func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error
 		}
 		f, err := bootdata.FromAPI(&file, content)
 		if err != nil {
-			return nil, err
+			return m, err
 		}
 		m.Files = append(m.Files, f)
+	}
+	return m, nil
+}
+
+func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error) {
+	m, err := joiningServer(spec, version)
+	if err != nil {
+		return nil, err
 	}
 	dropDefaults(&m)
 	plan, err := m.Plan()
@@ -95,7 +93,7 @@ func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error
 	if _, err := cloudconfig.Parse(spec.CloudConfig.AdditionalConfig); err != nil {
 		return nil, err
 	}
-	settings, dropIns := config.WithLeadingDropIns(spec)
+	settings, dropIns := m.Config.WithLeadingDropIns(spec)
 	settings, _ = settings.Canonical().WithoutDefaults().WithoutIgnored(version)
 	settingsFiles := withoutSettingsFiles(&plan, dropIns)
 	return &server{

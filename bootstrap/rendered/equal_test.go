@@ -1,7 +1,11 @@
 package rendered
 
 import (
+	"encoding/base64"
 	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -83,6 +87,25 @@ func TestEqual_ComparesWhatMachinesGet(t *testing.T) {
 func TestCheck_FindsACloudConfigThatCantBeAdded(t *testing.T) {
 	_, err := Check(decode(t, `{"cloudConfig":{"additionalConfig":"runcmd: []"}}`), version)
 	require.ErrorContains(t, err, "runcmd is written by the operator")
+}
+
+func TestCheck_FindsWhatOnlyTheEncoderRefuses(t *testing.T) {
+	_, err := Check(decode(t, `{"format":"ignition","agentConfig":{"nodeName":"{{ v1.local_hostname }}"}}`), version)
+	require.ErrorContains(t, err, "holds an expression over cloud-init's instance data")
+	_, err = Check(decode(t, strings.Replace(withSecrets(``), "{", `{"format":"ignition",`, 1)), version)
+	require.NoError(t, err)
+
+	large, random := &bootstrapv1.KThreesConfigSpec{}, rand.NewChaCha8([32]byte{})
+	for i := range 120 {
+		content := make([]byte, 7680)
+		_, _ = random.Read(content) // It never fails.
+		large.Files = append(large.Files, bootstrapv1.File{Path: fmt.Sprint("/f", i), Content: base64.StdEncoding.EncodeToString(content)})
+	}
+	_, err = Check(large, version)
+	require.ErrorContains(t, err, "do not fit into a Secret")
+	large.Files = large.Files[:80]
+	_, err = Check(large, version)
+	require.NoError(t, err)
 }
 
 const secretDropIn = `{"path":"/etc/rancher/k3s/config.yaml.d/10.yaml","contentFrom":{"secret":{"name":"s","key":"k"}}}`

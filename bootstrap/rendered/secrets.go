@@ -12,8 +12,6 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
-	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
-	"github.com/capk3s/capk3s/bootstrap/internal/ignition"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -82,15 +80,7 @@ func renderWithSecrets(spec *bootstrapv1.KThreesConfigSpec, version string, secr
 		}
 		m.Files = append(m.Files, file)
 	}
-	var data []byte
-	switch {
-	case spec.Format == bootstrapv1.Ignition:
-		data, err = ignition.Render(m, spec.Ignition.AdditionalConfig)
-	case spec.Compression == bootstrapv1.CompressionGzip:
-		data, err = cloudconfig.RenderCompressed(m, spec.CloudConfig.AdditionalConfig)
-	default:
-		data, err = cloudconfig.Render(m, spec.CloudConfig.AdditionalConfig)
-	}
+	data, err := encode(spec, m)
 	if err == nil && len(data) > corev1.MaxSecretSize-keyMaterialSize {
 		return fmt.Errorf("files: %d bytes of bootstrap data do not fit into a Secret", len(data))
 	}

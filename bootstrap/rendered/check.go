@@ -1,0 +1,62 @@
+package rendered
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
+	"github.com/capk3s/capk3s/bootstrap/internal/ignition"
+)
+
+// Check returns an error if the bootstrap data of a server with that version of K3s cannot be rendered from the spec.
+// Otherwise it returns the settings that K3s would ignore because their names are wrong, and the [Notices].
+func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
+	m, err := joiningServer(spec, version)
+	if err != nil {
+		return nil, err
+	}
+	if err := checkEncoding(spec, m); err != nil {
+		return nil, err
+	}
+	_, ignored = m.Config.WithoutIgnored(version)
+	return slices.Concat(ignored, bootdata.SkippedRegistryKeys(m.Registries), cloudconfig.Notices(spec)), nil
+}
+
+// checkEncoding returns the error that the bootstrap provider would report. It runs in every reconcile, so it does not encode a
+// cloud-config that is far below the size limit: that cannot fail once the plan and additionalConfig are valid.
+func checkEncoding(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) error {
+	plan, err := m.Plan()
+	if err != nil {
+		return err
+	}
+	if _, err := cloudconfig.Parse(spec.CloudConfig.AdditionalConfig); err != nil {
+		return err
+	}
+	size := 0
+	for _, file := range plan.Files {
+		size += len(file.Content)
+	}
+	if spec.Format != bootstrapv1.Ignition && size < corev1.MaxSecretSize/2 {
+		return nil
+	}
+	data, err := encode(spec, m)
+	if len(data) > corev1.MaxSecretSize {
+		return fmt.Errorf("files: %d bytes of bootstrap data do not fit into a Secret. Let a command download large files", len(data))
+	}
+	return err
+}
+
+// encode returns the bootstrap data in the format of the spec.
+func encode(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) ([]byte, error) {
+	switch {
+	case spec.Format == bootstrapv1.Ignition:
+		return ignition.Render(m, spec.Ignition.AdditionalConfig)
+	case spec.Compression == bootstrapv1.CompressionGzip:
+		return cloudconfig.RenderCompressed(m, spec.CloudConfig.AdditionalConfig)
+	}
+	return cloudconfig.Render(m, spec.CloudConfig.AdditionalConfig)
+}
