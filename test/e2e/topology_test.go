@@ -51,10 +51,19 @@ func TestTopology_RunsTheReleasedClusterClass(t *testing.T) {
 	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 2, Version: version135})
 
 	upgraded, workers := c.servers()[0].Name, c.workers()
-	c.patchTopology(fmt.Sprintf(`{"controlPlane":{"rollout":{"after":%q}}}`, time.Now().UTC().Format(time.RFC3339)))
-	c.awaitMachineGone(upgraded)
+	c.rollout("restart", c.name)
+	c.rollout("status --timeout 30m", c.name)
+	require.NotContains(t, c.serverNames(), upgraded)
 	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 2, Version: version135})
 	assert.Equal(t, workers, c.workers(), "the rollout was of servers")
+
+	deployment := "machinedeployment/" + get(c, &clusterv1.MachineDeployment{}).Name
+	c.rollout("restart", deployment)
+	c.rollout("status --timeout 30m", deployment)
+	require.Len(t, c.workers(), 2)
+	for name := range workers {
+		require.NotContains(t, c.workers(), name)
+	}
 
 	c.requireVariables()
 	c.requireSecretsKept(token)
