@@ -22,6 +22,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -207,7 +208,7 @@ func (in *inputs) secretData(s *scope, role bootdata.Role) (map[string][]byte, e
 	if err != nil {
 		return nil, err
 	}
-	data, err := render(&s.config.Spec, machine)
+	data, err := userdata.Render(&s.config.Spec, machine)
 	if err != nil {
 		return nil, invalid(err)
 	}

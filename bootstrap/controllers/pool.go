@@ -15,6 +15,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -50,7 +51,7 @@ func (in *inputs) asReleased(s *scope) []byte {
 	if machine.Config, err = legacy.WorkerConfig(agentOf(s, machine.Config.Effective("token")), s.config.Spec); err != nil {
 		return nil
 	}
-	data, _ := render(&s.config.Spec, machine)
+	data, _ := userdata.Render(&s.config.Spec, machine)
 	return data
 }
 

@@ -8,21 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
-	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
-	"github.com/capk3s/capk3s/bootstrap/internal/ignition"
 )
-
-// render returns the bootstrap data in the format that the spec asks for. An error begins with the path of a field.
-func render(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) ([]byte, error) {
-	switch {
-	case formatOf(spec) == bootstrapv1.Ignition:
-		return ignition.Render(m, spec.Ignition.AdditionalConfig)
-	case spec.Compression == bootstrapv1.CompressionGzip:
-		return cloudconfig.RenderCompressed(m, spec.CloudConfig.AdditionalConfig)
-	}
-	return cloudconfig.Render(m, spec.CloudConfig.AdditionalConfig)
-}
 
 func formatOf(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1.Format {
 	return cmp.Or(spec.Format, bootstrapv1.CloudConfig)

@@ -9,7 +9,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
-	"github.com/capk3s/capk3s/bootstrap/internal/ignition"
+	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 )
 
 // Check returns an error if the bootstrap data of a server with that version of K3s cannot be rendered from the spec.
@@ -43,20 +43,9 @@ func checkEncoding(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) erro
 	if spec.Format != bootstrapv1.Ignition && size < corev1.MaxSecretSize/2 {
 		return nil
 	}
-	data, err := encode(spec, m)
+	data, err := userdata.Render(spec, m)
 	if len(data) > corev1.MaxSecretSize {
 		return fmt.Errorf("files: %d bytes of bootstrap data do not fit into a Secret. Let a command download large files", len(data))
 	}
 	return err
-}
-
-// encode returns the bootstrap data in the format of the spec.
-func encode(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) ([]byte, error) {
-	switch {
-	case spec.Format == bootstrapv1.Ignition:
-		return ignition.Render(m, spec.Ignition.AdditionalConfig)
-	case spec.Compression == bootstrapv1.CompressionGzip:
-		return cloudconfig.RenderCompressed(m, spec.CloudConfig.AdditionalConfig)
-	}
-	return cloudconfig.Render(m, spec.CloudConfig.AdditionalConfig)
 }

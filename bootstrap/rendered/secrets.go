@@ -12,6 +12,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -80,7 +81,7 @@ func renderWithSecrets(spec *bootstrapv1.KThreesConfigSpec, version string, secr
 		}
 		m.Files = append(m.Files, file)
 	}
-	data, err := encode(spec, m)
+	data, err := userdata.Render(spec, m)
 	if err == nil && len(data) > corev1.MaxSecretSize-keyMaterialSize {
 		return fmt.Errorf("files: %d bytes of bootstrap data do not fit into a Secret", len(data))
 	}

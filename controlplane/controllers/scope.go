@@ -201,5 +201,9 @@ func sortedNames(machines collections.Machines) []string {
 // embeddedEtcd reports whether the servers run etcd themselves. The CRD cannot refuse a change that is in a drop-in file, and
 // such a change must not switch off the protection of the running etcd.
 func (s *scope) embeddedEtcd() bool {
-	return k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) == s.datastoreChanged
+	embedded := !k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec)
+	if s.datastoreChanged {
+		return !embedded
+	}
+	return embedded
 }
