@@ -56,7 +56,7 @@ func KubeconfigSecretName(cluster string) string { return cluster + "-kubeconfig
 // A [*refusal.Error] says why there is no kubeconfig that could be kept or used.
 func ReconcileKubeconfig(ctx context.Context, in KubeconfigInput) error {
 	k := kubeconfig{in}
-	if err := clustersecret.CheckControlPlaneRef(k.Keeper.Cluster, k.Keeper.ControlPlane); err != nil {
+	if err := k.EffectiveOwner().CheckControlPlaneRef(k.Cluster); err != nil {
 		return err
 	}
 	if !in.Cluster.Spec.ControlPlaneEndpoint.IsValid() {
@@ -71,7 +71,7 @@ func ReconcileKubeconfig(ctx context.Context, in KubeconfigInput) error {
 	}
 	keep, renew := k.Keeper.EnsureMetadata, clustersecret.IsMarked(secret)
 	if !clustersecret.Owned(secret) {
-		if !clustersecret.HasController(secret, in.ControlPlane) {
+		if !k.EffectiveOwner().Controls(secret) {
 			return checkKubeconfig(secret)
 		}
 		// Older providers gave it no type.
@@ -134,7 +134,7 @@ func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
 	if err != nil {
 		return err
 	}
-	k.Recorder.Eventf(k.ControlPlane, after, corev1.EventTypeNormal, "KubeconfigRenewed", "Renew",
+	k.Recorder.Eventf(k.EffectiveOwner().Object, after, corev1.EventTypeNormal, "KubeconfigRenewed", "Renew",
 		"Renewed the kubeconfig in Secret %s: %s", secret.Name, why)
 	return nil
 }

@@ -11,12 +11,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -58,24 +56,6 @@ func LookupTrustedServerCAs(ctx context.Context, reader client.Reader, cluster c
 	}
 	_, err = LookupPair(ctx, reader, cluster, Root)
 	return trusted(serverCA, err == nil), nil
-}
-
-// SupervisorOf connects to a cluster's supervisor with the Secrets of the cluster: it takes the client for a server.
-func SupervisorOf(ctx context.Context, reader client.Reader, cluster *clusterv1.Cluster, commonName string, now time.Time) (*k3s.Supervisor, error) {
-	key := client.ObjectKeyFromObject(cluster)
-	serverCAs, err := LookupTrustedServerCAs(ctx, reader, key)
-	if err != nil {
-		return nil, err
-	}
-	clientCA, err := LookupPair(ctx, reader, key, ClientCA)
-	if err != nil {
-		return nil, err
-	}
-	certificate, err := NewClientCertificate(clientCA, commonName, []string{k3s.ServerOrganization}, 24*time.Hour, now)
-	if err != nil {
-		return nil, err
-	}
-	return k3s.NewSupervisor(k3s.EndpointOf(cluster), serverCAs, certificate)
 }
 
 // readSecrets returns the Secrets that exist.

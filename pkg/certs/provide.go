@@ -38,7 +38,7 @@ func (r *reconciler) generate(ctx context.Context, secrets map[Purpose]*corev1.S
 		anyCreated = anyCreated || created
 	}
 	if anyCreated {
-		r.Recorder.Eventf(r.ControlPlane, nil, corev1.EventTypeNormal, CreatedEvent, "Provide",
+		r.Recorder.Eventf(r.EffectiveOwner().Object, nil, corev1.EventTypeNormal, CreatedEvent, "Provide",
 			"Created the certificate authorities in Secrets %s", r.names(known))
 	}
 	return nil
@@ -105,7 +105,7 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 			return err
 		}
 		if created {
-			r.Recorder.Eventf(r.ControlPlane, secrets[purpose], corev1.EventTypeNormal, RestoredEvent, "Provide",
+			r.Recorder.Eventf(r.EffectiveOwner().Object, secrets[purpose], corev1.EventTypeNormal, RestoredEvent, "Provide",
 				"put Secret %s back, from a server", r.name(purpose))
 		}
 	}
@@ -130,7 +130,7 @@ func (r *reconciler) correctEtcdCA(ctx context.Context, secrets map[Purpose]*cor
 	if secrets[EtcdCA], err = r.Keeper.Replace(ctx, secret, checked.data()); err != nil {
 		return err
 	}
-	r.Recorder.Eventf(r.ControlPlane, secret, corev1.EventTypeNormal, RestoredEvent, "Provide",
+	r.Recorder.Eventf(r.EffectiveOwner().Object, secret, corev1.EventTypeNormal, RestoredEvent, "Provide",
 		"put the servers' certificate authority into Secret %s: none of them uses the one that cluster-api-k3s had made there", secret.Name)
 	return nil
 }

@@ -71,7 +71,7 @@ type Input struct {
 // cache and writes nothing.
 func Reconcile(ctx context.Context, in Input) (*Set, error) {
 	r := reconciler{in}
-	if err := clustersecret.CheckControlPlaneRef(r.Keeper.Cluster, r.Keeper.ControlPlane); err != nil {
+	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
 		return nil, err
 	}
 	secrets, err := r.read(ctx)

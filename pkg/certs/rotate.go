@@ -169,7 +169,7 @@ func (r *reconciler) renew(ctx context.Context, secrets map[Purpose]*corev1.Secr
 		}
 	}
 	if len(renewed) > 0 {
-		r.Recorder.Eventf(r.ControlPlane, nil, corev1.EventTypeNormal, "CertificatesRotated", "Rotate",
+		r.Recorder.Eventf(r.EffectiveOwner().Object, nil, corev1.EventTypeNormal, "CertificatesRotated", "Rotate",
 			"Replaced the certificate authorities in Secrets %s", r.names(renewed))
 	}
 	return nil

@@ -3,6 +3,7 @@
 package clustersecret
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -36,10 +37,16 @@ const (
 	leftoverRetry = 20 * time.Second
 )
 
-// takes remembers whose foreign controller was replaced, and until when the next one is left alone.
-var takes Memory[types.UID, time.Time]
+// Takeovers records when a [Keeper] replaced a foreign controller reference of a Secret, which limits how often two
+// controllers overwrite each other. The zero value is ready to use, and safe for concurrent use.
+type Takeovers struct {
+	nextAllowed Memory[types.UID, time.Time]
+}
 
-// Keeper keeps the Secrets of one control plane. All fields but Annotations are required.
+// defaultTakeovers is shared by all Keepers whose Takeovers field is nil.
+var defaultTakeovers Takeovers
+
+// Keeper keeps the Secrets of one control plane. Set either Owner or ControlPlane. Annotations and Takeovers are optional.
 type Keeper struct {
 	// Client reads from the cache and writes.
 	Client client.Client
@@ -47,13 +54,16 @@ type Keeper struct {
 	// APIReader reads from the API server; absence is only believed from here.
 	APIReader client.Reader
 
-	// Recorder takes the events, which are about ControlPlane.
+	// Recorder takes the events, which are about the owner.
 	Recorder events.EventRecorder
 
 	// Cluster is the Cluster that the Secrets belong to.
 	Cluster *clusterv1.Cluster
 
-	// ControlPlane becomes the controller of the Secrets.
+	// Owner becomes the controller of the Secrets.
+	Owner Owner
+
+	// ControlPlane is used as the owner if Owner.Object is nil.
 	ControlPlane *controlplanev1.KThreesControlPlane
 
 	// Now is the time of the reconcile.
@@ -65,24 +75,17 @@ type Keeper struct {
 
 	// Annotations are set on the Secrets. One without a value is removed.
 	Annotations map[string]string
+
+	// Takeovers must outlive the reconcile. If nil, a process-wide record is used.
+	Takeovers *Takeovers
 }
 
-// CheckControlPlaneRef returns an [*refusal.Error] with reason ForeignCluster when the Cluster's control plane is another object: then
-// nothing of the Cluster is to be touched.
-func CheckControlPlaneRef(cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane) error {
-	if controlPlane.UID == "" {
-		return fmt.Errorf("KThreesControlPlane %s has no uid", controlPlane.Name)
+// EffectiveOwner returns Owner, or the owner for ControlPlane if Owner.Object is nil.
+func (k *Keeper) EffectiveOwner() Owner {
+	if k.Owner.Object != nil {
+		return k.Owner
 	}
-	ref := cluster.Spec.ControlPlaneRef
-	if controlplanev1.IsKThreesControlPlane(ref) && ref.Name == controlPlane.Name && cluster.Namespace == controlPlane.Namespace {
-		return nil
-	}
-	if !ref.IsDefined() {
-		return refusal.New(controlplanev1.ForeignClusterReason, "Cluster %s names no control plane; set spec.controlPlaneRef to this KThreesControlPlane",
-			cluster.Name)
-	}
-	return refusal.New(controlplanev1.ForeignClusterReason, "Cluster %s names %s %s as its control plane; this KThreesControlPlane writes nothing for it",
-		cluster.Name, ref.Kind, ref.Name)
+	return ControlPlaneOwner(k.ControlPlane)
 }
 
 // Read reads a Secret from the first reader that has it.
@@ -109,23 +112,24 @@ func (k *Keeper) Get(ctx context.Context, name string) (*corev1.Secret, error) {
 // knows of no pause, no deletion and no sign that the cluster was ever initialized. Whether the Secret in question
 // exists is the caller's question.
 func (k *Keeper) MayGenerate(ctx context.Context) error {
-	facts, err := initialization.Read(ctx, k.APIReader, client.ObjectKeyFromObject(k.Cluster), client.ObjectKeyFromObject(k.ControlPlane))
+	owner := k.EffectiveOwner()
+	live, err := owner.ReadState(ctx, k.APIReader, client.ObjectKeyFromObject(k.Cluster))
 	if err != nil {
 		return err
 	}
-	if err := CheckControlPlaneRef(facts.Cluster, facts.ControlPlane); err != nil {
+	if err := owner.CheckControlPlaneRef(live.Cluster); err != nil {
 		return err
 	}
 	why := ""
-	switch state := initialization.Of(facts); {
-	case facts.ControlPlane.UID != k.ControlPlane.UID:
-		why = "the KThreesControlPlane was created anew"
-	case !facts.ControlPlane.DeletionTimestamp.IsZero() || !facts.Cluster.DeletionTimestamp.IsZero():
+	switch {
+	case live.Object.GetUID() != owner.Object.GetUID():
+		why = "the " + owner.Kind.Kind + " was created anew"
+	case !live.Object.GetDeletionTimestamp().IsZero() || !live.Cluster.DeletionTimestamp.IsZero():
 		why = "it is being deleted"
-	case annotations.IsPaused(facts.Cluster, facts.ControlPlane):
+	case annotations.IsPaused(live.Cluster, live.Object):
 		why = "it is paused"
-	case state.Phase != initialization.NotStarted:
-		why = "it was initialized before: " + state.Reason
+	case live.Initialization.Phase != initialization.NotStarted:
+		why = "it was initialized before: " + live.Initialization.Reason
 	}
 	if why != "" {
 		return fmt.Errorf("no key material is made for cluster %s: %s", k.Cluster.Name, why)
@@ -157,12 +161,14 @@ func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte
 // the same name.
 func (k *Keeper) Check(secret *corev1.Secret) error {
 	// With a ClusterClass, the control plane of the deleted cluster had another name.
-	if owner := metav1.GetControllerOf(secret); !k.Initialized && IsMarked(secret) && owner != nil && is(*owner, kind.Group, kind.Kind) && owner.UID != k.ControlPlane.UID {
+	owner, controller := k.EffectiveOwner(), metav1.GetControllerOf(secret)
+	if !k.Initialized && IsMarked(secret) && controller != nil && (isK3sControlPlane(*controller) || groupKind(*controller) == owner.Kind.GroupKind()) &&
+		controller.UID != owner.Object.GetUID() {
 		message := fmt.Sprintf("Secret %s belonged to a deleted cluster of this name; waiting for the garbage collector to delete it", secret.Name)
-		if owner.Name != k.ControlPlane.Name {
+		if !owner.Matches(*controller) {
 			message = fmt.Sprintf("Secret %s belongs to %s %s, which is not the control plane of this Cluster. "+
 				"If that control plane is still needed, name it in the Cluster's spec.controlPlaneRef, or give the new Cluster a different name. "+
-				"Otherwise back up its Secrets first: removing a control plane also removes its keys", secret.Name, owner.Kind, owner.Name)
+				"Otherwise back up its Secrets first: removing a control plane also removes its keys", secret.Name, controller.Kind, controller.Name)
 		}
 		return refusal.New(controlplanev1.ForeignSecretReason, "%s", message).RetryIn(leftoverRetry)
 	}
@@ -211,7 +217,8 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 	if equality.Semantic.DeepEqual(secret.ObjectMeta, wanted.ObjectMeta) {
 		return secret, nil
 	}
-	if next, taken := takes.Get(secret.UID, k.Now); taken && owners.takes {
+	takeovers := cmp.Or(k.Takeovers, &defaultTakeovers)
+	if next, taken := takeovers.nextAllowed.Get(secret.UID, k.Now); taken && owners.takes {
 		return secret, refusal.New(controlplanev1.ForeignSecretReason,
 			"Secret %s: %s keeps making itself the controller; stop it from owning this Secret. Keep the Secret: its content is in use",
 			secret.Name, describe(owners.replaced)).RetryIn(next.Sub(k.Now))
@@ -220,11 +227,12 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 		return nil, fmt.Errorf("patching the metadata of Secret %s: %w", secret.Name, err)
 	}
 	if owners.takes {
-		takes.Set(secret.UID, k.Now.Add(takeInterval), k.Now, takeInterval)
+		takeovers.nextAllowed.Set(secret.UID, k.Now.Add(takeInterval), k.Now, takeInterval)
 	}
 	if len(owners.replaced) > 0 {
-		k.Recorder.Eventf(k.ControlPlane, wanted, corev1.EventTypeNormal, "SecretOwnerReplaced", "Adopt",
-			"Secret %s is now controlled by this KThreesControlPlane instead of %s", secret.Name, describe(owners.replaced))
+		owner := k.EffectiveOwner()
+		k.Recorder.Eventf(owner.Object, wanted, corev1.EventTypeNormal, "SecretOwnerReplaced", "Adopt",
+			"Secret %s is now controlled by this %s instead of %s", secret.Name, owner.Kind.Kind, describe(owners.replaced))
 	}
 	return wanted, nil
 }
@@ -249,7 +257,7 @@ func (k *Keeper) correct(secret *corev1.Secret, mark bool) references {
 	if !Owned(secret) {
 		return references{}
 	}
-	owners := planReferences(secret.OwnerReferences, Reference(k.ControlPlane))
+	owners := planReferences(secret.OwnerReferences, k.EffectiveOwner().Reference())
 	secret.OwnerReferences = owners.wanted
 	return owners
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util"
@@ -122,11 +123,11 @@ func foreigners(refs []metav1.OwnerReference) []types.UID {
 }
 
 func isConfig(r metav1.OwnerReference) bool {
-	return is(r, "bootstrap.cluster.x-k8s.io", "KThreesConfig")
+	return groupKind(r) == (schema.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: "KThreesConfig"})
 }
 
 func isOlder(r metav1.OwnerReference) bool {
-	return is(r, "controlplane.cluster.x-k8s.io", "KThreesControlPlane") && r.Name == ours.Name && !util.HasExactOwnerRef([]metav1.OwnerReference{r}, ours)
+	return groupKind(r) == (schema.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KThreesControlPlane"}) && r.Name == ours.Name && !util.HasExactOwnerRef([]metav1.OwnerReference{r}, ours)
 }
 
 func pick(random *rand.Rand, from []string) string { return from[random.IntN(len(from))] }

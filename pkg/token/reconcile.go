@@ -64,7 +64,7 @@ type Input struct {
 // all the same. A pass that finds all well reads the Secret from the cache and writes nothing.
 func Reconcile(ctx context.Context, in Input) (*Token, error) {
 	r := &reconciler{in}
-	if err := clustersecret.CheckControlPlaneRef(r.Keeper.Cluster, r.Keeper.ControlPlane); err != nil {
+	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
 		return nil, err
 	}
 	secret, err := r.Keeper.Get(ctx, r.name())
@@ -181,12 +181,18 @@ func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Se
 		return signature, nil
 	case unverified.Reason == controlplanev1.TokenDriftedReason:
 		return "", unverified
-	case verified || legacy.TokenWasVerified(r.ControlPlane, secret, token.Server):
+	case verified || r.verifiedByFirstRelease(secret, token):
 		// What was right when a server was last asked goes on being used.
 		r.Checks.Set(signature, struct{}{}, r.Now, retry)
 		return signature, nil
 	}
 	return current, unverified
+}
+
+// verifiedByFirstRelease reports whether v0.1.0 verified the token. KThreesControlPlane was that release's only control plane kind.
+func (r *reconciler) verifiedByFirstRelease(secret *corev1.Secret, token *Token) bool {
+	controlPlane, ok := r.EffectiveOwner().Object.(*controlplanev1.KThreesControlPlane)
+	return ok && legacy.TokenWasVerified(controlPlane, secret, token.Server)
 }
 
 // provide creates the Secret that doesn't exist: with a new token for a cluster that was never initialized, else with
@@ -211,7 +217,7 @@ func (r *reconciler) store(ctx context.Context, old *corev1.Secret, token Token,
 		secret, stored, err = r.Keeper.Create(ctx, r.name(), token.data(serverKey))
 	}
 	if stored && err == nil {
-		r.Recorder.Eventf(r.ControlPlane, secret, corev1.EventTypeNormal, event, "Provide", note, secret.Name)
+		r.Recorder.Eventf(r.EffectiveOwner().Object, secret, corev1.EventTypeNormal, event, "Provide", note, secret.Name)
 	}
 	return secret, err
 }
