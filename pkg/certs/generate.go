@@ -118,7 +118,7 @@ func sign(template *x509.Certificate, now time.Time, issuer KeyPair) (KeyPair, e
 	}
 	// RFC 5280 wants a positive number of at most 20 bytes.
 	if template.SerialNumber, err = rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), serialBits)); err != nil {
-		return KeyPair{}, fmt.Errorf("making a serial number: %w", err)
+		return KeyPair{}, fmt.Errorf("generating a serial number: %w", err)
 	}
 	template.NotBefore = now.Add(-backdating)
 	if !template.IsCA {

@@ -18,12 +18,12 @@ import (
 )
 
 var (
-	errNoCertificate = errors.New("holds no PEM certificate")
-	errNoKey         = errors.New("holds no PEM private key")
-	errOtherKey      = errors.New("the private key isn't the one of the first certificate")
-	errNotCA         = errors.New("the first certificate is no certificate authority")
-	errPrivateKey    = errors.New("holds a private key, but K3s gives its content to everybody: remove the key from it")
-	errNotPublic     = errors.New("holds something that is neither a certificate nor a public key: remove it")
+	errNoCertificate = errors.New("contains no PEM certificate")
+	errNoKey         = errors.New("contains no PEM private key")
+	errOtherKey      = errors.New("tls.key does not match the first certificate in tls.crt")
+	errNotCA         = errors.New("the first certificate in tls.crt is not a CA certificate")
+	errPrivateKey    = errors.New("must not contain a private key, because K3s serves the content to unauthenticated clients")
+	errNotPublic     = errors.New("must contain only certificates and public keys")
 )
 
 // KeyPair is a certificate, or a public key, and the private key to it, in PEM. However it is formatted or encoded,
@@ -117,10 +117,10 @@ func (p KeyPair) checkedServiceAccount(key crypto.Signer) (KeyPair, error) {
 	if len(p.Cert) > 0 {
 		keys, err := keyutil.ParsePublicKeysPEM(p.Cert)
 		if err != nil || len(keys) == 0 {
-			return KeyPair{}, errors.New("tls.crt holds no PEM public key")
+			return KeyPair{}, errors.New("tls.crt contains no PEM public key")
 		}
 		if !samePublicKey(keys[0], key) {
-			return KeyPair{}, errors.New("tls.crt isn't the public key of tls.key")
+			return KeyPair{}, errors.New("tls.crt is not the public key of tls.key")
 		}
 		return p, nil
 	}
@@ -155,7 +155,7 @@ func checkPublic(bundle []byte) error {
 func parseCertificate(bundle []byte) (*x509.Certificate, error) {
 	certificates, err := cert.ParseCertsPEM(bundle)
 	if err != nil {
-		return nil, fmt.Errorf("holds no PEM certificate that can be read: %w", err)
+		return nil, fmt.Errorf("contains no valid PEM certificate: %w", err)
 	}
 	return certificates[0], nil
 }

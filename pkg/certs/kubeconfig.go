@@ -107,7 +107,7 @@ func (k *kubeconfig) create(ctx context.Context) error {
 
 // renew patches the content if it isn't right any more.
 func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
-	why, serverName := "it couldn't be read", ""
+	why, serverName := "it could not be parsed", ""
 	if config, err := clientcmd.Load(secret.Data[kubeconfigKey]); err == nil {
 		why = k.outdated(config)
 		if current := config.Contexts[config.CurrentContext]; current != nil && config.Clusters[current.Cluster] != nil {
@@ -145,7 +145,7 @@ func (k *kubeconfig) serverName(ctx context.Context) (string, error) {
 	has, err := k.HasEndpointName(ctx)
 	if err != nil {
 		return "", refusal.New(controlplanev1.KubeconfigInvalidReason,
-			"the Cluster has a new control plane endpoint, %s, where no server answers yet; Secret %s keeps the old one until then",
+			"Waiting for a server to respond at the new control plane endpoint %s. Until then, the kubeconfig in Secret %s keeps the previous endpoint",
 			k3s.EndpointOf(k.Cluster), k.name()).RetryIn(endpointRetry)
 	}
 	if has {
@@ -160,7 +160,7 @@ const endpointChanged = "the endpoint changed"
 func (k *kubeconfig) outdated(config *clientcmdapi.Config) string {
 	current := config.Contexts[config.CurrentContext]
 	if current == nil || config.Clusters[current.Cluster] == nil || config.AuthInfos[current.AuthInfo] == nil {
-		return "it names no cluster and user"
+		return "its current context has no cluster or no user"
 	}
 	cluster, user := config.Clusters[current.Cluster], config.AuthInfos[current.AuthInfo]
 	certificate, err := parseCertificate(user.ClientCertificateData)
@@ -174,7 +174,7 @@ func (k *kubeconfig) outdated(config *clientcmdapi.Config) string {
 	halfway := certificate.NotBefore.Add(certificate.NotAfter.Sub(certificate.NotBefore) / 2)
 	switch {
 	case localReference(config) != "":
-		return "it names a file or a program"
+		return "it refers to a local file or a credential plugin"
 	case cluster.Server != k3s.EndpointOf(k.Cluster).URL():
 		return endpointChanged
 	case !bytes.Equal(cluster.CertificateAuthorityData, k.Certificates.ServerCABundle()):
@@ -182,12 +182,12 @@ func (k *kubeconfig) outdated(config *clientcmdapi.Config) string {
 	case certificate.CheckSignatureFrom(clientCA) != nil:
 		return "the client CA changed"
 	case !k.Now.Before(halfway):
-		return "its certificate is past half of its lifetime"
+		return "its certificate has passed half of its lifetime"
 	case !slices.Contains(certificate.Subject.Organization, adminOrganization):
-		return "its certificate isn't the administrator's"
+		return "its certificate is not in the group system:masters"
 	}
 	if _, err := (KeyPair{Cert: user.ClientCertificateData, Key: user.ClientKeyData}).TLS(); err != nil {
-		return "its key doesn't fit its certificate"
+		return "its key does not match its certificate"
 	}
 	return ""
 }

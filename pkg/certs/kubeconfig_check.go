@@ -40,7 +40,8 @@ func checkKubeconfig(secret *corev1.Secret) error {
 	}
 	if field := localReference(config); field != "" {
 		return refusal.New(controlplanev1.KubeconfigInvalidReason,
-			"the kubeconfig in Secret %s isn't used: its field %s names a file or a program, which would be the operator's. Write the content itself into it: certificate-authority-data, and client-certificate-data and client-key-data, or token",
+			"The kubeconfig in Secret %s is not used, because its field %s could read a file or run a command in the operator's Pod. "+
+				"Embed the credentials instead: certificate-authority-data, plus either token or client-certificate-data and client-key-data",
 			secret.Name, field)
 	}
 	return nil
@@ -50,7 +51,9 @@ func checkKubeconfig(secret *corev1.Secret) error {
 func checkUsersKubeconfig(secret *corev1.Secret) error {
 	if _, err := clientcmd.Load(secret.Data[kubeconfigKey]); err != nil {
 		return refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s holds no kubeconfig under the key %s and wasn't made by this operator; write a kubeconfig into it, or move its data to a Secret with a different name. The operator generates the kubeconfig if no Secret has this name, and ignores one whose type is not %s",
+			"Secret %s has no valid kubeconfig in key %s, and was not created by this operator. Write a kubeconfig into that key, "+
+				"or move the data to a Secret with a different name. The operator generates a kubeconfig if the Secret does not exist, "+
+				"and does not manage the Secret if its type is not %s",
 			secret.Name, kubeconfigKey, clusterv1.ClusterSecretType)
 	}
 	return checkKubeconfig(secret)

@@ -113,7 +113,7 @@ func TestReconcileKubeconfig_RenewsByPatch(t *testing.T) {
 	}{
 		"half of the year is over": {func(_ *testing.T, f *kubeconfigFixture) {
 			f.KubeconfigInput.Now = time.Now().Add(183 * 24 * time.Hour)
-		}, "past half of its lifetime"},
+		}, "half of its lifetime"},
 		"not yet half of it": {func(_ *testing.T, f *kubeconfigFixture) {
 			f.KubeconfigInput.Now = time.Now().Add(181 * 24 * time.Hour)
 		}, ""},
@@ -123,15 +123,15 @@ func TestReconcileKubeconfig_RenewsByPatch(t *testing.T) {
 		"the server CA changed": {func(t *testing.T, f *kubeconfigFixture) { f.replace(t, ServerCA) }, "server CA changed"},
 		"the client CA changed": {func(t *testing.T, f *kubeconfigFixture) { f.replace(t, ClientCA) }, "client CA changed"},
 		"another CA changed":    {func(t *testing.T, f *kubeconfigFixture) { f.replace(t, EtcdCA) }, ""},
-		"unreadable":            {func(t *testing.T, f *kubeconfigFixture) { f.overwrite(t, "no: [kubeconfig") }, "couldn't be read"},
-		"empty":                 {func(t *testing.T, f *kubeconfigFixture) { f.overwrite(t, "") }, "names no cluster and user"},
+		"unreadable":            {func(t *testing.T, f *kubeconfigFixture) { f.overwrite(t, "no: [kubeconfig") }, "could not be parsed"},
+		"empty":                 {func(t *testing.T, f *kubeconfigFixture) { f.overwrite(t, "") }, "no cluster or no user"},
 		"with a token file": {func(t *testing.T, f *kubeconfigFixture) {
 			config := f.config(t)
 			config.AuthInfos["c-admin"].TokenFile = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 			content, err := clientcmd.Write(*config)
 			require.NoError(t, err)
 			f.overwrite(t, string(content))
-		}, "names a file"},
+		}, "local file"},
 		"without certificate": {func(t *testing.T, f *kubeconfigFixture) {
 			config := f.config(t)
 			config.AuthInfos["c-admin"] = &clientcmdapi.AuthInfo{Token: "x"}
@@ -191,7 +191,7 @@ func TestReconcileKubeconfig_FollowsTheServersToANewEndpoint(t *testing.T) {
 			f.HasEndpointName = func(context.Context) (bool, error) { return tc.hasName, tc.err }
 			err := f.reconcile()
 			if tc.err != nil {
-				requireReason(t, err, controlplanev1.KubeconfigInvalidReason, "where no server answers yet")
+				requireReason(t, err, controlplanev1.KubeconfigInvalidReason, "new control plane endpoint")
 			} else {
 				require.NoError(t, err)
 			}

@@ -106,19 +106,20 @@ func fromSecret(purpose Purpose, secret *corev1.Secret, now time.Time) (KeyPair,
 	checked, err := pair.checked(purpose, now)
 	if err != nil {
 		return KeyPair{}, refusal.New(controlplanev1.CertificatesInvalidReason,
-			"Secret %s can't be used: %v. Put the certificate authority that the cluster uses into it, as PEM under %s and %s",
+			"Secret %s is invalid: %v. Save a copy of the Secret, then set %s and %s to the cluster's certificate and private key, in PEM format",
 			secret.Name, err, certKey, keyKey)
 	}
 	return checked, nil
 }
 
 func foreign(secret *corev1.Secret) error {
-	owner := "somebody else"
+	owner := "a different application"
 	if controller := metav1.GetControllerOf(secret); controller != nil {
 		owner = controller.Kind + " " + controller.Name
 	}
 	return refusal.New(controlplanev1.ForeignSecretReason,
-		"Secret %s holds other data (%s) than a certificate authority and belongs to %s; it is left as it is. Two objects want one name: rename the Cluster or the other object",
+		"Secret %s is not a certificate authority (it has the keys %s) and belongs to %s, so the operator does not change it. "+
+			"This cluster needs that Secret name. Use a different name for the Cluster or for the other application's Secret",
 		secret.Name, strings.Join(slices.Sorted(maps.Keys(secret.Data)), ", "), owner)
 }
 

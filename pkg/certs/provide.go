@@ -39,7 +39,7 @@ func (r *reconciler) generate(ctx context.Context, secrets map[Purpose]*corev1.S
 	}
 	if anyCreated {
 		r.Recorder.Eventf(r.EffectiveOwner().Object, nil, corev1.EventTypeNormal, CreatedEvent, "Provide",
-			"Created the certificate authorities in Secrets %s", r.names(known))
+			"Created the certificate authorities in %s", r.names(known))
 	}
 	return nil
 }
@@ -60,7 +60,7 @@ func (r *reconciler) newPair(rootSecret *corev1.Secret, profile profile) (KeyPai
 func (r *reconciler) createOwn(ctx context.Context, secrets map[Purpose]*corev1.Secret, purpose Purpose, data map[string][]byte) (bool, error) {
 	created, err := r.create(ctx, secrets, purpose, data)
 	if err == nil && !clustersecret.IsMarked(secrets[purpose]) {
-		err = fmt.Errorf("making Secret %s: somebody else made it meanwhile", r.name(purpose))
+		err = fmt.Errorf("creating Secret %s: a different client created it first", r.name(purpose))
 	}
 	return created, err
 }
@@ -81,7 +81,7 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 	pairs, err := r.Recover(ctx)
 	if err != nil {
 		// Not part of the message: it can differ each time, and a condition that changes is a write.
-		ctrl.LoggerFrom(ctx).Info("No server gave the lost certificate authorities back", "cause", err.Error())
+		ctrl.LoggerFrom(ctx).Info("Could not read the missing certificate authorities from a server", "cause", err.Error())
 	}
 	if err := r.correctEtcdCA(ctx, secrets, pairs[EtcdCA]); err != nil {
 		return err
@@ -97,7 +97,7 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 		checked, err := r.verified(purpose, pair)
 		if err != nil {
 			lost = append(lost, purpose)
-			doubts = append(doubts, fmt.Sprintf("; a server offered %s, but %v", r.name(purpose), err))
+			doubts = append(doubts, fmt.Sprintf(" The server's key pair for Secret %s was not used: %v.", r.name(purpose), err))
 			continue
 		}
 		created, err := r.create(ctx, secrets, purpose, checked.data())
@@ -106,15 +106,17 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 		}
 		if created {
 			r.Recorder.Eventf(r.EffectiveOwner().Object, secrets[purpose], corev1.EventTypeNormal, RestoredEvent, "Provide",
-				"put Secret %s back, from a server", r.name(purpose))
+				"Restored Secret %s from a server", r.name(purpose))
 		}
 	}
 	if len(lost) == 0 {
 		return nil
 	}
 	return refusal.New(controlplanev1.CertificatesLostReason,
-		"there are no Secrets %s, and no server gave what belongs there%s. No new ones are made, because the cluster couldn't use them. Create them again from a backup or from /var/lib/rancher/k3s/server/tls on a server: type %s, keys %s and %s",
-		r.names(lost), strings.Join(doubts, ""), "cluster.x-k8s.io/secret", certKey, keyKey).RetryIn(retryRecovery)
+		"Could not restore the missing %s from a server.%s No new keys are generated, because the cluster depends on the existing keys. "+
+			"The operator keeps trying, but needs a reachable server, and cannot read keys from a cluster with an external datastore. "+
+			"Restore each Secret from a backup, or create it with type cluster.x-k8s.io/secret and copy %s and %s from %s. See docs/disaster-recovery.md",
+		r.names(lost), strings.Join(doubts, ""), certKey, keyKey, serverFiles(lost)).RetryIn(retryRecovery)
 }
 
 // correctEtcdCA replaces a CA that no server uses: cluster-api-k3s makes a new one when it finds none.
@@ -131,7 +133,7 @@ func (r *reconciler) correctEtcdCA(ctx context.Context, secrets map[Purpose]*cor
 		return err
 	}
 	r.Recorder.Eventf(r.EffectiveOwner().Object, secret, corev1.EventTypeNormal, RestoredEvent, "Provide",
-		"put the servers' certificate authority into Secret %s: none of them uses the one that cluster-api-k3s had made there", secret.Name)
+		"Restored the servers' etcd CA in Secret %s, replacing an unused CA that cluster-api-k3s had generated", secret.Name)
 	return nil
 }
 
@@ -146,7 +148,7 @@ func (r *reconciler) verified(purpose Purpose, pair KeyPair) (KeyPair, error) {
 		return KeyPair{}, err
 	}
 	if recorded := r.Fingerprints[string(purpose)]; recorded != "" && recorded != fingerprint {
-		return KeyPair{}, fmt.Errorf("it isn't the one that the cluster was initialized with")
+		return KeyPair{}, fmt.Errorf("its public key differs from the key recorded for this cluster")
 	}
 	return checked, nil
 }

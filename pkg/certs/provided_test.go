@@ -146,7 +146,7 @@ func TestReconcile_RefusesAPrivateKeyAmongTheCertificates(t *testing.T) {
 
 			set, err := f.reconcile()
 			require.Nil(t, set)
-			requireReason(t, err, controlplanev1.CertificatesInvalidReason, secret.Name, certKey, "remove the key")
+			requireReason(t, err, controlplanev1.CertificatesInvalidReason, secret.Name, certKey, "must not contain a private key")
 		})
 	}
 }

@@ -138,7 +138,8 @@ func (r *reconciler) complete(ctx context.Context, secrets map[Purpose]*corev1.S
 		return r.generate(ctx, secrets)
 	}
 	return refusal.New(controlplanev1.CertificatesIncompleteReason,
-		"the Secrets %s exist, but not %s. Provide all of them, or none and they are made",
+		"The supplied certificate authorities are incomplete: found %s, but not %s. Create each missing Secret. "+
+			"To let the operator generate all CAs instead, save a copy of the existing Secrets, then delete them. See docs/certificates.md",
 		r.names(slices.Sorted(maps.Keys(secrets))), r.names(missing))
 }
 
@@ -168,10 +169,31 @@ func (r *reconciler) keep(ctx context.Context, secrets map[Purpose]*corev1.Secre
 
 func (r *reconciler) name(purpose Purpose) string { return purpose.SecretName(r.Cluster.Name) }
 
+// names returns "Secret a" or "Secrets a, b", for messages.
 func (r *reconciler) names(purposes []Purpose) string {
 	names := make([]string, len(purposes))
 	for i, purpose := range purposes {
 		names[i] = r.name(purpose)
 	}
-	return strings.Join(names, ", ")
+	if len(names) == 1 {
+		return "Secret " + names[0]
+	}
+	return "Secrets " + strings.Join(names, ", ")
+}
+
+// serverFiles tells the user which files on a server belong in tls.crt and tls.key of the Secrets for purposes.
+func serverFiles(purposes []Purpose) string {
+	var files []string
+	for _, profile := range profiles {
+		if !slices.Contains(purposes, profile.purpose) {
+			continue
+		}
+		file := strings.TrimPrefix(profile.key, "server/tls/")
+		if profile.cert == "" {
+			files = append(files, file+" (omit tls.crt)")
+		} else {
+			files = append(files, strings.TrimSuffix(file, "key")+"{crt,key}")
+		}
+	}
+	return "these files in /var/lib/rancher/k3s/server/tls on a server: " + strings.Join(files, ", ")
 }

@@ -238,7 +238,7 @@ func TestReconcile_RefusesWhatAServerGivesIfItIsNotTheClusters(t *testing.T) {
 	f.onServer = map[Purpose]KeyPair{ServerCA: other, ClientCA: {Cert: clientCA.Cert}}
 
 	_, err = f.reconcile()
-	requireReason(t, err, controlplanev1.CertificatesLostReason, "c-ca", "c-cca", "initialized with")
+	requireReason(t, err, controlplanev1.CertificatesLostReason, "c-ca", "c-cca", "differs from the key recorded", "server-ca.{crt,key}, client-ca.{crt,key}")
 	require.NotContains(t, f.secrets(t), "c-ca")
 	require.NotContains(t, f.secrets(t), "c-cca")
 }

@@ -27,7 +27,7 @@ type notInUseError struct {
 
 // Error names the purposes.
 func (e *notInUseError) Error() string {
-	return fmt.Sprintf("the servers use other keys for %v", e.Purposes)
+	return fmt.Sprintf("the servers use different keys for %v", e.Purposes)
 }
 
 // VerifyWith asks the servers that a client leads to whether they use the set; the error is that of a [VerifyFunc]. The
@@ -104,18 +104,20 @@ func (r *reconciler) verify(ctx context.Context, set *Set) error {
 		return nil
 	case errors.As(err, &notInUse):
 		return refusal.New(controlplanev1.CertificatesMismatchReason,
-			"the servers use different keys or certificates than those in the Secrets %s, so the kubeconfig is not renewed and no machine can join. "+
-				"Check that the control plane endpoint leads to this cluster. Then save a copy of these Secrets, and write the servers' files from "+
-				"/var/lib/rancher/k3s/server/tls into them, byte for byte",
-			r.names(notInUse.Purposes)).RetryIn(retryRecovery)
+			"The servers use different keys or certificates than those in %s, so the kubeconfig is not renewed and new Machines cannot join. "+
+				"Check that the control plane endpoint leads to this cluster. Then save a copy of each Secret, and set %s and %s to the exact bytes of %s. "+
+				"Do not delete a Secret: with an external datastore, or without a reachable server, the operator cannot restore it. See docs/certificates.md",
+			r.names(notInUse.Purposes), certKey, keyKey, serverFiles(notInUse.Purposes)).RetryIn(retryRecovery)
 	}
 	if r.Unverifiable {
 		return nil
 	}
 	// Not part of the message: it can differ each time, and a condition that changes is a write.
-	ctrl.LoggerFrom(ctx).Info("No server could verify the certificate authorities", "cause", err.Error())
+	ctrl.LoggerFrom(ctx).Info("Could not verify the certificate authorities with a server", "cause", err.Error())
 	return refusal.New(controlplanev1.CertificatesUnverifiedReason,
-		"the keys in the Secrets %s aren't known to be those that the cluster uses, and no server answers that could report whether it uses them now. Neither the kubeconfig nor machines get them until one does. If the Secrets were changed by mistake, put back what they held",
+		"Waiting for a reachable server to verify the keys in %s, which do not match the keys recorded for this cluster. "+
+			"Until then, the kubeconfig is not renewed and new Machines cannot join. Check the servers and the control plane endpoint. "+
+			"If a Secret was changed by mistake, restore its previous data",
 		r.names(changed)).RetryIn(retryRecovery)
 }
 

@@ -123,16 +123,16 @@ func (k *Keeper) MayGenerate(ctx context.Context) error {
 	why := ""
 	switch {
 	case live.Object.GetUID() != owner.Object.GetUID():
-		why = "the " + owner.Kind.Kind + " was created anew"
+		why = "the " + owner.Kind.Kind + " was deleted and recreated"
 	case !live.Object.GetDeletionTimestamp().IsZero() || !live.Cluster.DeletionTimestamp.IsZero():
 		why = "it is being deleted"
 	case annotations.IsPaused(live.Cluster, live.Object):
 		why = "it is paused"
 	case live.Initialization.Phase != initialization.NotStarted:
-		why = "it was initialized before: " + live.Initialization.Reason
+		why = "it was initialized before (" + live.Initialization.Reason + ")"
 	}
 	if why != "" {
-		return fmt.Errorf("no key material is made for cluster %s: %s", k.Cluster.Name, why)
+		return fmt.Errorf("cannot generate keys for Cluster %s: %s", k.Cluster.Name, why)
 	}
 	return nil
 }
@@ -164,17 +164,17 @@ func (k *Keeper) Check(secret *corev1.Secret) error {
 	owner, controller := k.EffectiveOwner(), metav1.GetControllerOf(secret)
 	if !k.Initialized && IsMarked(secret) && controller != nil && (isK3sControlPlane(*controller) || groupKind(*controller) == owner.Kind.GroupKind()) &&
 		controller.UID != owner.Object.GetUID() {
-		message := fmt.Sprintf("Secret %s belonged to a deleted cluster of this name; waiting for the garbage collector to delete it", secret.Name)
+		message := fmt.Sprintf("Waiting for the garbage collector to delete Secret %s, which belonged to a deleted cluster with the same name", secret.Name)
 		if !owner.Matches(*controller) {
 			message = fmt.Sprintf("Secret %s belongs to %s %s, which is not the control plane of this Cluster. "+
-				"If that control plane is still needed, name it in the Cluster's spec.controlPlaneRef, or give the new Cluster a different name. "+
-				"Otherwise back up its Secrets first: removing a control plane also removes its keys", secret.Name, controller.Kind, controller.Name)
+				"If you still need that control plane, refer to it in the Cluster's spec.controlPlaneRef, or give the new Cluster a different name. "+
+				"If you delete that control plane, back up its Secrets first, because they are deleted with it", secret.Name, controller.Kind, controller.Name)
 		}
 		return refusal.New(controlplanev1.ForeignSecretReason, "%s", message).RetryIn(leftoverRetry)
 	}
 	if other := secret.Labels[clusterv1.ClusterNameLabel]; other != "" && other != k.Cluster.Name {
 		return refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s has the label of cluster %s and may hold the only copy of a key. If it belongs to this cluster, correct the label %s. "+
+			"Secret %s is labeled for cluster %s and may hold the only copy of a key. If it belongs to this cluster, correct the label %s. "+
 				"Otherwise give this Cluster a different name", secret.Name, other, clusterv1.ClusterNameLabel)
 	}
 	return nil
@@ -205,7 +205,7 @@ func (k *Keeper) keep(ctx context.Context, secret *corev1.Secret, mark bool) (*c
 			return nil, err
 		}
 	}
-	return nil, fmt.Errorf("patching the metadata of Secret %s: it changed %d times meanwhile", secret.Name, conflictTries)
+	return nil, fmt.Errorf("patching the metadata of Secret %s: %d attempts failed with a conflict", secret.Name, conflictTries)
 }
 
 func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark bool) (*corev1.Secret, error) {
@@ -220,7 +220,8 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 	takeovers := cmp.Or(k.Takeovers, &defaultTakeovers)
 	if next, taken := takeovers.nextAllowed.Get(secret.UID, k.Now); taken && owners.takes {
 		return secret, refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s: %s keeps making itself the controller; stop it from owning this Secret. Keep the Secret: its content is in use",
+			"Secret %s is contested: %s keeps making itself the controller. Configure it not to own the Secret. "+
+				"Do not delete the Secret, because the cluster uses its data",
 			secret.Name, describe(owners.replaced)).RetryIn(next.Sub(k.Now))
 	}
 	if err := k.Client.Patch(ctx, wanted, client.MergeFromWithOptions(secret, client.MergeFromWithOptimisticLock{})); err != nil {
@@ -232,7 +233,7 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 	if len(owners.replaced) > 0 {
 		owner := k.EffectiveOwner()
 		k.Recorder.Eventf(owner.Object, wanted, corev1.EventTypeNormal, "SecretOwnerReplaced", "Adopt",
-			"Secret %s is now controlled by this %s instead of %s", secret.Name, owner.Kind.Kind, describe(owners.replaced))
+			"Adopted Secret %s: it is now controlled by this %s instead of %s", secret.Name, owner.Kind.Kind, describe(owners.replaced))
 	}
 	return wanted, nil
 }

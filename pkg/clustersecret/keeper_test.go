@@ -139,7 +139,7 @@ func TestKeep_LeavesTheKeysOfADeletedClusterOfTheSameName(t *testing.T) {
 		new     bool
 		left    string // what is said of it
 	}{
-		"made for the deleted cluster":                      {[]func(*corev1.Secret){marked, dead}, true, "waiting for the garbage collector"},
+		"made for the deleted cluster":                      {[]func(*corev1.Secret){marked, dead}, true, "Waiting for the garbage collector"},
 		"made for one of a ClusterClass":                    {[]func(*corev1.Secret){marked, ownedBy("c-x7k2p")}, true, "belongs to KThreesControlPlane c-x7k2p"},
 		"of this cluster, whose control plane was restored": {[]func(*corev1.Secret){marked, dead}, false, ""},
 		"restored without its owner":                        {[]func(*corev1.Secret){marked}, true, ""},
@@ -267,7 +267,7 @@ func TestMayGenerate(t *testing.T) {
 			require.NoError(t, env.Client.Status().Update(context.Background(), f.Cluster))
 			f.Cluster.Status = clusterv1.ClusterStatus{}
 		}, "initialized before"},
-		"another control plane of that name": {func(_ *testing.T, f *fixture) { f.ControlPlane.UID = "dead" }, "created anew"},
+		"another control plane of that name": {func(_ *testing.T, f *fixture) { f.ControlPlane.UID = "dead" }, "recreated"},
 		"being deleted": {func(t *testing.T, f *fixture) {
 			f.ControlPlane.Finalizers = []string{controlplanev1.Finalizer}
 			require.NoError(t, env.Client.Update(context.Background(), f.ControlPlane))

@@ -62,14 +62,15 @@ func (o Owner) CheckControlPlaneRef(cluster *clusterv1.Cluster) error {
 	kind, name, ref := o.Kind.Kind, o.Object.GetName(), cluster.Spec.ControlPlaneRef
 	switch {
 	case o.Object.GetUID() == "":
-		return fmt.Errorf("%s %s has no uid", kind, name)
+		return fmt.Errorf("%s %s has no UID", kind, name)
 	case ref.APIGroup == o.Kind.Group && ref.Kind == kind && ref.Name == name && cluster.Namespace == o.Object.GetNamespace():
 		return nil
 	case !ref.IsDefined():
-		return refusal.New(controlplanev1.ForeignClusterReason, "Cluster %s names no control plane; set spec.controlPlaneRef to this %s",
+		return refusal.New(controlplanev1.ForeignClusterReason, "Cluster %s has no spec.controlPlaneRef. Set that field to refer to this %s",
 			cluster.Name, kind)
 	}
-	return refusal.New(controlplanev1.ForeignClusterReason, "Cluster %s names %s %s as its control plane; this %s writes nothing for it",
+	return refusal.New(controlplanev1.ForeignClusterReason, "Cluster %s names %s %s as its control plane, so this %s does not manage the cluster. "+
+		"If that is unintended, correct the Cluster's spec.controlPlaneRef",
 		cluster.Name, ref.Kind, ref.Name, kind)
 }
 

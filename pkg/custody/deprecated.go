@@ -44,7 +44,7 @@ type ContestedError struct {
 
 // Error names the Secret and the other controller.
 func (e *ContestedError) Error() string {
-	return fmt.Sprintf("Secret %s: %s keeps making itself the controller; stop it from owning this Secret. Keep the Secret: its content is in use",
+	return fmt.Sprintf("Secret %s: %s keeps making itself the controller; configure it not to own the Secret, and do not delete the Secret",
 		e.Secret, e.By)
 }
 

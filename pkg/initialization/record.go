@@ -54,7 +54,7 @@ type Record struct {
 	Verified *Restore `json:"verified,omitempty"`
 }
 
-var errBroken = errors.New("annotation " + controlplanev1.InitializedAnnotation + " isn't what this operator writes")
+var errBroken = errors.New("annotation " + controlplanev1.InitializedAnnotation + " is not a valid initialization record")
 
 // GaveUp reports whether a Machine is on its way out before it served. Nothing can keep it, so that it proves nothing any
 // more should it answer late. Nil is a Machine that is gone. One that was given up may serve nevertheless, if the operator
@@ -82,7 +82,7 @@ func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) (*Record, error)
 func (r *Record) Annotation() (string, error) {
 	value, err := json.Marshal(r)
 	if err != nil {
-		return "", fmt.Errorf("encoding the record of the initialization: %w", err)
+		return "", fmt.Errorf("encoding the initialization record: %w", err)
 	}
 	return string(value), nil
 }

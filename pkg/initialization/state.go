@@ -60,7 +60,7 @@ type Facts struct {
 	// served.
 	Machines collections.Machines
 
-	// EndpointAnswers reports that a K3s server answers at the control plane endpoint.
+	// EndpointAnswers reports that a K3s server responds at the control plane endpoint.
 	EndpointAnswers bool
 }
 
@@ -74,7 +74,7 @@ func Of(facts Facts) State {
 	if record != nil && record.Restores() && !record.Served {
 		return State{
 			Phase: Restoring, Machine: record.Machine,
-			Reason: "Machine " + record.Machine + " restores the cluster from snapshot " + record.Restore.Snapshot,
+			Reason: "Machine " + record.Machine + " is restoring the cluster from snapshot " + record.Restore.Snapshot,
 		}
 	}
 	if reason := whyServed(facts, record); reason != "" {
@@ -84,7 +84,7 @@ func Of(facts Facts) State {
 	case record == nil:
 		return State{Phase: NotStarted}
 	case facts.Machines[record.Machine] != nil:
-		return State{Phase: Starting, Machine: record.Machine, Reason: "Machine " + record.Machine + " initializes the cluster"}
+		return State{Phase: Starting, Machine: record.Machine, Reason: "Machine " + record.Machine + " is initializing the cluster"}
 	case record.Abandoned:
 		return State{Phase: NotStarted}
 	}
@@ -117,16 +117,16 @@ func hasKeys(machine *clusterv1.Machine) bool {
 func whyServed(facts Facts, record *Record) string {
 	switch {
 	case record != nil && record.Served:
-		return "annotation " + controlplanev1.InitializedAnnotation
+		return "according to annotation " + controlplanev1.InitializedAnnotation
 	case ptr.Deref(facts.ControlPlane.Status.Initialization.ControlPlaneInitialized, false):
-		return "status of the KThreesControlPlane"
+		return "according to the status of the KThreesControlPlane"
 	case ptr.Deref(facts.Cluster.Status.Initialization.ControlPlaneInitialized, false),
 		conditions.IsTrue(facts.Cluster, clusterv1.ClusterControlPlaneInitializedCondition):
-		return "status of the Cluster"
+		return "according to the status of the Cluster"
 	case facts.EndpointAnswers:
-		return "a K3s server answers at the control plane endpoint"
+		return "a K3s server responds at the control plane endpoint"
 	case RequestedRestore(facts.ControlPlane) != nil:
-		return "spec.restore asks for its data"
+		return "spec.restore requests a snapshot restore"
 	}
 	for _, machine := range facts.Machines.SortedByCreationTimestamp() {
 		// The first server has data before it serves, the others get them from a cluster that does.

@@ -52,7 +52,7 @@ func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot)
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(Kind)
 	if err := workload.List(ctx, list); err != nil {
-		return nil, fmt.Errorf("listing the snapshots of etcd: %w", err)
+		return nil, fmt.Errorf("listing etcd snapshots: %w", err)
 	}
 	found := map[string]Snapshot{}
 	for i := range list.Items {

@@ -87,7 +87,7 @@ func Annotation(snapshots []Snapshot) (string, error) {
 	}
 	value, err := json.Marshal(record)
 	if err != nil {
-		return "", fmt.Errorf("encoding the record of the snapshots: %w", err)
+		return "", fmt.Errorf("encoding the snapshot record: %w", err)
 	}
 	return string(value), nil
 }

@@ -33,8 +33,8 @@ func (r *reconciler) check(ctx context.Context, token *Token) *refusal.Error {
 		accepted, err := r.CheckToken(ctx, user, token.Of(user))
 		if err != nil {
 			return refusal.New(controlplanev1.TokenUnverifiedReason,
-				"no server answers that could report whether the %s token in Secret %s is right, so no machine is given it; waiting for a server",
-				whose(user), r.name()).RetryIn(retry)
+				"Waiting for a reachable server to verify the %s token in Secret %s. New Machines cannot join until then. "+
+					"Check the servers and the control plane endpoint", tokenKind(user), r.name()).RetryIn(retry)
 		}
 		if !accepted {
 			return Refusal(r.Cluster, user)
@@ -53,13 +53,16 @@ func Refusal(cluster *clusterv1.Cluster, user string) *refusal.Error {
 	}
 	name := fileOf(key) // K3s' setting has the same name as the file.
 	return refusal.New(controlplanev1.TokenDriftedReason,
-		"the servers at %s refuse the %s token in Secret %s, so no machine is given it. Write the token that they use into its key %s: it is in /var/lib/rancher/k3s/server/%s on each server. If the token was just rotated, write the new one into %s: of /etc/rancher/k3s/config.yaml on every server in turn and restart K3s there, since running servers refuse it until then",
-		k3s.EndpointOf(cluster), whose(user), SecretName(cluster.Name), key, name, name).RetryIn(retry)
+		"The servers at %s reject the %s token in Secret %s, so new Machines cannot join. "+
+			"Save a copy of the Secret, then set its key %s to the content of /var/lib/rancher/k3s/server/%s on a server. "+
+			"If you just rotated the token, the servers reject it until they restart: on one server at a time, "+
+			"update %s in /etc/rancher/k3s/config.yaml and restart K3s. See docs/join-token.md",
+		k3s.EndpointOf(cluster), tokenKind(user), SecretName(cluster.Name), key, name, name).RetryIn(retry)
 }
 
-func whose(user string) string {
+func tokenKind(user string) string {
 	if user == k3s.NodeUser {
-		return "workers'"
+		return "agent"
 	}
-	return "servers'"
+	return "server"
 }

@@ -63,15 +63,15 @@ func TestReconcile_LetsTheClusterJudgeAnotherTokenOfWorkers(t *testing.T) {
 		},
 		"mistyped": {
 			secret: map[string]string{"value": oldToken, "agent-token": newToken}, agent: agentToken, asked: "node:" + newToken,
-			reason: controlplanev1.TokenDriftedReason, says: "refuse the workers' token in Secret c-token",
+			reason: controlplanev1.TokenDriftedReason, says: "reject the agent token in Secret c-token",
 		},
 		"left out": {
 			secret: map[string]string{"value": oldToken}, agent: agentToken, asked: "node:" + oldToken,
-			reason: controlplanev1.TokenDriftedReason, says: "into its key agent-token: it is in /var/lib/rancher/k3s/server/agent-token",
+			reason: controlplanev1.TokenDriftedReason, says: "key agent-token to the content of /var/lib/rancher/k3s/server/agent-token",
 		},
 		"no server answers": {
 			secret: map[string]string{"value": oldToken}, asked: "node:" + oldToken,
-			reason: controlplanev1.TokenUnverifiedReason, says: "the workers' token in Secret c-token",
+			reason: controlplanev1.TokenUnverifiedReason, says: "the agent token in Secret c-token",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -265,6 +265,6 @@ func TestReconcile_LetsTheClusterJudgeATokenFromBeforeARotation(t *testing.T) {
 	f.accepted = &token.Token{Server: newToken}
 	_, err := f.reconcile()
 	f.requireReason(t, err, controlplanev1.TokenDriftedReason)
-	require.ErrorContains(t, err, "write the new one into token: of /etc/rancher/k3s/config.yaml on every server")
+	require.ErrorContains(t, err, "update token in /etc/rancher/k3s/config.yaml")
 	require.Equal(t, []string{"server:" + oldToken}, f.asked)
 }

@@ -44,10 +44,20 @@ func (r *reconciler) restore(ctx context.Context, wrong *corev1.Secret) (*corev1
 	}
 	if unreachable {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
-			"Secret %s is missing. A copy of the token exists, but no server is reachable to verify it. The copy is restored when a server accepts it, or when a snapshot restore starts. If you know the token, you can create the Secret with type cluster.x-k8s.io/secret, key %s",
-			r.name(), serverKey).RetryIn(retry)
+			"Secret %s is missing. A copy of the join token exists, but no server is reachable to verify it. "+
+				"The copy is restored when a server accepts it, or when a snapshot restore starts. %s", r.name(), r.manualRecovery()).RetryIn(retry)
 	}
 	return nil, refusal.New(controlplanev1.TokenLostReason,
-		"Secret %s is missing, and the token could not be recovered from Secret %s, bootstrap data or a server. No new token is generated, because the servers could not use it. Create the Secret with type cluster.x-k8s.io/secret and the previous token under key %s. The token is in /var/lib/rancher/k3s/server/token on any server. If the workers have their own token, copy it from server/agent-token to key %s in the same way",
-		r.name(), SnapshotSecretName(r.Cluster.Name), serverKey, agentKey).RetryIn(retry)
+		"Secret %s is missing, and the join token could not be recovered from Secret %s, bootstrap data or a server. "+
+			"No new token is generated, because the cluster's data is encrypted with the lost token. %s",
+		r.name(), SnapshotSecretName(r.Cluster.Name), r.manualRecovery()).RetryIn(retry)
+}
+
+// manualRecovery returns the instructions for recreating a lost token Secret. The command comes last so that it is easy to copy.
+func (r *reconciler) manualRecovery() string {
+	return fmt.Sprintf("To recover manually, restore the Secret from a backup; see docs/disaster-recovery.md. "+
+		"Without a backup, copy the files token and agent-token from /var/lib/rancher/k3s/server on any server and run this command, "+
+		"omitting the last flag if the files are identical: "+
+		"kubectl create secret generic %s -n %s --type=cluster.x-k8s.io/secret --from-file=%s=token --from-file=%s",
+		r.name(), r.Cluster.Namespace, serverKey, agentKey)
 }

@@ -165,7 +165,7 @@ func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Se
 	signature, current := token.Signature(r.ServerCA), secret.Annotations[controlplanev1.TokenVerifiedAnnotation]
 	if signature == "" {
 		return current, refusal.New(controlplanev1.TokenUnverifiedReason,
-			"the token in Secret %s can't be verified without the server CA; the condition CertificatesAvailable says what is wrong with that", r.name())
+			"Waiting for the server CA, which is needed to verify the join token in Secret %s. See the CertificatesAvailable condition", r.name())
 	}
 	if !r.Initialized || r.Unverifiable {
 		// There is no server yet.

@@ -36,7 +36,7 @@ func FromPasswdFile(content []byte) (*Token, error) {
 	reader.FieldsPerRecord = -1
 	records, err := reader.ReadAll()
 	if err != nil {
-		return nil, errors.New("reading K3s' password file: it is no list of comma-separated values")
+		return nil, errors.New("the K3s password file is not valid CSV")
 	}
 	token := &Token{}
 	for _, record := range records {
@@ -51,7 +51,7 @@ func FromPasswdFile(content []byte) (*Token, error) {
 		}
 	}
 	if token.Server == "" {
-		return nil, errors.New("reading K3s' password file: it has no user " + k3s.ServerUser)
+		return nil, errors.New("the K3s password file has no entry for user " + k3s.ServerUser)
 	}
 	if token.Agent == token.Server {
 		token.Agent = ""

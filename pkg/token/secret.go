@@ -17,7 +17,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-var errWorkersToken = errors.New("the value is the workers' token (K10<CA hash>::node:<password>), which belongs in key " + agentKey)
+var errWorkersToken = errors.New("the value is an agent token (K10<CA hash>::node:<password>), which belongs in key " + agentKey)
 
 // reading is one meaning of the token Secret. There are several only for a value that [tokentext.Parse] finds ambiguous.
 type reading struct {
@@ -53,8 +53,8 @@ func readingsOf(secret *corev1.Secret) ([]reading, error) {
 
 func invalid(secret, key string, err error) error {
 	return refusal.New(controlplanev1.TokenInvalidReason,
-		"Secret %s, key %s: %v. Write the cluster's token into that key. It is in /var/lib/rancher/k3s/server/%s on any server",
-		secret, key, err, fileOf(key))
+		"Secret %s, key %s is invalid: %v. Set the key to the cluster's token. If the cluster has servers, "+
+			"copy the token from /var/lib/rancher/k3s/server/%s on any server", secret, key, err, fileOf(key))
 }
 
 // fileOf returns the name of the file in which a server stores the token of a key of the Secret.
@@ -105,7 +105,7 @@ func (r reading) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, cluster 
 		return refusal.New(controlplanev1.TokenInvalidReason,
 			"Secret %s, key %s: the CA hash in the token (K10<CA hash>::<user>:<password>) does not match the server CA in Secret %s. "+
 				"The token is from a different cluster or from before a CA rotation, or the cluster got new CAs because you did not supply yours. "+
-				"Copy the token from a server of this cluster, or supply the CAs that belong to it. To use the password with the present CAs, write only the password",
+				"Copy the token from a server of this cluster, or supply the CAs that belong to it. To use the token with the current CAs, keep only its <password> part",
 			secret.Name, []string{serverKey, agentKey}[i], certs.ServerCA.SecretName(cluster))
 	}
 	return nil

@@ -106,7 +106,7 @@ func TestReconcile_ChecksTheCAHashOfAFullToken(t *testing.T) {
 	own := f.createCAs(t)
 	requireRefused("key value: the CA hash in the token")
 	f.write(t, own+"node:"+oldToken, agentToken)
-	requireRefused("is the workers' token")
+	requireRefused("is an agent token")
 	f.write(t, own+"server:"+oldToken, own+"node:"+agentToken)
 	f.requireAllRead(t, want)
 	f.write(t, own+"server:"+oldToken, foreign+"node:"+agentToken)

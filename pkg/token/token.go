@@ -82,7 +82,7 @@ func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey,
 	// An earlier release recorded no hash.
 	if hash := secret.Annotations[controlplanev1.TokenCAHashAnnotation]; signed < 0 || hash != "" && hash != caHash(serverCA) {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
-			"waiting for the control plane to verify the token in Secret %s; if that takes long, the condition TokenAvailable of the KThreesControlPlane says why",
+			"Waiting for the control plane to verify the token in Secret %s. If this persists, see the control plane's TokenAvailable condition",
 			secret.Name)
 	}
 	if err := readings[signed].checkCA(secret, serverCA, cluster.Name); err != nil {
