@@ -14,11 +14,11 @@ import (
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
-// ExpiryNotice is how long before certificates expire users are told.
+// ExpiryNotice is how long before a certificate's expiry the operator starts to warn.
 const ExpiryNotice = 90 * 24 * time.Hour
 
-// Expiring returns, by purpose, when a key pair's certificates expire, of those that do so before a time. A chain
-// expires with the first of its certificates.
+// Expiring returns the expiry times, keyed by purpose, of the key pairs that expire before the given time. A chain expires when
+// its earliest certificate does.
 func (s *Set) Expiring(before time.Time) map[Purpose]time.Time {
 	expiring := map[Purpose]time.Time{}
 	for purpose, pair := range s.pairs {
@@ -29,7 +29,7 @@ func (s *Set) Expiring(before time.Time) map[Purpose]time.Time {
 	return expiring
 }
 
-// BundleExpiry returns when the first certificate of a PEM bundle expires; zero if it has none that can be read.
+// BundleExpiry returns the earliest expiry time in a PEM bundle, or zero if the bundle cannot be parsed.
 func BundleExpiry(bundle []byte) time.Time {
 	certificates, err := cert.ParseCertsPEM(bundle)
 	if err != nil {
@@ -38,8 +38,8 @@ func BundleExpiry(bundle []byte) time.Time {
 	return slices.MinFunc(certificates, func(a, b *x509.Certificate) int { return a.NotAfter.Compare(b.NotAfter) }).NotAfter
 }
 
-// KubeconfigExpiry returns when the client certificate of a cluster's kubeconfig expires, also of one that is the
-// user's and isn't renewed; zero if there is none that may be used. It writes nothing.
+// KubeconfigExpiry returns when the client certificate in a cluster's kubeconfig expires, or zero if the kubeconfig has no
+// usable certificate. It also covers a user-supplied kubeconfig, which the operator does not renew.
 func KubeconfigExpiry(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (time.Time, error) {
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: KubeconfigSecretName(cluster.Name)}, reader)
 	if err != nil {
@@ -48,7 +48,7 @@ func KubeconfigExpiry(ctx context.Context, reader client.Reader, cluster client.
 	return KubeconfigSecretExpiry(secret), nil
 }
 
-// KubeconfigSecretExpiry is [KubeconfigExpiry] of a Secret that was read already.
+// KubeconfigSecretExpiry is like [KubeconfigExpiry], but takes the kubeconfig Secret.
 func KubeconfigSecretExpiry(secret *corev1.Secret) time.Time {
 	config, err := clientcmd.Load(secret.Data[kubeconfigKey])
 	if err != nil || localReference(config) != "" || config.Contexts[config.CurrentContext] == nil {

@@ -64,7 +64,7 @@ func TestReconcile_UsesEveryKindOfCA(t *testing.T) {
 			t.Run(name+", "+kind, func(t *testing.T) {
 				f := newFixture(t)
 				given := map[Purpose]*authority.CA{}
-				for _, purpose := range full {
+				for _, purpose := range requiredPurposes {
 					var ca *authority.CA
 					for range links {
 						ca = authority.New(t, ca, newKey(t), now.Add(10*365*24*time.Hour))
@@ -79,7 +79,7 @@ func TestReconcile_UsesEveryKindOfCA(t *testing.T) {
 
 				set, err := f.reconcile()
 				require.NoError(t, err)
-				require.Len(t, f.secrets(t), len(full))
+				require.Len(t, f.secrets(t), len(requiredPurposes))
 				require.Equal(t, given[ServerCA].Cert, set.ServerCABundle())
 				hash, err := k3s.CAHash(set.ServerCABundle())
 				require.NoError(t, err)

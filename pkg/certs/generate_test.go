@@ -39,7 +39,7 @@ func TestNewCA_MakesALeafAndRootLikeK3s(t *testing.T) {
 	require.Equal(t, now.Add(3650*24*time.Hour).UTC(), chain[0].NotAfter)
 	require.Equal(t, now.Add(3*3650*24*time.Hour).UTC(), chain[1].NotAfter, "it signs new ones when the first ones get old")
 	require.NotEqual(t, chain[0].SerialNumber, chain[1].SerialNumber)
-	_, err = leaf.checked(ServerCA, now)
+	_, err = leaf.validated(ServerCA, now)
 	require.NoError(t, err)
 }
 
@@ -104,7 +104,7 @@ func TestChecked_RefusesWhatK3sCouldNotUse(t *testing.T) {
 		"service account, garbage":   {ServiceAccount, KeyPair{Cert: []byte("x"), Key: account.Key}, now, "no PEM public key"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := tc.pair.checked(tc.purpose, tc.at)
+			got, err := tc.pair.validated(tc.purpose, tc.at)
 			if tc.want != "" {
 				require.ErrorContains(t, err, tc.want)
 				return

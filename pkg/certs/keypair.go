@@ -20,16 +20,16 @@ import (
 var (
 	errNoCertificate = errors.New("contains no PEM certificate")
 	errNoKey         = errors.New("contains no PEM private key")
-	errOtherKey      = errors.New("tls.key does not match the first certificate in tls.crt")
+	errKeyMismatch   = errors.New("tls.key does not match the first certificate in tls.crt")
 	errNotCA         = errors.New("the first certificate in tls.crt is not a CA certificate")
 	errPrivateKey    = errors.New("must not contain a private key, because K3s serves the content to unauthenticated clients")
 	errNotPublic     = errors.New("must contain only certificates and public keys")
 )
 
-// KeyPair is a certificate, or a public key, and the private key to it, in PEM. However it is formatted or encoded,
-// the private key doesn't show.
+// KeyPair holds a certificate or public key and the matching private key, as PEM. Formatting and JSON encoding redact the
+// values.
 type KeyPair struct {
-	// Cert is the certificate and those that lead to its root; for ServiceAccount the public key.
+	// Cert is the certificate followed by its chain. For ServiceAccount, it is the public key.
 	Cert []byte
 
 	// Key is the private key.
@@ -47,10 +47,10 @@ func (KeyPair) Format(f fmt.State, _ rune) { _, _ = io.WriteString(f, redacted) 
 // MarshalJSON returns a placeholder.
 func (KeyPair) MarshalJSON() ([]byte, error) { return []byte(`"` + redacted + `"`), nil }
 
-// data returns the pair as a Secret holds it.
+// data returns the pair as Secret data.
 func (p KeyPair) data() map[string][]byte { return map[string][]byte{certKey: p.Cert, keyKey: p.Key} }
 
-// TLS returns the pair as a certificate for connections.
+// TLS parses the pair as a TLS certificate.
 func (p KeyPair) TLS() (tls.Certificate, error) { return tls.X509KeyPair(p.Cert, p.Key) }
 
 // Fingerprint returns the SHA-256, in hexadecimal, of the public key of the first certificate or public key in a PEM
@@ -65,8 +65,8 @@ func Fingerprint(bundle []byte) (string, error) {
 	return "", errNoCertificate
 }
 
-// CertificateOf returns, as PEM, the certificate in a PEM bundle whose public key has a fingerprint; nil if there is none.
-// Nothing vouches for the others in the bundle.
+// CertificateOf returns, as PEM, the certificate in bundle that has the given [Fingerprint], or nil. Use it to extract the only
+// trusted certificate from an unverified bundle.
 func CertificateOf(bundle []byte, fingerprint string) []byte {
 	certificates, err := cert.ParseCertsPEM(bundle)
 	if err != nil {
@@ -85,9 +85,9 @@ func sum(data []byte) string {
 	return hex.EncodeToString(digest[:])
 }
 
-// checked returns the pair if K3s can use it for a purpose. A service account's public key is derived when it is
-// missing.
-func (p KeyPair) checked(purpose Purpose, now time.Time) (KeyPair, error) {
+// validated returns the pair if K3s can use it for purpose. It derives a missing service account public key from the private
+// key.
+func (p KeyPair) validated(purpose Purpose, now time.Time) (KeyPair, error) {
 	if err := checkPublic(p.Cert); err != nil {
 		return KeyPair{}, fmt.Errorf("tls.crt %w", err)
 	}
@@ -96,7 +96,7 @@ func (p KeyPair) checked(purpose Purpose, now time.Time) (KeyPair, error) {
 		return KeyPair{}, fmt.Errorf("tls.key %w", err)
 	}
 	if purpose == ServiceAccount {
-		return p.checkedServiceAccount(key)
+		return p.validatedServiceAccount(key)
 	}
 	certificate, err := parseCertificate(p.Cert)
 	if err != nil {
@@ -104,7 +104,7 @@ func (p KeyPair) checked(purpose Purpose, now time.Time) (KeyPair, error) {
 	}
 	switch {
 	case !samePublicKey(certificate.PublicKey, key):
-		return KeyPair{}, errOtherKey
+		return KeyPair{}, errKeyMismatch
 	case !certificate.IsCA:
 		return KeyPair{}, errNotCA
 	case now.After(certificate.NotAfter):
@@ -113,7 +113,7 @@ func (p KeyPair) checked(purpose Purpose, now time.Time) (KeyPair, error) {
 	return p, nil
 }
 
-func (p KeyPair) checkedServiceAccount(key crypto.Signer) (KeyPair, error) {
+func (p KeyPair) validatedServiceAccount(key crypto.Signer) (KeyPair, error) {
 	if len(p.Cert) > 0 {
 		keys, err := keyutil.ParsePublicKeysPEM(p.Cert)
 		if err != nil || len(keys) == 0 {
@@ -133,10 +133,10 @@ func samePublicKey(public crypto.PublicKey, private crypto.Signer) bool {
 	return ok && comparable.Equal(public)
 }
 
-// checkPublic returns an error if a PEM bundle holds anything but certificates and public keys: a server gives its CA's
-// to everybody who asks for /cacerts, and kubeconfigs hold it.
+// checkPublic returns an error if a PEM bundle contains anything but certificates and public keys. Bundles are public: servers
+// serve the server CA's bundle at /cacerts without authentication, and kubeconfigs embed it.
 func checkPublic(bundle []byte) error {
-	// Also one that is cut off, and so no block that could be decoded.
+	// A substring search also finds a truncated key, which pem.Decode would skip.
 	if bytes.Contains(bundle, []byte("PRIVATE KEY")) {
 		return errPrivateKey
 	}
@@ -151,7 +151,7 @@ func checkPublic(bundle []byte) error {
 	}
 }
 
-// parseCertificate returns the first certificate after having made sure that all of them can be read.
+// parseCertificate returns the first certificate in a PEM bundle. It fails if any certificate in the bundle is invalid.
 func parseCertificate(bundle []byte) (*x509.Certificate, error) {
 	certificates, err := cert.ParseCertsPEM(bundle)
 	if err != nil {
@@ -163,7 +163,7 @@ func parseCertificate(bundle []byte) (*x509.Certificate, error) {
 func parseKey(data []byte) (crypto.Signer, error) {
 	key, err := keyutil.ParsePrivateKeyPEM(data)
 	if err != nil {
-		return nil, errNoKey // The parser's error isn't needed, and nothing of the key may show.
+		return nil, errNoKey // The parser's error is dropped because it could reveal key data.
 	}
 	signer, ok := key.(crypto.Signer)
 	if !ok {

@@ -22,38 +22,37 @@ import (
 const (
 	kubeconfigKey = "value"
 
-	// kubeconfigLifetime is Cluster API's; the certificate is renewed after half of it.
+	// kubeconfigLifetime matches the Cluster API default. The certificate is renewed after half of this time.
 	kubeconfigLifetime = 365 * 24 * time.Hour
 
 	adminCommonName   = "kubernetes-admin"
 	adminOrganization = "system:masters"
 )
 
-// KubeconfigInput is what [ReconcileKubeconfig] needs.
+// KubeconfigInput holds the arguments of [ReconcileKubeconfig].
 type KubeconfigInput struct {
-	// Keeper keeps the Secret. Its Cluster gives the name and the endpoint.
+	// Keeper reads and writes the kubeconfig Secret. Its Cluster provides the cluster name and the endpoint.
 	clustersecret.Keeper
 
-	// Certificates are the cluster's: the server CA is trusted, the client CA signs.
+	// Certificates are the cluster's CAs. The kubeconfig trusts the server CA, and the client CA signs its certificate.
 	Certificates *Set
 
-	// HasEndpointName reports whether the servers' certificates have the name of the endpoint. It is called when the
-	// endpoint of a cluster has changed, and an error means that no server answers there.
+	// HasEndpointName reports whether the servers' certificates include the endpoint's host. It is called when the endpoint has
+	// changed, or when the kubeconfig of an initialized cluster is recreated. An error means that no server is reachable.
 	HasEndpointName func(ctx context.Context) (bool, error)
 }
 
-// endpointRetry is when a new endpoint is tried again.
+// endpointRetry is the delay before an unreachable new endpoint is probed again.
 const endpointRetry = 30 * time.Second
 
 // KubeconfigSecretName returns the name of the Secret with a cluster's kubeconfig.
 func KubeconfigSecretName(cluster string) string { return cluster + "-kubeconfig" }
 
-// ReconcileKubeconfig keeps the Secret <cluster>-kubeconfig of Cluster API's contract: it makes it once the Cluster
-// has an endpoint, and makes its content anew, by patch, when half of the certificate's year is over or when the
-// endpoint or a CA changed. The content of a Secret that neither this operator nor an older provider made is the user's
-// and stays. Of another type than Cluster API's, the whole Secret is.
+// ReconcileKubeconfig manages the Secret <cluster>-kubeconfig that the Cluster API contract requires. It creates the Secret once
+// the Cluster has an endpoint, and renews the kubeconfig after half a year or when the endpoint or a CA changes. It never
+// changes a user-supplied kubeconfig, and leaves that Secret's metadata alone too unless it has the Cluster API type.
 //
-// A [*refusal.Error] says why there is no kubeconfig that could be kept or used.
+// A [*refusal.Error] explains why the kubeconfig cannot be used or renewed.
 func ReconcileKubeconfig(ctx context.Context, in KubeconfigInput) error {
 	k := kubeconfig{in}
 	if err := k.EffectiveOwner().CheckControlPlaneRef(k.Cluster); err != nil {
@@ -74,7 +73,7 @@ func ReconcileKubeconfig(ctx context.Context, in KubeconfigInput) error {
 		if !k.EffectiveOwner().Controls(secret) {
 			return checkKubeconfig(secret)
 		}
-		// Older providers gave it no type.
+		// The Secret is from cluster-api-k3s, which did not set the Cluster API type.
 		keep, renew = k.Keeper.Adopt, true
 	}
 	kept, err := keep(ctx, secret)
@@ -82,7 +81,7 @@ func ReconcileKubeconfig(ctx context.Context, in KubeconfigInput) error {
 		return err
 	}
 	if !renew {
-		return checkUsersKubeconfig(kept)
+		return checkSuppliedKubeconfig(kept)
 	}
 	return k.renew(ctx, kept)
 }
@@ -94,7 +93,8 @@ func (k *kubeconfig) name() string { return KubeconfigSecretName(k.Cluster.Name)
 func (k *kubeconfig) create(ctx context.Context) error {
 	serverName := ""
 	if k.Keeper.Initialized {
-		// If no server answers, the name may be missing until the endpoint changes.
+		// The error is ignored so that a kubeconfig always exists. If no server is reachable, tls-server-name stays unset until
+		// the endpoint changes.
 		serverName, _ = k.serverName(ctx)
 	}
 	value, err := k.generate(serverName)
@@ -105,7 +105,7 @@ func (k *kubeconfig) create(ctx context.Context) error {
 	return err
 }
 
-// renew patches the content if it isn't right any more.
+// renew regenerates the kubeconfig in the Secret if it is outdated.
 func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
 	why, serverName := "it could not be parsed", ""
 	if config, err := clientcmd.Load(secret.Data[kubeconfigKey]); err == nil {
@@ -139,8 +139,9 @@ func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
 	return nil
 }
 
-// serverName returns the name by which clients have to verify the servers at a new endpoint; empty for the endpoint's own.
-// Until a server answers there, the kubeconfig keeps the old endpoint, which may work on.
+// serverName returns the tls-server-name for the current endpoint, or "" if the servers' certificates include the endpoint's
+// host. It returns an error while no server is reachable there, so that the kubeconfig keeps the previous endpoint, which may
+// still work.
 func (k *kubeconfig) serverName(ctx context.Context) (string, error) {
 	has, err := k.HasEndpointName(ctx)
 	if err != nil {
@@ -156,7 +157,7 @@ func (k *kubeconfig) serverName(ctx context.Context) (string, error) {
 
 const endpointChanged = "the endpoint changed"
 
-// outdated says why a kubeconfig must be made anew, or nothing.
+// outdated returns why a kubeconfig must be regenerated, or "" if it is up to date.
 func (k *kubeconfig) outdated(config *clientcmdapi.Config) string {
 	current := config.Contexts[config.CurrentContext]
 	if current == nil || config.Clusters[current.Cluster] == nil || config.AuthInfos[current.AuthInfo] == nil {

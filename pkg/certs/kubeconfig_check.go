@@ -15,13 +15,13 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// NewKubeconfigReader returns a reader for Secrets with kubeconfigs, which gives a [*refusal.Error] in place of one that
-// names files or programs. Whoever connects to a workload cluster reads its kubeconfig with it.
+// NewKubeconfigReader wraps reader so that Get returns a [*refusal.Error] for a kubeconfig Secret that refers to local files or
+// credential plugins. All code that connects to a workload cluster must read the kubeconfig through this reader.
 func NewKubeconfigReader(reader client.Reader) client.Reader { return kubeconfigReader{reader} }
 
 type kubeconfigReader struct{ client.Reader }
 
-// Get reads an object, and a Secret only if its kubeconfig may be used.
+// Get reads an object. For a Secret, it also checks that the kubeconfig is safe to use.
 func (r kubeconfigReader) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 	if err := r.Reader.Get(ctx, key, obj, opts...); err != nil {
 		return err
@@ -32,11 +32,11 @@ func (r kubeconfigReader) Get(ctx context.Context, key client.ObjectKey, obj cli
 	return nil
 }
 
-// checkKubeconfig returns a [*refusal.Error] if the kubeconfig in a Secret names files or programs.
+// checkKubeconfig returns a [*refusal.Error] if the kubeconfig in a Secret refers to local files or credential plugins.
 func checkKubeconfig(secret *corev1.Secret) error {
 	config, err := clientcmd.Load(secret.Data[kubeconfigKey])
 	if err != nil {
-		return nil // Nobody can connect with it.
+		return nil // An unparsable kubeconfig is harmless, because no client can use it.
 	}
 	if field := localReference(config); field != "" {
 		return refusal.New(controlplanev1.KubeconfigInvalidReason,
@@ -47,8 +47,8 @@ func checkKubeconfig(secret *corev1.Secret) error {
 	return nil
 }
 
-// checkUsersKubeconfig checks one that the user gave Cluster API's type, and with it this control plane.
-func checkUsersKubeconfig(secret *corev1.Secret) error {
+// checkSuppliedKubeconfig validates a user-supplied kubeconfig in a Secret that has the Cluster API type.
+func checkSuppliedKubeconfig(secret *corev1.Secret) error {
 	if _, err := clientcmd.Load(secret.Data[kubeconfigKey]); err != nil {
 		return refusal.New(controlplanev1.ForeignSecretReason,
 			"Secret %s has no valid kubeconfig in key %s, and was not created by this operator. Write a kubeconfig into that key, "+
@@ -59,9 +59,9 @@ func checkUsersKubeconfig(secret *corev1.Secret) error {
 	return checkKubeconfig(secret)
 }
 
-// localReference returns the first field of a kubeconfig that names a file or a program; empty if there is none. They
-// are looked for where the kubeconfig is used: whoever may write a cluster's Secret could have the operator send its own
-// ServiceAccount's token to a server of theirs.
+// localReference returns the first kubeconfig field that refers to a local file or a credential plugin, or "". Such fields are
+// resolved in the operator's Pod, so a user who can write the Secret could make the operator send its ServiceAccount token to
+// any server.
 func localReference(config *clientcmdapi.Config) string {
 	for _, name := range slices.Sorted(maps.Keys(config.Clusters)) {
 		if config.Clusters[name].CertificateAuthority != "" {

@@ -217,7 +217,7 @@ func (f *kubeconfigFixture) replace(t *testing.T, purpose Purpose) {
 	pair, err := newCA(rootProfile.commonName, now, KeyPair{})
 	require.NoError(t, err)
 	pairs := map[Purpose]KeyPair{purpose: pair}
-	for _, other := range known {
+	for _, other := range allPurposes {
 		if other != purpose {
 			pairs[other], _ = f.Certificates.Pair(other)
 		}

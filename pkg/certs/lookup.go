@@ -23,23 +23,21 @@ const (
 	keyKey  = "tls.key"
 )
 
-// Lookup reads the key pairs of a cluster, without the root; it writes nothing and makes nothing. While one of them
-// is missing, the error is NotFound in the sense of apierrors.IsNotFound. A Secret that can't be used gives a
-// [*refusal.Error].
+// Lookup reads a cluster's key pairs, except the root, and never writes. If a Secret is missing, the error satisfies
+// apierrors.IsNotFound. An unusable Secret results in a [*refusal.Error].
 func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*Set, error) {
-	found, err := readSecrets(ctx, reader, cluster, full)
+	found, err := readSecrets(ctx, reader, cluster, requiredPurposes)
 	if err != nil {
 		return nil, err
 	}
-	if missing := missingOf(full, found); len(missing) > 0 {
+	if missing := missingOf(requiredPurposes, found); len(missing) > 0 {
 		name := missing[0].SecretName(cluster.Name)
 		return nil, fmt.Errorf("reading Secret %s: %w", name, apierrors.NewNotFound(corev1.Resource("secrets"), name))
 	}
 	return setOf(found, time.Now())
 }
 
-// LookupPair reads one key pair of a cluster, for what can be done while others are missing. The errors are those of
-// [Lookup].
+// LookupPair reads one key pair, even if the cluster's other key pairs are missing. It returns the same errors as [Lookup].
 func LookupPair(ctx context.Context, reader client.Reader, cluster client.ObjectKey, purpose Purpose) (KeyPair, error) {
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: purpose.SecretName(cluster.Name)}, reader)
 	if err != nil {
@@ -48,17 +46,17 @@ func LookupPair(ctx context.Context, reader client.Reader, cluster client.Object
 	return fromSecret(purpose, secret, time.Now())
 }
 
-// LookupTrustedServerCAs is [Set.TrustedServerCAs] for those who read only some of a cluster's Secrets.
+// LookupTrustedServerCAs is like [Set.TrustedServerCAs], but reads only the Secrets of the server CA and the root.
 func LookupTrustedServerCAs(ctx context.Context, reader client.Reader, cluster client.ObjectKey) ([]byte, error) {
 	serverCA, err := LookupPair(ctx, reader, cluster, ServerCA)
 	if err != nil {
 		return nil, err
 	}
 	_, err = LookupPair(ctx, reader, cluster, Root)
-	return trusted(serverCA, err == nil), nil
+	return trustedCAs(serverCA, err == nil), nil
 }
 
-// readSecrets returns the Secrets that exist.
+// readSecrets returns the Secrets for purposes, omitting those that do not exist.
 func readSecrets(ctx context.Context, reader client.Reader, cluster client.ObjectKey, purposes []Purpose) (map[Purpose]*corev1.Secret, error) {
 	found := map[Purpose]*corev1.Secret{}
 	for _, purpose := range purposes {
@@ -72,7 +70,7 @@ func readSecrets(ctx context.Context, reader client.Reader, cluster client.Objec
 	return found, nil
 }
 
-// setOf reads the key pairs of Secrets.
+// setOf validates the key pairs in the Secrets and returns them as a Set.
 func setOf(secrets map[Purpose]*corev1.Secret, now time.Time) (*Set, error) {
 	pairs := make(map[Purpose]KeyPair, len(secrets))
 	for _, purpose := range slices.Sorted(maps.Keys(secrets)) {
@@ -87,8 +85,8 @@ func setOf(secrets map[Purpose]*corev1.Secret, now time.Time) (*Set, error) {
 		return nil, err
 	}
 	for purpose, secret := range secrets {
-		if former, err := Fingerprint(secret.Data[formerCertKey]); err == nil {
-			set.former[string(purpose)], set.formerBundles[purpose] = former, secret.Data[formerCertKey]
+		if previous, err := Fingerprint(secret.Data[previousCertKey]); err == nil {
+			set.previous[string(purpose)], set.previousBundles[purpose] = previous, secret.Data[previousCertKey]
 		}
 	}
 	if root := secrets[Root]; root != nil {
@@ -97,22 +95,23 @@ func setOf(secrets map[Purpose]*corev1.Secret, now time.Time) (*Set, error) {
 	return set, nil
 }
 
-// fromSecret reads a key pair, or says whose Secret it is and what is wrong with it.
+// fromSecret returns the key pair in a Secret, or a [*refusal.Error] if the Secret is invalid or belongs to a different
+// application.
 func fromSecret(purpose Purpose, secret *corev1.Secret, now time.Time) (KeyPair, error) {
 	pair := KeyPair{Cert: secret.Data[certKey], Key: secret.Data[keyKey]}
 	if len(pair.Cert) == 0 && len(pair.Key) == 0 && len(secret.Data) > 0 && !clustersecret.IsMarked(secret) {
-		return KeyPair{}, foreign(secret)
+		return KeyPair{}, foreignSecretError(secret)
 	}
-	checked, err := pair.checked(purpose, now)
+	validated, err := pair.validated(purpose, now)
 	if err != nil {
 		return KeyPair{}, refusal.New(controlplanev1.CertificatesInvalidReason,
 			"Secret %s is invalid: %v. Save a copy of the Secret, then set %s and %s to the cluster's certificate and private key, in PEM format",
 			secret.Name, err, certKey, keyKey)
 	}
-	return checked, nil
+	return validated, nil
 }
 
-func foreign(secret *corev1.Secret) error {
+func foreignSecretError(secret *corev1.Secret) error {
 	owner := "a different application"
 	if controller := metav1.GetControllerOf(secret); controller != nil {
 		owner = controller.Kind + " " + controller.Name

@@ -19,7 +19,7 @@ func (r *reconciler) generate(ctx context.Context, secrets map[Purpose]*corev1.S
 	if err := r.Keeper.MayGenerate(ctx); err != nil {
 		return err
 	}
-	anyCreated, err := r.provideRoots(ctx, secrets)
+	anyCreated, err := r.ensureRoots(ctx, secrets)
 	if err != nil {
 		return err
 	}
@@ -31,7 +31,7 @@ func (r *reconciler) generate(ctx context.Context, secrets map[Purpose]*corev1.S
 		if err != nil {
 			return fmt.Errorf("generating Secret %s: %w", r.name(profile.purpose), err)
 		}
-		created, err := r.createOwn(ctx, secrets, profile.purpose, pair.data())
+		created, err := r.createManaged(ctx, secrets, profile.purpose, pair.data())
 		if err != nil {
 			return err
 		}
@@ -39,7 +39,7 @@ func (r *reconciler) generate(ctx context.Context, secrets map[Purpose]*corev1.S
 	}
 	if anyCreated {
 		r.Recorder.Eventf(r.EffectiveOwner().Object, nil, corev1.EventTypeNormal, CreatedEvent, "Provide",
-			"Created the certificate authorities in %s", r.names(known))
+			"Created the certificate authorities in %s", r.names(allPurposes))
 	}
 	return nil
 }
@@ -56,8 +56,8 @@ func (r *reconciler) newPair(rootSecret *corev1.Secret, profile profile) (KeyPai
 	return newCA(profile.commonName, r.Now, root)
 }
 
-// createOwn is create, but fails if a user has created the Secret in the meantime.
-func (r *reconciler) createOwn(ctx context.Context, secrets map[Purpose]*corev1.Secret, purpose Purpose, data map[string][]byte) (bool, error) {
+// createManaged is like create, but fails if a user created the Secret first.
+func (r *reconciler) createManaged(ctx context.Context, secrets map[Purpose]*corev1.Secret, purpose Purpose, data map[string][]byte) (bool, error) {
 	created, err := r.create(ctx, secrets, purpose, data)
 	if err == nil && !clustersecret.IsMarked(secrets[purpose]) {
 		err = fmt.Errorf("creating Secret %s: a different client created it first", r.name(purpose))
@@ -65,7 +65,8 @@ func (r *reconciler) createOwn(ctx context.Context, secrets map[Purpose]*corev1.
 	return created, err
 }
 
-// create reports whether it created the Secret. Either way, secrets has the stored one afterwards.
+// create creates the Secret for purpose, and reports false if it already existed. In both cases it puts the stored Secret in
+// secrets.
 func (r *reconciler) create(ctx context.Context, secrets map[Purpose]*corev1.Secret, purpose Purpose, data map[string][]byte) (bool, error) {
 	secret, created, err := r.Keeper.Create(ctx, r.name(purpose), data)
 	if err != nil {
@@ -75,32 +76,32 @@ func (r *reconciler) create(ctx context.Context, secrets map[Purpose]*corev1.Sec
 	return created, nil
 }
 
-// restore makes Secrets of the key pairs that only a live server has: they are lost, or K3s made them, as in clusters of
-// cluster-api-k3s.
+// restore creates the missing Secrets from the key pairs of a running server. The Secrets were either lost, or never existed
+// because K3s generated the keys, as in cluster-api-k3s clusters.
 func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Secret, missing []Purpose) error {
 	pairs, err := r.Recover(ctx)
 	if err != nil {
-		// Not part of the message: it can differ each time, and a condition that changes is a write.
+		// The error is only logged: its text can vary, and each change of a condition message causes a status write.
 		ctrl.LoggerFrom(ctx).Info("Could not read the missing certificate authorities from a server", "cause", err.Error())
 	}
 	if err := r.correctEtcdCA(ctx, secrets, pairs[EtcdCA]); err != nil {
 		return err
 	}
 	var lost []Purpose
-	var doubts []string
+	var rejections []string
 	for _, purpose := range missing {
 		pair, ok := pairs[purpose]
 		if !ok {
 			lost = append(lost, purpose)
 			continue
 		}
-		checked, err := r.verified(purpose, pair)
+		validated, err := r.validateRecovered(purpose, pair)
 		if err != nil {
 			lost = append(lost, purpose)
-			doubts = append(doubts, fmt.Sprintf(" The server's key pair for Secret %s was not used: %v.", r.name(purpose), err))
+			rejections = append(rejections, fmt.Sprintf(" The server's key pair for Secret %s was not used: %v.", r.name(purpose), err))
 			continue
 		}
-		created, err := r.create(ctx, secrets, purpose, checked.data())
+		created, err := r.create(ctx, secrets, purpose, validated.data())
 		if err != nil {
 			return err
 		}
@@ -116,20 +117,21 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 		"Could not restore the missing %s from a server.%s No new keys are generated, because the cluster depends on the existing keys. "+
 			"The operator keeps trying, but needs a reachable server, and cannot read keys from a cluster with an external datastore. "+
 			"Restore each Secret from a backup, or create it with type cluster.x-k8s.io/secret and copy %s and %s from %s. See docs/disaster-recovery.md",
-		r.names(lost), strings.Join(doubts, ""), certKey, keyKey, serverFiles(lost)).RetryIn(retryRecovery)
+		r.names(lost), strings.Join(rejections, ""), certKey, keyKey, serverFiles(lost)).RetryIn(recoveryRetry)
 }
 
-// correctEtcdCA replaces a CA that no server uses: cluster-api-k3s makes a new one when it finds none.
+// correctEtcdCA replaces an etcd CA that cluster-api-k3s generated but the servers do not use. That provider generates a new CA
+// whenever the Secret is missing.
 func (r *reconciler) correctEtcdCA(ctx context.Context, secrets map[Purpose]*corev1.Secret, used KeyPair) error {
 	secret := secrets[EtcdCA]
 	if secret == nil || !clustersecret.HoldsOlderProvidersData(secret) || sameKey(used, KeyPair{Key: secret.Data[keyKey]}) {
 		return nil
 	}
-	checked, err := r.verified(EtcdCA, used)
+	validated, err := r.validateRecovered(EtcdCA, used)
 	if err != nil {
-		return nil //nolint:nilerr // A server gave none; the Secret's is verified later.
+		return nil //nolint:nilerr // No server returned a usable etcd CA. The CA in the Secret is verified later.
 	}
-	if secrets[EtcdCA], err = r.Keeper.Replace(ctx, secret, checked.data()); err != nil {
+	if secrets[EtcdCA], err = r.Keeper.Replace(ctx, secret, validated.data()); err != nil {
 		return err
 	}
 	r.Recorder.Eventf(r.EffectiveOwner().Object, secret, corev1.EventTypeNormal, RestoredEvent, "Provide",
@@ -137,18 +139,18 @@ func (r *reconciler) correctEtcdCA(ctx context.Context, secrets map[Purpose]*cor
 	return nil
 }
 
-// verified returns a pair that a server gave if it is the one that the cluster was initialized with.
-func (r *reconciler) verified(purpose Purpose, pair KeyPair) (KeyPair, error) {
-	checked, err := pair.checked(purpose, r.Now)
+// validateRecovered validates a key pair from a server, and checks it against the recorded fingerprint, if there is one.
+func (r *reconciler) validateRecovered(purpose Purpose, pair KeyPair) (KeyPair, error) {
+	validated, err := pair.validated(purpose, r.Now)
 	if err != nil {
 		return KeyPair{}, err
 	}
-	fingerprint, err := Fingerprint(checked.Cert)
+	fingerprint, err := Fingerprint(validated.Cert)
 	if err != nil {
 		return KeyPair{}, err
 	}
 	if recorded := r.Fingerprints[string(purpose)]; recorded != "" && recorded != fingerprint {
 		return KeyPair{}, fmt.Errorf("its public key differs from the key recorded for this cluster")
 	}
-	return checked, nil
+	return validated, nil
 }

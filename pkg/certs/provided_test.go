@@ -31,13 +31,13 @@ func TestReconcile_UsesTheUsersSet(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
-			pairs := f.provide(t, tc.change, full...)
+			pairs := f.provide(t, tc.change, requiredPurposes...)
 			keys := keysMade(t)
 			set, err := f.reconcile()
 			require.NoError(t, err)
 			require.Equal(t, keys, keysMade(t))
-			require.Len(t, f.secrets(t), len(full), "no root is made")
-			require.Len(t, f.cached.Writes(), len(full))
+			require.Len(t, f.secrets(t), len(requiredPurposes), "no root is made")
+			require.Len(t, f.cached.Writes(), len(requiredPurposes))
 			for purpose, pair := range pairs {
 				secret := f.read(t, purpose.SecretName("c"))
 				got, _ := set.Pair(purpose)
@@ -136,10 +136,10 @@ func TestReconcile_SaysWhichSecretIsInvalid(t *testing.T) {
 // Some programs want the certificate and its key in one file. K3s would show the key to everybody.
 func TestReconcile_RefusesAPrivateKeyAmongTheCertificates(t *testing.T) {
 	t.Parallel()
-	for _, purpose := range full {
+	for _, purpose := range requiredPurposes {
 		t.Run(string(purpose), func(t *testing.T) {
 			f := newFixture(t)
-			pair := f.provide(t, asIs, full...)[purpose]
+			pair := f.provide(t, asIs, requiredPurposes...)[purpose]
 			secret := f.read(t, purpose.SecretName("c"))
 			secret.Data[certKey] = slices.Concat(pair.Cert, pair.Key)
 			require.NoError(t, env.Client.Update(context.Background(), secret))

@@ -1,30 +1,30 @@
-// Package certs keeps the certificate authorities of a K3s cluster and its kubeconfig.
+// Package certs manages the certificate authorities (CAs) and the kubeconfig of a K3s cluster.
 //
-// A new cluster gets five CAs, each under its own root and in a Secret <cluster>-<purpose> of Cluster API's form:
-// tls.crt holds the CA and its root, tls.key the CA's key. The keys of the roots never leave the management cluster.
-// [Reconcile] keeps them for the control plane; everybody else uses [Lookup].
+// A new cluster gets five CAs, each under its own root. Each CA is stored in a Secret <cluster>-<purpose> in the Cluster API
+// format: tls.crt holds the CA and its root, and tls.key holds the CA's key. Root keys never leave the management cluster. The
+// control plane controller calls [Reconcile]. All other code uses [Lookup].
 package certs
 
-// Purpose says what a key pair of a cluster is for. It is also the suffix of the Secret's name.
+// Purpose identifies one of a cluster's key pairs. It is also the suffix of the Secret's name.
 type Purpose string
 
 const (
 	// Root signs the server CA. Its Secret also holds the roots of the other CAs.
 	Root Purpose = "root"
 
-	// ServerCA signs what the API server and the supervisor serve with.
+	// ServerCA signs the serving certificates of the API server and the supervisor.
 	ServerCA Purpose = "ca"
 
 	// ClientCA signs the certificates of all clients.
 	ClientCA Purpose = "cca"
 
-	// EtcdCA signs what etcd serves with, and its clients.
+	// EtcdCA signs etcd's serving and client certificates.
 	EtcdCA Purpose = "etcd"
 
-	// EtcdPeerCA signs the certificates of etcd members among themselves.
+	// EtcdPeerCA signs the certificates with which etcd members authenticate to each other.
 	EtcdPeerCA Purpose = "etcd-peer"
 
-	// RequestHeaderCA signs the client certificate of the API aggregation.
+	// RequestHeaderCA signs the client certificate of the API aggregation layer.
 	RequestHeaderCA Purpose = "proxy"
 
 	// ServiceAccount is the key that signs the tokens of service accounts. It has a public key and no certificate.
@@ -34,33 +34,33 @@ const (
 // SecretName returns the name of the Secret with a cluster's key pair.
 func (p Purpose) SecretName(cluster string) string { return cluster + "-" + string(p) }
 
-// SecretNames returns the names of all Secrets that this package keeps for a cluster.
+// SecretNames returns the names of all Secrets that this package manages for a cluster.
 func SecretNames(cluster string) []string {
 	names := []string{KubeconfigSecretName(cluster)}
-	for _, purpose := range known {
+	for _, purpose := range allPurposes {
 		names = append(names, purpose.SecretName(cluster))
 	}
 	return names
 }
 
-// profile is how K3s knows a key pair.
+// profile holds the names that K3s uses for a key pair.
 type profile struct {
 	purpose Purpose
 
-	// commonName is completed with the time as K3s does it.
+	// commonName is the prefix of the CA's common name. As in K3s, the creation time is appended.
 	commonName string
 
 	// cert and key are files in K3s' data directory.
 	cert, key string
 
-	// bootstrap is the name of the certificate in what a server gives to one that joins; the key's ends in Key.
+	// bootstrap is the certificate's entry in [k3s.Bootstrap]. The private key's entry has the suffix "Key".
 	bootstrap string
 }
 
-// rootProfile is that of the root, which K3s doesn't know.
+// rootProfile describes the server CA's root, which has no files on a server.
 var rootProfile = profile{purpose: Root, commonName: "k3s-root-ca"}
 
-// profiles lists what K3s needs, in the order in which it is made.
+// profiles lists the key pairs that K3s needs, in the order in which they are generated.
 var profiles = []profile{
 	{ServerCA, "k3s-server-ca", "server/tls/server-ca.crt", "server/tls/server-ca.key", "ServerCA"},
 	{ClientCA, "k3s-client-ca", "server/tls/client-ca.crt", "server/tls/client-ca.key", "ClientCA"},
@@ -70,8 +70,8 @@ var profiles = []profile{
 	{ServiceAccount, "", "", "server/tls/service.key", "Service"},
 }
 
-// full is the set of a cluster.
-var full = []Purpose{ServerCA, ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA, ServiceAccount}
+// requiredPurposes are the key pairs that every cluster needs.
+var requiredPurposes = []Purpose{ServerCA, ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA, ServiceAccount}
 
-// known is every purpose, with the root first: the others are signed by it.
-var known = append([]Purpose{Root}, full...)
+// allPurposes adds the optional root to requiredPurposes. The root comes first because it signs the CAs.
+var allPurposes = append([]Purpose{Root}, requiredPurposes...)

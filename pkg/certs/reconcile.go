@@ -16,59 +16,58 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// Reasons of the events about certificates.
+// Reasons of certificate events.
 const (
-	// CreatedEvent says that the certificate authorities of a new cluster were made.
+	// CreatedEvent reports that the CAs of a new cluster were generated.
 	CreatedEvent = "CertificatesCreated"
 
-	// RestoredEvent says that a lost certificate authority was put back.
+	// RestoredEvent reports that a lost CA was restored.
 	RestoredEvent = "CertificateRestored"
 )
 
-// retryRecovery is when a server is asked again for what was lost.
-const retryRecovery = 30 * time.Second
+// recoveryRetry is the delay before a failed recovery or verification of keys is retried.
+const recoveryRetry = 30 * time.Second
 
-// Input is what [Reconcile] needs.
+// Input holds the arguments of [Reconcile].
 type Input struct {
-	// Keeper keeps the Secrets.
+	// Keeper reads and writes the CA Secrets.
 	clustersecret.Keeper
 
-	// Fingerprints are those of the set that the cluster was initialized with, as Set.Fingerprints gave them; empty
-	// when they weren't recorded, as for a cluster of another provider. What a server gives back must match them, and
-	// other keys are used only once a server has verified them. So is a server CA whose hash differs from the one under
-	// [CAHashKey], if that is recorded.
+	// Fingerprints are the recorded [Set.Fingerprints] of the keys that the cluster uses. They are empty if none were recorded,
+	// as for a cluster-api-k3s cluster. Recovered keys must match them. A Secret with a different key, or a server CA whose hash
+	// differs from the entry [CAHashKey], is used only after a server has verified it.
 	Fingerprints map[string]string
 
-	// Recover reads the key pairs from a live server that the caller has verified. It is called only when one is
-	// missing. The certificate of ServiceAccount may be empty. An error is logged; the loss is what is reported.
+	// Recover reads the key pairs from a running server, whose identity it must verify. It is called only if a Secret is
+	// missing. The ServiceAccount pair may lack its public key. An error is logged, and the Secrets are reported as lost.
 	Recover func(ctx context.Context) (map[Purpose]KeyPair, error)
 
-	// RotateBefore has CAs replaced that were created before this time; zero: none.
+	// RotateBefore requests the rotation of CAs that were created before this time. Zero requests no rotation.
 	RotateBefore time.Time
 
 	// OldestWorker returns when the cluster's oldest worker was created, or zero if it has none. It is called only by a
 	// rotation that would separate the client CA from a shared root. Nil means that there are no workers.
 	OldestWorker func(ctx context.Context) (time.Time, error)
 
-	// FormerInUse reports whether servers may use the CAs of before a rotation, though the cluster was given the new ones.
+	// FormerInUse reports whether some servers may still use the previous CAs after a rotation.
 	FormerInUse bool
 
-	// Unverifiable reports that the cluster is to be restored from a snapshot, and nothing but the Secrets tells its keys. They are
-	// used unless a server says that it has others.
+	// Unverifiable reports that the cluster is about to be restored from a snapshot, and that the Secrets are the only record of
+	// its keys. The keys are then used unless a server reports different keys.
 	Unverifiable bool
 
-	// Verify is called only when an initialized cluster has keys that aren't among Fingerprints; see [Verifications]
-	// for not asking in each pass.
+	// Verify is called only if an initialized cluster has keys that do not match Fingerprints. [Verifications] can cache its
+	// results.
 	Verify VerifyFunc
 }
 
-// Reconcile returns the certificate authorities of a cluster and sees to it that they aren't lost: it makes them for
-// a new cluster, puts lost ones back, and keeps the Secrets' owner and labels. It never changes the data of a Secret
-// that exists, but for a rotation, and for a CA of etcd that cluster-api-k3s made anew and no server uses.
+// Reconcile returns a cluster's CAs. It generates them for a new cluster, restores lost CAs, and maintains the Secrets' owner
+// and labels. It changes the data of an existing Secret only for a rotation, or to replace an unused etcd CA that
+// cluster-api-k3s generated.
 //
-// A [*refusal.Error] says why there is no usable set. When another controller contests a Secret, or a rotation isn't
-// possible, the set is returned together with a [*refusal.Error]. A pass that finds all well reads the Secrets from the
-// cache and writes nothing.
+// A [*refusal.Error] explains why no usable set exists. If a different controller contests a Secret, or a rotation is not
+// possible, the set is returned together with the error. If nothing has changed, Reconcile reads only from the cache and writes
+// nothing.
 func Reconcile(ctx context.Context, in Input) (*Set, error) {
 	r := reconciler{in}
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
@@ -81,14 +80,14 @@ func Reconcile(ctx context.Context, in Input) (*Set, error) {
 	if _, err := r.check(secrets); err != nil {
 		return nil, err
 	}
-	if err := r.complete(ctx, secrets); err != nil {
+	if err := r.createMissing(ctx, secrets); err != nil {
 		return nil, err
 	}
-	contested, err := r.keep(ctx, secrets)
+	contested, err := r.ensureMetadata(ctx, secrets)
 	if err != nil {
 		return nil, err
 	}
-	// After a conflict these aren't the Secrets that were read before.
+	// Validate the Secrets again, because a patch that was retried after a conflict may have read different data.
 	set, err := r.check(secrets)
 	if err != nil {
 		return nil, err
@@ -101,22 +100,22 @@ func Reconcile(ctx context.Context, in Input) (*Set, error) {
 
 type reconciler struct{ Input }
 
-// read returns the Secrets that exist. The API server is asked only if the cached ones aren't enough.
+// read returns the existing CA Secrets. It bypasses the cache only if an expected Secret is not cached.
 func (r *reconciler) read(ctx context.Context) (map[Purpose]*corev1.Secret, error) {
 	cluster := client.ObjectKeyFromObject(r.Cluster)
-	expected := full
+	expected := requiredPurposes
 	if r.Fingerprints[string(Root)] != "" {
-		// One that was put back by hand may have no label yet, without which it isn't cached.
-		expected = known
+		// A manually restored root Secret may lack the cluster label, and is then not in the cache.
+		expected = allPurposes
 	}
-	secrets, err := readSecrets(ctx, r.Client, cluster, known)
+	secrets, err := readSecrets(ctx, r.Client, cluster, allPurposes)
 	if err != nil || len(missingOf(expected, secrets)) == 0 {
 		return secrets, err
 	}
-	return readSecrets(ctx, r.APIReader, cluster, known)
+	return readSecrets(ctx, r.APIReader, cluster, allPurposes)
 }
 
-// check returns the set, or what is wrong with one of the Secrets.
+// check validates the ownership and the content of the Secrets, and returns their key pairs.
 func (r *reconciler) check(secrets map[Purpose]*corev1.Secret) (*Set, error) {
 	for _, purpose := range slices.Sorted(maps.Keys(secrets)) {
 		if err := r.Keeper.Check(secrets[purpose]); err != nil {
@@ -126,15 +125,16 @@ func (r *reconciler) check(secrets map[Purpose]*corev1.Secret) (*Set, error) {
 	return setOf(secrets, r.Now)
 }
 
-// complete adds what is missing: from a live server once the cluster was initialized, new before that.
-func (r *reconciler) complete(ctx context.Context, secrets map[Purpose]*corev1.Secret) error {
-	missing := missingOf(full, secrets)
+// createMissing creates the missing Secrets. It restores them from a server if the cluster is initialized, and generates them
+// otherwise.
+func (r *reconciler) createMissing(ctx context.Context, secrets map[Purpose]*corev1.Secret) error {
+	missing := missingOf(requiredPurposes, secrets)
 	switch {
 	case len(missing) == 0:
 		return nil
 	case r.Initialized:
 		return r.restore(ctx, secrets, missing)
-	case r.allOurs(secrets):
+	case r.canGenerate(secrets):
 		return r.generate(ctx, secrets)
 	}
 	return refusal.New(controlplanev1.CertificatesIncompleteReason,
@@ -143,9 +143,9 @@ func (r *reconciler) complete(ctx context.Context, secrets map[Purpose]*corev1.S
 		r.names(slices.Sorted(maps.Keys(secrets))), r.names(missing))
 }
 
-// allOurs reports whether there is nothing, or what is left of an interrupted generation by this operator. The latter
-// can be finished, because nothing was ever used of it and the root that signs the rest is there.
-func (r *reconciler) allOurs(secrets map[Purpose]*corev1.Secret) bool {
+// canGenerate reports whether no Secret exists, or only those of an interrupted generation by this operator. Such a generation
+// can be resumed, because no server has used its keys and the root Secret exists.
+func (r *reconciler) canGenerate(secrets map[Purpose]*corev1.Secret) bool {
 	for _, secret := range secrets {
 		if !clustersecret.IsMarked(secret) {
 			return false
@@ -154,8 +154,8 @@ func (r *reconciler) allOurs(secrets map[Purpose]*corev1.Secret) bool {
 	return len(secrets) == 0 || secrets[Root] != nil
 }
 
-// keep makes the metadata of all Secrets right. A contested one doesn't stop the others.
-func (r *reconciler) keep(ctx context.Context, secrets map[Purpose]*corev1.Secret) (contested, err error) {
+// ensureMetadata updates the metadata of all Secrets. It continues after a contested Secret, and returns that error separately.
+func (r *reconciler) ensureMetadata(ctx context.Context, secrets map[Purpose]*corev1.Secret) (contested, err error) {
 	for _, purpose := range slices.Sorted(maps.Keys(secrets)) {
 		kept, err := r.Keeper.EnsureMetadata(ctx, secrets[purpose])
 		if kept == nil {
@@ -181,7 +181,7 @@ func (r *reconciler) names(purposes []Purpose) string {
 	return "Secrets " + strings.Join(names, ", ")
 }
 
-// serverFiles tells the user which files on a server belong in tls.crt and tls.key of the Secrets for purposes.
+// serverFiles lists, for a message, the files on a server that hold the key pairs for purposes.
 func serverFiles(purposes []Purpose) string {
 	var files []string
 	for _, profile := range profiles {

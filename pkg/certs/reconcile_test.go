@@ -32,7 +32,7 @@ func TestReconcile_MakesTheSetOfANewCluster(t *testing.T) {
 
 	secrets := f.secrets(t)
 	require.Len(t, secrets, 7)
-	for _, purpose := range known {
+	for _, purpose := range allPurposes {
 		secret := secrets[purpose.SecretName("c")]
 		require.Equal(t, clusterv1.ClusterSecretType, secret.Type)
 		require.Equal(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane)}, secret.OwnerReferences)
@@ -151,7 +151,7 @@ func (f *fixture) requireStoredRoots(t *testing.T, set *Set) {
 
 func TestReconcile_FinishesASetAfterACrashBetweenAnyTwoWrites(t *testing.T) {
 	t.Parallel()
-	for nth := 1; nth <= len(known); nth++ {
+	for nth := 1; nth <= len(allPurposes); nth++ {
 		t.Run(fmt.Sprintf("at write %d", nth), func(t *testing.T) {
 			f := newFixture(t)
 			working := f.Client
@@ -179,7 +179,7 @@ func TestReconcile_MakesNothingForAnInitializedCluster(t *testing.T) {
 	}{
 		"one is gone":        {[]Purpose{RequestHeaderCA}, controlplanev1.CertificatesLostReason},
 		"several are gone":   {[]Purpose{ServerCA, ServiceAccount}, controlplanev1.CertificatesLostReason},
-		"all are gone":       {known, controlplanev1.CertificatesLostReason},
+		"all are gone":       {allPurposes, controlplanev1.CertificatesLostReason},
 		"only the root is":   {[]Purpose{Root}, ""},
 		"nothing is missing": {nil, ""},
 	} {
@@ -310,9 +310,9 @@ func TestReconcile_ReturnsErrorsAndWritesNothing(t *testing.T) {
 	}
 	for name, arrange := range map[string]func(f *fixture){
 		"first cached read": func(f *fixture) { f.Client = fail(f.Client, envtest.Get, 1) },
-		"last cached read":  func(f *fixture) { f.Client = fail(f.Client, envtest.Get, len(known)) },
+		"last cached read":  func(f *fixture) { f.Client = fail(f.Client, envtest.Get, len(allPurposes)) },
 		"first live read":   func(f *fixture) { f.APIReader = fail(f.APIReader, envtest.Get, 1) },
-		"last live read":    func(f *fixture) { f.APIReader = fail(f.APIReader, envtest.Get, len(known)) },
+		"last live read":    func(f *fixture) { f.APIReader = fail(f.APIReader, envtest.Get, len(allPurposes)) },
 		"live list":         func(f *fixture) { f.APIReader = fail(f.APIReader, envtest.List, 1) },
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -26,7 +26,7 @@ var clientAuthorities = []Purpose{ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA}
 func rootCertKey(purpose Purpose) string { return string(purpose) + ".crt" }
 func rootKeyKey(purpose Purpose) string  { return string(purpose) + ".key" }
 
-// rootsIn returns the roots of the client authorities that the data of a root Secret has. They are not validated.
+// rootsIn returns the roots of the clientAuthorities from the data of a root Secret, without validating them.
 func rootsIn(data map[string][]byte) map[Purpose]KeyPair {
 	roots := map[Purpose]KeyPair{}
 	for _, purpose := range clientAuthorities {
@@ -37,7 +37,7 @@ func rootsIn(data map[string][]byte) map[Purpose]KeyPair {
 	return roots
 }
 
-// withRoots returns a copy of the data of a root Secret that also has these roots.
+// withRoots returns a copy of a root Secret's data with the given roots added.
 func withRoots(data map[string][]byte, roots map[Purpose]KeyPair) map[string][]byte {
 	data = maps.Clone(data)
 	for purpose, root := range roots {
@@ -66,8 +66,8 @@ func newRoots(secrets map[Purpose]*corev1.Secret, now time.Time) (map[Purpose]Ke
 	return roots, nil
 }
 
-// provideRoots creates the root Secret of a new cluster, or adds the roots that a Secret from an earlier release lacks.
-func (r *reconciler) provideRoots(ctx context.Context, secrets map[Purpose]*corev1.Secret) (created bool, err error) {
+// ensureRoots creates the root Secret of a new cluster, or adds the roots that a Secret from an earlier release lacks.
+func (r *reconciler) ensureRoots(ctx context.Context, secrets map[Purpose]*corev1.Secret) (created bool, err error) {
 	roots, err := newRoots(secrets, r.Now)
 	if err != nil {
 		return false, fmt.Errorf("generating the roots for Secret %s: %w", r.name(Root), err)
@@ -82,11 +82,11 @@ func (r *reconciler) provideRoots(ctx context.Context, secrets map[Purpose]*core
 	if err != nil {
 		return false, fmt.Errorf("generating the roots for Secret %s: %w", r.name(Root), err)
 	}
-	if created, err = r.createOwn(ctx, secrets, Root, withRoots(serverRoot.data(), roots)); err != nil || created {
+	if created, err = r.createManaged(ctx, secrets, Root, withRoots(serverRoot.data(), roots)); err != nil || created {
 		return created, err
 	}
 	// A different reconciler created the Secret first.
-	return r.provideRoots(ctx, secrets)
+	return r.ensureRoots(ctx, secrets)
 }
 
 // rootOf returns the root in the root Secret that must sign the CA of a new cluster.
@@ -94,21 +94,21 @@ func (r *reconciler) rootOf(secret *corev1.Secret, purpose Purpose) (KeyPair, er
 	if purpose == ServerCA {
 		return fromSecret(Root, secret, r.Now)
 	}
-	root, err := rootsIn(secret.Data)[purpose].checked(Root, r.Now)
+	root, err := rootsIn(secret.Data)[purpose].validated(Root, r.Now)
 	if err != nil {
 		return KeyPair{}, fmt.Errorf("reading %s of Secret %s: %w", rootCertKey(purpose), secret.Name, err)
 	}
 	return root, nil
 }
 
-// ownRoot returns the root that belongs to a CA alone. It returns false if the CA is under the shared root, or if the root
-// Secret does not have its root.
+// ownRoot returns the dedicated root of a CA. It returns false if the CA is under the shared root, or if the root Secret lacks
+// the CA's root.
 func (s *Set) ownRoot(purpose Purpose) (KeyPair, bool) {
 	ca, root := s.pairs[purpose], s.roots[purpose]
 	if purpose == ServerCA {
 		root = s.pairs[Root]
 	}
-	// With the same key, an interrupted separation has stored the root but not yet the CA's successor.
+	// If the CA and the root have the same key, an interrupted rotation has stored the root but not yet the CA's successor.
 	return root, signedBy(ca, root) || sameKey(ca, root)
 }
 
@@ -147,8 +147,8 @@ func asRoot(ca, previousRoot KeyPair) (KeyPair, error) {
 	return KeyPair{Cert: certificatePEM(der), Key: ca.Key}, nil
 }
 
-// issuers returns the roots that sign the successors of the CAs that are due. It first stores the roots with which it
-// separates CAs from a shared root. The result is nil if the root Secret has changed since it was read.
+// issuers returns the root that must sign the successor of each due CA. For a CA that leaves the shared root, it first stores a
+// dedicated root. The result is nil if the root Secret has changed since it was read.
 func (r *reconciler) issuers(ctx context.Context, rootSecret *corev1.Secret, set *Set, due []profile) (map[Purpose]KeyPair, error) {
 	issuers, added := map[Purpose]KeyPair{}, map[Purpose]KeyPair{}
 	for _, profile := range due {
@@ -191,9 +191,9 @@ func (r *reconciler) maySeparate(ctx context.Context, set *Set, purpose Purpose)
 // CAs that a user supplied, and if the root Secret is missing or lacks the operator's label.
 func (s *Set) RotationSeparates() bool { return s.managedRoot }
 
-// ReplaceWorkersBefore returns when the client CA was last rotated under a shared root, or zero if it never was. An older
-// worker may have a certificate that only the shared root vouches for, so the client CA stays under that root while such a
-// worker exists.
+// ReplaceWorkersBefore returns when the client CA was last rotated under a shared root, or zero if it never was. An older worker
+// may have a certificate that verifies only through the shared root, so the client CA stays under that root while such a worker
+// exists.
 func (s *Set) ReplaceWorkersBefore() time.Time {
 	created := s.afterServerRoot(s.pairs[ClientCA])
 	if created.IsZero() || !signedBy(s.pairs[ClientCA], s.pairs[Root]) {
@@ -202,8 +202,8 @@ func (s *Set) ReplaceWorkersBefore() time.Time {
 	return created.Add(backdating)
 }
 
-// CompatibleSince returns the time before which the cluster used CAs that are incompatible with these, or zero if it never
-// did. That is the time of the last rotation before the CAs were separated from a shared root.
+// CompatibleSince returns the time since which all CAs of the cluster are compatible with this set, or zero if they always were.
+// It is the time of the last rotation before the CAs were separated from a shared root.
 func (s *Set) CompatibleSince() time.Time {
 	var since time.Time
 	for _, root := range s.roots {

@@ -17,38 +17,38 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// A rotation replaces the five CAs under their roots. All parts of K3s trust a CA's root and send the CA that signed their
-// certificate along with it, so that servers, clients and etcd members of the former CAs and of the new ones accept each
-// other, in whatever order they change.
+// A rotation replaces the five CAs and keeps their roots. Every K3s component trusts a CA's root and presents the issuing CA
+// together with its certificate. Servers, clients and etcd members therefore accept both the previous and the new CAs, and can
+// switch in any order.
 
 const (
-	// formerCertKey and formerKeyKey are where a Secret keeps the CA that servers may still use during a rotation.
-	formerCertKey = "former-tls.crt"
-	formerKeyKey  = "former-tls.key"
+	// previousCertKey and previousKeyKey are the Secret keys that hold the previous CA during a rotation.
+	previousCertKey = "former-tls.crt"
+	previousKeyKey  = "former-tls.key"
 
-	// retryRotation is a fallback: what the user can do about a refused rotation is watched.
-	retryRotation = time.Hour
+	// rotationRetry is the requeue delay after a refused rotation. It is a fallback, because every fix causes a watch event.
+	rotationRetry = time.Hour
 )
 
-// Rotates reports whether the set has CAs of a rotation that the cluster wasn't given yet. Given are the fingerprints of
-// those that it was given last.
-func (s *Set) Rotates(given map[string]string) bool {
-	for purpose := range s.former {
-		if s.replaces(purpose, given) {
+// Rotates reports whether the set has rotated CAs that are not yet installed in the cluster. The argument holds the fingerprints
+// of the most recently installed CAs.
+func (s *Set) Rotates(installed map[string]string) bool {
+	for purpose := range s.previous {
+		if s.replaces(purpose, installed) {
 			return true
 		}
 	}
 	return false
 }
 
-// replaces reports whether a CA was made in the place of the one that the cluster was given. Where the record of that is lost
-// during a rotation, it is given them again.
-func (s *Set) replaces(purpose string, given map[string]string) bool {
-	former := s.former[purpose]
-	return former != "" && (former == given[purpose] || given[purpose] == "")
+// replaces reports whether the CA for purpose is the successor of the installed CA. If the installed fingerprint was lost during
+// a rotation, it returns true so that the new CA is installed again.
+func (s *Set) replaces(purpose string, installed map[string]string) bool {
+	previous := s.previous[purpose]
+	return previous != "" && (previous == installed[purpose] || installed[purpose] == "")
 }
 
-// Bootstrap returns the CAs as K3s takes them in the place of others.
+// Bootstrap returns the CAs in the format of the supervisor's CA rotation request.
 func (s *Set) Bootstrap(now time.Time) k3s.Bootstrap {
 	bootstrap := k3s.Bootstrap{}
 	for _, profile := range profiles {
@@ -60,20 +60,20 @@ func (s *Set) Bootstrap(now time.Time) k3s.Bootstrap {
 	return bootstrap
 }
 
-// rotate replaces the CAs that are due, and drops former ones that no server uses any more. The caller goes on with the
-// Secrets as they were; the next pass uses the new ones.
+// rotate replaces the CAs that are due, and removes previous CAs that no server uses any more. It does not update set, so the
+// new CAs take effect in the next reconcile.
 func (r *reconciler) rotate(ctx context.Context, secrets map[Purpose]*corev1.Secret, set *Set) error {
 	var due []profile
 	for _, profile := range profiles {
 		purpose := string(profile.purpose)
 		if set.fingerprints[purpose] != r.Fingerprints[purpose] {
-			// The cluster wasn't given it yet.
+			// This CA is not installed in the cluster yet.
 			continue
 		}
 		switch pair := set.pairs[profile.purpose]; {
-		case set.former[purpose] == "" && createdBefore(pair, r.RotateBefore):
+		case set.previous[purpose] == "" && createdBefore(pair, r.RotateBefore):
 			due = append(due, profile)
-		case set.former[purpose] != "" && !r.FormerInUse:
+		case set.previous[purpose] != "" && !r.FormerInUse:
 			if _, err := r.replace(ctx, secrets[profile.purpose], pair.data()); err != nil {
 				return err
 			}
@@ -82,44 +82,45 @@ func (r *reconciler) rotate(ctx context.Context, secrets map[Purpose]*corev1.Sec
 	if len(due) == 0 {
 		return nil
 	}
-	why, err := r.whyNotRotated(ctx, secrets, set, due)
+	why, err := r.rotationBlocker(ctx, secrets, set, due)
 	if err != nil {
 		return err
 	}
 	if why != "" {
 		return refusal.New(controlplanev1.CertificatesRotationRefusedReason,
-			"Cannot rotate the certificate authorities as requested by spec.rollout.rotateCAsAfter: %s", why).RetryIn(retryRotation)
+			"Cannot rotate the certificate authorities as requested by spec.rollout.rotateCAsAfter: %s", why).RetryIn(rotationRetry)
 	}
 	return r.renew(ctx, secrets, set, due)
 }
 
-// createdBefore reports whether this operator created a CA before a time. A service account's key is none.
+// createdBefore reports whether a CA generated by this operator was created before the given time. It is false for the service
+// account key, which has no certificate.
 func createdBefore(pair KeyPair, before time.Time) bool {
 	certificate, err := parseCertificate(pair.Cert)
 	return err == nil && certificate.NotBefore.Add(backdating).Before(before)
 }
 
-// WhyNotRotatable returns why [Reconcile] would not replace all CAs of a cluster, or "" if it would. It writes nothing. Fingerprints
-// are as in [Input].
+// WhyNotRotatable returns why [Reconcile] would refuse to rotate all CAs of a cluster, or "" if it would rotate them. It never
+// writes. For fingerprints, see [Input].
 func WhyNotRotatable(ctx context.Context, c client.Client, cluster *clusterv1.Cluster, fingerprints map[string]string, now time.Time) (string, error) {
 	r := reconciler{Input{Keeper: clustersecret.Keeper{Client: c, APIReader: c, Cluster: cluster, Now: now}, Fingerprints: fingerprints}}
-	secrets, err := readSecrets(ctx, c, client.ObjectKeyFromObject(cluster), known)
+	secrets, err := readSecrets(ctx, c, client.ObjectKeyFromObject(cluster), allPurposes)
 	if err != nil {
 		return "", err
 	}
-	// Missing CAs are generated or restored first, and can be judged only then.
-	if len(missingOf(full, secrets)) > 0 {
+	// Missing CAs are generated or restored first, and cannot be checked until then.
+	if len(missingOf(requiredPurposes, secrets)) > 0 {
 		return "", nil
 	}
 	set, err := setOf(secrets, now)
 	if err != nil {
 		return "", err
 	}
-	return r.whyNotRotated(ctx, secrets, set, slices.DeleteFunc(slices.Clone(profiles), func(p profile) bool { return p.purpose == ServiceAccount }))
+	return r.rotationBlocker(ctx, secrets, set, slices.DeleteFunc(slices.Clone(profiles), func(p profile) bool { return p.purpose == ServiceAccount }))
 }
 
-// whyNotRotated says what speaks against new CAs; empty when nothing does.
-func (r *reconciler) whyNotRotated(ctx context.Context, secrets map[Purpose]*corev1.Secret, set *Set, due []profile) (string, error) {
+// rotationBlocker returns why the due CAs cannot be rotated, or "" if they can.
+func (r *reconciler) rotationBlocker(ctx context.Context, secrets map[Purpose]*corev1.Secret, set *Set, due []profile) (string, error) {
 	if _, found := set.pairs[Root]; !found && r.Fingerprints[string(Root)] != "" {
 		return fmt.Sprintf("Secret %s is missing. Restore it from a backup", r.name(Root)), nil
 	}
@@ -130,7 +131,7 @@ func (r *reconciler) whyNotRotated(ctx context.Context, secrets map[Purpose]*cor
 			root = set.pairs[Root]
 			signed = signedBy(set.pairs[purpose], root)
 		}
-		if _, err := root.checked(Root, r.Now); err != nil || !signed || !clustersecret.IsMarked(secrets[purpose]) {
+		if _, err := root.validated(Root, r.Now); err != nil || !signed || !clustersecret.IsMarked(secrets[purpose]) {
 			return fmt.Sprintf("the CA in Secret %s was not generated by this operator under a root in Secret %s. If %s was restored from an older "+
 				"backup, restore it from the latest backup. Otherwise, rotate the CAs on a server with k3s certificate rotate-ca", r.name(purpose), r.name(Root), r.name(Root)), nil
 		}
@@ -158,8 +159,8 @@ func (r *reconciler) renew(ctx context.Context, secrets map[Purpose]*corev1.Secr
 		if err != nil {
 			return fmt.Errorf("generating a new certificate authority for Secret %s: %w", r.name(profile.purpose), err)
 		}
-		data, former := pair.data(), set.pairs[profile.purpose]
-		data[formerCertKey], data[formerKeyKey] = former.Cert, former.Key
+		data, previous := pair.data(), set.pairs[profile.purpose]
+		data[previousCertKey], data[previousKeyKey] = previous.Cert, previous.Key
 		replaced, err := r.replace(ctx, secrets[profile.purpose], data)
 		if err != nil {
 			return err
@@ -175,7 +176,8 @@ func (r *reconciler) renew(ctx context.Context, secrets map[Purpose]*corev1.Secr
 	return nil
 }
 
-// replace reports whether a Secret got other data. It doesn't if the cache was outdated, which the next pass finds out.
+// replace overwrites a Secret's data. It returns false without an error on a conflict, which means that the cached Secret was
+// stale.
 func (r *reconciler) replace(ctx context.Context, secret *corev1.Secret, data map[string][]byte) (bool, error) {
 	_, err := r.Keeper.Replace(ctx, secret, data)
 	if apierrors.IsConflict(err) {

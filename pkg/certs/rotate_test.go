@@ -29,10 +29,10 @@ func rotatingFixture(t *testing.T) (*fixture, *Set) {
 
 func TestReconcile_RotatesTheCAsUnderTheirRoot(t *testing.T) {
 	t.Parallel()
-	f, former := rotatingFixture(t)
+	f, previous := rotatingFixture(t)
 	set, err := f.reconcile()
 	require.NoError(t, err)
-	require.Equal(t, former.Fingerprints(), set.Fingerprints(), "the new ones are used once they are stored")
+	require.Equal(t, previous.Fingerprints(), set.Fingerprints(), "the new ones are used once they are stored")
 	require.Len(t, f.cached.Writes(), len(authorities))
 
 	set, err = f.reconcile()
@@ -41,8 +41,8 @@ func TestReconcile_RotatesTheCAsUnderTheirRoot(t *testing.T) {
 	require.Zero(t, f.verified, "no server can know them yet")
 	require.True(t, set.Rotates(f.Fingerprints))
 	require.Len(t, set.Bootstrap(now), 2*len(authorities))
-	for _, purpose := range known {
-		before, _ := former.Pair(purpose)
+	for _, purpose := range allPurposes {
+		before, _ := previous.Pair(purpose)
 		after, _ := set.Pair(purpose)
 		secret := f.read(t, purpose.SecretName("c")).Data
 		if purpose == Root || purpose == ServiceAccount {
@@ -75,12 +75,12 @@ func TestReconcile_RotatesTheCAsUnderTheirRoot(t *testing.T) {
 // During a rotation each side may have CAs of either set.
 func TestRotation_BothSetsAcceptEachOther(t *testing.T) {
 	t.Parallel()
-	f, former := rotatingFixture(t)
+	f, previous := rotatingFixture(t)
 	_, err := f.reconcile()
 	require.NoError(t, err)
 	set, err := f.reconcile()
 	require.NoError(t, err)
-	for name, sides := range map[string][2]*Set{"a former client of a new server": {former, set}, "a new client of a former server": {set, former}} {
+	for name, sides := range map[string][2]*Set{"a former client of a new server": {previous, set}, "a new client of a former server": {set, previous}} {
 		certificate, err := NewClientCertificate(sides[0].ClientCA(), "x", nil, 24*time.Hour, time.Now())
 		require.NoError(t, err)
 		intermediates := x509.NewCertPool()

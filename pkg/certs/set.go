@@ -6,18 +6,18 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Set is the key pairs of one cluster. What it returns must not be changed.
+// Set holds the key pairs of one cluster. Callers must not modify the values that its methods return.
 type Set struct {
 	pairs        map[Purpose]KeyPair
 	fingerprints map[string]string
 
-	// former are the fingerprints of the CAs that a rotation replaces, for as long as servers may use them.
-	former map[string]string
+	// previous holds the fingerprints of the CAs that a rotation replaced, while servers may still use them.
+	previous map[string]string
 
-	// formerBundles are the bundles of those CAs.
-	formerBundles map[Purpose][]byte
+	// previousBundles holds the certificate bundles of the CAs that a rotation replaced.
+	previousBundles map[Purpose][]byte
 
-	// roots are the roots of the client authorities; see [rootsIn].
+	// roots holds the roots of the CAs that authenticate clients; see [rootsIn].
 	roots map[Purpose]KeyPair
 
 	// managedRoot reports that the root Secret exists and that the operator may change its data.
@@ -25,7 +25,7 @@ type Set struct {
 }
 
 func newSet(pairs map[Purpose]KeyPair) (*Set, error) {
-	set := &Set{pairs: pairs, fingerprints: make(map[string]string, len(pairs)), former: map[string]string{}, formerBundles: map[Purpose][]byte{}}
+	set := &Set{pairs: pairs, fingerprints: make(map[string]string, len(pairs)), previous: map[string]string{}, previousBundles: map[Purpose][]byte{}}
 	for purpose, pair := range pairs {
 		fingerprint, err := Fingerprint(pair.Cert)
 		if err != nil {
@@ -36,19 +36,19 @@ func newSet(pairs map[Purpose]KeyPair) (*Set, error) {
 	return set, nil
 }
 
-// File is a file of the first server.
+// File is a certificate or key file that is written to the first server.
 type File struct {
 	// Path is relative to K3s' data directory, which is /var/lib/rancher/k3s unless configured.
 	Path string
 
-	// Content of the file.
+	// Content is the PEM data.
 	Content []byte
 
 	// Mode holds the permission bits.
 	Mode uint32
 }
 
-// Pair returns the key pair for a purpose; false when the set has none.
+// Pair returns the key pair for a purpose, and whether the set contains it.
 func (s *Set) Pair(purpose Purpose) (KeyPair, bool) {
 	pair, ok := s.pairs[purpose]
 	return pair, ok
@@ -57,19 +57,19 @@ func (s *Set) Pair(purpose Purpose) (KeyPair, bool) {
 // ClientCA returns the CA that signs client certificates.
 func (s *Set) ClientCA() KeyPair { return s.pairs[ClientCA] }
 
-// ServerCABundle returns, byte for byte, what a server has as its server-ca.crt and serves as /cacerts: the server
-// CA followed by what leads to its root.
+// ServerCABundle returns the server CA followed by its chain. These are the exact bytes that a server stores in server-ca.crt
+// and serves at /cacerts.
 func (s *Set) ServerCABundle() []byte { return s.pairs[ServerCA].Cert }
 
-// TrustedServerCAs returns the certificates by which a client may know the cluster's servers.
+// TrustedServerCAs returns the CA certificates with which a client should verify the cluster's servers.
 func (s *Set) TrustedServerCAs() []byte {
 	_, ownRoot := s.pairs[Root]
-	return trusted(s.pairs[ServerCA], ownRoot)
+	return trustedCAs(s.pairs[ServerCA], ownRoot)
 }
 
-// trusted leaves out what leads to a root that isn't the cluster's own: it may have signed the CAs of other clusters. Under its
-// own root, servers have different CAs during a rotation.
-func trusted(serverCA KeyPair, ownRoot bool) []byte {
+// trustedCAs returns the server CA's whole chain if the cluster has its own root, because servers have different CAs under that
+// root during a rotation. Otherwise it returns only the server CA, because the root may also have signed other clusters' CAs.
+func trustedCAs(serverCA KeyPair, ownRoot bool) []byte {
 	if ownRoot {
 		return serverCA.Cert
 	}
@@ -80,7 +80,7 @@ func trusted(serverCA KeyPair, ownRoot bool) []byte {
 	return CertificateOf(serverCA.Cert, fingerprint)
 }
 
-// Fingerprints returns the SHA-256 of each public key, by purpose, as [Fingerprint] gives it.
+// Fingerprints returns the [Fingerprint] of each key pair, keyed by purpose.
 func (s *Set) Fingerprints() map[string]string { return maps.Clone(s.fingerprints) }
 
 // CAHashKey is the key under which a cluster's recorded fingerprints also hold the [Set.CAHash] of its servers.
@@ -93,8 +93,7 @@ func (s *Set) CAHash() string {
 	return hash
 }
 
-// SeedFiles returns the files with which the first server must start so that it uses these CAs. They contain no key of a
-// root.
+// SeedFiles returns the files that make the first server use these CAs. The files contain no root key.
 func (s *Set) SeedFiles() []File {
 	const public, private = 0o644, 0o600
 	var files []File
@@ -111,8 +110,8 @@ func (s *Set) SeedFiles() []File {
 	return files
 }
 
-// FromServerBootstrap returns the key pairs in what a server gives to one that joins. That of ServiceAccount has no
-// public key.
+// FromServerBootstrap returns the key pairs in the bootstrap response that a K3s server sends to joining servers. The
+// ServiceAccount pair has no public key.
 func FromServerBootstrap(bootstrap k3s.Bootstrap) map[Purpose]KeyPair {
 	pairs := map[Purpose]KeyPair{}
 	for _, profile := range profiles {

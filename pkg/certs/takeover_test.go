@@ -53,7 +53,7 @@ func TestReconcile_CopiesWhatOnlyTheServersOfClusterAPIK3sHave(t *testing.T) {
 				return
 			}
 			require.NoError(t, err)
-			for _, purpose := range full {
+			for _, purpose := range requiredPurposes {
 				require.True(t, sameKey(f.onServer[purpose], KeyPair{Key: f.read(t, purpose.SecretName("c")).Data["tls.key"]}), purpose)
 			}
 			require.Equal(t, stored[ServerCA].Cert, f.read(t, "c-ca").Data["tls.crt"])

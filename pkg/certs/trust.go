@@ -8,8 +8,8 @@ import (
 	"k8s.io/client-go/util/cert"
 )
 
-// SharedTrust returns the CAs whose bundles accept client certificates that a different CA of the set issued. During a
-// rotation, the previous bundles count too.
+// SharedTrust returns the CAs whose bundles accept client certificates issued by a different CA in the set. During a rotation,
+// it also checks the previous bundles.
 //
 // The server CA's bundle is never in the result: it verifies only servers, and workers cannot get a serving certificate from
 // any other CA.
@@ -17,7 +17,7 @@ func (s *Set) SharedTrust() []Purpose {
 	chains := map[Purpose][]*x509.Certificate{}
 	for purpose, pair := range s.pairs {
 		if purpose != Root && purpose != ServiceAccount {
-			chains[purpose], _ = cert.ParseCertsPEM(slices.Concat(pair.Cert, []byte("\n"), s.formerBundles[purpose]))
+			chains[purpose], _ = cert.ParseCertsPEM(slices.Concat(pair.Cert, []byte("\n"), s.previousBundles[purpose]))
 		}
 	}
 	var shared []Purpose
@@ -32,7 +32,7 @@ func (s *Set) SharedTrust() []Purpose {
 	return shared
 }
 
-// trustsAny reports whether a trust file has the key, or the issuer, of any certificate in a chain.
+// trustsAny reports whether any anchor has the same key as a certificate in chain, or issued that certificate.
 func trustsAny(anchors, chain []*x509.Certificate) bool {
 	for _, anchor := range anchors {
 		for _, certificate := range chain {

@@ -10,14 +10,13 @@ import (
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
-// verifiedLifetime is how long keys that the servers use aren't asked about again. By then they are on record.
+// verifiedLifetime is how long a successful verification is cached. The new fingerprints are recorded within that time.
 const verifiedLifetime = 10 * time.Minute
 
-// Verifications remembers what the servers of clusters said about keys, so that they aren't asked in each pass: for ten
-// minutes that they use them, for 30 seconds anything else, whatever the Secrets hold meanwhile. The zero value is ready;
-// it is safe for concurrent use.
+// Verifications caches the results of a [VerifyFunc] per cluster. A success is cached for ten minutes, or until the keys change.
+// An error is cached for 30 seconds, even if the keys change. The zero value is ready to use, and safe for concurrent use.
 type Verifications struct {
-	answers clustersecret.Memory[types.UID, verification]
+	results clustersecret.Memory[types.UID, verification]
 }
 
 type verification struct {
@@ -26,19 +25,18 @@ type verification struct {
 	err          error
 }
 
-// Verify returns a function for Input.Verify that asks about the keys of a cluster, given by its UID, unless the answer is
-// remembered.
-func (v *Verifications) Verify(cluster types.UID, now time.Time, ask VerifyFunc) VerifyFunc {
+// Verify wraps verify with the cache for the Cluster with the given UID. Use the result as Input.Verify.
+func (v *Verifications) Verify(cluster types.UID, now time.Time, verify VerifyFunc) VerifyFunc {
 	return func(ctx context.Context, set *Set) error {
-		known, ok := v.answers.Get(cluster, now)
-		if ok && (known.err != nil || maps.Equal(known.fingerprints, set.fingerprints) && known.caHash == set.CAHash()) {
-			return known.err
+		cached, ok := v.results.Get(cluster, now)
+		if ok && (cached.err != nil || maps.Equal(cached.fingerprints, set.fingerprints) && cached.caHash == set.CAHash()) {
+			return cached.err
 		}
-		err, lifetime := ask(ctx, set), verifiedLifetime
+		err, lifetime := verify(ctx, set), verifiedLifetime
 		if err != nil {
-			lifetime = retryRecovery
+			lifetime = recoveryRetry
 		}
-		v.answers.Set(cluster, verification{set.fingerprints, set.CAHash(), err}, now, lifetime)
+		v.results.Set(cluster, verification{set.fingerprints, set.CAHash(), err}, now, lifetime)
 		return err
 	}
 }

@@ -32,8 +32,8 @@ func TestReconcile_GivesOtherKeysToNobodyUntilTheServersUseThem(t *testing.T) {
 		reason  string
 	}{
 		"no server answers":              {changed: ServerCA, answer: errors.New("port 54321 is closed"), reason: controlplanev1.CertificatesUnverifiedReason},
-		"the servers use others":         {changed: ServerCA, answer: &notInUseError{[]Purpose{ServerCA}}, reason: controlplanev1.CertificatesMismatchReason},
-		"the servers use another for it": {changed: ClientCA, answer: &notInUseError{[]Purpose{ClientCA}}, reason: controlplanev1.CertificatesMismatchReason},
+		"the servers use others":         {changed: ServerCA, answer: &mismatchError{[]Purpose{ServerCA}}, reason: controlplanev1.CertificatesMismatchReason},
+		"the servers use another for it": {changed: ClientCA, answer: &mismatchError{[]Purpose{ClientCA}}, reason: controlplanev1.CertificatesMismatchReason},
 		"the servers use them":           {changed: ServerCA},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -74,7 +74,7 @@ func TestReconcile_TakesTheKeysAsTheyAreForARestore(t *testing.T) {
 	f.Fingerprints, f.answer, f.Unverifiable = nil, errors.New("no server"), true
 	_, err := f.reconcile()
 	require.NoError(t, err)
-	f.answer = &notInUseError{[]Purpose{ServerCA}}
+	f.answer = &mismatchError{[]Purpose{ServerCA}}
 	_, err = f.reconcile()
 	requireReason(t, err, controlplanev1.CertificatesMismatchReason, "c-ca")
 }
@@ -152,16 +152,16 @@ func TestVerifyWith_TellsOtherKeysFromNoAnswer(t *testing.T) {
 			defer servers.Close()
 
 			err = set.VerifyWith(context.Background(), servers)
-			var notInUse *notInUseError
+			var mismatch *mismatchError
 			switch {
 			case tc.fails:
 				require.Error(t, err)
-				require.False(t, errors.As(err, &notInUse))
+				require.False(t, errors.As(err, &mismatch))
 			case tc.others == nil:
 				require.NoError(t, err)
 			default:
-				require.ErrorAs(t, err, &notInUse)
-				require.Equal(t, tc.others, notInUse.Purposes)
+				require.ErrorAs(t, err, &mismatch)
+				require.Equal(t, tc.others, mismatch.Purposes)
 			}
 		})
 	}
@@ -171,7 +171,7 @@ func TestVerifyWith_TellsOtherKeysFromNoAnswer(t *testing.T) {
 func setWithout(t *testing.T, other *Set, purposes ...Purpose) *Set {
 	t.Helper()
 	pairs := map[Purpose]KeyPair{}
-	for _, purpose := range known {
+	for _, purpose := range allPurposes {
 		pair, err := newCA(string(purpose), now, KeyPair{})
 		require.NoError(t, err)
 		if other != nil && !slices.Contains(purposes, purpose) {
@@ -229,7 +229,7 @@ func TestVerifications_AskAgainInTime(t *testing.T) {
 		})(context.Background(), about)
 	}
 
-	refusal := &notInUseError{[]Purpose{ServerCA}}
+	refusal := &mismatchError{[]Purpose{ServerCA}}
 	answer = refusal
 	require.ErrorIs(t, ask("a", set), refusal)
 	answer = nil

@@ -1,5 +1,6 @@
-// Package clustersecret keeps the Secrets that a K3s cluster can't lose: who owns them, how they are found and moved, and
-// when one may be made. It decides on metadata alone, and only [Keeper.Replace] changes the data of a Secret that exists.
+// Package clustersecret manages the Secrets that a K3s cluster must not lose: their owner references, their labels, and the
+// check that keys may be generated. Ownership decisions use only metadata, and only [Keeper.Replace] changes the data of an
+// existing Secret.
 package clustersecret
 
 import (
@@ -27,13 +28,13 @@ import (
 )
 
 const (
-	// conflictTries bounds how often a patch is planned anew after somebody else wrote.
-	conflictTries = 5
+	// conflictAttempts limits how often a metadata patch is attempted when it conflicts with other writers.
+	conflictAttempts = 5
 
-	// takeInterval is the time between two replacements of a foreign controller.
-	takeInterval = 10 * time.Minute
+	// takeoverInterval is the minimum time between two replacements of a Secret's foreign controller reference.
+	takeoverInterval = 10 * time.Minute
 
-	// leftoverRetry is a fallback: the end of a Secret is watched.
+	// leftoverRetry is the requeue delay while a deleted cluster's Secret remains. It is a fallback for the Secret watch.
 	leftoverRetry = 20 * time.Second
 )
 
@@ -46,15 +47,15 @@ type Takeovers struct {
 // defaultTakeovers is shared by all Keepers whose Takeovers field is nil.
 var defaultTakeovers Takeovers
 
-// Keeper keeps the Secrets of one control plane. Set either Owner or ControlPlane. Annotations and Takeovers are optional.
+// Keeper manages the Secrets of one control plane. Set either Owner or ControlPlane. Annotations and Takeovers are optional.
 type Keeper struct {
 	// Client reads from the cache and writes.
 	Client client.Client
 
-	// APIReader reads from the API server; absence is only believed from here.
+	// APIReader bypasses the cache. It confirms NotFound, because the cache may be stale.
 	APIReader client.Reader
 
-	// Recorder takes the events, which are about the owner.
+	// Recorder records events on the owner.
 	Recorder events.EventRecorder
 
 	// Cluster is the Cluster that the Secrets belong to.
@@ -69,11 +70,11 @@ type Keeper struct {
 	// Now is the time of the reconcile.
 	Now time.Time
 
-	// Initialized reports whether there may be servers that use the cluster's keys. Before that, keys that belonged to a
-	// deleted cluster of its name aren't its own, though the garbage collector may not have come to them yet.
+	// Initialized reports whether servers may be using the cluster's keys. While it is false, the Keeper does not adopt keys of
+	// a deleted cluster with the same name that the garbage collector has not removed yet.
 	Initialized bool
 
-	// Annotations are set on the Secrets. One without a value is removed.
+	// Annotations are set on the Secrets. An empty value removes the annotation.
 	Annotations map[string]string
 
 	// Takeovers must outlive the reconcile. If nil, a process-wide record is used.
@@ -103,14 +104,13 @@ func Read(ctx context.Context, key client.ObjectKey, readers ...client.Reader) (
 	return secret, nil
 }
 
-// Get reads a Secret of the Cluster's namespace from the cache. Only when it isn't there, the API server is asked.
+// Get reads a Secret in the Cluster's namespace from the cache, and falls back to the API server on NotFound.
 func (k *Keeper) Get(ctx context.Context, name string) (*corev1.Secret, error) {
 	return Read(ctx, k.key(name), k.Client, k.APIReader)
 }
 
-// MayGenerate returns nil when nothing speaks against making new key material: the API server, asked without a cache,
-// knows of no pause, no deletion and no sign that the cluster was ever initialized. Whether the Secret in question
-// exists is the caller's question.
+// MayGenerate returns nil if new keys may be generated: an uncached read shows that the cluster is not paused, is not being
+// deleted, and was never initialized. The caller must check that the Secret does not exist.
 func (k *Keeper) MayGenerate(ctx context.Context) error {
 	owner := k.EffectiveOwner()
 	live, err := owner.ReadState(ctx, k.APIReader, client.ObjectKeyFromObject(k.Cluster))
@@ -137,15 +137,15 @@ func (k *Keeper) MayGenerate(ctx context.Context) error {
 	return nil
 }
 
-// Create creates a Secret that is marked as made by this operator. When there is one of that name already, created
-// is false and that one is returned.
+// Create creates a Secret with [controlplanev1.ManagedLabel]. If the Secret already exists, Create returns the existing Secret,
+// and created is false.
 func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte) (secret *corev1.Secret, created bool, err error) {
 	secret = &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: k.Cluster.Namespace, Name: name},
 		Type:       clusterv1.ClusterSecretType,
 		Data:       data,
 	}
-	k.correct(secret, true)
+	k.setMetadata(secret, true)
 	err = k.Client.Create(ctx, secret)
 	if apierrors.IsAlreadyExists(err) {
 		secret, err = Read(ctx, k.key(name), k.APIReader)
@@ -157,10 +157,10 @@ func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte
 	return secret, true, nil
 }
 
-// Check returns an [*refusal.Error] with reason ForeignSecret when a Secret belongs to another cluster, be it a deleted one of
-// the same name.
+// Check returns a [*refusal.Error] with reason ForeignSecret if a Secret belongs to a different cluster, including a deleted
+// cluster with the same name.
 func (k *Keeper) Check(secret *corev1.Secret) error {
-	// With a ClusterClass, the control plane of the deleted cluster had another name.
+	// The controller's name is not compared, because a ClusterClass generates a different control plane name each time.
 	owner, controller := k.EffectiveOwner(), metav1.GetControllerOf(secret)
 	if !k.Initialized && IsMarked(secret) && controller != nil && (isK3sControlPlane(*controller) || groupKind(*controller) == owner.Kind.GroupKind()) &&
 		controller.UID != owner.Object.GetUID() {
@@ -180,23 +180,23 @@ func (k *Keeper) Check(secret *corev1.Secret) error {
 	return nil
 }
 
-// EnsureMetadata makes the labels and owner references of a Secret right, in one patch of nothing but metadata, and returns the
-// Secret as it is afterwards. When they are right already, nothing is written.
+// EnsureMetadata patches a Secret's labels, annotations and owner references if they differ from the desired values, and returns
+// the resulting Secret. It never changes the data.
 //
-// A foreign controller that takes the Secret back is left alone for ten minutes: then the Secret is returned
-// together with a [*refusal.Error].
+// A foreign controller reference is replaced at most once every ten minutes. In between, EnsureMetadata returns the unchanged
+// Secret together with a [*refusal.Error].
 func (k *Keeper) EnsureMetadata(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
-	return k.keep(ctx, secret, false)
+	return k.patchWithRetry(ctx, secret, false)
 }
 
-// Adopt is EnsureMetadata for a Secret that an older provider made and whose data this operator makes anew: the mark that it
-// gets tells so after a restore, which drops its owner.
+// Adopt is like EnsureMetadata, but also adds [controlplanev1.ManagedLabel]. Use it for a cluster-api-k3s Secret whose data this
+// operator renews. Unlike the owner reference, the label survives a restore from a backup.
 func (k *Keeper) Adopt(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
-	return k.keep(ctx, secret, true)
+	return k.patchWithRetry(ctx, secret, true)
 }
 
-func (k *Keeper) keep(ctx context.Context, secret *corev1.Secret, mark bool) (*corev1.Secret, error) {
-	for range conflictTries {
+func (k *Keeper) patchWithRetry(ctx context.Context, secret *corev1.Secret, mark bool) (*corev1.Secret, error) {
+	for range conflictAttempts {
 		kept, err := k.patchMetadata(ctx, secret, mark)
 		if !apierrors.IsConflict(err) {
 			return kept, err
@@ -205,7 +205,7 @@ func (k *Keeper) keep(ctx context.Context, secret *corev1.Secret, mark bool) (*c
 			return nil, err
 		}
 	}
-	return nil, fmt.Errorf("patching the metadata of Secret %s: %d attempts failed with a conflict", secret.Name, conflictTries)
+	return nil, fmt.Errorf("patching the metadata of Secret %s: %d attempts failed with a conflict", secret.Name, conflictAttempts)
 }
 
 func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark bool) (*corev1.Secret, error) {
@@ -213,12 +213,12 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 		return nil, err
 	}
 	wanted := secret.DeepCopy()
-	owners := k.correct(wanted, mark)
+	owners := k.setMetadata(wanted, mark)
 	if equality.Semantic.DeepEqual(secret.ObjectMeta, wanted.ObjectMeta) {
 		return secret, nil
 	}
 	takeovers := cmp.Or(k.Takeovers, &defaultTakeovers)
-	if next, taken := takeovers.nextAllowed.Get(secret.UID, k.Now); taken && owners.takes {
+	if next, taken := takeovers.nextAllowed.Get(secret.UID, k.Now); taken && owners.takesOver {
 		return secret, refusal.New(controlplanev1.ForeignSecretReason,
 			"Secret %s is contested: %s keeps making itself the controller. Configure it not to own the Secret. "+
 				"Do not delete the Secret, because the cluster uses its data",
@@ -227,8 +227,8 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 	if err := k.Client.Patch(ctx, wanted, client.MergeFromWithOptions(secret, client.MergeFromWithOptimisticLock{})); err != nil {
 		return nil, fmt.Errorf("patching the metadata of Secret %s: %w", secret.Name, err)
 	}
-	if owners.takes {
-		takeovers.nextAllowed.Set(secret.UID, k.Now.Add(takeInterval), k.Now, takeInterval)
+	if owners.takesOver {
+		takeovers.nextAllowed.Set(secret.UID, k.Now.Add(takeoverInterval), k.Now, takeoverInterval)
 	}
 	if len(owners.replaced) > 0 {
 		owner := k.EffectiveOwner()
@@ -238,9 +238,9 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 	return wanted, nil
 }
 
-// correct makes the metadata of a Secret what they should be. One of a type other than Cluster API's is the user's: it gets
-// the labels by which it is found and moved, and no owner. One to be marked is ours whatever its type.
-func (k *Keeper) correct(secret *corev1.Secret, mark bool) references {
+// setMetadata sets the desired metadata on a Secret, in memory, and adds the managed label if mark is true. A Secret that is not
+// [Owned] gets the labels for the cache and for clusterctl move, but no owner reference.
+func (k *Keeper) setMetadata(secret *corev1.Secret, mark bool) referencePlan {
 	labels := map[string]string{clusterctlv1.ClusterctlMoveLabel: ""}
 	if mark {
 		labels[controlplanev1.ManagedLabel] = ""
@@ -256,20 +256,20 @@ func (k *Keeper) correct(secret *corev1.Secret, mark bool) references {
 		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, key, value)
 	}
 	if !Owned(secret) {
-		return references{}
+		return referencePlan{}
 	}
 	owners := planReferences(secret.OwnerReferences, k.EffectiveOwner().Reference())
 	secret.OwnerReferences = owners.wanted
 	return owners
 }
 
-// Owned reports whether a Secret may be owned by a control plane: it has Cluster API's type or our mark. Others belong to
-// the user, who keeps them when the cluster goes.
+// Owned reports whether a control plane may own a Secret: the Secret has the Cluster API type or the managed label. Any other
+// Secret belongs to the user and outlives the cluster.
 func Owned(secret *corev1.Secret) bool {
 	return secret.Type == clusterv1.ClusterSecretType || IsMarked(secret)
 }
 
-// IsMarked reports whether this operator created the Secret, so that its data are the operator's work.
+// IsMarked reports whether a Secret has [controlplanev1.ManagedLabel], which means that this operator wrote its data.
 func IsMarked(secret *corev1.Secret) bool {
 	_, ok := secret.Labels[controlplanev1.ManagedLabel]
 	return ok

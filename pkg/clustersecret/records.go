@@ -1,4 +1,4 @@
 package clustersecret
 
-// RecordsSecretName returns the name of the Secret with the copy of a control plane's records.
+// RecordsSecretName returns the name of the Secret that backs up the records in a control plane's annotations.
 func RecordsSecretName(cluster string) string { return cluster + "-k3s-records" }

@@ -12,22 +12,22 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// references is how the owner references of a Secret must change.
-type references struct {
-	// wanted are the references afterwards.
+// referencePlan describes the change to a Secret's owner references.
+type referencePlan struct {
+	// wanted is the resulting list of owner references.
 	wanted []metav1.OwnerReference
 
-	// replaced are the controller references that ours takes the place of.
+	// replaced lists the controller references that are removed in favor of the control plane.
 	replaced []metav1.OwnerReference
 
-	// takes reports whether one of the replaced references belongs to somebody else.
-	takes bool
+	// takesOver reports whether a replaced reference is to a foreign controller, and not just a stale UID of the control plane.
+	takesOver bool
 }
 
-// planReferences puts ours in. References to older lives of our control plane, to any KThreesConfig and to another
-// controller go, the others stay in their order.
-func planReferences(current []metav1.OwnerReference, ours metav1.OwnerReference) references {
-	var plan references
+// planReferences makes ours the only controller reference. It removes stale references to the same control plane, references to
+// any KThreesConfig, and other controller references. The remaining references keep their order.
+func planReferences(current []metav1.OwnerReference, ours metav1.OwnerReference) referencePlan {
+	var plan referencePlan
 	present := func(uid types.UID) bool {
 		return slices.ContainsFunc(plan.wanted, func(ref metav1.OwnerReference) bool { return ref.UID == uid })
 	}
@@ -35,15 +35,15 @@ func planReferences(current []metav1.OwnerReference, ours metav1.OwnerReference)
 		isOurs := ref.UID == ours.UID || sameName(ref, ours)
 		switch {
 		case present(ref.UID):
-			// A second reference to the same owner.
+			// Drop a duplicate reference to the same owner.
 		case util.HasExactOwnerRef([]metav1.OwnerReference{ref}, ours):
-			// Whether it blocks the owner's deletion is left as it is.
+			// Keep the existing reference, including its blockOwnerDeletion value.
 			plan.wanted = append(plan.wanted, ref)
 		case isController(ref) && ref.UID != ours.UID:
 			plan.replaced = append(plan.replaced, ref)
-			plan.takes = plan.takes || !isOurs
+			plan.takesOver = plan.takesOver || !isOurs
 		case !isOurs && groupKind(ref) != bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind).GroupKind():
-			// Garbage collection must never depend on the configuration of one machine.
+			// Keep other owners, except KThreesConfigs: garbage collection of the Secret must never depend on one Machine.
 			plan.wanted = append(plan.wanted, ref)
 		}
 	}

@@ -44,7 +44,7 @@ func TestPlanReferences(t *testing.T) {
 
 	for name, tc := range map[string]struct {
 		current, wanted, replaced []metav1.OwnerReference
-		takes                     bool
+		takesOver                 bool
 	}{
 		"no reference":                     {nil, list(ours), nil, false},
 		"ours is there":                    {list(ours), list(ours), nil, false},
@@ -70,7 +70,7 @@ func TestPlanReferences(t *testing.T) {
 			got := planReferences(tc.current, ours)
 			require.Equal(t, tc.wanted, got.wanted)
 			require.Equal(t, tc.replaced, got.replaced)
-			require.Equal(t, tc.takes, got.takes)
+			require.Equal(t, tc.takesOver, got.takesOver)
 		})
 	}
 }

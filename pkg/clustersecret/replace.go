@@ -14,10 +14,10 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// olderManagers are the field managers of cluster-api-k3s and of clusterctl, which moves its Secrets.
-var olderManagers = []string{"manager", "clusterctl"}
+// legacyManagers are the field managers of cluster-api-k3s and of clusterctl, which moves that provider's Secrets.
+var legacyManagers = []string{"manager", "clusterctl"}
 
-// HoldsOlderProvidersData reports whether a Secret still holds what cluster-api-k3s wrote into it, as its managed fields tell.
+// HoldsOlderProvidersData reports whether a Secret's managed fields show that only cluster-api-k3s wrote its data.
 func HoldsOlderProvidersData(secret *corev1.Secret) bool {
 	return secret.Type == clusterv1.ClusterSecretType && !IsMarked(secret) &&
 		!slices.ContainsFunc(secret.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
@@ -25,12 +25,12 @@ func HoldsOlderProvidersData(secret *corev1.Secret) bool {
 				Data map[string]any `json:"f:data"`
 			}
 			known := entry.FieldsV1 != nil && json.Unmarshal(entry.FieldsV1.GetRawBytes(), &fields) == nil
-			return !known || fields.Data != nil && !slices.Contains(olderManagers, entry.Manager)
+			return !known || fields.Data != nil && !slices.Contains(legacyManagers, entry.Manager)
 		})
 }
 
-// Replace puts other data into a Secret and marks it: from now on they are this operator's. It is for a rotation of what the
-// operator made, and for what cluster-api-k3s made anew after a loss, though the servers have said that they go on with the old.
+// Replace overwrites a Secret's data and adds the managed label. Use it only for data that this operator wrote, or for a key
+// that cluster-api-k3s regenerated after a loss and that the servers do not use.
 func (k *Keeper) Replace(ctx context.Context, secret *corev1.Secret, data map[string][]byte) (*corev1.Secret, error) {
 	replaced := secret.DeepCopy()
 	replaced.Data = data

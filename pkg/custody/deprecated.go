@@ -1,4 +1,4 @@
-// Package custody is the interface of release v0.1.0 for the Secrets that a K3s cluster must not lose.
+// Package custody provides the v0.1.0 API for the Secrets that a K3s cluster must not lose.
 //
 // Deprecated: Use [clustersecret] for Secrets and [refusal] for errors.
 package custody
@@ -48,7 +48,7 @@ func (e *ContestedError) Error() string {
 		e.Secret, e.By)
 }
 
-// WithReason returns the error with the reason of a condition.
+// WithReason converts the error to an [*Error] with the given condition reason.
 func (e *ContestedError) WithReason(reason string) *Error {
 	return &Error{Reason: reason, Message: e.Error(), RetryAfter: e.RetryAfter}
 }
@@ -80,7 +80,7 @@ type Keeper struct {
 	Now func() time.Time
 }
 
-// wrapped leaves Now unset: only keep needs the time, and the other methods never called the clock.
+// wrapped returns the equivalent [clustersecret.Keeper]. It leaves Now unset, because only Keep and Inherit need the time.
 func (k *Keeper) wrapped() *clustersecret.Keeper {
 	return &clustersecret.Keeper{
 		Client: k.Client, APIReader: k.APIReader, Recorder: k.Recorder, Cluster: k.Cluster,
@@ -132,7 +132,8 @@ func (k *Keeper) Inherit(ctx context.Context, secret *corev1.Secret) (*corev1.Se
 	return asContested(keeper.Adopt(ctx, secret))
 }
 
-// asContested converts the refusal that accompanies a contested Secret. Every other error comes without a Secret.
+// asContested converts the error for a contested Secret to a [*ContestedError]. That is the only error that is returned together
+// with a Secret.
 func asContested(secret *corev1.Secret, err error) (*corev1.Secret, error) {
 	refused := refusal.In(err)
 	if secret == nil || refused == nil {
@@ -151,7 +152,7 @@ func IsMarked(secret *corev1.Secret) bool { return clustersecret.IsMarked(secret
 // Owned calls [clustersecret.Owned].
 func Owned(secret *corev1.Secret) bool { return clustersecret.Owned(secret) }
 
-// Reference calls [clustersecret.Reference]. The reference names the current API version, as the operator's own do.
+// Reference calls [clustersecret.Reference]. The reference has the current API version, not v1beta3.
 func Reference(controlPlane *v1beta3.KThreesControlPlane) metav1.OwnerReference {
 	return clustersecret.Reference((*controlplanev1.KThreesControlPlane)(controlPlane))
 }

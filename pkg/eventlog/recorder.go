@@ -1,4 +1,4 @@
-// Package eventlog makes events last: the API server forgets them after an hour, logs are kept.
+// Package eventlog copies events to the log, because the API server deletes events after an hour.
 package eventlog
 
 import (
@@ -16,8 +16,7 @@ import (
 // maxNote is the longest note that the API server accepts, in bytes.
 const maxNote = 1024
 
-// Recorder returns a recorder that writes a line into the log for each event. It truncates long notes in the event, but not
-// in the log.
+// Recorder wraps recorder so that each event is also logged. Long notes are truncated in the event, but not in the log.
 func Recorder(recorder events.EventRecorder, log logr.Logger) events.EventRecorder {
 	return &logging{EventRecorder: recorder, log: log}
 }
@@ -27,7 +26,7 @@ type logging struct {
 	log logr.Logger
 }
 
-// Eventf logs what was done, or what the user is warned of, with the object that it is about.
+// Eventf records an event, and logs its note, reason and object.
 func (l *logging) Eventf(regarding, related runtime.Object, eventType, reason, action, note string, args ...any) {
 	note = fmt.Sprintf(note, args...)
 	l.EventRecorder.Eventf(regarding, related, eventType, reason, action, "%s", truncate(note))

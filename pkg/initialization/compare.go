@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// Compare orders two encoded records of one cluster by the steps that are never undone: deciding on a restore, ending it,
-// choosing a first server, and serving. The result is positive if a is the later record, negative if b is, and 0 if these
-// steps do not distinguish them. An empty or unreadable record precedes every readable one.
+// Compare orders two encoded records of one cluster by their irreversible steps: starting a restore, finishing it, choosing the
+// first server, and first responding to requests. The result is positive if a is the later record, negative if b is, and 0 if
+// these steps do not distinguish them. An empty or unreadable record precedes every readable record.
 func Compare(a, b string) int {
 	var x, y Record
 	xReadable, yReadable := json.Unmarshal([]byte(a), &x) == nil, json.Unmarshal([]byte(b), &y) == nil
@@ -23,7 +23,8 @@ func Compare(a, b string) int {
 	)
 }
 
-// restoreDecidedAt is zero if no restore was requested. Records without DecidedAt fall back to the time of the request.
+// restoreDecidedAt returns when the last restore request was accepted or refused, or zero if there was no request. It falls back
+// to RequestedAt for records without DecidedAt.
 func (r *Record) restoreDecidedAt() time.Time {
 	switch {
 	case r.Restore == nil:

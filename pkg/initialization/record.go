@@ -13,57 +13,58 @@ import (
 	"github.com/capk3s/capk3s/internal/legacy"
 )
 
-// Record is what is written down about the initialization of a cluster: the value of an annotation of its
-// KThreesControlPlane, which survives backups and moves that drop every status. It never holds a trace of the token.
+// Record is the persistent initialization state of a cluster. It is stored in a control plane annotation, because backups and
+// clusterctl move drop the status. It never contains anything derived from the token.
 type Record struct {
-	// Time at which the role to initialize the cluster was assigned.
+	// Time is when a Machine was chosen to initialize the cluster.
 	Time metav1.Time `json:"time"`
 
-	// Machine is the name of the Machine that has the role. It is empty for a cluster that was taken over.
+	// Machine is the name of the Machine that initializes the cluster. It is empty for a cluster adopted from cluster-api-k3s.
 	Machine string `json:"machine,omitempty"`
 
-	// Served reports that the control plane answered once. From then on the cluster has data to lose.
+	// Served reports that the control plane has responded at least once, so the cluster has data to lose.
 	Served bool `json:"served,omitempty"`
 
-	// Abandoned reports that the Machine was given up before it served: once it is gone, another one may initialize
-	// the cluster.
+	// Abandoned reports that the operator decided to replace Machine before the control plane first responded. After that
+	// Machine is deleted, a new Machine may initialize the cluster.
 	Abandoned bool `json:"abandoned,omitempty"`
 
-	// Reinit reports that there was a record before this one.
+	// Reinit reports that this record replaced the record of an earlier initialization.
 	Reinit bool `json:"reinit,omitempty"`
 
-	// ClusterUID is that of the Namespace kube-system. A cluster that answers with another one has lost its data.
+	// ClusterUID is the UID of the workload cluster's kube-system Namespace. A different UID means that the cluster has lost its
+	// data.
 	ClusterUID types.UID `json:"clusterUID,omitempty"`
 
-	// Network has the values of the Cluster's spec.clusterNetwork that the first server got. Later changes of the Cluster do
-	// not reach the servers. It is empty for clusters from before the operator used that field.
+	// Network holds the values of the Cluster's spec.clusterNetwork that the first server was created with. Later changes to the
+	// Cluster do not affect the servers. It is empty if the cluster was created by a release that ignored spec.clusterNetwork.
 	Network controlplanev1.InheritedNetwork `json:"network,omitzero"`
 
-	// Certificates are the fingerprints of the CAs' public keys, by the purpose of the CA, and the servers' CA hash.
+	// Certificates holds the fingerprints of the CAs' public keys, keyed by purpose, and the servers' CA hash.
 	Certificates map[string]string `json:"certificates,omitempty"`
 
-	// FormerCAs are the Machines whose servers were started before the cluster was given the CAs in Certificates by a
-	// rotation. They use the former ones, and are to be replaced.
+	// FormerCAs lists the Machines that started before the last CA rotation. They still use the previous CAs and must be
+	// replaced.
 	FormerCAs []string `json:"formerCAs,omitempty"`
 
-	// Restore is the last restore from a snapshot that was asked for and decided on; nil if there was none.
+	// Restore is the last snapshot restore request that was accepted or refused, or nil if there was none.
 	Restore *Restore `json:"restore,omitempty"`
 
-	// Verified is the request and the snapshot for which running servers are being deleted; nil otherwise. It is written before
-	// the first deletion, after which the servers may be unable to list the snapshot again.
+	// Verified is the validated restore request for which running servers are being deleted, or nil. It is written before the
+	// first deletion, because the remaining servers may then be unable to list the snapshot.
 	Verified *Restore `json:"verified,omitempty"`
 }
 
-var errBroken = errors.New("annotation " + controlplanev1.InitializedAnnotation + " is not a valid initialization record")
+var errInvalidRecord = errors.New("annotation " + controlplanev1.InitializedAnnotation + " is not a valid initialization record")
 
-// GaveUp reports whether a Machine is on its way out before it served. Nothing can keep it, so that it proves nothing any
-// more should it answer late. Nil is a Machine that is gone. One that was given up may serve nevertheless, if the operator
-// was stopped before it deleted it.
+// GaveUp reports whether the first server was abandoned and its Machine is deleted (nil) or being deleted. A late response from
+// that server then does not count as initialization. An abandoned Machine that is not being deleted can still initialize the
+// cluster, which happens if the operator stopped before deleting it.
 func (r *Record) GaveUp(machine *clusterv1.Machine) bool {
 	return r.Abandoned && !r.Served && (machine == nil || !machine.DeletionTimestamp.IsZero())
 }
 
-// RecordOf returns the record on a control plane, or nil if it has none.
+// RecordOf returns a control plane's initialization record, or nil if the annotation is not set.
 func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) (*Record, error) {
 	value := controlPlane.Annotations[controlplanev1.InitializedAnnotation]
 	if value == "" {
@@ -71,14 +72,14 @@ func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) (*Record, error)
 	}
 	record := &Record{}
 	if err := json.Unmarshal([]byte(value), record); err != nil {
-		return nil, errBroken
+		return nil, errInvalidRecord
 	}
 	old := legacy.RecordOf(controlPlane)
 	record.Reinit, record.Served, record.Abandoned = record.Reinit || old.Reinit, record.Served || old.Served, record.Abandoned || old.Abandoned
 	return record, nil
 }
 
-// Annotation returns the record as the value of the annotation.
+// Annotation encodes the record as the value of [controlplanev1.InitializedAnnotation].
 func (r *Record) Annotation() (string, error) {
 	value, err := json.Marshal(r)
 	if err != nil {

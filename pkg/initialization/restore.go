@@ -6,17 +6,17 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// Restore is what is written down about a restore from a snapshot: before the first server is made for it, so that there
-// is never more than one, and with the result, so that no move, backup or manifest in Git makes it happen again.
+// Restore is the record of a snapshot restore. It is written before the restoring server is created, so that only one such
+// server exists. It later holds the result, so that a move, a backup or a reapplied manifest does not repeat the restore.
 type Restore struct {
-	// RequestedAt is that of the request in spec.restore, and DecidedAt the time of the decision; see [Restore.Settles].
+	// RequestedAt is copied from spec.restore. DecidedAt is when the request was accepted or refused; see [Restore.Settles].
 	RequestedAt metav1.Time `json:"requestedAt"`
 	DecidedAt   metav1.Time `json:"decidedAt,omitzero"`
 
-	// Snapshot is what the server starts from.
+	// Snapshot is the name or path of the snapshot to restore.
 	Snapshot string `json:"snapshot"`
 
-	// Result is empty while the restore is under way.
+	// Result is empty while the restore is in progress.
 	Result RestoreResult `json:"result,omitempty"`
 
 	// Message says why a restore was refused.
@@ -27,26 +27,27 @@ type Restore struct {
 type RestoreResult string
 
 const (
-	// RestoreCompleted means that the cluster has the data of the snapshot, and nothing is left of the older servers.
+	// RestoreCompleted means that the cluster has the snapshot's data and that the previous servers were removed.
 	RestoreCompleted RestoreResult = "Completed"
 
-	// RestoreRefused means that nothing was changed.
+	// RestoreRefused means that the request was refused and the cluster was not changed.
 	RestoreRefused RestoreResult = "Refused"
 )
 
-// Settles reports whether a request needs no decision any more: it is the one that was decided on, or an older one, to which
-// a manifest went back. One that lay in the future doesn't stand for those that are made until then.
+// Settles reports whether a request was already handled: it is the recorded request, or an older request from a reverted
+// manifest. If the recorded request was dated in the future, it does not cover requests made after DecidedAt.
 func (r *Restore) Settles(requestedAt metav1.Time) bool {
 	return requestedAt.Equal(&r.RequestedAt) ||
 		requestedAt.Before(&r.RequestedAt) && (r.DecidedAt.IsZero() || !requestedAt.After(r.DecidedAt.Time))
 }
 
-// Restores reports whether a restore is under way. Once its server has served, what is left is to remove the older ones.
+// Restores reports whether a restore is in progress. That includes the removal of the previous servers after the restored server
+// responds.
 func (r *Record) Restores() bool {
 	return r.Restore != nil && r.Restore.Result == ""
 }
 
-// RequestedRestore returns the restore that a control plane asks for, or nil when there is none or it is settled.
+// RequestedRestore returns a control plane's pending restore request, or nil if there is no request or it was already handled.
 func RequestedRestore(controlPlane *controlplanev1.KThreesControlPlane) *controlplanev1.RestoreSpec {
 	if controlPlane.Spec.Restore.Snapshot == "" {
 		return nil

@@ -1,5 +1,5 @@
-// Package initialization answers, for everybody who asks, whether a cluster was initialized, by which Machine, and
-// whether it ever served. Keys are made, a cluster is initialized and servers are given up according to [Of] alone.
+// Package initialization determines whether a cluster was initialized, and by which Machine. All decisions to generate keys,
+// initialize a cluster or abandon its first server are based on [Of].
 package initialization
 
 import (
@@ -15,31 +15,32 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// Phase is how far the initialization of a cluster has come.
+// Phase is the stage of a cluster's initialization.
 type Phase string
 
 const (
-	// NotStarted means that no server was ever given the keys of the cluster: they may be made, and one Machine may
-	// initialize the cluster.
+	// NotStarted means that no server has received the cluster's keys. Keys may be generated, and one Machine may initialize the
+	// cluster.
 	NotStarted Phase = "NotStarted"
 
-	// Starting means that a Machine has the role to initialize the cluster and hasn't served yet. Nothing is lost
-	// with it.
+	// Starting means that a Machine was chosen to initialize the cluster and has not responded yet. Replacing that Machine loses
+	// no data.
 	Starting Phase = "Starting"
 
-	// Restoring means that a Machine has the role to start the cluster again from a snapshot and hasn't served yet. The
-	// Machines of older servers are kept until it has.
+	// Restoring means that a Machine was chosen to restore the cluster from a snapshot and has not responded yet. The previous
+	// servers' Machines are kept until it responds.
 	Restoring Phase = "Restoring"
 
-	// Served means that the control plane answered once. No key is ever made again, and every server counts.
+	// Served means that the control plane has responded at least once. Missing keys are never regenerated, and every server may
+	// hold data.
 	Served Phase = "Served"
 
-	// Lost means that the cluster was initialized, but has no Machine of a server that ran: they are still to be
-	// restored, or gone for good, which only a user can tell.
+	// Lost means that the cluster was initialized, but no control plane Machine with bootstrap data exists. Only the user can
+	// decide whether the Machines will be restored from a backup or are permanently lost.
 	Lost Phase = "Lost"
 )
 
-// State is what is known of a cluster's initialization.
+// State is the initialization phase of a cluster, with the evidence for that phase.
 type State struct {
 	Phase
 
@@ -47,25 +48,24 @@ type State struct {
 	// Restoring.
 	Machine string
 
-	// Reason is what the phase rests on, to be put in brackets; empty for NotStarted.
+	// Reason is the evidence for the phase, worded to appear in parentheses in a message. It is empty for NotStarted.
 	Reason string
 }
 
-// Facts are all that speaks for an initialization.
+// Facts are the inputs from which [Of] derives the initialization state.
 type Facts struct {
 	Cluster      *clusterv1.Cluster
 	ControlPlane *controlplanev1.KThreesControlPlane
 
-	// Machines of the cluster. Those of workers count, too, since they get bootstrap data only from a cluster that
-	// served.
+	// Machines are all Machines of the cluster. Workers count as evidence too, because they get bootstrap data only after the
+	// control plane is initialized.
 	Machines collections.Machines
 
 	// EndpointAnswers reports that a K3s server responds at the control plane endpoint.
 	EndpointAnswers bool
 }
 
-// Of returns the state of a cluster's initialization. Metadata and specs survive backups, so that a missing status
-// proves nothing.
+// Of returns a cluster's initialization state. It checks metadata and specs as well as status, because backups drop the status.
 func Of(facts Facts) State {
 	record, err := RecordOf(facts.ControlPlane)
 	if err != nil {
@@ -77,7 +77,7 @@ func Of(facts Facts) State {
 			Reason: "Machine " + record.Machine + " is restoring the cluster from snapshot " + record.Restore.Snapshot,
 		}
 	}
-	if reason := whyServed(facts, record); reason != "" {
+	if reason := initializationEvidence(facts, record); reason != "" {
 		return servedOrLost(facts, reason)
 	}
 	switch {
@@ -88,12 +88,12 @@ func Of(facts Facts) State {
 	case record.Abandoned:
 		return State{Phase: NotStarted}
 	}
-	// It may have served after the backup that all this comes from.
+	// The recorded Machine is missing. These objects may come from a backup taken before that Machine initialized the cluster.
 	return servedOrLost(facts, "annotation "+controlplanev1.InitializedAnnotation+" names Machine "+record.Machine)
 }
 
 func servedOrLost(facts Facts, reason string) State {
-	servers := facts.Machines.Filter(collections.ControlPlaneMachines(facts.Cluster.Name), hasKeys)
+	servers := facts.Machines.Filter(collections.ControlPlaneMachines(facts.Cluster.Name), hasBootstrapData)
 	switch {
 	case len(servers) > 0:
 		return State{Phase: Served, Reason: reason}
@@ -103,18 +103,19 @@ func servedOrLost(facts Facts, reason string) State {
 	return State{Phase: Lost, Reason: reason}
 }
 
-// ReinitAllowed reports whether the user says that a lost cluster may be initialized again.
+// ReinitAllowed reports whether the user set [controlplanev1.AllowInitAnnotation] to let a lost cluster be initialized again.
 func ReinitAllowed(controlPlane *controlplanev1.KThreesControlPlane) bool {
 	return controlPlane.Annotations[controlplanev1.AllowInitAnnotation] == "true"
 }
 
-// hasKeys reports whether a Machine was given bootstrap data, and with them keys of the cluster.
-func hasKeys(machine *clusterv1.Machine) bool {
+// hasBootstrapData reports whether a Machine has received bootstrap data, which contains cluster credentials.
+func hasBootstrapData(machine *clusterv1.Machine) bool {
 	return machine.Spec.Bootstrap.DataSecretName != nil || machine.Spec.ProviderID != "" || machine.Status.NodeRef.IsDefined()
 }
 
-// whyServed returns what shows that the control plane answered once; empty when nothing does.
-func whyServed(facts Facts, record *Record) string {
+// initializationEvidence describes the evidence that the control plane has responded at least once, or returns "" if there is
+// none.
+func initializationEvidence(facts Facts, record *Record) string {
 	switch {
 	case record != nil && record.Served:
 		return "according to annotation " + controlplanev1.InitializedAnnotation
@@ -129,19 +130,20 @@ func whyServed(facts Facts, record *Record) string {
 		return "spec.restore requests a snapshot restore"
 	}
 	for _, machine := range facts.Machines.SortedByCreationTimestamp() {
-		// The first server has data before it serves, the others get them from a cluster that does.
+		// The first server gets bootstrap data before the cluster is initialized. All other Machines get it only afterwards.
 		first := record != nil && record.Machine == machine.Name
 		if first && record.GaveUp(machine) {
 			continue
 		}
-		if machine.Status.NodeRef.IsDefined() || !first && hasKeys(machine) {
+		if machine.Status.NodeRef.IsDefined() || !first && hasBootstrapData(machine) {
 			return "Machine " + machine.Name + " has bootstrap data"
 		}
 	}
 	return ""
 }
 
-// Read reads the facts from the API server, without a cache: only so it is believed that nothing was started.
+// Read reads the Facts, except EndpointAnswers. Pass an uncached reader, because a stale cache can make an initialized cluster
+// look new.
 func Read(ctx context.Context, reader client.Reader, cluster, controlPlane client.ObjectKey) (Facts, error) {
 	facts := Facts{Cluster: &clusterv1.Cluster{}, ControlPlane: &controlplanev1.KThreesControlPlane{}}
 	if err := reader.Get(ctx, cluster, facts.Cluster); err != nil {

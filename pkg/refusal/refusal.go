@@ -1,4 +1,5 @@
-// Package refusal has the errors that are no failures: something can't be done now, for a reason that a user must see.
+// Package refusal defines the error for expected blocked states, which controllers report in a condition instead of failing the
+// reconcile.
 package refusal
 
 import (
@@ -7,19 +8,19 @@ import (
 	"time"
 )
 
-// Error says why something isn't done. It ends by itself, or the user must do something: trying again at once doesn't
-// help. It becomes a condition, and never holds a part of a Secret's data.
+// Error explains why an operation is blocked. An immediate retry does not help: the cause needs time or a user's action. The
+// error becomes a condition, so it must never contain Secret data.
 type Error struct {
 	// Reason is the condition's reason, one of the constants of the API.
 	Reason string
 
-	// Message says what is wrong and what to do about it.
+	// Message describes the problem and the action to take.
 	Message string
 
-	// Waiting reports that this is a step of normal life, and nobody has to do anything about it.
+	// Waiting reports that the wait is part of normal operation and needs no user action.
 	Waiting bool
 
-	// RetryAfter is when to look again; zero when a watch will tell.
+	// RetryAfter is the requeue delay. Zero means that a watch triggers the next reconcile.
 	RetryAfter time.Duration
 }
 
@@ -31,12 +32,12 @@ func New(reason, format string, args ...any) *Error {
 	return &Error{Reason: reason, Message: fmt.Sprintf(format, args...)}
 }
 
-// Wait returns an Error that ends by itself, with a formatted message.
+// Wait returns an Error with a formatted message and with Waiting set.
 func Wait(reason, format string, args ...any) *Error {
 	return &Error{Reason: reason, Message: fmt.Sprintf(format, args...), Waiting: true}
 }
 
-// RetryIn says when to look again, for what no watch tells.
+// RetryIn sets RetryAfter and returns e. Use it when no watch event signals that the cause is resolved.
 func (e *Error) RetryIn(after time.Duration) *Error {
 	e.RetryAfter = after
 	return e

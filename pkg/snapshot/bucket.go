@@ -35,7 +35,7 @@ func ReadSettings(ctx context.Context, reader client.Reader, controlPlane *contr
 	return k3s.SnapshotSettingsOf(spec, credentials), nil
 }
 
-// Bucket returns the bucket of [ReadSettings]; nil if the spec has none.
+// Bucket returns the S3 bucket from [ReadSettings], or nil if the spec configures no bucket.
 func Bucket(ctx context.Context, reader client.Reader, controlPlane *controlplanev1.KThreesControlPlane) (*k3s.SnapshotBucket, error) {
 	settings, err := ReadSettings(ctx, reader, controlPlane)
 	return settings.Bucket, err

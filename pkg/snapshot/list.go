@@ -18,10 +18,10 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Kind is how K3s lists snapshots in the cluster.
+// Kind is the kind of the objects that K3s creates in the workload cluster for its snapshots.
 var Kind = schema.GroupVersionKind{Group: "k3s.cattle.io", Version: "v1", Kind: "ETCDSnapshotFile"}
 
-// file is what is used of an ETCDSnapshotFile.
+// file holds the ETCDSnapshotFile fields that this package reads.
 type file struct {
 	metav1.ObjectMeta `json:"metadata"`
 
@@ -37,8 +37,8 @@ type file struct {
 	} `json:"status"`
 }
 
-// List returns the snapshots that K3s lists in its cluster, newest first. Of one that is in the bucket, too, the copy there
-// counts.
+// List returns the snapshots that K3s lists in the workload cluster, newest first. A snapshot that exists both locally and in S3
+// is returned once, with its S3 location.
 func List(ctx context.Context, workload client.Reader) ([]Snapshot, error) {
 	return listExcept(ctx, workload, func(Snapshot) bool { return false })
 }
@@ -70,7 +70,7 @@ func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot)
 				inBucket, onDisk = other, s
 			}
 			s = inBucket
-			// For the bucket K3s notes the token that it started with, which may have been rotated since.
+			// Prefer the local hash: for the S3 copy, K3s records the token from its startup, which may have been rotated since.
 			s.TokenHash = cmp.Or(onDisk.TokenHash, inBucket.TokenHash)
 		}
 		found[s.Name] = s
@@ -78,18 +78,19 @@ func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot)
 	return slices.SortedFunc(maps.Values(found), NewestFirst), nil
 }
 
-// snapshot reports false for one that failed, and for a file in the bucket that K3s didn't put there.
+// snapshot converts the object to a Snapshot. It returns false for a failed snapshot, and for an S3 object that K3s did not
+// upload.
 func (f *file) snapshot() (Snapshot, bool) {
 	s := Snapshot{
 		Name: f.Spec.SnapshotName, Created: f.Status.CreationTime, Size: f.Status.Size.Value(), Node: f.Spec.NodeName,
 		Location: f.Spec.Location, TokenHash: f.Annotations[k3s.SnapshotTokenHashAnnotation],
 	}
-	// They are kept in an annotation, whose size is limited.
-	const longest = 4096
-	return s, f.Status.ReadyToUse && (s.TokenHash != "" || !s.InBucket()) && len(s.Name)+len(s.Location)+len(s.Node)+len(s.TokenHash) <= longest
+	// Oversized entries are skipped, because snapshots are recorded in an annotation of limited size.
+	const maxLength = 4096
+	return s, f.Status.ReadyToUse && (s.TokenHash != "" || !s.InBucket()) && len(s.Name)+len(s.Location)+len(s.Node)+len(s.TokenHash) <= maxLength
 }
 
-// NewestFirst sorts snapshots.
+// NewestFirst is a comparison function that sorts snapshots by descending creation time, then by name.
 func NewestFirst(a, b Snapshot) int {
 	return cmp.Or(b.Created.Compare(a.Created.Time), cmp.Compare(a.Name, b.Name))
 }

@@ -41,8 +41,8 @@ func TokenHashes(ctx context.Context, reader client.Reader, cluster client.Objec
 	return hashes
 }
 
-// WithTokens removes, in place, the snapshots in S3 that need a token whose hash is not among hashes. Another cluster wrote
-// those into the same folder. It removes nothing if hashes is empty.
+// WithTokens removes, in place, the S3 snapshots whose token hash is not in hashes, because a different cluster wrote them to
+// the same folder. It removes nothing if hashes is empty.
 func WithTokens(snapshots []Snapshot, hashes []string) []Snapshot {
 	return slices.DeleteFunc(snapshots, func(s Snapshot) bool {
 		return len(hashes) > 0 && s.InBucket() && s.TokenHash != "" && !slices.Contains(hashes, s.TokenHash)

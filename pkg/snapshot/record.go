@@ -1,5 +1,5 @@
-// Package snapshot knows the snapshots of a cluster's etcd. K3s lists them in the cluster itself, where they are lost with
-// it. So the control plane keeps a record of the newest ones in the management cluster: [RecordOf] reads it.
+// Package snapshot lists a cluster's etcd snapshots. K3s keeps its list in the workload cluster, so the list is lost with that
+// cluster. The control plane therefore records the newest snapshots in the management cluster; see [RecordOf].
 package snapshot
 
 import (
@@ -14,34 +14,36 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// Snapshot is a snapshot that could be restored.
+// Snapshot describes a restorable etcd snapshot.
 type Snapshot struct {
-	// Name is that of the file, and in a bucket that of the object.
+	// Name is the snapshot's file name, or its object name in S3.
 	Name string `json:"name"`
 
-	// Created is when the server took it, by the server's clock.
+	// Created is when the snapshot was taken, according to the server's clock.
 	Created metav1.Time `json:"created"`
 
-	// Size in bytes.
+	// Size is the snapshot's size in bytes.
 	Size int64 `json:"size,omitempty"`
 
-	// Node is the name of the server that took it; empty if K3s doesn't know it.
+	// Node is the name of the server that took the snapshot, or empty if K3s does not report it.
 	Node string `json:"node,omitempty"`
 
-	// Location is a URL: s3://bucket/folder/name in a bucket, else file:///path/name on the disk of Node.
+	// Location is the snapshot's URL: s3://bucket/folder/name, or file:///path/name on the disk of Node.
 	Location string `json:"location"`
 
-	// Version is the K3s version of the server that took it; empty if it isn't known. K3s can't use data of a newer one.
+	// Version is the K3s version that took the snapshot, or empty if unknown. K3s cannot restore a snapshot from a newer
+	// version.
 	Version string `json:"version,omitempty"`
 
-	// TokenHash tells which server token it needs, as [k3s.TokenHash] returns it; empty if K3s doesn't know.
+	// TokenHash is the [k3s.TokenHash] of the server token needed to restore the snapshot, or empty if K3s does not report it.
 	TokenHash string `json:"tokenHash,omitempty"`
 }
 
-// InBucket reports whether the snapshot is in a bucket. Others are lost with the server that took them.
+// InBucket reports whether the snapshot is stored in S3. A local snapshot is lost with its server.
 func (s *Snapshot) InBucket() bool { return strings.HasPrefix(s.Location, "s3://") }
 
-// Find returns, of sorted snapshots, the one that a restore names: the latest in a bucket, or that of a name or path; or nil.
+// Find returns the snapshot with the given name or path, or nil. The name "latest" selects the newest snapshot in S3. The
+// snapshots must be sorted by [NewestFirst].
 func Find(snapshots []Snapshot, name string) *Snapshot {
 	i := slices.IndexFunc(snapshots, func(s Snapshot) bool {
 		if name == controlplanev1.LatestSnapshot {
@@ -55,9 +57,9 @@ func Find(snapshots []Snapshot, name string) *Snapshot {
 	return &snapshots[i]
 }
 
-// keep is how many snapshots are on record of those in the bucket, and as many of those on the servers' disks: with the
-// snapshots of three servers that is three points in time.
-const keep = 9
+// maxRecorded limits the recorded S3 snapshots and, separately, the recorded local snapshots. With three servers, nine snapshots
+// cover three points in time.
+const maxRecorded = 9
 
 // RecordOf returns the recorded snapshots, newest first. It omits those in S3 that are outside the bucket and folder of the spec.
 func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) ([]Snapshot, error) {
@@ -72,13 +74,13 @@ func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) ([]Snapshot, err
 	return slices.DeleteFunc(record, inOtherFolder(controlPlane)), nil
 }
 
-// Annotation returns the value of the annotation that records the newest of these snapshots, which are sorted; empty if there
-// are none.
+// Annotation encodes the newest snapshots as the value of [controlplanev1.SnapshotsAnnotation], or returns "" if there are none.
+// The snapshots must be sorted by [NewestFirst].
 func Annotation(snapshots []Snapshot) (string, error) {
 	var record []Snapshot
 	counts := map[bool]int{}
 	for _, s := range snapshots {
-		if counts[s.InBucket()]++; counts[s.InBucket()] <= keep {
+		if counts[s.InBucket()]++; counts[s.InBucket()] <= maxRecorded {
 			record = append(record, s)
 		}
 	}

@@ -12,29 +12,29 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// CheckInterval is how long the servers' answer counts. Whoever calls [Reconcile] as often has them asked at least
-// every ten minutes, which takes a timer: a rotation on the servers can't be watched.
+// CheckInterval is how long a successful token check is cached. A caller that runs [Reconcile] at this interval checks the token
+// with the servers at least every ten minutes. Polling is needed because a token rotation on the servers causes no watch event.
 const CheckInterval = 5 * time.Minute
 
-// retry is when a server is asked again.
-const retry = 30 * time.Second
+// retryInterval is the delay before a failed token check or recovery is retried.
+const retryInterval = 30 * time.Second
 
-// CheckFunc asks the servers whether they accept a token as that of a user, as [k3s.Supervisor.AcceptsToken] does. An error
-// means that none could be asked.
+// CheckFunc reports whether the servers accept a token for a supervisor user, as [k3s.Supervisor.AcceptsToken] does. An error
+// means that no server could check the token.
 type CheckFunc func(ctx context.Context, user, token string) (accepted bool, err error)
 
-// Checks remembers which tokens needn't be checked again yet, by their signatures.
+// Checks caches the signatures of recently checked tokens.
 type Checks = clustersecret.Memory[string, struct{}]
 
-// check asks the servers about what servers and what workers would join with, and remembers if they accept both. Else
-// the reason is TokenDrifted for a token that they refuse, and TokenUnverified while none answers.
+// check verifies the server token and the agent token with the servers, and caches a success. It returns reason TokenDrifted if
+// the servers reject a token, and TokenUnverified if no server is reachable.
 func (r *reconciler) check(ctx context.Context, token *Token) *refusal.Error {
 	for _, user := range Users {
 		accepted, err := r.CheckToken(ctx, user, token.Of(user))
 		if err != nil {
 			return refusal.New(controlplanev1.TokenUnverifiedReason,
 				"Waiting for a reachable server to verify the %s token in Secret %s. New Machines cannot join until then. "+
-					"Check the servers and the control plane endpoint", tokenKind(user), r.name()).RetryIn(retry)
+					"Check the servers and the control plane endpoint", tokenKind(user), r.name()).RetryIn(retryInterval)
 		}
 		if !accepted {
 			return Refusal(r.Cluster, user)
@@ -44,20 +44,20 @@ func (r *reconciler) check(ctx context.Context, token *Token) *refusal.Error {
 	return nil
 }
 
-// Refusal returns a [*refusal.Error] for a token that the servers of a cluster refuse as that of user, [k3s.ServerUser]
-// or [k3s.NodeUser]. It says what to do about it.
+// Refusal returns the [*refusal.Error], with recovery instructions, for a token that the servers reject. The user is
+// [k3s.ServerUser] or [k3s.NodeUser].
 func Refusal(cluster *clusterv1.Cluster, user string) *refusal.Error {
 	key := serverKey
 	if user == k3s.NodeUser {
 		key = agentKey
 	}
-	name := fileOf(key) // K3s' setting has the same name as the file.
+	name := fileOf(key) // The setting in config.yaml has the same name as the file.
 	return refusal.New(controlplanev1.TokenDriftedReason,
 		"The servers at %s reject the %s token in Secret %s, so new Machines cannot join. "+
 			"Save a copy of the Secret, then set its key %s to the content of /var/lib/rancher/k3s/server/%s on a server. "+
 			"If you just rotated the token, the servers reject it until they restart: on one server at a time, "+
 			"update %s in /etc/rancher/k3s/config.yaml and restart K3s. See docs/join-token.md",
-		k3s.EndpointOf(cluster), tokenKind(user), SecretName(cluster.Name), key, name, name).RetryIn(retry)
+		k3s.EndpointOf(cluster), tokenKind(user), SecretName(cluster.Name), key, name, name).RetryIn(retryInterval)
 }
 
 func tokenKind(user string) string {

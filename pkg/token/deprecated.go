@@ -52,7 +52,7 @@ const (
 // Deprecated: Use [CheckFunc].
 type JudgeFunc func(ctx context.Context, user, token string) (Verdict, error)
 
-// Ask checks the token of a user with the servers. It returns an error exactly when the verdict is Unreachable.
+// Ask checks a user's token with the servers. It returns an error if and only if the verdict is Unreachable.
 //
 // Deprecated: Use [k3s.Supervisor.AcceptsToken].
 func Ask(ctx context.Context, servers *k3s.Supervisor, user, token string) (Verdict, error) {
@@ -82,7 +82,7 @@ type verdictKey struct {
 	user    string
 }
 
-// Judge returns a function that calls judge, unless the token is the one that was last accepted for this cluster and user.
+// Judge wraps judge with the cache: judge is skipped for the token that was last accepted for the same cluster and user.
 func (v *Verdicts) Judge(cluster types.UID, now func() time.Time, judge JudgeFunc) JudgeFunc {
 	return func(ctx context.Context, user, token string) (Verdict, error) {
 		key, sum := verdictKey{cluster, user}, sha256.Sum256([]byte(token))

@@ -12,9 +12,10 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// restore puts back a lost token: a copy that the servers accept, else a live server's. A server with an external
-// datastore gives none. Wrong is the Secret in which cluster-api-k3s made a new token after the loss, or nil.
-func (r *reconciler) restore(ctx context.Context, wrong *corev1.Secret) (*corev1.Secret, error) {
+// restore recovers a lost token from a stored copy that the servers accept, or else from a running server. Servers with an
+// external datastore do not return their token. If rejected is not nil, it is the Secret in which cluster-api-k3s generated an
+// unusable token after the loss, and its data is replaced.
+func (r *reconciler) restore(ctx context.Context, rejected *corev1.Secret) (*corev1.Secret, error) {
 	copies, err := r.Copies(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("reading the copies of the token: %w", err)
@@ -29,7 +30,7 @@ func (r *reconciler) restore(ctx context.Context, wrong *corev1.Secret) (*corev1
 			refused = r.check(ctx, &candidate)
 		}
 		if refused == nil {
-			return r.store(ctx, wrong, candidate, RestoredEvent, "Restored the lost join token in Secret %s from a copy in the management cluster")
+			return r.store(ctx, rejected, candidate, RestoredEvent, "Restored the lost join token in Secret %s from a copy in the management cluster")
 		}
 		if unreachable = refused.Reason == controlplanev1.TokenUnverifiedReason; unreachable {
 			break
@@ -40,17 +41,17 @@ func (r *reconciler) restore(ctx context.Context, wrong *corev1.Secret) (*corev1
 		return nil, fmt.Errorf("reading the join token from a server: %w", err)
 	}
 	if recovered != nil && k3s.ValidateToken(recovered.Server) == nil {
-		return r.store(ctx, wrong, *recovered, RestoredEvent, "Restored the lost join token in Secret %s from a server")
+		return r.store(ctx, rejected, *recovered, RestoredEvent, "Restored the lost join token in Secret %s from a server")
 	}
 	if unreachable {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"Secret %s is missing. A copy of the join token exists, but no server is reachable to verify it. "+
-				"The copy is restored when a server accepts it, or when a snapshot restore starts. %s", r.name(), r.manualRecovery()).RetryIn(retry)
+				"The copy is restored when a server accepts it, or when a snapshot restore starts. %s", r.name(), r.manualRecovery()).RetryIn(retryInterval)
 	}
 	return nil, refusal.New(controlplanev1.TokenLostReason,
 		"Secret %s is missing, and the join token could not be recovered from Secret %s, bootstrap data or a server. "+
 			"No new token is generated, because the cluster's data is encrypted with the lost token. %s",
-		r.name(), SnapshotSecretName(r.Cluster.Name), r.manualRecovery()).RetryIn(retry)
+		r.name(), SnapshotSecretName(r.Cluster.Name), r.manualRecovery()).RetryIn(retryInterval)
 }
 
 // manualRecovery returns the instructions for recreating a lost token Secret. The command comes last so that it is easy to copy.

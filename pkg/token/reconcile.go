@@ -18,50 +18,51 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// Reasons of the events about the token.
+// Reasons of token events.
 const (
-	// CreatedEvent says that a token was made for a new cluster.
+	// CreatedEvent reports that a token was generated for a new cluster.
 	CreatedEvent = "TokenCreated"
 
-	// RestoredEvent says that a lost token was put back.
+	// RestoredEvent reports that a lost token was restored.
 	RestoredEvent = "TokenRestored"
 )
 
-// Input is what [Reconcile] needs.
+// Input holds the arguments of [Reconcile].
 type Input struct {
-	// Keeper keeps the Secret.
+	// Keeper reads and writes the token Secret.
 	clustersecret.Keeper
 
-	// ServerCA is the cluster's server CA, with whose key a verified token is signed; empty while it isn't available.
+	// ServerCA is the cluster's server CA, whose key signs a verified token. It is empty while the CA is unavailable.
 	ServerCA certs.KeyPair
 
-	// Unverifiable reports whether there is no server that could be asked, since the cluster is being restored from a
-	// snapshot: that can be read only with the right token.
+	// Unverifiable skips the check with the servers, because the cluster is being restored from a snapshot and has no running
+	// server. The restore itself fails if the token is wrong.
 	Unverifiable bool
 
-	// CheckToken asks the servers. It isn't called before the cluster is initialized.
+	// CheckToken verifies a token with the servers. It is not called before the cluster is initialized.
 	CheckToken CheckFunc
 
-	// Checks remembers the answers from one pass to the next, so that not each of them asks.
+	// Checks caches successful checks across reconciles.
 	Checks *Checks
 
-	// Copies returns the stored copies, the most likely first; see [Kept.Candidates]. It is called only when the
+	// Copies returns the stored copies of the token, the most likely first; see [Kept.Candidates]. It is called only if the
 	// token of an initialized cluster is lost, or was replaced by cluster-api-k3s.
 	Copies func(ctx context.Context) ([]Token, error)
 
-	// Recover reads the token from a live server; nil without error when it can't. It is called only when the token
-	// is lost and the copies don't help.
+	// Recover reads the token from a running server, or returns nil without an error if no server provides the token. It is
+	// called only if the token is lost and no copy could be restored.
 	Recover func(ctx context.Context) (*Token, error)
 }
 
-// Reconcile returns the token of a cluster and sees to it that it isn't lost: it makes one for a new cluster, puts
-// back a lost one, and keeps the Secret's owner and labels. It never changes the value of a Secret that exists, but for
-// one that cluster-api-k3s made and the servers refuse.
+// Reconcile returns a cluster's join token. It generates a token for a new cluster, restores a lost token, and maintains the
+// Secret's owner and labels. It changes the data of an existing Secret only if cluster-api-k3s wrote that data and the servers
+// reject it.
 //
-// Only a token that the servers accept is given to machines: by the annotation that [Lookup] asks for.
+// Machines get only a token that the servers accept: Reconcile records the verification in an annotation, which [Lookup]
+// requires.
 //
-// A [*refusal.Error] says why there is no token that machines could join with; with reason TokenContested there is one
-// all the same. A pass that finds all well reads the Secret from the cache and writes nothing.
+// A [*refusal.Error] explains why no usable token exists. With reason TokenContested, the token is returned as well. If nothing
+// has changed, Reconcile reads only from the cache and writes nothing.
 func Reconcile(ctx context.Context, in Input) (*Token, error) {
 	r := &reconciler{in}
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
@@ -69,35 +70,36 @@ func Reconcile(ctx context.Context, in Input) (*Token, error) {
 	}
 	secret, err := r.Keeper.Get(ctx, r.name())
 	if apierrors.IsNotFound(err) {
-		secret, err = r.provide(ctx)
+		secret, err = r.createMissing(ctx)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return r.use(ctx, secret)
+	return r.reconcileExisting(ctx, secret)
 }
 
 type reconciler struct{ Input }
 
 func (r *reconciler) name() string { return SecretName(r.Cluster.Name) }
 
-// use returns the token of a Secret that exists, if machines may be given it.
-func (r *reconciler) use(ctx context.Context, secret *corev1.Secret) (*Token, error) {
+// reconcileExisting verifies the token in an existing Secret and updates the Secret's metadata. It returns the token only if
+// Machines may use it.
+func (r *reconciler) reconcileExisting(ctx context.Context, secret *corev1.Secret) (*Token, error) {
 	if err := r.Keeper.Check(secret); err != nil {
 		return nil, err
 	}
-	readings, err := r.readings(ctx, secret)
+	interpretations, err := r.interpretations(ctx, secret)
 	if err != nil {
 		return nil, err
 	}
-	var chosen reading
+	var chosen interpretation
 	var signature string
 	var unverified *refusal.Error
-	for i, candidate := range readings {
+	for i, candidate := range interpretations {
 		if err := candidate.checkCA(secret, r.ServerCA, r.Cluster.Name); err != nil {
 			return nil, err
 		}
-		// A later reading counts only if the servers accept it.
+		// The first interpretation is the default. A later one replaces it only if the servers accept that token.
 		if signed, refused := r.verify(ctx, candidate.token(), secret); i == 0 || refused == nil {
 			chosen, signature, unverified = candidate, signed, refused
 		}
@@ -108,7 +110,7 @@ func (r *reconciler) use(ctx context.Context, secret *corev1.Secret) (*Token, er
 	if unverified != nil && unverified.Reason == controlplanev1.TokenDriftedReason && clustersecret.HoldsOlderProvidersData(secret) {
 		restored, err := r.restore(ctx, secret)
 		if err == nil {
-			return r.use(ctx, restored)
+			return r.reconcileExisting(ctx, restored)
 		}
 		if refusal.In(err) == nil {
 			return nil, err
@@ -120,8 +122,8 @@ func (r *reconciler) use(ctx context.Context, secret *corev1.Secret) (*Token, er
 	case kept == nil:
 		return nil, err
 	case !maps.EqualFunc(kept.Data, secret.Data, bytes.Equal):
-		// After a conflict this isn't the Secret that was read before.
-		return r.use(ctx, kept)
+		// The patch was retried after a conflict and found different data, which must be verified too.
+		return r.reconcileExisting(ctx, kept)
 	case unverified != nil:
 		return nil, unverified
 	}
@@ -131,23 +133,24 @@ func (r *reconciler) use(ctx context.Context, secret *corev1.Secret) (*Token, er
 	return chosen.token(), err
 }
 
-// readings returns the meanings of the Secret in the order in which to check them with the servers. Without a record, a new cluster
-// gets the cleaned value, and an initialized one starts with the literal value, which an earlier release may have used.
-func (r *reconciler) readings(ctx context.Context, secret *corev1.Secret) ([]reading, error) {
-	readings, err := readingsOf(secret)
+// interpretations returns the possible tokens in the Secret, in the order in which to check them with the servers. A previously
+// used token comes first. Otherwise a new cluster starts with the normalized value, and an initialized cluster with the literal
+// value, which an earlier release may have used.
+func (r *reconciler) interpretations(ctx context.Context, secret *corev1.Secret) ([]interpretation, error) {
+	interpretations, err := parseSecret(secret)
 	if err != nil {
 		return nil, err
 	}
-	first, err := recordedReading(ctx, readings, secret, r.ServerCA, client.ObjectKeyFromObject(r.Cluster), r.APIReader)
+	first, err := recordedIndex(ctx, interpretations, secret, r.ServerCA, client.ObjectKeyFromObject(r.Cluster), r.APIReader)
 	switch {
 	case err != nil:
 		return nil, err
 	case first >= 0:
-		readings[0], readings[first] = readings[first], readings[0]
+		interpretations[0], interpretations[first] = interpretations[first], interpretations[0]
 	case !r.Initialized:
-		slices.Reverse(readings)
+		slices.Reverse(interpretations)
 	}
-	return readings, nil
+	return interpretations, nil
 }
 
 // annotate sets the annotations that [Lookup] checks. While the server CA is unavailable, the Secret keeps its CA hashes.
@@ -159,8 +162,8 @@ func (r *reconciler) annotate(signature string, matchedCAHashes ...string) {
 	}
 }
 
-// verify returns the signature that the Secret shall have in place of the current one, and an error while machines may
-// not be given the token.
+// verify returns the new value of the Secret's signature annotation. It also returns an error while Machines must not use the
+// token.
 func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Secret) (string, *refusal.Error) {
 	signature, current := token.Signature(r.ServerCA), secret.Annotations[controlplanev1.TokenVerifiedAnnotation]
 	if signature == "" {
@@ -168,11 +171,11 @@ func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Se
 			"Waiting for the server CA, which is needed to verify the join token in Secret %s. See the CertificatesAvailable condition", r.name())
 	}
 	if !r.Initialized || r.Unverifiable {
-		// There is no server yet.
+		// No server is running yet that could check the token.
 		return signature, nil
 	}
 	verified := current == signature
-	if _, asked := r.Checks.Get(signature, r.Now); asked && verified {
+	if _, cached := r.Checks.Get(signature, r.Now); cached && verified {
 		return signature, nil
 	}
 	unverified := r.check(ctx, token)
@@ -182,8 +185,8 @@ func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Se
 	case unverified.Reason == controlplanev1.TokenDriftedReason:
 		return "", unverified
 	case verified || r.verifiedByFirstRelease(secret, token):
-		// What was right when a server was last asked goes on being used.
-		r.Checks.Set(signature, struct{}{}, r.Now, retry)
+		// While no server is reachable, a previously verified token stays in use.
+		r.Checks.Set(signature, struct{}{}, r.Now, retryInterval)
 		return signature, nil
 	}
 	return current, unverified
@@ -195,19 +198,19 @@ func (r *reconciler) verifiedByFirstRelease(secret *corev1.Secret, token *Token)
 	return ok && legacy.TokenWasVerified(controlPlane, secret, token.Server)
 }
 
-// provide creates the Secret that doesn't exist: with a new token for a cluster that was never initialized, else with
-// the one that the cluster uses.
-func (r *reconciler) provide(ctx context.Context) (*corev1.Secret, error) {
+// createMissing creates the token Secret. It generates a token only if the cluster was never initialized, and otherwise restores
+// the lost token.
+func (r *reconciler) createMissing(ctx context.Context) (*corev1.Secret, error) {
 	if r.Initialized {
 		return r.restore(ctx, nil)
 	}
 	if err := r.Keeper.MayGenerate(ctx); err != nil {
 		return nil, err
 	}
-	return r.store(ctx, nil, random(), CreatedEvent, "Created the join token in Secret %s")
+	return r.store(ctx, nil, generate(), CreatedEvent, "Created the join token in Secret %s")
 }
 
-// store puts a token into the Secret, which doesn't exist yet if old is nil.
+// store writes a token to the token Secret and records an event. It creates the Secret if old is nil.
 func (r *reconciler) store(ctx context.Context, old *corev1.Secret, token Token, event, note string) (secret *corev1.Secret, err error) {
 	r.annotate(token.Signature(r.ServerCA))
 	stored := old != nil

@@ -9,15 +9,15 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// copyKey of a server's bootstrap data Secret holds the server token. Beside it is agentKey, as in the token's Secret.
+// copyKey is the key of the server token in a server's bootstrap data Secret. The agent token is under agentKey.
 const copyKey = "token"
 
-// Copy returns what a server's bootstrap data Secret holds of the token beside the data themselves. It is for the loss
-// of the token's Secret when no server gives the token back: the client CA is lost, too, or the datastore is external.
+// Copy returns the extra keys that store the token in a server's bootstrap data Secret. This copy restores a lost token Secret
+// when the token cannot be read from a server, because the client CA is also lost or the datastore is external.
 func (t Token) Copy() map[string][]byte { return t.data(copyKey) }
 
-// FromCopy returns the token in the data of a server's bootstrap data Secret; Server is empty if there is none.
-// v0.1.0 and cluster-api-k3s kept no copy, so their token is read from the bootstrap data itself.
+// FromCopy returns the token stored in a server's bootstrap data Secret. Server is empty if the Secret has no token. v0.1.0 and
+// cluster-api-k3s stored no separate copy, so for their Secrets the token is parsed from the bootstrap data.
 func FromCopy(data map[string][]byte) Token {
 	if server, kept := data[copyKey]; kept {
 		return Token{Server: string(server), Agent: string(data[agentKey])}
@@ -29,8 +29,8 @@ func FromCopy(data map[string][]byte) Token {
 	return Token{Server: server, Agent: agent}
 }
 
-// FromPasswdFile returns the token in the password file of a K3s server, which the supervisor gives to other servers
-// as PasswdFile. Agent is empty when agents use the server token. The errors never quote the file.
+// FromPasswdFile returns the token in a K3s server's password file, which is the entry PasswdFile of [k3s.Bootstrap]. Agent is
+// empty if agents use the server token. Errors never quote the file.
 func FromPasswdFile(content []byte) (*Token, error) {
 	reader := csv.NewReader(bytes.NewReader(content))
 	reader.FieldsPerRecord = -1

@@ -17,47 +17,49 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-var errWorkersToken = errors.New("the value is an agent token (K10<CA hash>::node:<password>), which belongs in key " + agentKey)
+var errAgentToken = errors.New("the value is an agent token (K10<CA hash>::node:<password>), which belongs in key " + agentKey)
 
-// reading is one meaning of the token Secret. There are several only for a value that [tokentext.Parse] finds ambiguous.
-type reading struct {
+// interpretation is one way to parse the token Secret. A Secret has several only if [tokentext.Parse] finds a value ambiguous.
+type interpretation struct {
 	server, agent tokentext.Reading
 }
 
-func (r reading) token() *Token { return &Token{Server: r.server.Password, Agent: r.agent.Password} }
+func (r interpretation) token() *Token {
+	return &Token{Server: r.server.Password, Agent: r.agent.Password}
+}
 
-// readingsOf returns the meanings of a token Secret: the literal one first, the fully cleaned one last.
-func readingsOf(secret *corev1.Secret) ([]reading, error) {
+// parseSecret returns the interpretations of a token Secret: the literal value first, the fully normalized value last.
+func parseSecret(secret *corev1.Secret) ([]interpretation, error) {
 	servers, err := tokentext.Parse(secret.Data[serverKey])
 	if err == nil && servers[0].User == k3s.NodeUser {
-		err = errWorkersToken
+		err = errAgentToken
 	}
 	if err != nil {
-		return nil, invalid(secret.Name, serverKey, err)
+		return nil, invalidToken(secret.Name, serverKey, err)
 	}
-	// The agent token may name either user: without one, K3s links server/agent-token to server/token.
+	// The agent token may name either user: if a cluster has no agent token, K3s links server/agent-token to server/token.
 	agents := []tokentext.Reading{{}}
 	if value, found := secret.Data[agentKey]; found {
 		if agents, err = tokentext.Parse(value); err != nil {
-			return nil, invalid(secret.Name, agentKey, err)
+			return nil, invalidToken(secret.Name, agentKey, err)
 		}
 	}
-	var readings []reading
+	var interpretations []interpretation
 	for _, server := range servers {
 		for _, agent := range agents {
-			readings = append(readings, reading{server, agent})
+			interpretations = append(interpretations, interpretation{server, agent})
 		}
 	}
-	return readings, nil
+	return interpretations, nil
 }
 
-func invalid(secret, key string, err error) error {
+func invalidToken(secret, key string, err error) error {
 	return refusal.New(controlplanev1.TokenInvalidReason,
 		"Secret %s, key %s is invalid: %v. Set the key to the cluster's token. If the cluster has servers, "+
 			"copy the token from /var/lib/rancher/k3s/server/%s on any server", secret, key, err, fileOf(key))
 }
 
-// fileOf returns the name of the file in which a server stores the token of a key of the Secret.
+// fileOf maps a key of the token Secret to the file in which a K3s server stores that token.
 func fileOf(key string) string {
 	if key == agentKey {
 		return "agent-token"
@@ -65,38 +67,38 @@ func fileOf(key string) string {
 	return "token"
 }
 
-// signedReading returns the index of the reading that [Reconcile] has verified with this server CA, or -1.
-func signedReading(readings []reading, secret *corev1.Secret, serverCA certs.KeyPair) int {
-	return slices.IndexFunc(readings, func(r reading) bool {
+// signedIndex returns the index of the interpretation that [Reconcile] has verified and signed with serverCA, or -1.
+func signedIndex(interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair) int {
+	return slices.IndexFunc(interpretations, func(r interpretation) bool {
 		signature := r.token().Signature(serverCA)
 		return signature != "" && hmac.Equal([]byte(signature), []byte(secret.Annotations[controlplanev1.TokenVerifiedAnnotation]))
 	})
 }
 
-// recordedReading returns the index of the reading that the cluster is known to use, or -1. The signature does not survive a CA
-// rotation or the replacement of the Secret, so the copies of the tokens count, too.
-func recordedReading(ctx context.Context, readings []reading, secret *corev1.Secret, serverCA certs.KeyPair, cluster client.ObjectKey, reader client.Reader) (int, error) {
-	if len(readings) == 1 {
+// recordedIndex returns the index of the interpretation that the cluster is known to use, or -1. It also checks the stored token
+// copies, because the signature does not survive a CA rotation or a recreated Secret.
+func recordedIndex(ctx context.Context, interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair, cluster client.ObjectKey, reader client.Reader) (int, error) {
+	if len(interpretations) == 1 {
 		return 0, nil
 	}
-	if signed := signedReading(readings, secret, serverCA); signed >= 0 {
+	if signed := signedIndex(interpretations, secret, serverCA); signed >= 0 {
 		return signed, nil
 	}
 	kept, err := ReadKept(ctx, cluster, reader)
-	return slices.IndexFunc(readings, func(r reading) bool {
+	return slices.IndexFunc(interpretations, func(r interpretation) bool {
 		copied, found := kept.ByHash[k3s.TokenHash(r.server.Password)]
 		return found && (copied.Agent == "" || r.agent.Password == "" || copied.Agent == r.agent.Password)
 	}), err
 }
 
-// caHashes returns the CA hashes of the tokens that are in the full form.
-func (r reading) caHashes() []string {
+// caHashes returns the CA hashes of the tokens that have the full form, K10<CA hash>::<user>:<password>.
+func (r interpretation) caHashes() []string {
 	return slices.Compact(slices.DeleteFunc([]string{r.server.CAHash, r.agent.CAHash}, func(hash string) bool { return hash == "" }))
 }
 
 // checkCA returns a [*refusal.Error] if a token in the full form belongs to a different server CA. A hash that matched once stays
 // valid, so that a CA rotation does not block the cluster. Without a server CA, nothing is checked.
-func (r reading) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, cluster string) error {
+func (r interpretation) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, cluster string) error {
 	current, matched := caHash(serverCA), strings.Split(secret.Annotations[controlplanev1.TokenMatchedCAHashesAnnotation], ",")
 	for i, hash := range []string{r.server.CAHash, r.agent.CAHash} {
 		if hash == "" || current == "" || hash == current || slices.Contains(matched, hash) {

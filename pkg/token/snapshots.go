@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// agentSuffix follows the hash of a server token in the key of the agent token that was used with it.
+	// agentSuffix forms the key of an agent token: the hash of the corresponding server token, followed by this suffix.
 	agentSuffix = "." + agentKey
 
 	// currentKey holds the hash of the current server token.
@@ -29,8 +29,8 @@ const (
 // backup from before a rotation needs the previous token. Each server token is stored under its hash.
 func SnapshotSecretName(cluster string) string { return cluster + "-snapshot-tokens" }
 
-// KeepForSnapshots stores a copy of the current tokens next to those from before a rotation. No server token is ever dropped,
-// because snapshots that the cluster does not list may exist in a different bucket or on a tape.
+// KeepForSnapshots adds the current tokens to the Secret that [SnapshotSecretName] names. It never removes a server token,
+// because snapshots that need it may exist elsewhere, such as in a different bucket or on tape.
 func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current *Token) error {
 	name := SnapshotSecretName(keeper.Cluster.Name)
 	secret, err := keeper.Get(ctx, name)
@@ -46,7 +46,7 @@ func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current 
 	if err != nil {
 		return err
 	}
-	// A Secret whose controller reference is contested is returned together with an error.
+	// If a different controller contests the Secret, EnsureMetadata returns both the Secret and an error.
 	secret, ownerErr := keeper.EnsureMetadata(ctx, secret)
 	if secret == nil {
 		return ownerErr
@@ -73,14 +73,15 @@ func withCurrent(stored map[string][]byte, current *Token) map[string][]byte {
 
 // Kept is the content of the Secret that [SnapshotSecretName] names.
 type Kept struct {
-	// ByHash has the tokens by the hash of the server token; see [k3s.TokenHash]. Older operators stored no agent token.
+	// ByHash holds the tokens, keyed by the [k3s.TokenHash] of the server token. Earlier releases stored no agent token.
 	ByHash map[string]Token
 
-	// Current is the hash of the token that was stored last; empty if an older operator wrote the Secret.
+	// Current is the hash of the most recently stored token. It is empty if an earlier release wrote the Secret.
 	Current string
 }
 
-// ReadKept reads the kept tokens from the first reader that has the Secret. There are none before the cluster was initialized.
+// ReadKept reads the token history from the first reader that has the Secret. The history is empty until the cluster is
+// initialized.
 func ReadKept(ctx context.Context, cluster client.ObjectKey, readers ...client.Reader) (Kept, error) {
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: SnapshotSecretName(cluster.Name)}, readers...)
 	if err != nil {
@@ -95,8 +96,9 @@ func ReadKept(ctx context.Context, cluster client.ObjectKey, readers ...client.R
 	return kept, nil
 }
 
-// Candidates returns the values that a lost token may have had, the most likely first: the current kept token, then copies from
-// bootstrap data, then the other kept tokens. A kept token without an agent token gets the current one, which the workers use.
+// Candidates returns the possible values of a lost token, the most likely first: the current token in the history, the copies
+// from bootstrap data, then the previous tokens. A previous token that lacks an agent token gets the current agent token, which
+// the workers use.
 func (k Kept) Candidates(copies []Token) []Token {
 	var candidates []Token
 	current, known := k.ByHash[k.Current]
@@ -113,7 +115,7 @@ func (k Kept) Candidates(copies []Token) []Token {
 	return candidates
 }
 
-// ForSnapshots returns the tokens that are kept for a cluster's snapshots, as in [Kept.ByHash].
+// ForSnapshots returns a cluster's token history, keyed like [Kept.ByHash].
 func ForSnapshots(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (map[string]Token, error) {
 	kept, err := ReadKept(ctx, cluster, reader)
 	return kept.ByHash, err

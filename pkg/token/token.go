@@ -1,7 +1,7 @@
-// Package token keeps the join token of a K3s cluster: the Secret <cluster>-token in the Cluster's namespace.
+// Package token manages the join token of a K3s cluster, which is stored in the Secret <cluster>-token.
 //
-// K3s encrypts what a cluster can't lose with its server token, so a token is state: it is made once, put back when
-// it is lost, and never replaced. [Reconcile] does that for the control plane; everybody else uses [Lookup].
+// K3s encrypts its CA keys with the server token, so the token is generated once, restored if lost, and never regenerated. The
+// control plane controller calls [Reconcile]. All other code uses [Lookup].
 package token
 
 import (
@@ -24,33 +24,33 @@ import (
 )
 
 const (
-	// serverKey of the Secret holds the server token.
+	// serverKey is the Secret key that holds the server token.
 	serverKey = "value"
 
-	// agentKey of the Secret holds the agent token.
+	// agentKey is the Secret key that holds the agent token.
 	agentKey = "agent-token"
 
-	// tokenBytes of randomness make a token of twice as many characters.
+	// tokenBytes is the number of random bytes in a generated token, before hex encoding.
 	tokenBytes = 16
 )
 
 // SecretName returns the name of the Secret with a cluster's token.
 func SecretName(cluster string) string { return cluster + "-token" }
 
-// Token is what machines join a cluster with, in K3s' short form. However it is formatted or encoded, its values
-// don't show.
+// Token holds the passwords with which machines join a cluster, in the K3s short form. Formatting and JSON encoding redact the
+// values.
 type Token struct {
-	// Server is the server token. Who has it can read the cluster's CA keys.
+	// Server is the server token. It grants access to the cluster's CA keys.
 	Server string
 
-	// Agent is the token for workers. It is empty for clusters whose Secret has none; their workers use Server.
+	// Agent is the token for workers. If it is empty, workers use Server.
 	Agent string
 }
 
-// Users are the users of the supervisor that machines join as, servers and workers.
+// Users are the supervisor user names with which servers and workers join.
 var Users = []string{k3s.ServerUser, k3s.NodeUser}
 
-// Of returns what machines join with as a user of the supervisor, [k3s.ServerUser] or [k3s.NodeUser].
+// Of returns the password for a supervisor user, [k3s.ServerUser] or [k3s.NodeUser].
 func (t Token) Of(user string) string {
 	if user == k3s.NodeUser && t.Agent != "" {
 		return t.Agent
@@ -69,64 +69,63 @@ func (Token) Format(f fmt.State, _ rune) { _, _ = io.WriteString(f, redacted) }
 // MarshalJSON returns a placeholder.
 func (Token) MarshalJSON() ([]byte, error) { return []byte(`"` + redacted + `"`), nil }
 
-// Lookup reads the token of a cluster for its machines; it writes nothing and makes nothing. While there is no Secret,
-// the error is NotFound in the sense of apierrors.IsNotFound. A Secret without a usable token gives a [*refusal.Error]
-// with reason TokenInvalid, and one with a token that [Reconcile] hasn't verified, or not with this server CA, a
-// [*refusal.Error] with reason TokenUnverified.
+// Lookup returns the token that a cluster's Machines join with, and never writes. If the Secret is missing, the error satisfies
+// apierrors.IsNotFound. It returns a [*refusal.Error] with reason TokenInvalid if the Secret has no usable token, and with
+// reason TokenUnverified if [Reconcile] has not verified the token with serverCA.
 func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair) (*Token, error) {
-	secret, readings, err := read(ctx, reader, cluster)
+	secret, interpretations, err := read(ctx, reader, cluster)
 	if err != nil {
 		return nil, err
 	}
-	signed := signedReading(readings, secret, serverCA)
-	// An earlier release recorded no hash.
+	signed := signedIndex(interpretations, secret, serverCA)
+	// Earlier releases did not set the CA hash annotation, so it may be empty.
 	if hash := secret.Annotations[controlplanev1.TokenCAHashAnnotation]; signed < 0 || hash != "" && hash != caHash(serverCA) {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"Waiting for the control plane to verify the token in Secret %s. If this persists, see the control plane's TokenAvailable condition",
 			secret.Name)
 	}
-	if err := readings[signed].checkCA(secret, serverCA, cluster.Name); err != nil {
+	if err := interpretations[signed].checkCA(secret, serverCA, cluster.Name); err != nil {
 		return nil, err
 	}
-	return readings[signed].token(), nil
+	return interpretations[signed].token(), nil
 }
 
-// Stored reads the token of a cluster as [Lookup] does, verified or not. It is for asking the servers with it, not for
-// machines.
+// Stored is like [Lookup], but also returns an unverified token. Use the result only for requests to the servers, never in
+// bootstrap data.
 func Stored(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*Token, error) {
-	secret, readings, err := read(ctx, reader, cluster)
+	secret, interpretations, err := read(ctx, reader, cluster)
 	if err != nil {
 		return nil, err
 	}
 	var serverCA certs.KeyPair
-	if len(readings) > 1 || len(readings[0].caHashes()) > 0 {
-		// A lost or invalid CA is no error here: the token is needed to recover it.
+	if len(interpretations) > 1 || len(interpretations[0].caHashes()) > 0 {
+		// A lost or invalid CA is not an error here, because the token is needed to recover the CA.
 		if serverCA, err = certs.LookupPair(ctx, reader, cluster, certs.ServerCA); client.IgnoreNotFound(err) != nil && refusal.In(err) == nil {
 			return nil, err
 		}
 	}
-	recorded, err := recordedReading(ctx, readings, secret, serverCA, cluster, reader)
+	recorded, err := recordedIndex(ctx, interpretations, secret, serverCA, cluster, reader)
 	if err != nil {
 		return nil, err
 	}
-	chosen := readings[max(recorded, 0)]
+	chosen := interpretations[max(recorded, 0)]
 	if err := chosen.checkCA(secret, serverCA, cluster.Name); err != nil {
 		return nil, err
 	}
 	return chosen.token(), nil
 }
 
-func read(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*corev1.Secret, []reading, error) {
+func read(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*corev1.Secret, []interpretation, error) {
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: SecretName(cluster.Name)}, reader)
 	if err != nil {
 		return nil, nil, err
 	}
-	readings, err := readingsOf(secret)
-	return secret, readings, err
+	interpretations, err := parseSecret(secret)
+	return secret, interpretations, err
 }
 
-// Signature returns the value of [controlplanev1.TokenVerifiedAnnotation] for a token: an HMAC with the private key of
-// the cluster's server CA, so that who may see annotations can't try out tokens. It is empty without a key.
+// Signature returns the value of [controlplanev1.TokenVerifiedAnnotation] for the token, or "" if serverCA has no key. The value
+// is an HMAC keyed with the server CA's private key, so a reader of the annotation cannot test guessed tokens.
 func (t Token) Signature(serverCA certs.KeyPair) string {
 	if len(serverCA.Key) == 0 {
 		return ""
@@ -136,13 +135,13 @@ func (t Token) Signature(serverCA certs.KeyPair) string {
 	return hex.EncodeToString(mac.Sum(nil))
 }
 
-// caHash returns the hash of the server CA that is part of a machine's full token; empty without a certificate.
+// caHash returns the server CA hash that a full-form token contains, or "" if serverCA has no certificate.
 func caHash(serverCA certs.KeyPair) string {
 	hash, _ := k3s.CAHash(serverCA.Cert)
 	return hash
 }
 
-// data returns the token as a Secret holds it, with the server token under the key.
+// data returns the token as Secret data, with the server token under key.
 func (t Token) data(key string) map[string][]byte {
 	data := map[string][]byte{key: []byte(t.Server)}
 	if t.Agent != "" {
@@ -151,10 +150,10 @@ func (t Token) data(key string) map[string][]byte {
 	return data
 }
 
-func random() Token { return Token{Server: randomHex(), Agent: randomHex()} }
+func generate() Token { return Token{Server: randomHex(), Agent: randomHex()} }
 
 func randomHex() string {
 	buffer := make([]byte, tokenBytes)
-	_, _ = rand.Read(buffer) // Never fails.
+	_, _ = rand.Read(buffer) // rand.Read never returns an error.
 	return hex.EncodeToString(buffer)
 }
