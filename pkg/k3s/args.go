@@ -8,9 +8,9 @@ import (
 // isArgs reports whether a setting is a list of flags for a component, such as kubelet-arg.
 func isArgs(setting string) bool { return strings.HasSuffix(setting, "-arg") }
 
-// parseArg returns the name and the value of a component's flag. K3s accepts it with and without leading dashes, and without
-// a value for true. Kubernetes components read an underscore in the name as a dash. The name keeps a trailing plus or minus
-// sign, with which K3s adds the value to its own.
+// parseArg returns the name and the value of a component's flag. K3s accepts a flag with or without leading dashes, and treats a missing
+// value as true. Kubernetes components read an underscore in the name as a dash. The name keeps a trailing plus or minus sign, which makes
+// K3s combine the value with its own default.
 func parseArg(arg string) (name, value string) {
 	name, value, found := strings.Cut(strings.TrimPrefix(arg, "--"), "=")
 	if !found {
@@ -43,7 +43,7 @@ func splitEntries(entries []string) []string {
 	var parts []string
 	for _, entry := range entries {
 		if strings.Contains(entry, "{%") {
-			// A statement can enclose a comma.
+			// Do not split an entry with a Jinja statement, which can enclose a comma.
 			parts = append(parts, entry)
 			continue
 		}
@@ -57,7 +57,7 @@ func splitEntries(entries []string) []string {
 	return parts
 }
 
-// withoutDuplicates keeps the first of equal entries.
+// withoutDuplicates returns the entries in order, keeping only the first occurrence of each.
 func withoutDuplicates(entries []string) []string {
 	var unique []string
 	for _, entry := range entries {

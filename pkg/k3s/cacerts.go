@@ -6,8 +6,8 @@ import (
 	"net/http"
 )
 
-// ReplaceCAs gives the cluster other certificate authorities, by the names that [Bootstrap] has for them. K3s refuses those
-// that don't lead to the root of the present ones. Each server uses them from its next start on.
+// ReplaceCAs uploads new certificate authorities to the cluster, keyed as in [Bootstrap]. K3s rejects CAs that do not chain to the current
+// root. Each server uses the new CAs after its next restart.
 func (s *Supervisor) ReplaceCAs(ctx context.Context, authorities Bootstrap) error {
 	_, err := s.send(ctx, s.withCert, http.MethodPut, "/v1-k3s/cert/cacerts", authorities)
 	var status *StatusError
@@ -17,7 +17,7 @@ func (s *Supervisor) ReplaceCAs(ctx context.Context, authorities Bootstrap) erro
 	return err
 }
 
-// CAHash returns the [CAHash] of the bundle that a verified server gives to joining machines.
+// CAHash returns the [CAHash] of the CA bundle that a verified server sends to joining machines.
 func (s *Supervisor) CAHash(ctx context.Context) (string, error) {
 	bundle, err := s.getWithRetry(ctx, s.withCert, "/cacerts", nil)
 	if err != nil {

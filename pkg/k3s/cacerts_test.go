@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestReplaceCAs_SendsWhatK3sAsksFor(t *testing.T) {
+func TestReplaceCAs_SendsTheExpectedRequest(t *testing.T) {
 	got := Bootstrap{}
 	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		assert.Equal(t, http.MethodPut, r.Method)
@@ -23,9 +23,9 @@ func TestReplaceCAs_SendsWhatK3sAsksFor(t *testing.T) {
 	assert.Equal(t, Bootstrap{"ServerCA": {Content: []byte("new")}}, got)
 }
 
-func TestReplaceCAs_TellsThatK3sRefusesThem(t *testing.T) {
+func TestReplaceCAs_ReturnsErrorWhenK3sRejectsTheCAs(t *testing.T) {
 	s := serve(t, answer(t, http.StatusInternalServerError, `{"message":"certificate error ID 4711"}`))
 	err := s.ReplaceCAs(context.Background(), Bootstrap{"ServerCAKey": {Content: []byte("secret")}})
-	require.ErrorContains(t, err, "PUT /v1-k3s/cert/cacerts: the K3s supervisor answered 500")
+	require.ErrorContains(t, err, "PUT /v1-k3s/cert/cacerts: the K3s supervisor returned 500")
 	require.NotContains(t, err.Error(), "4711", "the text must not change with each try")
 }

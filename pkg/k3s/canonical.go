@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// Canonical returns the settings in one spelling, so that two configurations that mean the same to K3s are equal. It is for
-// comparing only.
+// Canonical returns the settings in normalized form, so that two configurations that K3s treats alike are equal. Use it only for
+// comparisons.
 func (c Config) Canonical() Config {
 	canonical := Config{}
 	for name, value := range c {
@@ -32,7 +32,7 @@ func canonicalList(setting string, entries []string) []string {
 			name, value := parseArg(arg)
 			entries[i] = name + "=" + value
 		}
-		// K3s sorts flags by name, and keeps the order of a repeated one.
+		// K3s sorts flags by name, and keeps the order of the values of a repeated flag.
 		sortByName(entries)
 	case setting == "node-label":
 		sortByName(entries)

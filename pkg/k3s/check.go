@@ -8,17 +8,17 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// Problem is a mistake in the effective configuration that the CRDs cannot see or must accept.
+// Problem is a mistake in the effective configuration that CRD validation cannot detect, or must accept for compatibility.
 type Problem struct {
-	// Message begins with the field below the KThreesConfigSpec. It quotes no value and nothing from a Secret.
+	// Message begins with a field path relative to the KThreesConfigSpec. It quotes no values and nothing from a Secret.
 	Message string
 
-	// Fatal reports that K3s cannot run with the configuration. Otherwise a setting lacks the intended effect.
+	// Fatal reports that K3s cannot run with the configuration. If it is false, a setting merely does not have the intended effect.
 	Fatal bool
 }
 
-// CheckServer returns the problems of a server's effective configuration. It returns none if [ServerConfig] fails. The
-// endpoint may be unknown.
+// CheckServer returns the problems of a server's effective configuration. It returns nil if [ServerConfig] fails. endpoint may be the zero
+// value if it is not known yet.
 func CheckServer(spec *bootstrapv1.KThreesConfigSpec, endpoint Endpoint, version string) []Problem {
 	config, err := ServerConfig(Server{Endpoint: endpoint}, spec)
 	if err != nil {
@@ -51,10 +51,10 @@ type checker struct {
 	endpoint Endpoint
 	files    []dropIn
 
-	// config is config.yaml, and effective the same with the drop-in files.
+	// config is the content of config.yaml. effective is config merged with the drop-in files.
 	config, effective Config
 
-	// incomplete reports that the machine may have settings that the operator cannot see.
+	// incomplete reports that commands or unreadable drop-in files may add settings that the operator cannot evaluate.
 	incomplete bool
 
 	problems []Problem
@@ -72,7 +72,7 @@ func (c *checker) warn(format string, args ...any) {
 	c.add(Problem{Message: fmt.Sprintf(format, args...)})
 }
 
-// fail reports a fatal problem. It is only a warning if a setting that the operator cannot see may correct it.
+// fail records a fatal problem. If the configuration is incomplete, it records a warning, because an unknown setting may fix it.
 func (c *checker) fail(format string, args ...any) {
 	c.add(Problem{Message: fmt.Sprintf(format, args...), Fatal: !c.incomplete})
 }
@@ -85,7 +85,7 @@ func (c *checker) add(problem Problem) {
 
 func (c *checker) source(name string) string { return sourceOf(c.spec, c.files, name) }
 
-// sourceOf names the place that decides a setting: the last drop-in file that has it, extraConfig, or its field.
+// sourceOf names the source of a setting's value for messages: the last drop-in file that sets it, extraConfig, or its API field.
 func sourceOf(spec *bootstrapv1.KThreesConfigSpec, files []dropIn, name string) string {
 	for _, file := range slices.Backward(files) {
 		if slices.ContainsFunc(file.settings, func(s dropInSetting) bool { return s.name == name }) {

@@ -41,21 +41,21 @@ func (c *checker) checkKey(file *dropIn, setting dropInSetting) bool {
 	if known {
 		quoted = "the key " + name
 	} else if file.secret || !keyForm.MatchString(strings.TrimLeft(name, "-")) {
-		// The text before a colon need not be a key.
+		// Do not quote the key: the text before a colon may be part of a secret.
 		quoted = "a key"
 	}
 	switch {
 	case !known && newerThanKeys(c.version):
 	case !c.server && !key.Agent:
-		c.warn("%s has %s that a K3s agent does not know, so the agent may not start. Remove it", file.field(), quoted)
-	case c.server && !key.Server || !key.isIn(c.version):
-		c.warn("%s has %s that K3s %s does not know and skips. Correct or remove it", file.field(), quoted, c.version)
+		c.warn("%s has %s that a K3s agent does not support, so the agent may not start. Remove it", file.field(), quoted)
+	case c.server && !key.Server || !key.existsIn(c.version):
+		c.warn("%s has %s that K3s %s does not support and ignores. Correct or remove it", file.field(), quoted, c.version)
 	case strings.HasPrefix(name, "cluster-reset") && c.effective.Effective(name) != c.effective.defaultOf(name):
 		c.fail("%s sets %s, which resets etcd at every start. Remove it, and use spec.restore", file.field(), name)
 	case key.OperatorOwned() && setting.value != false:
 		c.warn("%s sets %s, which the operator manages, so the machine may not join the cluster. Remove it", file.field(), name)
 	case name == "datastore-endpoint" && file.secret:
-		c.fail("%s sets datastore-endpoint, but the operator cannot manage a datastore that only a Secret names. "+
+		c.fail("%s sets datastore-endpoint, but the operator cannot manage a datastore that is set only in a drop-in file from a Secret. "+
 			"Use serverConfig.datastore.endpointFrom", file.field())
 	default:
 		if value := c.effective.Effective(name); choices[name] != nil && !hasExpression(value) && !slices.Contains(choices[name], value) {
@@ -66,7 +66,7 @@ func (c *checker) checkKey(file *dropIn, setting dropInSetting) bool {
 	return false
 }
 
-// checkReplaced reports what a key without a plus sign removes from config.yaml.
+// checkReplaced warns if a drop-in key without a plus sign overrides a value, or discards list entries, of config.yaml.
 func (c *checker) checkReplaced(file *dropIn, name string) {
 	key, _ := lookupKey(name)
 	before, after := c.config.Canonical(), c.effective.Canonical()
@@ -92,12 +92,12 @@ func (c *checker) checkReplaced(file *dropIn, name string) {
 	}
 }
 
-// sameEntry reports whether an entry of a list takes the place of another: a flag does so with any value.
+// sameEntry reports whether two list entries are equivalent. Component flags are compared by name only.
 func sameEntry(setting, a, b string) bool {
 	return a == b || isArgs(setting) && argName(a) == argName(b)
 }
 
-// origin says where an entry of a list in config.yaml comes from.
+// origin names the source of a list entry in config.yaml, for messages.
 func (c *checker) origin(setting, entry string) string {
 	user := Config{}
 	user.addFields("serverConfig", c.spec)

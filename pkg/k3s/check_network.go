@@ -20,7 +20,7 @@ func (c *checker) checkNetwork() {
 		return
 	}
 	both := c.source("cluster-cidr") + " and " + c.source("service-cidr")
-	// K3s chooses the family of a default range by the node's address.
+	// K3s chooses the IP family of a default CIDR from the node's address, so the family of an unset CIDR is unknown here.
 	bothSet := c.effective["cluster-cidr"] != nil && c.effective["service-cidr"] != nil
 	sameFamilies := slices.EqualFunc(pods, services, func(a, b netip.Prefix) bool { return a.Addr().Is4() == b.Addr().Is4() })
 	if !sameFamilies && (bothSet || len(pods) != len(services)) {
@@ -59,7 +59,7 @@ func (c *checker) ranges(setting string) ([]netip.Prefix, bool) {
 
 func (c *checker) checkClusterDNS(services []netip.Prefix) {
 	if c.effective["service-cidr"] == nil {
-		// K3s' default on a node with only IPv6.
+		// Also accept K3s' default service CIDR for IPv6-only nodes.
 		services = append(services, netip.MustParsePrefix("fd00:43::/112"))
 	}
 	ownDNS := slices.Contains(splitEntries(c.effective.Strings("disable")), "coredns")

@@ -26,20 +26,20 @@ func (c *checker) checkArgs() {
 			}
 		}
 	}
-	// The CRDs refuse these pairs only in the spelling without dashes.
+	// CRD validation rejects these conflicts only when the flag is written without leading dashes.
 	for _, field := range []struct{ name, flag, value string }{
 		{"providerID", "provider-id", c.spec.AgentConfig.ProviderID},
 		{"cloudProvider", "cloud-provider", c.spec.AgentConfig.CloudProvider},
 	} {
 		if field.value != "" && len(withoutDuplicates(c.effective.argValues("kubelet-arg", field.flag))) > 1 {
-			c.warn("agentConfig.%s and %s both set the kubelet's %s, and only the last value counts. Remove one of them",
+			c.warn("agentConfig.%s and %s both set the kubelet's %s, and only the last value is used. Remove one of them",
 				field.name, c.source("kubelet-arg"), field.flag)
 		}
 	}
 }
 
 var (
-	// kubernetesLabel matches the labels that a kubelet may not set, and kubeletLabel the exceptions.
+	// kubernetesLabel matches the labels that a kubelet may not set. kubeletLabel matches the exceptions to that rule.
 	kubernetesLabel = regexp.MustCompile(`^([^/]*\.)?(kubernetes|k8s)\.io/`)
 	kubeletLabel    = regexp.MustCompile(`^([^/]*\.)?(kubelet|node)\.kubernetes\.io/|^kubernetes\.io/(hostname|arch|os)$|` +
 		`^beta\.kubernetes\.io/(arch|os|instance-type)$|^(topology|failure-domain\.beta)\.kubernetes\.io/(zone|region)$`)
@@ -52,7 +52,7 @@ func (c *checker) checkLabels() {
 			c.fail("%s has an entry that is not a single key=value, so the Node does not become ready. Write each label as its own entry",
 				c.source("node-label"))
 		case kubernetesLabel.MatchString(name) && !kubeletLabel.MatchString(name):
-			c.fail("%s has a label of kubernetes.io or k8s.io with which the kubelet does not start. "+
+			c.fail("%s has a restricted kubernetes.io or k8s.io label, so the kubelet does not start. "+
 				"Set it in the metadata of the machine template", c.source("node-label"))
 		}
 	}
@@ -77,7 +77,7 @@ func (c *checker) checkTaints() {
 	}
 }
 
-// literals returns the entries that are not empty and that reach K3s as they are.
+// literals returns the non-empty entries that contain no expression or placeholder.
 func literals(entries []string) []string {
 	return slices.DeleteFunc(slices.Clone(entries), func(entry string) bool { return entry == "" || isComputed(entry) })
 }

@@ -32,12 +32,12 @@ func TestCheckServer_ReportsProblemsOfTheEffectiveConfiguration(t *testing.T) {
 		"replaced field":         {spec: specWith(t, "serverConfig: {disableComponents: [traefik]}", "disable: servicelb"), says: "ignores serverConfig.disableComponents"},
 		"overridden field":       {spec: specWith(t, "serverConfig: {flannelBackend: none}", "flannel-backend: host-gw"), says: "overrides serverConfig.flannelBackend"},
 		"token":                  {spec: specWith(t, "", "token: hunter2"), says: "sets token, which the operator manages"},
-		"unknown key":            {spec: specWith(t, "", "snapshoter: hunter2"), says: "the key snapshoter (did you mean snapshotter?) that K3s v1.36.3+k3s1 does not know"},
+		"unknown key":            {spec: specWith(t, "", "snapshoter: hunter2"), says: "the key snapshoter (did you mean snapshotter?) that K3s v1.36.3+k3s1 does not support"},
 		"unknown key in Secret":  {spec: fromSecret("hunter2: a"), says: "has a key that K3s"},
 		"skipped file":           {spec: specWith(t, "files: [{path: "+DropInDir+"/a.conf}]"), says: "K3s skips"},
 		"provider ID twice":      {spec: specWith(t, "agentConfig: {providerID: a, kubeletArgs: [--provider-id=hunter2]}"), says: "both set the kubelet's provider-id"},
 		"dual-stack":             {spec: specWith(t, "serverConfig: {"+dual+"}"), says: "agentConfig.nodeIPs needs an IPv4 and an IPv6 address"},
-		"a command may correct":  {spec: specWith(t, "preK3sCommands: [sed -i s/X/1/ /etc/rancher/k3s/config.yaml.d/0.yaml]", "v: X"), says: "v must be a whole number"},
+		"a command may correct":  {spec: specWith(t, "preK3sCommands: [sed -i s/X/1/ /etc/rancher/k3s/config.yaml.d/0.yaml]", "v: X"), says: "v must be an integer"},
 
 		"invalid YAML":         {specWith(t, "", "a: 1\nb: [hunter2"), "is not a YAML map of settings (line 2)", true},
 		"no map":               {specWith(t, "", "hunter2"), "is not a YAML map of settings", true},
@@ -47,7 +47,7 @@ func TestCheckServer_ReportsProblemsOfTheEffectiveConfiguration(t *testing.T) {
 		"datastore in Secret":  {fromSecret("datastore-endpoint: hunter2"), "Use serverConfig.datastore.endpointFrom", true},
 		"flag with a space":    {specWith(t, "agentConfig: {kubeletArgs: [--max-pods hunter2]}"), "agentConfig.kubeletArgs has an entry that is not a flag", true},
 		"labels in one entry":  {specWith(t, "", "node-label: a=b,c=hunter2"), "0.yaml: node-label has an entry that is not a single key=value", true},
-		"role after a comma":   {specWith(t, "agentConfig: {nodeLabels: ['a=b,node-role.kubernetes.io/x=']}"), "agentConfig.nodeLabels has a label of kubernetes.io", true},
+		"role after a comma":   {specWith(t, "agentConfig: {nodeLabels: ['a=b,node-role.kubernetes.io/x=']}"), "agentConfig.nodeLabels has a restricted kubernetes.io", true},
 		"taints in one entry":  {specWith(t, "", "node-taint: a:NoSchedule,b:NoExecute"), "is not a single key=value:effect", true},
 		"taint twice":          {specWith(t, "agentConfig: {nodeTaints: ['a=b:NoSchedule']}", "node-taint+: a=c:NoSchedule"), "the same key and effect", true},
 		"ports in reverse":     {specWith(t, "serverConfig: {serviceNodePortRange: 9-1}"), "serviceNodePortRange is not a range of ports", true},
@@ -69,7 +69,7 @@ func TestCheckServer_ReportsProblemsOfTheEffectiveConfiguration(t *testing.T) {
 	}
 }
 
-func TestCheckServer_AcceptsWhatK3sRunsAsIntended(t *testing.T) {
+func TestCheckServer_AcceptsValidConfigurations(t *testing.T) {
 	for name, spec := range map[string]*bootstrapv1.KThreesConfigSpec{
 		"profile":            specWith(t, "profile: cis", "secrets-encryption: false"),
 		"appended flags":     specWith(t, "agentConfig: {providerID: a}", "kubelet-arg+: [max-pods=200, 'feature-gates+=A=true']"),
@@ -91,6 +91,6 @@ func TestCheckAgent_ReportsServerKeysAndTheReplacedTaint(t *testing.T) {
 	agent := Agent{Endpoint: testEndpoint, Taints: []string{"uninitialized:NoSchedule"}}
 	problems := CheckAgent(agent, specWith(t, "", "disable: traefik\nnode-taint: a:NoExecute"), checkedVersion)
 	require.Len(t, problems, 2)
-	assert.Contains(t, problems[0].Message, "the key disable that a K3s agent does not know")
+	assert.Contains(t, problems[0].Message, "the key disable that a K3s agent does not support")
 	assert.Contains(t, problems[1].Message, "K3s ignores the taint uninitialized:NoSchedule")
 }

@@ -14,32 +14,31 @@ import (
 // ConfigPath is where K3s reads its config.yaml.
 const ConfigPath = "/etc/rancher/k3s/config.yaml"
 
-// Config is the content of K3s' config.yaml by key. A value is a string, a bool, an int64 or a []string.
+// Config is the content of K3s' config.yaml, keyed by setting name. A value is a string, a bool, an int64 or a []string.
 type Config map[string]any
 
-// Server is what the operator, not the user, decides for a server.
+// Server holds the settings of a server that the operator provides, as opposed to those from the user's spec.
 type Server struct {
-	// Init reports whether the server initializes the cluster. Any other server joins the one behind Endpoint.
+	// Init reports whether the server initializes the cluster. All other servers join the cluster at Endpoint.
 	Init bool
 
-	// Endpoint of the control plane.
+	// Endpoint is the control plane endpoint.
 	Endpoint Endpoint
 
-	// Token of the servers in its full form.
+	// Token is the server token in its full form.
 	Token string
 
-	// AgentToken is the password of the agents; empty if they use the servers' token.
+	// AgentToken is the password with which agents join. It is empty if they use the server token.
 	AgentToken string
 
-	// Secret settings are those that the spec takes from Secrets.
+	// Secret holds the settings whose values come from Secrets that the spec references.
 	Secret Config
 }
 
-// ServerConfig returns the config.yaml of a server; [Config.WithDropIns] adds the rest of what K3s reads. It disables
-// K3s' cloud controller, unless the spec keeps it, and adds the endpoint's host to the names of the server's
-// certificate. An error tells the user which setting to change; it never quotes a value.
+// ServerConfig returns the config.yaml of a server, without drop-in files; see [Config.WithDropIns]. It disables K3s' cloud controller
+// unless the spec enables it, and adds the endpoint's host to tls-san. An error names the setting to change, and never quotes a value.
 func ServerConfig(server Server, spec *bootstrapv1.KThreesConfigSpec) (Config, error) {
-	// K3s' own cloud controller sets provider ids that no infrastructure provider knows.
+	// K3s' own cloud controller would set provider IDs that match no infrastructure provider's machines.
 	fields := Config{"disable-cloud-controller": true}
 	fields.addFields("serverConfig", spec)
 	fields.addFields("agentConfig", spec)
@@ -59,7 +58,7 @@ func ServerConfig(server Server, spec *bootstrapv1.KThreesConfigSpec) (Config, e
 	c.setString("agent-token", server.AgentToken)
 	switch {
 	case c.HasDatastore():
-		// The datastore is what the servers have in common: they neither initialize nor join anything else.
+		// Servers with an external datastore find each other through it, so they need neither cluster-init nor server.
 	case server.Init:
 		c["cluster-init"] = true
 	default:
@@ -68,26 +67,26 @@ func ServerConfig(server Server, spec *bootstrapv1.KThreesConfigSpec) (Config, e
 	return c, nil
 }
 
-// Agent is what the operator, not the user, decides for an agent.
+// Agent holds the settings of an agent that the operator provides, as opposed to those from the user's spec.
 type Agent struct {
-	// Endpoint of the control plane.
+	// Endpoint is the control plane endpoint.
 	Endpoint Endpoint
 
-	// Token of the agents in its full form.
+	// Token is the token with which the agent joins, in its full form.
 	Token string
 
-	// Taints of the Node at registration besides the user's, as key=value:effect or key:effect.
+	// Taints are added to the user's taints when the Node registers. Each is key=value:effect or key:effect.
 	Taints []string
 }
 
-// AgentConfig returns the config.yaml of an agent. It holds no setting that only a server knows, since an agent
-// doesn't start with one. An error tells the user which setting to change; it never quotes a value.
+// AgentConfig returns the config.yaml of an agent. It omits server-only settings, because they prevent an agent from starting. An error
+// names the setting to change, and never quotes a value.
 func AgentConfig(agent Agent, spec *bootstrapv1.KThreesConfigSpec) (Config, error) {
 	fields := Config{}
 	fields.addFields("agentConfig", spec)
 	fields.setList("kubelet-arg", kubeletArgs(&spec.AgentConfig))
 	c := maps.Clone(fields)
-	if err := c.addExtra("agentConfig.extraConfig", spec.AgentConfig.ExtraConfig, fields, checkKeyOfAgent); err != nil {
+	if err := c.addExtra("agentConfig.extraConfig", spec.AgentConfig.ExtraConfig, fields, checkWorkerKey); err != nil {
 		return nil, err
 	}
 	c.complete(spec, false)
@@ -102,7 +101,7 @@ func AgentConfig(agent Agent, spec *bootstrapv1.KThreesConfigSpec) (Config, erro
 	return c, nil
 }
 
-// complete adds what follows from the user's settings, those in drop-in files included.
+// complete normalizes labels and taints, and adds the settings that derive from the user's settings and drop-in files.
 func (c Config) complete(spec *bootstrapv1.KThreesConfigSpec, server bool) {
 	// The API accepts several labels or taints in one entry, and K3s does not.
 	c.setList("node-label", splitEntries(c.Strings("node-label")))
@@ -118,8 +117,9 @@ func (c Config) complete(spec *bootstrapv1.KThreesConfigSpec, server bool) {
 	}
 }
 
-// needsKubeletNodeIP reports whether a dual-stack Node gets both addresses only from the kubelet's node-ip flag. K3s omits
-// that flag while its cloud controller is disabled. A worker cannot know the servers' setting, and K3s would pass the same value.
+// needsKubeletNodeIP reports whether a dual-stack Node needs the kubelet's node-ip flag to get both addresses. K3s omits that flag while
+// its cloud controller is disabled. A worker's spec does not include that server setting, so workers get the flag either way; K3s would
+// pass the same value.
 func (c Config) needsKubeletNodeIP(server bool) bool {
 	return !slices.Contains(c.argValues("kubelet-arg", "cloud-provider"), "external") && (!server || c["disable-cloud-controller"] == true)
 }
@@ -127,25 +127,25 @@ func (c Config) needsKubeletNodeIP(server bool) bool {
 // DataDir returns the directory of K3s' state.
 func (c Config) DataDir() string { return c.Effective("data-dir") }
 
-// HasDatastore reports whether the server uses a datastore outside of the cluster.
+// HasDatastore reports whether the server uses an external datastore.
 func (c Config) HasDatastore() bool {
 	endpoint, _ := c["datastore-endpoint"].(string)
 	return endpoint != ""
 }
 
-// HasSnapshotBucket reports whether the server knows itself where snapshots are in S3. With a Secret of the workload
-// cluster it could only save them.
+// HasSnapshotBucket reports whether the server's own configuration names an S3 bucket for snapshots. A bucket that is configured by a
+// Secret in the workload cluster does not count, because K3s can save snapshots there but cannot restore them.
 func (c Config) HasSnapshotBucket() bool {
 	enabled, _ := c["etcd-s3"].(bool)
 	bucket, _ := c["etcd-s3-bucket"].(string)
 	return enabled && bucket != ""
 }
 
-// addFields adds what the fields of a part of the spec say, serverConfig or agentConfig, by the table of settings.
+// addFields adds the settings of the typed fields in one part of the spec, serverConfig or agentConfig, as mapped by the keys table.
 func (c Config) addFields(part string, spec *bootstrapv1.KThreesConfigSpec) {
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(spec)
 	if err != nil {
-		// A type of this project can always be converted.
+		// Converting this project's API types cannot fail.
 		panic(err)
 	}
 	for _, key := range keys {
@@ -161,7 +161,7 @@ func (c Config) addFields(part string, spec *bootstrapv1.KThreesConfigSpec) {
 				c[key.Name] = append(c.Strings(key.Name), element.(string))
 			}
 		case map[string]any:
-			// A group of settings that is switched on by being there. A reference to a Secret is no value.
+			// An object's presence enables a boolean setting, such as etcd-s3. Other objects are Secret references, which are skipped.
 			if key.Type == Bool {
 				c[key.Name] = true
 			}
@@ -169,7 +169,7 @@ func (c Config) addFields(part string, spec *bootstrapv1.KThreesConfigSpec) {
 	}
 }
 
-// kubeletArgs are the user's, and those that stand for fields of their own.
+// kubeletArgs returns the user's kubelet flags, followed by the flags for providerID and cloudProvider.
 func kubeletArgs(a *bootstrapv1.AgentConfig) []string {
 	args := slices.Clone(a.KubeletArgs)
 	if a.ProviderID != "" {
@@ -205,7 +205,7 @@ func withElement(list []string, element string) []string {
 	return append(slices.Clone(list), element)
 }
 
-// Strings returns the strings of a value: itself, or the elements of a list.
+// Strings returns a setting as a list. A single string becomes a list of one, and any other type yields nil.
 func (c Config) Strings(key string) []string {
 	switch value := c[key].(type) {
 	case string:

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// WithoutDefaults returns the settings that make a difference to K3s. It's for comparing: a config.yaml keeps what the
-// user has written, since a later K3s may have other defaults.
+// WithoutDefaults returns the settings that differ from K3s' defaults. Use it only for comparisons: config.yaml must keep every value that
+// the user wrote, because a later K3s release may have different defaults.
 func (c Config) WithoutDefaults() Config {
 	kept := Config{}
 	for name, value := range c {
@@ -19,10 +19,10 @@ func (c Config) WithoutDefaults() Config {
 	return kept
 }
 
-// Effective returns what K3s takes for a setting, as text: the value, or K3s' default.
+// Effective returns a setting's value as text, or K3s' default if it is not set.
 func (c Config) Effective(name string) string { return cmp.Or(c.text(name), c.defaultOf(name)) }
 
-// defaultOf returns what K3s takes if the setting is absent, as text.
+// defaultOf returns K3s' default for a setting, as text.
 func (c Config) defaultOf(name string) string {
 	if name == "cluster-dns" {
 		return c.defaultClusterDNS()
@@ -51,7 +51,7 @@ func (c Config) defaultClusterDNS() string {
 	return strings.Join(addresses, ",")
 }
 
-// text returns a value as K3s reads it from the command line; empty if there is none.
+// text returns a setting's value in K3s' command-line form, or "" if it is not set.
 func (c Config) text(name string) string {
 	switch value := c[name].(type) {
 	case nil:

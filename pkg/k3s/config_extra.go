@@ -16,8 +16,8 @@ import (
 
 var keyForm = regexp.MustCompile(`^[a-z0-9][a-z0-9-]*$`)
 
-// addExtra adds the settings of an extraConfig map, which is at that path of the API, unless a field has set them as
-// well. Null is the same as absent.
+// addExtra adds the settings of an extraConfig map. path is the map's field path, for errors. It rejects a setting that a typed field has
+// already set in fields. Null values are skipped.
 func (c Config) addExtra(path string, extra bootstrapv1.ExtraConfig, fields Config, check func(name string) (Type, error)) error {
 	for _, name := range slices.Sorted(maps.Keys(extra)) {
 		raw := bytes.TrimSpace(extra[name].Raw)
@@ -29,7 +29,7 @@ func (c Config) addExtra(path string, extra bootstrapv1.ExtraConfig, fields Conf
 			return fmt.Errorf("%s: %w", path, err)
 		}
 		if _, set := fields[name]; set {
-			return fmt.Errorf("%s: %s is set by a field of its own already: remove one of the two", path, name)
+			return fmt.Errorf("%s: %s is also set by its dedicated field: remove one of the two", path, name)
 		}
 		value, err := convert(raw, kind)
 		if err != nil {
@@ -40,63 +40,63 @@ func (c Config) addExtra(path string, extra bootstrapv1.ExtraConfig, fields Conf
 	return nil
 }
 
-// checkServerKey reports whether serverConfig.extraConfig may hold the setting. A setting that this release doesn't
-// know yet may be there, since a server skips what it doesn't know; its type is empty.
+// checkServerKey returns the type of a setting, or an error if serverConfig.extraConfig may not contain it. A setting that is not in the
+// keys table is allowed and has the empty type, because a server ignores unknown settings.
 func checkServerKey(name string) (Type, error) {
 	key, known := ServerKey(name)
 	if _, ofAgent := AgentKey(name); !known && ofAgent {
-		return "", fmt.Errorf("a server doesn't know %s", name)
+		return "", fmt.Errorf("%s is an agent-only setting: set it in agentConfig.extraConfig", name)
 	}
 	return checkKey(name, key, known)
 }
 
-// checkAgentKey reports whether agentConfig.extraConfig may hold the setting.
+// checkAgentKey returns the type of a setting, or an error if agentConfig.extraConfig may not contain it.
 func checkAgentKey(name string) (Type, error) {
 	key, known := AgentKey(name)
 	if serverKey, ofServer := ServerKey(name); !known && ofServer {
 		if serverKey.Owner != "" && !serverKey.InExtra {
 			return checkKey(name, serverKey, true)
 		}
-		return "", fmt.Errorf("an agent doesn't know %s; set it in serverConfig.extraConfig", name)
+		return "", fmt.Errorf("%s is a server-only setting: set it in serverConfig.extraConfig", name)
 	}
 	return checkKey(name, key, known)
 }
 
-// checkKeyOfAgent is [checkAgentKey] for a machine that runs an agent, which doesn't start with a setting that it doesn't
-// know. A server skips one.
-func checkKeyOfAgent(name string) (Type, error) {
+// checkWorkerKey is [checkAgentKey] for a worker. It also rejects unknown settings, which a server ignores but which prevent an agent
+// from starting.
+func checkWorkerKey(name string) (Type, error) {
 	kind, err := checkAgentKey(name)
 	if err == nil && kind == "" {
-		return "", fmt.Errorf("an agent that doesn't know %s doesn't start: correct the name%s, or, if K3s is newer than this release, let a "+
-			"file below /etc/rancher/k3s/config.yaml.d set it", name, didYouMean(nearestKey(name)))
+		return "", fmt.Errorf("%s is not a known setting, so the K3s agent would not start: correct the name%s. "+
+			"If the setting is newer than the operator, set it in a file in %s", name, didYouMean(nearestKey(name)), DropInDir)
 	}
 	return kind, err
 }
 
 func checkKey(name string, key Key, known bool) (Type, error) {
 	if long, isShort := longName(name); isShort {
-		return "", fmt.Errorf("write %s in place of its short form %s", long, name)
+		return "", fmt.Errorf("use %s instead of its short form %s", long, name)
 	}
 	switch {
 	case !keyForm.MatchString(name):
-		return "", fmt.Errorf("%q isn't a key of config.yaml: write it in lower case, without leading dashes or a plus sign%s", name, didYouMean(nearestKey(name)))
+		return "", fmt.Errorf("%q is not a valid config.yaml key: write it in lower case, without leading dashes or a plus sign%s", name, didYouMean(nearestKey(name)))
 	case !known:
 		return "", nil
 	case key.OperatorOwned():
-		return "", fmt.Errorf("%s is decided by the operator; remove it", name)
+		return "", fmt.Errorf("%s is managed by the operator: remove it", name)
 	case key.Owner != "" && !key.InExtra:
-		return "", fmt.Errorf("%s has a field of its own: use %s", name, key.Owner)
+		return "", fmt.Errorf("%s has a dedicated field: use %s", name, key.Owner)
 	}
 	return key.Type, nil
 }
 
-// convert turns a JSON value into one that a Config holds. Errors complete the sentence "the value ...".
+// convert decodes a JSON value into a [Config] value of the given type. Errors complete the sentence "the value of NAME ...".
 func convert(raw []byte, kind Type) (any, error) {
 	decoder := json.NewDecoder(bytes.NewReader(raw))
 	decoder.UseNumber()
 	var value any
 	if err := decoder.Decode(&value); err != nil {
-		return nil, fmt.Errorf("isn't valid JSON: %w", err)
+		return nil, fmt.Errorf("is not valid JSON: %w", err)
 	}
 	elements, isList := value.([]any)
 	switch {
@@ -137,7 +137,7 @@ func convertScalar(value any, kind Type) (any, error) {
 		if number, err := strconv.ParseInt(text, 10, 64); err == nil {
 			return number, nil
 		}
-		return nil, fmt.Errorf("must be a whole number")
+		return nil, fmt.Errorf("must be an integer")
 	case Duration:
 		if _, err := time.ParseDuration(text); err != nil {
 			return nil, fmt.Errorf("must be a duration, for example 5m")
@@ -151,7 +151,7 @@ func convertScalar(value any, kind Type) (any, error) {
 	return text, nil
 }
 
-// scalarText returns a string, a bool or a number as K3s reads it from the command line.
+// scalarText returns a string, a bool or a number in K3s' command-line form.
 func scalarText(value any) (string, error) {
 	switch value := value.(type) {
 	case string:

@@ -64,7 +64,7 @@ func TestServerConfig_JoiningServer(t *testing.T) {
 	require.Equal(t, []string{"other", "cp.example.com"}, spec.ServerConfig.TLSSan, "the spec stays as it was")
 }
 
-func TestAgentConfig_HoldsOnlyWhatAnAgentKnows(t *testing.T) {
+func TestAgentConfig_ContainsOnlyAgentSettings(t *testing.T) {
 	c, err := AgentConfig(Agent{Endpoint: testEndpoint, Token: "t", Taints: []string{"new:NoSchedule"}}, everySetting())
 	require.NoError(t, err)
 	for key := range c {
@@ -76,7 +76,7 @@ func TestAgentConfig_HoldsOnlyWhatAnAgentKnows(t *testing.T) {
 	require.Equal(t, "t", c["token"])
 }
 
-func TestServerConfig_HoldsOnlyWhatAServerKnows(t *testing.T) {
+func TestServerConfig_ContainsOnlyServerSettings(t *testing.T) {
 	c, err := ServerConfig(Server{Endpoint: testEndpoint, Token: "t", AgentToken: "a"}, everySetting())
 	require.NoError(t, err)
 	for key := range c {
@@ -85,22 +85,22 @@ func TestServerConfig_HoldsOnlyWhatAServerKnows(t *testing.T) {
 	}
 }
 
-func TestExtraConfig_RefusesWithAWordOnWhatToDo(t *testing.T) {
+func TestExtraConfig_RejectsInvalidSettingsWithAdvice(t *testing.T) {
 	tests := map[string]struct {
 		server, agent map[string]string
 		want          string
 	}{
-		"operator's":             {server: map[string]string{"token": `"secret"`}, want: "serverConfig.extraConfig: token is decided by the operator; remove it"},
-		"operator's on an agent": {agent: map[string]string{"cluster-init": `true`}, want: "agentConfig.extraConfig: cluster-init is decided by the operator; remove it"},
-		"short form":             {server: map[string]string{"t": `"secret"`}, want: "serverConfig.extraConfig: write token in place of its short form t"},
-		"has a field":            {server: map[string]string{"tls-san": `"a"`}, want: "serverConfig.extraConfig: tls-san has a field of its own: use serverConfig.tlsSan"},
-		"has a field, on agent":  {agent: map[string]string{"node-label": `"a"`}, want: "agentConfig.extraConfig: node-label has a field of its own: use agentConfig.nodeLabels"},
-		"server's on an agent":   {agent: map[string]string{"etcd-s3": `true`}, want: "agentConfig.extraConfig: an agent doesn't know etcd-s3; set it in serverConfig.extraConfig"},
-		"agent's on a server":    {server: map[string]string{"disable-apiserver-lb": `true`}, want: "serverConfig.extraConfig: a server doesn't know disable-apiserver-lb"},
-		"appending form":         {server: map[string]string{"token+": `"secret"`}, want: `serverConfig.extraConfig: "token+" isn't a key of config.yaml: write it in lower case, without leading dashes or a plus sign`},
-		"flag form":              {agent: map[string]string{"--token": `"secret"`}, want: `agentConfig.extraConfig: "--token" isn't a key of config.yaml: write it in lower case, without leading dashes or a plus sign`},
+		"operator's":             {server: map[string]string{"token": `"secret"`}, want: "serverConfig.extraConfig: token is managed by the operator: remove it"},
+		"operator's on an agent": {agent: map[string]string{"cluster-init": `true`}, want: "agentConfig.extraConfig: cluster-init is managed by the operator: remove it"},
+		"short form":             {server: map[string]string{"t": `"secret"`}, want: "serverConfig.extraConfig: use token instead of its short form t"},
+		"has a field":            {server: map[string]string{"tls-san": `"a"`}, want: "serverConfig.extraConfig: tls-san has a dedicated field: use serverConfig.tlsSan"},
+		"has a field, on agent":  {agent: map[string]string{"node-label": `"a"`}, want: "agentConfig.extraConfig: node-label has a dedicated field: use agentConfig.nodeLabels"},
+		"server's on an agent":   {agent: map[string]string{"etcd-s3": `true`}, want: "agentConfig.extraConfig: etcd-s3 is a server-only setting: set it in serverConfig.extraConfig"},
+		"agent's on a server":    {server: map[string]string{"disable-apiserver-lb": `true`}, want: "serverConfig.extraConfig: disable-apiserver-lb is an agent-only setting: set it in agentConfig.extraConfig"},
+		"appending form":         {server: map[string]string{"token+": `"secret"`}, want: `serverConfig.extraConfig: "token+" is not a valid config.yaml key: write it in lower case, without leading dashes or a plus sign`},
+		"flag form":              {agent: map[string]string{"--token": `"secret"`}, want: `agentConfig.extraConfig: "--token" is not a valid config.yaml key: write it in lower case, without leading dashes or a plus sign`},
 		"not a bool":             {server: map[string]string{"etcd-s3": `"perhaps"`}, want: "serverConfig.extraConfig: the value of etcd-s3 must be true or false"},
-		"not a number":           {server: map[string]string{"etcd-snapshot-retention": `1.5`}, want: "serverConfig.extraConfig: the value of etcd-snapshot-retention must be a whole number"},
+		"not a number":           {server: map[string]string{"etcd-snapshot-retention": `1.5`}, want: "serverConfig.extraConfig: the value of etcd-snapshot-retention must be an integer"},
 		"not a duration":         {server: map[string]string{"etcd-s3-timeout": `5`}, want: "serverConfig.extraConfig: the value of etcd-s3-timeout must be a duration, for example 5m"},
 		"list for a string":      {server: map[string]string{"pause-image": `["a"]`}, want: "serverConfig.extraConfig: the value of pause-image must be of type string, not a list"},
 		"object":                 {server: map[string]string{"pause-image": `{"a":1}`}, want: "serverConfig.extraConfig: the value of pause-image must be a string, a number, true, false or a list of these"},
@@ -122,17 +122,17 @@ func TestExtraConfig_RefusesWithAWordOnWhatToDo(t *testing.T) {
 	}
 }
 
-// A server skips what it doesn't know, an agent doesn't start with it.
-func TestExtraConfig_RefusesWhatWouldKeepAnAgentFromStarting(t *testing.T) {
+// A server ignores an unknown setting, but an agent fails to start.
+func TestExtraConfig_RejectsUnknownSettingsOnWorkers(t *testing.T) {
 	spec := &bootstrapv1.KThreesConfigSpec{AgentConfig: bootstrapv1.AgentConfig{ExtraConfig: extra(map[string]string{"snapshoter": `"native"`})}}
 	_, err := AgentConfig(Agent{Endpoint: testEndpoint, Token: "t"}, spec)
-	require.ErrorContains(t, err, "agentConfig.extraConfig: an agent that doesn't know snapshoter doesn't start: correct the name")
+	require.ErrorContains(t, err, "agentConfig.extraConfig: snapshoter is not a known setting, so the K3s agent would not start: correct the name")
 	c, err := ServerConfig(Server{Endpoint: testEndpoint, Token: "t"}, spec)
 	require.NoError(t, err)
 	require.Equal(t, "native", c["snapshoter"])
 }
 
-// Values that YAML takes for something else unless they are quoted.
+// YAML would parse these values as other types unless they are quoted.
 func TestConfigYAML_KeepsStrings(t *testing.T) {
 	for _, value := range []string{
 		"0123", "1_000", "0x1f", "on", "y", "~", "null", "12345678901234567890123456789012", "abc #d", "1:30", " a ", "a: b",
@@ -151,7 +151,7 @@ func TestConfig_DataDir(t *testing.T) {
 	require.Equal(t, "/data", Config{"data-dir": "/data"}.DataDir())
 }
 
-func TestConfig_WithoutDefaultsHasOnlyWhatMakesADifference(t *testing.T) {
+func TestWithoutDefaults_DropsDefaultValues(t *testing.T) {
 	c := Config{
 		"advertise-port": int64(7443), "cluster-cidr": []string{"10.42.0.0/16"}, "cluster-domain": "cluster.local", "etcd-s3": false,
 		"https-listen-port": int64(7443), "node-label": []string{}, "snapshotter": "", "tls-san-security": false, "unknown": false,
@@ -159,8 +159,8 @@ func TestConfig_WithoutDefaultsHasOnlyWhatMakesADifference(t *testing.T) {
 	require.Equal(t, Config{"https-listen-port": int64(7443), "snapshotter": "", "tls-san-security": false, "unknown": false}, c.WithoutDefaults())
 }
 
-// What extraConfig could hold before there was a field for it, it can still hold; but not a second opinion.
-func TestExtraConfig_AndAFieldOfItsOwnDontMix(t *testing.T) {
+// A setting that later got its own field is still allowed in extraConfig, but not in both places.
+func TestExtraConfig_RejectsSettingAlsoSetByItsField(t *testing.T) {
 	spec := &bootstrapv1.KThreesConfigSpec{
 		ServerConfig: bootstrapv1.ServerConfig{ExtraConfig: extra(map[string]string{"etcd-s3-access-key": `"a"`})},
 		AgentConfig:  bootstrapv1.AgentConfig{ExtraConfig: extra(map[string]string{"with-node-id": `"true"`})},
@@ -173,10 +173,10 @@ func TestExtraConfig_AndAFieldOfItsOwnDontMix(t *testing.T) {
 
 	server.Secret = Config{"etcd-s3-access-key": "b"}
 	_, err = ServerConfig(server, spec)
-	require.EqualError(t, err, "serverConfig.extraConfig: etcd-s3-access-key is set by a field of its own already: remove one of the two")
+	require.EqualError(t, err, "serverConfig.extraConfig: etcd-s3-access-key is also set by its dedicated field: remove one of the two")
 	spec.AgentConfig.WithNodeID = ptr.To(true)
 	_, err = AgentConfig(agent, spec)
-	require.EqualError(t, err, "agentConfig.extraConfig: with-node-id is set by a field of its own already: remove one of the two")
+	require.EqualError(t, err, "agentConfig.extraConfig: with-node-id is also set by its dedicated field: remove one of the two")
 }
 
 func TestServerConfig_ExternalDatastoreNeedsNoOtherServer(t *testing.T) {
@@ -204,8 +204,8 @@ func TestServerConfig_ExternalDatastoreNeedsNoOtherServer(t *testing.T) {
 	}
 }
 
-// K3s takes an empty endpoint for none: without the others' address each server would be a cluster of its own.
-func TestServerConfig_AnEmptyDatastoreIsNone(t *testing.T) {
+// K3s treats an empty endpoint as unset. Without a server address to join, each server would start its own cluster.
+func TestServerConfig_TreatsEmptyDatastoreAsUnset(t *testing.T) {
 	spec := &bootstrapv1.KThreesConfigSpec{ServerConfig: bootstrapv1.ServerConfig{
 		ExtraConfig: extra(map[string]string{"datastore-endpoint": `""`}),
 	}}
@@ -218,7 +218,7 @@ func TestServerConfig_AnEmptyDatastoreIsNone(t *testing.T) {
 	require.Equal(t, testEndpoint.URL(), joining["server"])
 }
 
-func TestAgentConfig_CloudSettingsAreTheKubelets(t *testing.T) {
+func TestAgentConfig_PassesCloudSettingsToTheKubelet(t *testing.T) {
 	spec := &bootstrapv1.KThreesConfigSpec{AgentConfig: bootstrapv1.AgentConfig{
 		KubeletArgs: []string{"v=2"}, ProviderID: "aws:///{{ v1.instance_id }}", CloudProvider: "external",
 	}}
@@ -254,7 +254,7 @@ func TestProfileCIS(t *testing.T) {
 	}
 }
 
-func TestProfileCIS_TheSpecIsStronger(t *testing.T) {
+func TestProfileCIS_SpecOverridesTheProfile(t *testing.T) {
 	spec := &bootstrapv1.KThreesConfigSpec{Profile: bootstrapv1.ProfileCIS}
 	spec.ServerConfig.SecretsEncryption = ptr.To(false)
 	spec.AgentConfig.ProtectKernelDefaults = ptr.To(false)

@@ -9,21 +9,19 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// YAML returns the config.yaml, with its keys in order. Every string is quoted, so that K3s can't take one for a
-// number or a bool.
+// YAML encodes config.yaml with sorted keys. Every string is quoted, so that K3s cannot parse it as a number or a bool.
 func (c Config) YAML() ([]byte, error) {
 	return c.YAMLFunc(func(s string) string { return s })
 }
 
-// YAMLFunc is [Config.YAML] with each string value replaced by what text makes of it. What text returns stands
-// between double quotes, so a template language's expression survives if it holds neither double quotes nor
-// backslashes.
+// YAMLFunc is like [Config.YAML], but passes each string value through text first. The result is double-quoted, so a template expression
+// is preserved only if it contains no double quotes or backslashes.
 func (c Config) YAMLFunc(text func(string) string) ([]byte, error) {
 	return c.encode(text, false)
 }
 
-// CompactYAMLFunc is [Config.YAMLFunc] in the layout of cluster-api-k3s: lists are not indented, and a string has no quotes if
-// it has no braces and K3s cannot take it for another type.
+// CompactYAMLFunc is like [Config.YAMLFunc], but uses the layout of cluster-api-k3s: lists are not indented, and a string is unquoted
+// unless it contains braces or K3s could parse it as a different type.
 func (c Config) CompactYAMLFunc(text func(string) string) ([]byte, error) {
 	return c.encode(text, true)
 }
@@ -55,10 +53,10 @@ func (c Config) encode(text func(string) string, compact bool) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// simpleText is printable ASCII without braces, double quotes and backslashes.
+// simpleText matches printable ASCII without braces, double quotes and backslashes.
 var simpleText = regexp.MustCompile(`^[ !#-\[\]-z|~]+$`)
 
-// unquote removes the quotes of the strings in a node that the encoder would write without quotes by itself.
+// unquote removes the forced quotes from those strings in a node that the YAML encoder would not quote by default.
 func unquote(node *yaml.Node) {
 	for _, element := range node.Content {
 		unquote(element)
@@ -88,5 +86,5 @@ func valueNode(value any, text func(string) string) (*yaml.Node, error) {
 		}
 		return list, nil
 	}
-	return nil, fmt.Errorf("a value can't be of type %T", value)
+	return nil, fmt.Errorf("unsupported value type %T", value)
 }

@@ -1,3 +1,3 @@
-// Package k3s holds what K3s is to a control plane that manages it: the forms of its tokens, the settings of its
-// config.yaml, its versions, and the supervisor's API.
+// Package k3s describes the parts of K3s that a control plane provider depends on: token formats, config.yaml settings, versions, and the
+// supervisor API.
 package k3s

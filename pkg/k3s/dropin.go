@@ -13,7 +13,7 @@ import (
 	"strconv"
 	"strings"
 
-	// K3s reads its configuration with this version, for which yes and off are booleans.
+	// K3s parses its configuration with YAML v2, which reads yes and off as booleans.
 	yamlv2 "go.yaml.in/yaml/v2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -43,7 +43,7 @@ type dropIn struct {
 	// opaque reports that the settings are unknown: the content was not read or cannot be parsed, or the machine computes it.
 	opaque bool
 
-	// err says why K3s does not start with the file. It completes a sentence that begins with the path.
+	// err is the reason why K3s cannot start with this file, or nil. Its text completes a sentence that begins with the file's path.
 	err error
 
 	settings []dropInSetting
@@ -83,7 +83,7 @@ func dropInsOf(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 	return files
 }
 
-// dropInContent returns the decoded content of a file, and false if the operator cannot know what K3s will read.
+// dropInContent returns the decoded content of a file. It returns false if the content that K3s will read cannot be determined.
 func dropInContent(file *bootstrapv1.File) (string, bool) {
 	fromSecret := file.ContentFrom.Secret.Name != ""
 	if fromSecret && file.Content == "" {
@@ -161,8 +161,8 @@ func yamlText(value any) string {
 	return strings.TrimSpace(fmt.Sprint(value))
 }
 
-// flagValue returns the value of a setting whose flag is given once for each text. A list keeps all of them, any other
-// setting the last one.
+// flagValue returns the value of a setting whose flag is passed once for each of texts. A list setting keeps all values, and any other
+// setting keeps the last.
 func flagValue(name string, texts []string) (any, error) {
 	key, known := lookupKey(name)
 	switch {
@@ -191,8 +191,8 @@ func maskExpressions(text string) (masked string, unmask func(string) string) {
 	return masked, strings.NewReplacer(pairs...).Replace
 }
 
-// commandsEditConfig reports whether a command that runs before K3s starts mentions its configuration. The operator then
-// cannot know every setting.
+// commandsEditConfig reports whether a command that runs before K3s starts mentions config.yaml. If so, the machine may have settings that
+// are not in the spec.
 func commandsEditConfig(spec *bootstrapv1.KThreesConfigSpec) bool {
 	mentions := func(text string) bool { return strings.Contains(text, path.Base(ConfigPath)) }
 	return slices.ContainsFunc(spec.PreK3sCommands, mentions) || mentions(spec.CloudConfig.AdditionalConfig) ||

@@ -18,8 +18,8 @@ func (c Config) WithDropIns(spec *bootstrapv1.KThreesConfigSpec) Config {
 	return c.merge(dropInsOf(spec))
 }
 
-// WithLeadingDropIns is [Config.WithDropIns] for comparing specs. It stops at the first file whose content is unknown, because
-// that file can override everything before it and nothing after it. It also returns the paths of the merged files.
+// WithLeadingDropIns is like [Config.WithDropIns], but for comparing specs. It stops at the first file whose content is unknown, because
+// that file's effect depends on its position among the others. It also returns the paths of the merged files.
 func (c Config) WithLeadingDropIns(spec *bootstrapv1.KThreesConfigSpec) (merged Config, paths []string) {
 	files := dropInsOf(spec)
 	if i := slices.IndexFunc(files, func(d dropIn) bool { return d.opaque }); i >= 0 {
@@ -39,7 +39,7 @@ func (c Config) merge(files []dropIn) Config {
 			merged.apply(setting)
 		}
 	}
-	// Both names are flags for the same list.
+	// kube-controller-arg is an alias of kube-controller-manager-arg, and K3s combines both lists.
 	merged.setList("kube-controller-manager-arg", slices.Concat(merged.Strings("kube-controller-manager-arg"), merged.Strings("kube-controller-arg")))
 	delete(merged, "kube-controller-arg")
 	return merged
@@ -67,7 +67,7 @@ func (c Config) adoptDropIns(files []dropIn, server bool) {
 	}
 	effective := c.merge(files)
 	for _, name := range []string{"data-dir", "private-registry"} {
-		// The bootstrap script cannot use any other path.
+		// The bootstrap script supports only paths without special characters.
 		if dir := path.Clean(effective.text(name)); effective[name] != c[name] && plainPath.MatchString(dir) {
 			c[name] = dir
 		}
@@ -88,8 +88,8 @@ func UsesDatastore(spec *bootstrapv1.KThreesConfigSpec) bool {
 	return c.WithDropIns(spec).HasDatastore()
 }
 
-// MaySetElsewhere reports whether a machine may get a setting in a way that the operator cannot evaluate: from a command or a
-// script that mentions it, or from a drop-in file whose content is unknown.
+// MaySetElsewhere reports whether a machine may get a setting from a source that the operator cannot evaluate: a command or a script that
+// mentions the setting, or a drop-in file whose content is unknown.
 func MaySetElsewhere(spec *bootstrapv1.KThreesConfigSpec, name string) bool {
 	texts := slices.Concat(spec.PreK3sCommands, []string{spec.CloudConfig.AdditionalConfig, spec.Ignition.AdditionalConfig})
 	for i := range spec.Files {
@@ -101,14 +101,14 @@ func MaySetElsewhere(spec *bootstrapv1.KThreesConfigSpec, name string) bool {
 		slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, name+":") || strings.Contains(text, "--"+name) })
 }
 
-// Conflict returns the first field whose effective value differs between two specs although all servers must have the same
-// value. It is empty if there is none.
+// Conflict returns the first field that must be the same on all servers but whose effective value differs between two specs. It returns ""
+// if there is none.
 func Conflict(a, b *bootstrapv1.KThreesConfigSpec) string {
 	key, _ := ConflictingKey(a, b)
 	return key.Owner
 }
 
-// ConflictingKey is [Conflict], and returns the whole setting.
+// ConflictingKey is like [Conflict], but returns the setting's [Key].
 func ConflictingKey(a, b *bootstrapv1.KThreesConfigSpec) (key Key, found bool) {
 	if equality.Semantic.DeepEqual(a, b) {
 		return Key{}, false
@@ -119,7 +119,7 @@ func ConflictingKey(a, b *bootstrapv1.KThreesConfigSpec) (key Key, found bool) {
 		return Key{}, false
 	}
 	first, second = first.WithDropIns(a).Canonical(), second.WithDropIns(b).Canonical()
-	// A different service-cidr also changes the default of cluster-dns, so it is the one to report.
+	// Check service-cidr first: changing it also changes the default of cluster-dns, which would otherwise be reported instead.
 	serviceCIDR, _ := lookupKey("service-cidr")
 	for _, key := range append([]Key{serviceCIDR}, keys...) {
 		if key.Critical && first.Effective(key.Name) != second.Effective(key.Name) {

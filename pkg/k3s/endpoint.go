@@ -13,7 +13,7 @@ type Endpoint struct {
 	// Host is a name or an IP address; an IPv6 address has no brackets.
 	Host string
 
-	// Port of the supervisor and the kube-apiserver.
+	// Port is the port of the supervisor and the kube-apiserver.
 	Port int32
 }
 
@@ -30,12 +30,12 @@ func (e Endpoint) String() string {
 	return net.JoinHostPort(e.Host, strconv.Itoa(int(e.Port)))
 }
 
-// MissingNameMessage says what to do when the servers' certificates lack the endpoint's host.
+// MissingNameMessage returns the condition message for server certificates that do not include the endpoint's host.
 func (e Endpoint) MissingNameMessage() string {
 	return "The servers' certificates do not include the control plane endpoint " + e.Host + ", so no new server can join. " +
 		"Set spec.controlPlaneEndpoint of the Cluster back to its previous value, add " + e.Host + " to " +
 		"spec.kthreesConfigSpec.serverConfig.tlsSan, wait for the rollout, and then change the endpoint. " +
-		"If the previous endpoint is gone, add " + e.Host + " to tls-san in " + ConfigPath + " on each server and restart K3s"
+		"If the previous endpoint no longer exists, add " + e.Host + " to tls-san in " + ConfigPath + " on each server and restart K3s"
 }
 
 // URL returns the address as https://host:port, with an IPv6 address in brackets.

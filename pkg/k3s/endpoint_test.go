@@ -7,7 +7,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-func TestEndpointOf_TakesIPv6WithAndWithoutBrackets(t *testing.T) {
+func TestEndpointOf_AcceptsIPv6WithAndWithoutBrackets(t *testing.T) {
 	for host, want := range map[string]string{
 		"cp.example.com": "cp.example.com:6443",
 		"10.0.0.1":       "10.0.0.1:6443",

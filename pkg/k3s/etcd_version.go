@@ -8,16 +8,16 @@ import (
 
 // etcdChange is the point in K3s' releases at which the embedded etcd gets a new minor version.
 type etcdChange struct {
-	// Releases before possible have the old etcd, and releases from certain on have the new one. Those in between are
+	// Releases before possible have the old etcd version, and releases from certain onward have the new one. Releases in between are
 	// treated as if they could have either.
 	possible, certain semver.Version
 
-	// through is a release with the old etcd that prepares the data. All servers must run it, or a later one, first.
+	// through is the first release whose old etcd version can be upgraded safely. All servers must run it, or a later one, first.
 	through string
 }
 
 var etcdChanges = []etcdChange{
-	// etcd 3.6 brings removed members back unless the cluster ran 3.5.26 or a later 3.5, and the cluster can lose its quorum.
+	// Unless the cluster first ran etcd 3.5.26 or a later 3.5, etcd 3.6 can revive removed members, and the cluster can lose quorum.
 	// v1.33.7+k3s3 and v1.33.8 have 3.5.26; v1.33.13 has 3.6.12.
 	{possible: semver.MustParse("1.33.9-0"), certain: semver.MustParse("1.33.13-0"), through: "v1.33.7+k3s3"},
 	// etcd supports no rolling upgrade to 3.7 from a release before 3.6.11.

@@ -8,9 +8,9 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// Files that a hardened server's settings name, below the data directory.
+// These files are referenced by the settings of a hardened server. The paths are relative to the data directory.
 const (
-	// AuditPolicyFile says what kube-apiserver writes to its audit log.
+	// AuditPolicyFile is kube-apiserver's audit policy.
 	AuditPolicyFile = "server/audit.yaml"
 
 	// AdmissionFile configures kube-apiserver's admission plugins.
@@ -20,16 +20,16 @@ const (
 	auditLogDir = "server/logs"
 )
 
-// strongCiphers are the cipher suites of TLS 1.2 that the CIS benchmark allows a kubelet.
+// strongCiphers are the TLS 1.2 cipher suites that the CIS benchmark allows for the kubelet.
 const strongCiphers = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384," +
 	"TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256," +
 	"TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305,TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305"
 
-// harden adds the settings of K3s' guide to the CIS benchmark, except those that the user has set. effective has the user's
-// settings from all sources.
+// harden adds the settings of K3s' CIS hardening guide, except those that the user has set. effective holds the user's settings from all
+// sources.
 func (c Config) harden(effective Config, spec *bootstrapv1.KThreesConfigSpec, server bool) {
-	c.fallback(effective, "protect-kernel-defaults", true)
-	// A flag would override the user's KubeletConfiguration. The bootstrap data reports one that cannot be decoded.
+	c.setIfUnset(effective, "protect-kernel-defaults", true)
+	// Skip flags that would override the user's KubeletConfiguration. A decoding error is reported when bootstrap data is rendered.
 	var kubelet map[string]json.RawMessage
 	_ = json.Unmarshal(spec.AgentConfig.KubeletConfiguration.Raw, &kubelet)
 	if kubelet["streamingConnectionIdleTimeout"] == nil {
@@ -41,7 +41,7 @@ func (c Config) harden(effective Config, spec *bootstrapv1.KThreesConfigSpec, se
 	if !server {
 		return
 	}
-	c.fallback(effective, "secrets-encryption", true)
+	c.setIfUnset(effective, "secrets-encryption", true)
 	c.addArgs(effective, "kube-apiserver-arg",
 		"enable-admission-plugins=NodeRestriction,EventRateLimit",
 		"admission-control-config-file="+path.Join(c.DataDir(), AdmissionFile),
@@ -54,14 +54,14 @@ func (c Config) harden(effective Config, spec *bootstrapv1.KThreesConfigSpec, se
 	c.addArgs(effective, "kube-controller-manager-arg", "terminated-pod-gc-threshold=100")
 }
 
-// fallback sets a key that effective does not have.
-func (c Config) fallback(effective Config, key string, value bool) {
+// setIfUnset sets a key unless it is already set in effective.
+func (c Config) setIfUnset(effective Config, key string, value bool) {
 	if _, set := effective[key]; !set {
 		c[key] = value
 	}
 }
 
-// addArgs appends the flags, given as name=value, that effective does not have.
+// addArgs appends each flag, given as name=value, unless effective already has a flag of that name.
 func (c Config) addArgs(effective Config, key string, flags ...string) {
 	list := slices.Clone(c.Strings(key))
 	for _, flag := range flags {

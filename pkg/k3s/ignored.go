@@ -6,20 +6,20 @@ import (
 	"strings"
 )
 
-// components are what the setting disable is made for. It also takes the names of other manifests on the server.
+// components are the packaged components that the disable setting accepts. It also accepts the name of any other manifest on the server.
 var components = []string{
 	"ccm", "coredns", "gateway-api-crd", "local-storage", "metrics-server", "rolebindings", "runtimes", "servicelb", "traefik",
 }
 
-// WithoutIgnored returns the settings of a server without those that K3s of that version ignores because their names are
-// wrong or too new, and says which these are. A server is the same with and without them.
+// WithoutIgnored removes the server settings that the given K3s version ignores because they are misspelled or too new. It returns the
+// remaining settings, and a message for each removed one. Removing them does not change the server's behavior.
 func (c Config) WithoutIgnored(version string) (kept Config, ignored []string) {
 	kept = maps.Clone(c)
 	for _, name := range c.Keys() {
 		key, known := lookupKey(name)
 		switch {
-		case known && !key.isIn(version):
-			ignored = append(ignored, cmp.Or(key.Owner, "extraConfig")+": K3s "+version+" has no setting "+name+", which came with "+strings.Join(key.Since, ", "))
+		case known && !key.existsIn(version):
+			ignored = append(ignored, cmp.Or(key.Owner, "extraConfig")+": K3s "+version+" has no setting "+name+", which was added in "+strings.Join(key.Since, ", "))
 		case !known && !newerThanKeys(version):
 			ignored = append(ignored, "extraConfig: K3s has no setting "+name+didYouMean(nearestKey(name)))
 		default:
@@ -28,7 +28,7 @@ func (c Config) WithoutIgnored(version string) (kept Config, ignored []string) {
 		delete(kept, name)
 	}
 	delete(kept, "disable")
-	// K3s also takes several names in one string.
+	// K3s also accepts several comma-separated names in one entry.
 	for name := range strings.SplitSeq(strings.Join(c.Strings("disable"), ","), ",") {
 		name = strings.TrimSpace(name)
 		if meant := nearest(name, components); meant != "" && meant != name {
@@ -42,11 +42,11 @@ func (c Config) WithoutIgnored(version string) (kept Config, ignored []string) {
 
 func newerThanKeys(version string) bool {
 	v, err := ParseVersion(version)
-	return err == nil && v.Kubernetes.GTE(afterKeys)
+	return err == nil && v.Kubernetes.GTE(firstVersionAfterKeys)
 }
 
-// nearestKey returns the setting that a wrong name may stand for, or the field that owns it; empty if there is none that the
-// user may set.
+// nearestKey suggests a correction for a misspelled setting: the closest setting, or the API field that sets it. It returns "" if no
+// setting is close, or if the operator manages the closest one.
 func nearestKey(name string) string {
 	names := make([]string, 0, len(keys))
 	for _, key := range keys {
@@ -62,20 +62,20 @@ func nearestKey(name string) string {
 	return key.Name
 }
 
-// nearest returns the known name from which a name differs least, by two letters at most; empty if there is none.
+// nearest returns the known name that is closest to name, at most two edits away. It returns "" if there is none.
 func nearest(name string, known []string) string {
-	// In a short name two other letters make another word.
+	// Allow fewer edits for short names, where two edits can produce an unrelated word.
 	fewest, found := min(2, len(name)/3)+1, ""
 	for _, candidate := range known {
-		if n := edits(name, candidate); n < fewest {
+		if n := editDistance(name, candidate); n < fewest {
 			fewest, found = n, candidate
 		}
 	}
 	return found
 }
 
-// edits counts the letters that must be added, removed or replaced to make one word of the other (Levenshtein distance).
-func edits(a, b string) int {
+// editDistance returns the Levenshtein distance between two words.
+func editDistance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {
 		row[j] = j

@@ -14,69 +14,69 @@ const (
 	// String is a single string.
 	String Type = "string"
 
-	// List is a list of strings; K3s takes a single string for a list of one.
+	// List is a list of strings. K3s treats a single string as a list with one element.
 	List Type = "list"
 
 	// Bool is true or false.
 	Bool Type = "bool"
 
-	// Int is a whole number.
+	// Int is an integer.
 	Int Type = "int"
 
-	// Duration is a length of time as Go writes it, for example 5m.
+	// Duration is a Go duration, for example 5m.
 	Duration Type = "duration"
 )
 
-// OwnerOperator is the owner of a setting that the operator alone decides.
+// OwnerOperator is the [Key.Owner] of settings that only the operator may set.
 const OwnerOperator = "operator"
 
 // Key is a setting of K3s' config.yaml.
 type Key struct {
-	// Name of the setting, for example tls-san.
+	// Name is the name of the setting, for example tls-san.
 	Name string
 
-	// Short is the one-letter form that K3s takes in place of the name; empty if there is none.
+	// Short is the one-letter form that K3s also accepts. It is empty if there is none.
 	Short string
 
 	// Alias reports whether this is an older name of another setting.
 	Alias bool
 
-	// Type of the value.
+	// Type is the type of the setting's value.
 	Type Type
 
-	// Default is what K3s takes if the setting is absent, as text: a value, or the name of a setting that has it. Empty for
-	// false, zero and nothing, and for what depends on the version or the machine.
+	// Default is K3s' default as text: either a value, or the name of the setting whose value is inherited. It is empty if the default is
+	// a zero value, or depends on the version or the machine.
 	Default string
 
-	// Server reports whether a server knows the setting. A server skips what it doesn't know.
+	// Server reports whether K3s servers support the setting. A server ignores unsupported settings.
 	Server bool
 
-	// Agent reports whether an agent knows the setting. An agent doesn't start with one that it doesn't know.
+	// Agent reports whether K3s agents support the setting. An unsupported setting prevents an agent from starting.
 	Agent bool
 
-	// Owner says who decides the value: [OwnerOperator]; the field of KThreesConfigSpec that holds it, for example
-	// serverConfig.tlsSan; or nobody (empty), in which case it belongs in extraConfig.
+	// Owner is the source of the setting's value: [OwnerOperator], or a field of KThreesConfigSpec such as serverConfig.tlsSan. It is
+	// empty for settings that belong in extraConfig.
 	Owner string
 
-	// InExtra reports whether extraConfig may hold the setting although a field owns it, since that field came later. Where
-	// both are set, neither is believed.
+	// InExtra reports whether extraConfig may contain the setting although a field owns it, because the field was added later. Setting
+	// both is an error.
 	InExtra bool
 
-	// Since are the first releases with the setting, one of each minor version that got it, the lowest first. Empty if all
-	// releases have it.
+	// Since lists, in ascending order, the first release with the setting in each minor version that received it. It is empty if all
+	// releases have the setting.
 	Since []string
 
-	// Critical settings are compared when a server joins: one that differs from the cluster's is refused.
+	// Critical reports whether the setting must be the same on all servers. K3s rejects a joining server with a different value.
 	Critical bool
 }
 
-// OperatorOwned reports whether the operator alone decides the setting.
+// OperatorOwned reports whether only the operator may set the setting.
 func (k Key) OperatorOwned() bool {
 	return k.Owner == OwnerOperator
 }
 
 // isIn reports whether a release of K3s has the setting.
-func (k Key) isIn(version string) bool {
+func (k Key) existsIn(version string) bool {
 	for _, first := range k.Since {
 		if SameMinor(first, version) {
 			return Compare(version, first) >= 0
@@ -85,36 +85,36 @@ func (k Key) isIn(version string) bool {
 	return len(k.Since) == 0 || Compare(version, k.Since[len(k.Since)-1]) > 0
 }
 
-// ServerKey returns the setting of that name, if a server knows it.
+// ServerKey returns the named setting, and whether K3s servers support it.
 func ServerKey(name string) (Key, bool) {
 	key, found := lookupKey(name)
 	return key, found && key.Server
 }
 
-// AgentKey returns the setting of that name, if an agent knows it. A field of serverConfig doesn't own a setting of
-// an agent, since it says nothing about workers.
+// AgentKey returns the named setting, and whether K3s agents support it. Owner is empty for a setting whose field is in serverConfig,
+// because serverConfig does not apply to workers.
 func AgentKey(name string) (Key, bool) {
 	key, found := lookupKey(name)
-	return key.ofAgent(), found && key.Agent
+	return key.forAgent(), found && key.Agent
 }
 
-// ServerKeys returns all settings of a server by name.
+// ServerKeys returns all server settings, sorted by name.
 func ServerKeys() []Key {
 	return slices.DeleteFunc(slices.Clone(keys), func(key Key) bool { return !key.Server })
 }
 
-// AgentKeys returns all settings of an agent by name, owned as [AgentKey] says.
+// AgentKeys returns all agent settings, sorted by name, with Owner adjusted as in [AgentKey].
 func AgentKeys() []Key {
 	var agentKeys []Key
 	for _, key := range keys {
 		if key.Agent {
-			agentKeys = append(agentKeys, key.ofAgent())
+			agentKeys = append(agentKeys, key.forAgent())
 		}
 	}
 	return agentKeys
 }
 
-func (k Key) ofAgent() Key {
+func (k Key) forAgent() Key {
 	if strings.HasPrefix(k.Owner, "serverConfig.") {
 		k.Owner = ""
 	}

@@ -9,8 +9,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// operators are the settings that nobody but the operator may set: secrets, who initializes and who joins, the etcd of
-// a server, and what a server that is a Node of Cluster API can't be without.
+// operators are the settings that only the operator may set: secrets, the init and join roles, a server's
+// etcd, and the components that a server needs to be a Cluster API Node.
 var operators = []string{
 	"agent-token", "agent-token-file", "cluster-init", "cluster-reset", "cluster-reset-restore-path", "config", "disable-agent",
 	"disable-apiserver", "disable-controller-manager", "disable-etcd", "rootless", "server", "supervisor-port", "token", "token-file",
@@ -19,7 +19,7 @@ var operators = []string{
 // inK3s is a line of testdata/keys.txt.
 type inK3s struct{ command, name, kind string }
 
-// settingsOfK3s are what K3s says about itself; the table of this package is compared with it.
+// settingsOfK3s returns the settings that K3s itself lists, for comparison with the keys table.
 func settingsOfK3s(t *testing.T, command string) []inK3s {
 	t.Helper()
 	data, err := os.ReadFile("testdata/keys.txt")
@@ -33,7 +33,7 @@ func settingsOfK3s(t *testing.T, command string) []inK3s {
 	return settings
 }
 
-func TestKeys_AreThoseOfK3sWithItsTypes(t *testing.T) {
+func TestKeys_MatchTheNamesAndTypesOfK3s(t *testing.T) {
 	for command, table := range map[string][]Key{"server": ServerKeys(), "agent": AgentKeys()} {
 		var want, got []string
 		for _, setting := range settingsOfK3s(t, command) {
@@ -51,9 +51,9 @@ func TestKeys_AreThoseOfK3sWithItsTypes(t *testing.T) {
 	}
 }
 
-// Each setting of K3s that isn't the operator's can be said by a field or by extraConfig, and stands in the config.yaml
-// in the type in which K3s reads it.
-func TestKeys_EveryOneCanBeExpressed(t *testing.T) {
+// Each K3s setting that the operator does not manage can be set by a field or by extraConfig, and appears in config.yaml
+// with the type that K3s expects.
+func TestKeys_EverySettingCanBeSet(t *testing.T) {
 	spec := everySetting()
 	spec.ServerConfig.ExtraConfig, spec.AgentConfig.ExtraConfig = extra(inExtraOnly(ServerKeys())), nil
 	server := Server{Endpoint: testEndpoint, Token: "t", AgentToken: "a", Secret: Config{
@@ -70,7 +70,7 @@ func TestKeys_EveryOneCanBeExpressed(t *testing.T) {
 	requireExpressed(t, "agent", c)
 }
 
-// inExtraOnly returns a value, as somebody might write it, for each setting that has no field.
+// inExtraOnly returns a typical user-written value for each setting that has no field.
 func inExtraOnly(keys []Key) map[string]string {
 	values := map[Type]string{String: `"x"`, List: `"x"`, Bool: `"true"`, Int: `"1"`, Duration: `"1m"`}
 	extra := map[string]string{}

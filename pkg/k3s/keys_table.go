@@ -2,10 +2,10 @@ package k3s
 
 import "github.com/blang/semver/v4"
 
-// afterKeys is where the versions begin that may have settings which aren't in [keys].
-var afterKeys = semver.MustParse("1.38.0-0")
+// firstVersionAfterKeys is the first Kubernetes version whose K3s releases may have settings that are not in [keys].
+var firstVersionAfterKeys = semver.MustParse("1.38.0-0")
 
-// keys are all settings of K3s 1.33 to 1.37, hidden ones included, by name.
+// keys are all settings of K3s 1.33 to 1.37, including hidden ones, sorted by name.
 var keys = []Key{
 	{Name: "advertise-address", Type: String, Server: true, Owner: "serverConfig.advertiseAddress"},
 	{Name: "advertise-port", Type: Int, Default: "https-listen-port", Server: true, Owner: "serverConfig.advertisePort"},

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	// ControlPlaneLabel marks the Nodes of servers. K3s before 1.34 also set the label of "master".
+	// ControlPlaneLabel marks the Nodes of servers. K3s before 1.34 also set the "master" role label.
 	ControlPlaneLabel = "node-role.kubernetes.io/control-plane"
 
 	// EtcdLabel marks the Nodes of servers with an embedded etcd.
@@ -20,28 +20,28 @@ const (
 	// EtcdNodeAddressAnnotation on a Node holds the address of its etcd member.
 	EtcdNodeAddressAnnotation = "etcd.k3s.cattle.io/node-address"
 
-	// EtcdRemoveAnnotation with value "true" asks K3s to remove the Node's etcd member.
+	// EtcdRemoveAnnotation, when set to "true" on a Node, makes K3s remove the Node's etcd member.
 	EtcdRemoveAnnotation = "etcd.k3s.cattle.io/remove"
 
 	// EtcdRemovedNodeNameAnnotation on a Node holds the name of the member that K3s removed.
 	EtcdRemovedNodeNameAnnotation = "etcd.k3s.cattle.io/removed-node-name"
 
-	// EtcdLease is the Lease in kube-system that the server holds which removes etcd members for all of them.
+	// EtcdLease is the name of a Lease in kube-system. The server that holds it runs the controller that removes etcd members.
 	EtcdLease = "k3s-etcd"
 
-	// EtcdIsVoterCondition is the Node condition that the etcd leader's K3s keeps for each member.
+	// EtcdIsVoterCondition is the Node condition that K3s on the etcd leader maintains for each member.
 	EtcdIsVoterCondition corev1.NodeConditionType = "EtcdIsVoter"
 )
 
-// CertificateLifetime is how long the certificates last that K3s makes when a server starts for the first time. Later starts
-// renew them.
+// CertificateLifetime is the validity period of the certificates that K3s issues when a server first starts. K3s renews them on later
+// starts.
 const CertificateLifetime = 365 * 24 * time.Hour
 
-// voterHeartbeat is how far a heartbeat of EtcdIsVoter may be behind that of another Node. K3s renews it every five
-// minutes.
-const voterHeartbeat = 7 * time.Minute
+// maxVoterHeartbeatLag is how far a Node's EtcdIsVoter heartbeat may lag behind the newest one before it is stale. K3s renews the heartbeat
+// every five minutes.
+const maxVoterHeartbeatLag = 7 * time.Minute
 
-// IsControlPlaneNode reports whether a Node is a server's, on every K3s version.
+// IsControlPlaneNode reports whether a Node belongs to a server. It works for every K3s version.
 func IsControlPlaneNode(node *corev1.Node) bool {
 	_, ok := node.Labels[ControlPlaneLabel]
 	return ok
@@ -52,7 +52,7 @@ func EtcdMemberName(node *corev1.Node) string {
 	return node.Annotations[EtcdNodeNameAnnotation]
 }
 
-// LeftEtcd reports whether the Node is that of a server whose etcd member K3s has removed.
+// LeftEtcd reports whether K3s has removed the Node's etcd member.
 func LeftEtcd(node *corev1.Node) bool {
 	return EtcdMemberName(node) == "" && node.Annotations[EtcdRemovedNodeNameAnnotation] != ""
 }
@@ -73,21 +73,20 @@ func VoterHeartbeat(node *corev1.Node) time.Time {
 	return time.Time{}
 }
 
-// Voter reports whether the Node's etcd member is a healthy voter, as the etcd leader sees it, with K3s' message.
-// Without a condition, or with one whose heartbeat is long behind the last that the leader gave to any Node, the answer
-// is Unknown.
+// Voter returns whether the etcd leader reports the Node's member as a healthy voter, and K3s' message. last is the newest heartbeat of
+// any Node. The status is Unknown if the EtcdIsVoter condition is missing, or if its heartbeat is long before last.
 func Voter(node *corev1.Node, last time.Time) (status metav1.ConditionStatus, message string) {
 	c := nodeCondition(node, EtcdIsVoterCondition)
 	if c == nil {
 		return metav1.ConditionUnknown, "the Node has no EtcdIsVoter condition yet"
 	}
-	if last.Sub(c.LastHeartbeatTime.Time) > voterHeartbeat {
+	if last.Sub(c.LastHeartbeatTime.Time) > maxVoterHeartbeatLag {
 		return metav1.ConditionUnknown, "the heartbeat of the Node's EtcdIsVoter condition stopped at " + c.LastHeartbeatTime.UTC().Format(time.RFC3339)
 	}
 	return metav1.ConditionStatus(c.Status), c.Message
 }
 
-// DownSince says since when the Node isn't ready or its etcd member isn't healthy; false when neither is so.
+// DownSince returns the time at which the Node became not ready, or its etcd member unhealthy. It returns false if both are healthy.
 func DownSince(node *corev1.Node) (time.Time, bool) {
 	if c := nodeCondition(node, corev1.NodeReady); c != nil && c.Status != corev1.ConditionTrue {
 		return c.LastTransitionTime.Time, true

@@ -9,7 +9,7 @@ import (
 
 // SecretKeyError reports a key of a Secret that cannot be used as a K3s setting. It never contains the value.
 type SecretKeyError struct {
-	// Secret and Key name the value.
+	// Secret is the name of the Secret, and Key is the key in its data.
 	Secret, Key string
 
 	// Missing reports whether the Secret lacks the key.
@@ -44,7 +44,7 @@ type S3Credentials struct {
 	EndpointCA []byte
 }
 
-// ParseS3Secret returns the credentials in a Secret. Machines and snapshot requests both use it, so they authenticate
+// ParseS3Secret returns the S3 credentials in a Secret. Bootstrap data and snapshot requests both use this function, so they authenticate
 // with the same values. An error is a [*SecretKeyError].
 func ParseS3Secret(secret *corev1.Secret) (S3Credentials, error) {
 	const optional = "etcd-s3-session-token"

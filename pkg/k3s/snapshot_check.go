@@ -18,14 +18,14 @@ import (
 // ParseSchedule parses a snapshot schedule with the parser that K3s uses.
 func ParseSchedule(schedule string) (cron.Schedule, error) {
 	if !strings.Contains(schedule, " ") && strings.Contains(schedule, "TZ=") {
-		// The parser panics on this input.
+		// The cron parser panics on a schedule that has only a time zone.
 		return nil, errors.New("it has only a time zone")
 	}
 	return cron.ParseStandard(schedule)
 }
 
-// CheckSnapshotSettings returns a message for each setting with which K3s can never save or upload a snapshot. K3s starts
-// normally with such settings. The messages do not quote URLs, which can contain passwords.
+// CheckSnapshotSettings returns a message for each setting that prevents K3s from saving or uploading snapshots. K3s starts normally with
+// such settings. The messages do not quote URLs, which can contain passwords.
 func CheckSnapshotSettings(spec *bootstrapv1.KThreesConfigSpec) []string {
 	settings := SnapshotSettingsOf(spec, S3Credentials{})
 	var problems []string
@@ -60,14 +60,14 @@ func scheduleProblem(schedule string) string {
 	if err != nil {
 		return fmt.Sprintf("%q cannot be parsed: %v. %s", schedule, err, example)
 	}
-	// Next searches five years, so from this date it finds February 29, too.
+	// Next searches five years ahead, so starting in a leap year also finds a schedule for February 29.
 	if times.Next(time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)).IsZero() {
 		return fmt.Sprintf("%q matches no date. %s", schedule, example)
 	}
 	return ""
 }
 
-// isS3Endpoint follows minio-go, K3s' S3 client, which prepends the scheme itself.
+// isS3Endpoint validates an endpoint as minio-go does. K3s uses that S3 client, which prepends the scheme itself.
 func isS3Endpoint(endpoint string) bool {
 	u, err := url.Parse("https://" + endpoint)
 	if err != nil || u.Path != "" && u.Path != "/" {
@@ -80,7 +80,7 @@ func isS3Endpoint(endpoint string) bool {
 
 var bucketNameForm = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._:-]{1,61}[A-Za-z0-9]$`)
 
-// isBucketName follows minio-go, which accepts more names than Amazon S3.
+// isBucketName validates a bucket name as minio-go does, which accepts more names than Amazon S3.
 func isBucketName(name string) bool {
 	return bucketNameForm.MatchString(name) && net.ParseIP(name) == nil &&
 		!strings.Contains(name, "..") && !strings.Contains(name, ".-") && !strings.Contains(name, "-.")

@@ -13,7 +13,7 @@ import (
 )
 
 // SnapshotTokenHashAnnotation on an ETCDSnapshotFile holds the [TokenHash] of the server token that the snapshot needs.
-const SnapshotTokenHashAnnotation = "etcd.k3s.cattle.io/snapshot-token-hash" //nolint:gosec // no credentials
+const SnapshotTokenHashAnnotation = "etcd.k3s.cattle.io/snapshot-token-hash" //nolint:gosec // This is an annotation key, not a credential.
 
 // snapshotListTimeout limits a listing of the bucket, for which K3s reads the metadata of every object.
 const snapshotListTimeout = 30 * time.Second
@@ -26,14 +26,14 @@ type snapshotListRequest struct {
 	} `json:"s3"`
 }
 
-// FindSnapshot has a server list the bucket with the given settings, and reports whether the named snapshot is directly in its
-// folder. This also verifies the endpoint and the credentials. tokenHash is empty if K3s reports none.
+// FindSnapshot lists the bucket through a server, and reports whether the named snapshot is directly in the bucket's folder. This also
+// verifies the S3 endpoint and credentials. tokenHash is empty if K3s reports none.
 func (s *Supervisor) FindSnapshot(ctx context.Context, bucket SnapshotBucket, name string) (tokenHash string, found bool, err error) {
 	request := snapshotListRequest{Operation: "list"}
 	request.S3.SnapshotBucket, request.S3.Timeout.Duration = bucket, snapshotListTimeout
-	patient := *s.withCert
-	patient.Timeout = snapshotListTimeout
-	answer, err := s.send(ctx, &patient, http.MethodPost, "/db/snapshot", request)
+	listClient := *s.withCert
+	listClient.Timeout = snapshotListTimeout
+	body, err := s.send(ctx, &listClient, http.MethodPost, "/db/snapshot", request)
 	if status := (*StatusError)(nil); errors.As(err, &status) && status.Code == http.StatusBadRequest && status.Message != "" {
 		err = fmt.Errorf("%w: %s", err, status.Message)
 	}
@@ -48,8 +48,8 @@ func (s *Supervisor) FindSnapshot(ctx context.Context, bucket SnapshotBucket, na
 			} `json:"spec"`
 		} `json:"items"`
 	}
-	if err := json.Unmarshal(answer, &list); err != nil {
-		return "", false, fmt.Errorf("decoding the list of bucket %s: %w", bucket.Bucket, err)
+	if err := json.Unmarshal(body, &list); err != nil {
+		return "", false, fmt.Errorf("decoding the snapshot list of bucket %s: %w", bucket.Bucket, err)
 	}
 	for i := range list.Items {
 		if item := &list.Items[i]; path.Clean(item.Spec.Location) == path.Clean(bucket.Location(name)) {

@@ -45,7 +45,7 @@ func snapshotConfig(spec *bootstrapv1.KThreesConfigSpec, credentials S3Credentia
 		ServerConfig: bootstrapv1.ServerConfig{EtcdSnapshots: spec.ServerConfig.EtcdSnapshots},
 	})
 	maps.Copy(c, credentials.Settings)
-	// K3s accepts a path or base64. The file exists only on servers that were created after the CA was added to the Secret.
+	// K3s accepts the CA as a path or as base64. Use base64, because servers created before the CA was added do not have the file.
 	c.setString("etcd-s3-endpoint-ca", base64.StdEncoding.EncodeToString(credentials.EndpointCA))
 	for name, value := range spec.ServerConfig.ExtraConfig {
 		if strings.HasPrefix(name, "etcd-") {
@@ -55,8 +55,8 @@ func snapshotConfig(spec *bootstrapv1.KThreesConfigSpec, credentials S3Credentia
 	return c.merge(snapshotDropIns(spec))
 }
 
-// snapshotDropIns returns the drop-in files, or none unless the operator knows all their snapshot settings. A request to save a
-// snapshot replaces the server's S3 settings as a whole, so a part of them, such as a bucket without its keys, would fail.
+// snapshotDropIns returns the drop-in files, or nil if any of their snapshot settings cannot be determined. A snapshot request replaces
+// all of the server's S3 settings, so a request with only some of them, such as a bucket without its keys, would fail.
 func snapshotDropIns(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 	files := dropInsOf(spec)
 	computed := func(s dropInSetting) bool {
@@ -80,7 +80,7 @@ func (c Config) snapshotSettings() SnapshotSettings {
 	settings := SnapshotSettings{
 		Disabled: c["etcd-disable-snapshots"] == true, Schedule: value("etcd-snapshot-schedule-cron"), Dir: value("etcd-snapshot-dir"),
 	}
-	// addExtra has validated the duration.
+	// Parsing cannot fail, because addExtra has validated the duration.
 	settings.Timeout, _ = time.ParseDuration(value("etcd-s3-timeout"))
 	if c.HasSnapshotBucket() {
 		settings.Bucket = &SnapshotBucket{

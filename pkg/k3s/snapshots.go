@@ -12,15 +12,15 @@ import (
 )
 
 const (
-	// snapshotTimeout is the time that a server gets to write a snapshot to its disk. It is also K3s' default for etcd-s3-timeout.
+	// snapshotTimeout limits how long a server may take to write a snapshot to its disk. It is also K3s' default for etcd-s3-timeout.
 	snapshotTimeout = 5 * time.Minute
 
-	// snapshotRetention is K3s' own.
+	// snapshotRetention is K3s' default number of snapshots to keep.
 	snapshotRetention = 5
 )
 
-// SnapshotBucket is a bucket for snapshots, as the supervisor takes it. A server that has a bucket in its own
-// configuration uses that for its scheduled snapshots only.
+// SnapshotBucket holds the S3 settings of a snapshot request to the supervisor. A request must include them, because a server uses the
+// bucket in its own configuration only for scheduled snapshots.
 type SnapshotBucket struct {
 	Endpoint      string `json:"endpoint,omitempty"`
 	Region        string `json:"region,omitempty"`
@@ -35,7 +35,7 @@ type SnapshotBucket struct {
 	SecretKey    string `json:"secretKey,omitempty"`
 	SessionToken string `json:"sessionToken,omitempty"`
 
-	// EndpointCA is PEM in base64.
+	// EndpointCA is the endpoint's CA bundle, as base64-encoded PEM.
 	EndpointCA string `json:"endpointCA,omitempty"`
 }
 
@@ -45,7 +45,7 @@ type snapshotRequest struct {
 	Name      []string `json:"name"`
 	Retention int      `json:"retention"`
 
-	// Dir must be sent: K3s uses its default directory for a request without one, whatever the server's configuration says.
+	// Dir is the snapshot directory. If it is omitted, K3s uses its default directory even if the server configures a different one.
 	Dir string `json:"dir,omitempty"`
 
 	S3 *snapshotS3 `json:"s3,omitempty"`
@@ -55,42 +55,43 @@ type snapshotS3 struct {
 	SnapshotBucket
 	Retention int `json:"retention"`
 
-	// Timeout is needed: without it K3s doesn't wait for the bucket at all.
+	// Timeout limits each S3 operation. It is required, because K3s treats a missing value as a timeout of zero.
 	Timeout metav1.Duration `json:"timeout"`
 }
 
-// SaveSnapshot is [Supervisor.SaveSnapshotWith] for K3s' default directory and S3 timeout.
+// SaveSnapshot is like [Supervisor.SaveSnapshotWith], with K3s' default directory and S3 timeout.
 func (s *Supervisor) SaveSnapshot(ctx context.Context, name string, bucket *SnapshotBucket) (string, error) {
 	return s.SaveSnapshotWith(ctx, name, SnapshotSettings{Timeout: snapshotTimeout, Bucket: bucket})
 }
 
-// SaveSnapshotWith saves an etcd snapshot on a server's disk and, if the settings have one, in the bucket. It returns the
-// snapshot's full name: K3s appends the server's name and the time. K3s keeps the newest five snapshots with the same prefix.
-// The call can take minutes.
+// SaveSnapshotWith saves an etcd snapshot to a server's disk, and uploads it if the settings name a bucket. It returns the snapshot's full
+// name, to which K3s appends the server's name and the time. K3s keeps the newest five snapshots with the same prefix. The call can take
+// minutes.
 func (s *Supervisor) SaveSnapshotWith(ctx context.Context, name string, settings SnapshotSettings) (string, error) {
-	// The next one may be saved by another server, if this one has no way to the bucket or no room on its disk.
+	// Close the connection so that a retry can reach a different server, in case this one has a full disk or cannot reach the bucket.
 	defer s.withCert.CloseIdleConnections()
 	bucket := settings.Bucket
 	created, err := s.postSnapshot(ctx, name, settings)
 	var status *StatusError
 	if settings.Dir != "" && errors.As(err, &status) && status.Code == http.StatusInternalServerError {
-		// K3s returns this for a missing directory. A server that predates the setting lacks the directory, and the rollout
-		// that would create it may be waiting for this snapshot.
+		// K3s returns status 500 if the directory is missing. Retry with the default directory: a server that predates the setting does
+		// not have the new one, and the rollout that would create it may be waiting for this snapshot.
 		settings.Dir = ""
 		created, err = s.postSnapshot(ctx, name, settings)
 	}
 	switch {
 	case err != nil:
-		return "", fmt.Errorf("saving a snapshot of etcd: %w", err)
+		return "", fmt.Errorf("saving an etcd snapshot: %w", err)
 	case len(created) == 0:
-		return "", errors.New("saving a snapshot of etcd: the server saved none")
+		return "", errors.New("saving an etcd snapshot: the server reported no new snapshot. Check the K3s log on the server")
 	case bucket != nil && len(created) == 1:
-		return "", fmt.Errorf("saving a snapshot of etcd: it is on the server's disk, but couldn't be sent to bucket %s; K3s' log on the server says why", bucket.Bucket)
+		return "", fmt.Errorf("saving an etcd snapshot: it is on the server's disk, but the upload to bucket %s failed. "+
+			"Check the K3s log on the server", bucket.Bucket)
 	}
 	return created[0], nil
 }
 
-// postSnapshot returns the name of the new snapshot, once for each place that it has reached.
+// postSnapshot requests a snapshot. It returns the snapshot's name once for each location that stores it: the disk and the bucket.
 func (s *Supervisor) postSnapshot(ctx context.Context, name string, settings SnapshotSettings) ([]string, error) {
 	request := snapshotRequest{Operation: "save", Name: []string{name}, Retention: snapshotRetention, Dir: settings.Dir}
 	timeout := snapshotTimeout
@@ -98,26 +99,26 @@ func (s *Supervisor) postSnapshot(ctx context.Context, name string, settings Sna
 		request.S3 = &snapshotS3{*settings.Bucket, snapshotRetention, metav1.Duration{Duration: settings.Timeout}}
 		timeout += max(settings.Timeout, 0)
 	}
-	// K3s aborts the save when the request ends.
+	// The timeout must cover the whole operation, because K3s aborts the snapshot when the request is canceled.
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	patient := *s.withCert
-	patient.Timeout = 0
-	answer, err := s.send(ctx, &patient, http.MethodPost, "/db/snapshot", request)
+	saveClient := *s.withCert
+	saveClient.Timeout = 0
+	body, err := s.send(ctx, &saveClient, http.MethodPost, "/db/snapshot", request)
 	var status *StatusError
 	switch {
 	case errors.As(err, &status) && status.Code == http.StatusBadRequest && status.Message != "":
 		return nil, fmt.Errorf("%w: %s", err, status.Message)
 	case errors.As(err, &status) && status.Code == http.StatusInternalServerError:
-		return nil, fmt.Errorf("%w; K3s' log on the server says why", err)
+		return nil, fmt.Errorf("%w. Check the K3s log on the server", err)
 	case err != nil:
 		return nil, err
 	}
 	result := struct {
 		Created []string `json:"created"`
 	}{}
-	if err := json.Unmarshal(answer, &result); err != nil {
-		return nil, fmt.Errorf("decoding the answer: %w", err)
+	if err := json.Unmarshal(body, &result); err != nil {
+		return nil, fmt.Errorf("decoding the response: %w", err)
 	}
 	return result.Created, nil
 }

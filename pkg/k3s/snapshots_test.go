@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestSaveSnapshot_SendsWhatK3sAsksFor(t *testing.T) {
+func TestSaveSnapshot_SendsTheExpectedRequest(t *testing.T) {
 	var got map[string]any
 	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		assert.Equal(t, http.MethodPost, r.Method)
@@ -24,7 +24,7 @@ func TestSaveSnapshot_SendsWhatK3sAsksFor(t *testing.T) {
 	assert.Equal(t, "before-s1-1797520811", name)
 	assert.Equal(t, map[string]any{
 		"operation": "save", "name": []any{"before"}, "retention": 5.0,
-		// K3s needs the timeout: without it the bucket isn't waited for at all.
+		// K3s needs the timeout: it treats a missing value as zero.
 		"s3": map[string]any{"bucket": "b", "folder": "f", "accessKey": "key", "retention": 5.0, "timeout": "5m0s"},
 	}, got)
 }
@@ -52,8 +52,8 @@ func TestSaveSnapshotWith_UsesTheDirectoryAndTheS3Timeout(t *testing.T) {
 	assert.Greater(t, time.Until(deadline), time.Hour)
 }
 
-// It may have no way to the bucket, while others have.
-func TestSaveSnapshot_DoesntStayWithOneServer(t *testing.T) {
+// One server may be unable to reach the bucket while the others can.
+func TestSaveSnapshot_UsesANewConnectionEachTime(t *testing.T) {
 	var connections []string
 	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		connections = append(connections, r.RemoteAddr)
@@ -66,7 +66,7 @@ func TestSaveSnapshot_DoesntStayWithOneServer(t *testing.T) {
 	require.NotEqual(t, connections[0], connections[1])
 }
 
-func TestSaveSnapshot_TellsFailures(t *testing.T) {
+func TestSaveSnapshot_ReportsFailures(t *testing.T) {
 	for _, tc := range []struct {
 		name   string
 		code   int
@@ -76,8 +76,8 @@ func TestSaveSnapshot_TellsFailures(t *testing.T) {
 	}{
 		{"another save is running", http.StatusInternalServerError, `{"message":"etcd-snapshot error ID 4711"}`, nil, "log on the server"},
 		{"wrong bucket", http.StatusBadRequest, `{"kind":"Status","message":"bucket b does not exist"}`, &SnapshotBucket{Bucket: "b"}, "bucket b does not exist"},
-		{"the bucket wasn't reached", http.StatusOK, `{"created":["a-s1-1"]}`, &SnapshotBucket{Bucket: "b"}, "couldn't be sent to bucket b"},
-		{"nothing saved", http.StatusOK, `{}`, nil, "saved none"},
+		{"the bucket wasn't reached", http.StatusOK, `{"created":["a-s1-1"]}`, &SnapshotBucket{Bucket: "b"}, "upload to bucket b failed"},
+		{"nothing saved", http.StatusOK, `{}`, nil, "no new snapshot"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			s := serve(t, answer(t, tc.code, tc.body))
@@ -88,6 +88,6 @@ func TestSaveSnapshot_TellsFailures(t *testing.T) {
 	}
 }
 
-func TestTokenHash_IsThatOfK3s(t *testing.T) {
+func TestTokenHash_MatchesK3s(t *testing.T) {
 	assert.Equal(t, "ba7816bf8f01", TokenHash("abc"))
 }

@@ -23,30 +23,30 @@ import (
 )
 
 const (
-	// supervisorTimeout bounds one request. A healthy supervisor answers /db/info within its own 2 s limit.
+	// supervisorTimeout limits each request. A healthy supervisor responds to /db/info within its own limit of 2 s.
 	supervisorTimeout = 4 * time.Second
 
-	// supervisorTries is how often a failed read is tried: behind the endpoint there may be a server that is
-	// starting or was removed, and the next connection reaches another one.
-	supervisorTries = 3
+	// supervisorAttempts is the number of attempts for a read. The endpoint may route to a server that is starting or was removed, and a new
+	// connection can reach a different one.
+	supervisorAttempts = 3
 
-	// supervisorBodyLimit bounds an answer, in bytes. A bootstrap answer has about 30 kB.
+	// supervisorBodyLimit limits the size of a response, in bytes. A bootstrap response is about 30 kB.
 	supervisorBodyLimit = 4 << 20
 )
 
-// StatusError is an answer of the supervisor other than 200.
+// StatusError is a response from the supervisor with a status other than 200.
 type StatusError struct {
 	// Code is the HTTP status code.
 	Code int
-	// Method and Path are those of the request; an empty method is GET.
+	// Method and Path identify the request. An empty Method means GET.
 	Method, Path string
-	// Message is what the answer says, if anything.
+	// Message is the message in the response body. It may be empty.
 	Message string
 }
 
 // Error names the request and the status code.
 func (e *StatusError) Error() string {
-	return fmt.Sprintf("%s %s: the K3s supervisor answered %d %s", cmp.Or(e.Method, http.MethodGet), e.Path, e.Code, http.StatusText(e.Code))
+	return fmt.Sprintf("%s %s: the K3s supervisor returned %d %s", cmp.Or(e.Method, http.MethodGet), e.Path, e.Code, http.StatusText(e.Code))
 }
 
 // Member is a member of a K3s cluster's etcd, as /db/info lists it.
@@ -58,48 +58,46 @@ type Member struct {
 	IsLearner  bool     `json:"isLearner"`
 }
 
-// Started reports whether the member has joined; until then etcd knows neither its name nor its client URLs.
+// Started reports whether the member has joined. Until then, etcd lists it without a name or client URLs.
 func (m Member) Started() bool {
 	return m.Name != ""
 }
 
-// BootstrapFile is one file of the answer to /v1-k3s/server-bootstrap.
+// BootstrapFile is one file in the response to /v1-k3s/server-bootstrap.
 type BootstrapFile struct {
 	Timestamp time.Time `json:"Timestamp"`
 	Content   []byte    `json:"Content"`
 }
 
-// Bootstrap is what a server gives to one that joins: the CAs with their keys and the password file, keyed as
-// K3s keys them (ServerCA, ServerCAKey, PasswdFile, ...).
+// Bootstrap is the data that a joining server downloads: the CAs with their keys, and the password file. It is keyed by K3s' names, such
+// as ServerCA, ServerCAKey and PasswdFile.
 type Bootstrap map[string]BootstrapFile
 
-// Supervisor talks to the K3s supervisor behind a cluster's endpoint. It keeps its connections; it is safe for
-// concurrent use.
+// Supervisor is a client for the K3s supervisor behind a cluster's endpoint. It reuses connections and is safe for concurrent use.
 type Supervisor struct {
 	endpoint  Endpoint
 	withCert  *http.Client
 	anonymous *http.Client
 
-	// lackedName is true if the certificate in the last verified handshake lacked the endpoint's name.
+	// lackedName is true if the server's certificate in the last verified handshake did not include the endpoint's host.
 	lackedName atomic.Bool
 }
 
-// FetchCACerts reads the CA bundle (PEM) that the supervisor at endpoint offers. Nothing verifies the
-// server: compare the bundle with a fingerprint before trusting it.
+// FetchCACerts downloads the CA bundle (PEM) from the supervisor at endpoint. It does not verify the server, so compare the bundle with a
+// known fingerprint before trusting it.
 func FetchCACerts(ctx context.Context, endpoint Endpoint) ([]byte, error) {
-	// The answer is what the caller verifies.
-	unverified := newHTTPClient(&tls.Config{InsecureSkipVerify: true, MinVersion: tls.VersionTLS12}) //nolint:gosec // see above
+	unverified := newHTTPClient(&tls.Config{InsecureSkipVerify: true, MinVersion: tls.VersionTLS12}) //nolint:gosec // The caller verifies the bundle.
 	defer unverified.CloseIdleConnections()
 	return (&Supervisor{endpoint: endpoint}).get(ctx, unverified, "/cacerts", nil)
 }
 
-// NewSupervisor returns a client for the supervisor at endpoint, which must present a server's certificate of
-// the CAs in serverCAs (PEM). The certificate identifies the caller and must have the organization [ServerOrganization];
-// without one only the methods that take a token can be used.
+// NewSupervisor returns a client for the supervisor at endpoint, which must present a K3s server certificate issued by serverCAs (PEM).
+// certificate authenticates the client, and must have the organization [ServerOrganization]. If it is empty, only the methods that take a
+// token work.
 func NewSupervisor(endpoint Endpoint, serverCAs []byte, certificate tls.Certificate) (*Supervisor, error) {
 	roots := x509.NewCertPool()
 	if !roots.AppendCertsFromPEM(serverCAs) {
-		return nil, errors.New("the server CA bundle holds no PEM certificate")
+		return nil, errors.New("the server CA bundle contains no PEM certificate")
 	}
 	s := &Supervisor{endpoint: endpoint}
 	withCert := s.verifyingConfig(roots)
@@ -108,22 +106,22 @@ func NewSupervisor(endpoint Endpoint, serverCAs []byte, certificate tls.Certific
 	return s, nil
 }
 
-// ServerOrganization in a client certificate makes the supervisor take its bearer for a server.
+// ServerOrganization is the organization in a client certificate that the supervisor authorizes as a server.
 const ServerOrganization = "k3s:server"
 
-// ServerName is a name that the certificates of all K3s servers have.
+// ServerName is a DNS name that every K3s server's certificate includes.
 const ServerName = "kubernetes"
 
-// servingOrganization is in the certificates of all K3s servers. Who has the workers' token gets a certificate of the server CA
-// for any name, but none with an organization.
+// servingOrganization is the organization in every K3s server's certificate. It must be checked, because any holder of the agent token can
+// get a certificate from the server CA for any name, but not one with an organization.
 const servingOrganization = "k3s"
 
-// verifyingConfig trusts a server's certificate of the roots that has [ServerName] or the endpoint's name. The latter alone isn't
-// asked for: an endpoint may get a name that the servers' certificates lack until the servers were replaced.
+// verifyingConfig returns a TLS config that trusts a K3s server certificate issued by roots for [ServerName] or the endpoint's host. The
+// endpoint's host is not required, because after the endpoint changes, the certificates lack it until the servers are replaced.
 func (s *Supervisor) verifyingConfig(roots *x509.CertPool) *tls.Config {
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS12,
-		InsecureSkipVerify: true, //nolint:gosec // VerifyConnection does it
+		InsecureSkipVerify: true, //nolint:gosec // VerifyConnection verifies the server.
 		VerifyConnection: func(state tls.ConnectionState) error {
 			intermediates := x509.NewCertPool()
 			for _, certificate := range state.PeerCertificates[1:] {
@@ -134,7 +132,7 @@ func (s *Supervisor) verifyingConfig(roots *x509.CertPool) *tls.Config {
 				return err
 			}
 			if !slices.Contains(server.Subject.Organization, servingOrganization) {
-				return errors.New("the certificate isn't that of a K3s server")
+				return errors.New("the endpoint's certificate does not belong to a K3s server")
 			}
 			nameErr := server.VerifyHostname(s.endpoint.Host)
 			if nameErr != nil && server.VerifyHostname(ServerName) != nil {
@@ -146,27 +144,27 @@ func (s *Supervisor) verifyingConfig(roots *x509.CertPool) *tls.Config {
 	}
 }
 
-// HasEndpointName reports whether the certificate of the server that answers has the endpoint's name, as clients ask for
-// that don't know [ServerName].
+// HasEndpointName reports whether the responding server's certificate includes the endpoint's host. Other clients require that name,
+// because they do not accept [ServerName].
 func (s *Supervisor) HasEndpointName(ctx context.Context) (bool, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.endpoint.URL()+"/ping", http.NoBody)
 	if err != nil {
-		return false, fmt.Errorf("making the request for /ping: %w", err)
+		return false, fmt.Errorf("creating the request for /ping: %w", err)
 	}
 	res, err := s.anonymous.Do(req)
 	if err != nil {
-		return false, fmt.Errorf("asking the K3s supervisor at %s: %w", s.endpoint, withoutAddresses(err))
+		return false, fmt.Errorf("calling the K3s supervisor at %s: %w", s.endpoint, withoutAddresses(err))
 	}
 	return res.TLS.PeerCertificates[0].VerifyHostname(s.endpoint.Host) == nil, res.Body.Close()
 }
 
-// LacksEndpointName reports whether the servers' certificates are known to lack the endpoint's name, so that no server can join
-// there. It sends a request only if the last TLS handshake lacked the name.
+// LacksEndpointName reports whether the servers' certificates are known to omit the endpoint's host, in which case no server can join. It
+// sends a request only if the host was missing in the last TLS handshake.
 func (s *Supervisor) LacksEndpointName(ctx context.Context) bool {
 	if !s.lackedName.Load() {
 		return false
 	}
-	// K3s can replace its certificate without closing connections.
+	// Force a new handshake, because K3s can replace its certificate without closing connections.
 	s.anonymous.CloseIdleConnections()
 	has, err := s.HasEndpointName(ctx)
 	return err != nil || !has
@@ -184,8 +182,8 @@ func (s *Supervisor) Ready(ctx context.Context) error {
 	return err
 }
 
-// HasNode returns nil when a kube-apiserver behind the endpoint knows a Node. It answers before the kubelet starts, and K3s ends
-// both if that one can't. The certificate must be an administrator's, too.
+// HasNode returns nil if at least one Node is registered. Readiness alone is not enough: kube-apiserver responds before the kubelet
+// starts, and K3s exits if the kubelet fails. The client certificate must also have administrator permissions.
 func (s *Supervisor) HasNode(ctx context.Context) error {
 	body, err := s.get(ctx, s.withCert, "/api/v1/nodes?limit=1", nil)
 	if err != nil {
@@ -196,13 +194,13 @@ func (s *Supervisor) HasNode(ctx context.Context) error {
 		return fmt.Errorf("decoding the list of Nodes: %w", err)
 	}
 	if len(nodes.Items) == 0 {
-		return errors.New("kube-apiserver answers, but there is no Node yet")
+		return errors.New("kube-apiserver is reachable, but no Node has registered yet")
 	}
 	return nil
 }
 
-// ClusterUID returns the UID of Namespace kube-system, which changes when a cluster starts with an empty datastore. The client
-// certificate must also be an administrator's.
+// ClusterUID returns the UID of Namespace kube-system, which changes when a cluster starts with an empty datastore. The client certificate
+// must also have administrator permissions.
 func (s *Supervisor) ClusterUID(ctx context.Context) (types.UID, error) {
 	body, err := s.getWithRetry(ctx, s.withCert, "/api/v1/namespaces/"+metav1.NamespaceSystem, nil)
 	if err != nil {
@@ -215,7 +213,7 @@ func (s *Supervisor) ClusterUID(ctx context.Context) (types.UID, error) {
 	return namespace.UID, nil
 }
 
-// Members lists the etcd members. An answer proves that etcd has its quorum.
+// Members lists the etcd members. A successful response proves that etcd has quorum.
 func (s *Supervisor) Members(ctx context.Context) ([]Member, error) {
 	body, err := s.getWithRetry(ctx, s.withCert, "/db/info", nil)
 	if err != nil {
@@ -225,18 +223,17 @@ func (s *Supervisor) Members(ctx context.Context) ([]Member, error) {
 		Members []Member `json:"members"`
 	}
 	if err := json.Unmarshal(body, &info); err != nil {
-		return nil, fmt.Errorf("decoding the answer to /db/info: %w", err)
+		return nil, fmt.Errorf("decoding the response to /db/info: %w", err)
 	}
 	return info.Members, nil
 }
 
-// ServerBootstrap reads what a joining server gets.
+// ServerBootstrap downloads the [Bootstrap] data, authenticating with the client certificate.
 func (s *Supervisor) ServerBootstrap(ctx context.Context) (Bootstrap, error) {
 	return decodeBootstrap(s.getWithRetry(ctx, s.withCert, "/v1-k3s/server-bootstrap", nil))
 }
 
-// ServerBootstrapByToken reads what a joining server gets, with a server token (the password alone) instead of
-// the certificate.
+// ServerBootstrapByToken is like [Supervisor.ServerBootstrap], but authenticates with a server token in its short form.
 func (s *Supervisor) ServerBootstrapByToken(ctx context.Context, token string) (Bootstrap, error) {
 	return decodeBootstrap(s.getWithRetry(ctx, s.anonymous, "/v1-k3s/server-bootstrap",
 		func(r *http.Request) { r.SetBasicAuth("server", token) }))
@@ -248,17 +245,17 @@ func decodeBootstrap(body []byte, err error) (Bootstrap, error) {
 	}
 	bootstrap := Bootstrap{}
 	if err := json.Unmarshal(body, &bootstrap); err != nil {
-		// The cause would quote the answer, which holds keys.
-		return nil, errors.New("the answer to /v1-k3s/server-bootstrap is not what K3s sends")
+		// Do not wrap err: it can quote the response, which contains private keys.
+		return nil, errors.New("the response to /v1-k3s/server-bootstrap is not valid K3s bootstrap data")
 	}
 	return bootstrap, nil
 }
 
-// AcceptsToken reports whether the servers accept a token (the password alone) as that of user, which is [ServerUser]
-// or [NodeUser], with whatever datastore. An error means that no server could be asked.
+// AcceptsToken reports whether the servers accept a short-form token for user, which is [ServerUser] or [NodeUser]. It works with any
+// datastore. An error means that the result is unknown.
 func (s *Supervisor) AcceptsToken(ctx context.Context, user, token string) (bool, error) {
-	// The first path can only be written to, which K3s says to nobody but servers. Without embedded etcd, /db/info
-	// answers everybody alike.
+	// A GET of /v1-k3s/token returns 405 only to an authenticated server. /db/info cannot be used, because without embedded etcd it
+	// returns the same response to every client.
 	path, accepted := "/v1-k3s/token", http.StatusMethodNotAllowed
 	if user == NodeUser {
 		path, accepted = "/v1-k3s/config", http.StatusOK
@@ -278,17 +275,17 @@ func (s *Supervisor) AcceptsToken(ctx context.Context, user, token string) (bool
 	}
 }
 
-// getWithRetry tries again on a new connection when the server that answered can't serve.
+// getWithRetry is like get, but retries on a new connection after a server error or a network error other than a timeout.
 func (s *Supervisor) getWithRetry(ctx context.Context, c *http.Client, path string, prepare func(*http.Request)) ([]byte, error) {
 	var lastErr error
-	for range supervisorTries {
+	for range supervisorAttempts {
 		body, err := s.get(ctx, c, path, prepare)
 		if err == nil {
 			return body, nil
 		}
 		lastErr = err
 		var status *StatusError
-		if errors.As(err, &status) && status.Code < http.StatusInternalServerError || errors.Is(err, errNoAnswer) {
+		if errors.As(err, &status) && status.Code < http.StatusInternalServerError || errors.Is(err, errTimeout) {
 			return nil, err
 		}
 		c.CloseIdleConnections()
@@ -299,7 +296,7 @@ func (s *Supervisor) getWithRetry(ctx context.Context, c *http.Client, path stri
 func (s *Supervisor) get(ctx context.Context, c *http.Client, path string, prepare func(*http.Request)) ([]byte, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.endpoint.URL()+path, http.NoBody)
 	if err != nil {
-		return nil, fmt.Errorf("making the request for %s: %w", path, err)
+		return nil, fmt.Errorf("creating the request for %s: %w", path, err)
 	}
 	if prepare != nil {
 		prepare(req)
@@ -307,49 +304,49 @@ func (s *Supervisor) get(ctx context.Context, c *http.Client, path string, prepa
 	return s.do(c, req)
 }
 
-// send sends content as JSON. K3s finds nothing in the body of a form.
+// send sends content as a JSON body. It sets the content type, because K3s sees an empty body in a form-encoded request.
 func (s *Supervisor) send(ctx context.Context, c *http.Client, method, path string, content any) ([]byte, error) {
 	body, err := json.Marshal(content)
 	if err != nil {
-		// The cause could quote a key.
+		// Do not wrap err: it could quote a private key.
 		return nil, fmt.Errorf("encoding the request for %s", path)
 	}
 	req, err := http.NewRequestWithContext(ctx, method, s.endpoint.URL()+path, bytes.NewReader(body))
 	if err != nil {
-		return nil, fmt.Errorf("making the request for %s: %w", path, err)
+		return nil, fmt.Errorf("creating the request for %s: %w", path, err)
 	}
 	req.Header.Set("Content-Type", "application/json")
 	return s.do(c, req)
 }
 
-// do returns the body of an answer with status 200, and a [*StatusError] for any other.
+// do sends a request. It returns the response body for status 200, and a [*StatusError] for any other status.
 func (s *Supervisor) do(c *http.Client, req *http.Request) ([]byte, error) {
 	path := req.URL.Path
 	res, err := c.Do(req)
 	if err != nil {
-		return nil, fmt.Errorf("asking the K3s supervisor at %s: %w", s.endpoint, withoutAddresses(err))
+		return nil, fmt.Errorf("calling the K3s supervisor at %s: %w", s.endpoint, withoutAddresses(err))
 	}
 	body, readErr := io.ReadAll(io.LimitReader(res.Body, supervisorBodyLimit))
 	if err := errors.Join(readErr, res.Body.Close()); err != nil {
-		return nil, fmt.Errorf("reading the answer to %s: %w", path, err)
+		return nil, fmt.Errorf("reading the response to %s: %w", path, err)
 	}
 	if res.StatusCode != http.StatusOK {
-		said := metav1.Status{}
-		_ = json.Unmarshal(body, &said) // Not every answer is one.
-		return nil, &StatusError{Code: res.StatusCode, Method: req.Method, Path: path, Message: said.Message}
+		status := metav1.Status{}
+		_ = json.Unmarshal(body, &status) // The message stays empty if the body is not a Status.
+		return nil, &StatusError{Code: res.StatusCode, Method: req.Method, Path: path, Message: status.Message}
 	}
 	return body, nil
 }
 
-var errNoAnswer = errors.New("no answer in time")
+var errTimeout = errors.New("the request timed out")
 
-// withoutAddresses drops the local port from a network error: the text becomes a condition, which must not change
-// with each try.
+// withoutAddresses removes the addresses from a network error. The text appears in a condition, which must not change with the local port
+// of each attempt.
 func withoutAddresses(err error) error {
 	var network *net.OpError
 	switch {
 	case os.IsTimeout(err):
-		return errNoAnswer
+		return errTimeout
 	case errors.As(err, &network):
 		return fmt.Errorf("%s: %w", network.Op, network.Err)
 	}

@@ -20,7 +20,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest/authority"
 )
 
-// serve answers as a supervisor and returns a client for it.
+// serve starts a fake supervisor and returns a client for it.
 func serve(t *testing.T, handler http.HandlerFunc) *Supervisor {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
@@ -44,7 +44,7 @@ func answer(t *testing.T, code int, body string) http.HandlerFunc {
 	}
 }
 
-func TestMembers_DecodesWhatK3sSends(t *testing.T) {
+func TestMembers_DecodesTheResponse(t *testing.T) {
 	s := serve(t, answer(t, http.StatusOK, `{"members":[{"ID":10658339220674857950,"name":"s1-64d24546","peerURLs":["https://10.99.0.1:2380"],"clientURLs":["https://10.99.0.1:2379"]},`+
 		`{"ID":2,"peerURLs":["https://10.99.0.2:2380"],"isLearner":true}]}`+"\n"))
 	members, err := s.Members(context.Background())
@@ -56,13 +56,13 @@ func TestMembers_DecodesWhatK3sSends(t *testing.T) {
 	assert.True(t, members[1].IsLearner)
 }
 
-func TestHasNode_IsSatisfiedOnlyWithANode(t *testing.T) {
-	require.ErrorContains(t, serve(t, answer(t, http.StatusOK, `{"items":[]}`)).HasNode(t.Context()), "no Node yet")
+func TestHasNode_FailsUntilANodeExists(t *testing.T) {
+	require.ErrorContains(t, serve(t, answer(t, http.StatusOK, `{"items":[]}`)).HasNode(t.Context()), "no Node has registered")
 	require.ErrorContains(t, serve(t, answer(t, http.StatusForbidden, `{}`)).HasNode(t.Context()), "403")
 	require.NoError(t, serve(t, answer(t, http.StatusOK, `{"items":[{"metadata":{"name":"s1"}}]}`)).HasNode(t.Context()))
 }
 
-func TestMembers_TriesAnotherServerWhenOneCannotServe(t *testing.T) {
+func TestMembers_RetriesAfterAServerError(t *testing.T) {
 	var requests atomic.Int32
 	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		if requests.Add(1) < 3 {
@@ -76,8 +76,8 @@ func TestMembers_TriesAnotherServerWhenOneCannotServe(t *testing.T) {
 	assert.EqualValues(t, 3, requests.Load())
 }
 
-func TestAcceptsToken_TellsRefusedFromUnreachable(t *testing.T) {
-	// What each user may ask, and the other may not, and the answer to the right token.
+func TestAcceptsToken_DistinguishesRejectedFromUnreachable(t *testing.T) {
+	// For each user: the path that only this user may request, and the status for a valid token.
 	users := map[string]struct {
 		path     string
 		accepted int
@@ -133,14 +133,14 @@ func TestSupervisor_FollowsNoRedirect(t *testing.T) {
 	require.ErrorContains(t, err, "302")
 }
 
-func TestServerBootstrap_NeverQuotesTheAnswer(t *testing.T) {
+func TestServerBootstrap_NeverQuotesTheResponse(t *testing.T) {
 	s := serve(t, answer(t, http.StatusOK, `{"ServerCAKey":"private"`))
 	_, err := s.ServerBootstrap(context.Background())
 	require.Error(t, err)
 	assert.NotContains(t, err.Error(), "private")
 }
 
-func TestErrors_AreTheSameEachTime(t *testing.T) {
+func TestSupervisor_ErrorTextIsStableAcrossAttempts(t *testing.T) {
 	server := httptest.NewTLSServer(http.NotFoundHandler())
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 	s, err := NewSupervisor(endpointOf(server), ca, tls.Certificate{})
@@ -152,7 +152,7 @@ func TestErrors_AreTheSameEachTime(t *testing.T) {
 	assert.Equal(t, first.Error(), second.Error(), "a condition made of it must not change")
 }
 
-// Behind the endpoint a server may just have gone.
+// The endpoint may route to a server that was just deleted.
 func TestMembers_TriesAgainWhenTheConnectionBreaks(t *testing.T) {
 	var requests atomic.Int32
 	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
@@ -165,8 +165,8 @@ func TestMembers_TriesAgainWhenTheConnectionBreaks(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// The endpoint may have got a name that the servers' certificates lack.
-func TestSupervisor_KnowsServersByTheNameThatAllHave(t *testing.T) {
+// The endpoint may have changed to a name that the servers' certificates lack.
+func TestSupervisor_TrustsTheCommonServerName(t *testing.T) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	require.NoError(t, err)
 	ca := authority.New(t, nil, key, time.Now().Add(time.Hour))
@@ -178,7 +178,7 @@ func TestSupervisor_KnowsServersByTheNameThatAllHave(t *testing.T) {
 		"the endpoint's alone": {"k3s", nil, true, true},
 		"Kubernetes' alone":    {"k3s", []string{"kubernetes"}, true, false},
 		"another":              {"k3s", []string{"node-1"}, false, false},
-		// Who has the workers' token may give a kubelet any name.
+		// Any holder of the agent token can get a kubelet certificate for any name.
 		"Kubernetes', as that of a kubelet": {"", []string{"kubernetes"}, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {

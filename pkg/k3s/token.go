@@ -13,7 +13,7 @@ import (
 	"k8s.io/client-go/util/cert"
 )
 
-// Users of the supervisor that a full token can name.
+// These are the supervisor users that a full token can name.
 const (
 	// ServerUser is the user of the server token.
 	ServerUser = "server"
@@ -26,19 +26,19 @@ const fullTokenPrefix = "K10"
 
 var (
 	errTokenEmpty     = errors.New("token is empty")
-	errTokenSpace     = errors.New("token starts or ends with white space, which K3s cuts off when it reads a token file")
-	errTokenControl   = errors.New("token holds a control character")
-	errTokenFormat    = errors.New("token starts with K10 but isn't of the form K10<CA hash>::<user>:<password>")
-	errTokenHash      = errors.New("token's CA hash isn't 64 hexadecimal digits")
+	errTokenSpace     = errors.New("token starts or ends with white space, which K3s strips when it reads a token file")
+	errTokenControl   = errors.New("token contains a control character")
+	errTokenFormat    = errors.New("token starts with K10 but does not have the form K10<CA hash>::<user>:<password>")
+	errTokenHash      = errors.New("token's CA hash is not 64 hexadecimal digits")
 	errTokenBootstrap = errors.New("token has the form of a bootstrap token (six characters, a dot, sixteen characters), which no server accepts")
-	errTokenFull      = errors.New("token is in the full form K10<CA hash>::<user>:<password>; only the password is wanted")
+	errTokenFull      = errors.New("token is in the full form K10<CA hash>::<user>:<password>, but only the password is allowed")
 
 	bootstrapToken = regexp.MustCompile(`^[a-z0-9]{6}\.[a-z0-9]{16}$`)
 	hexHash        = regexp.MustCompile(`^[0-9a-f]{64}$`)
 )
 
-// ValidateToken reports whether K3s takes password, in the short form, as the token of a server or an agent.
-// Errors name the rule that was broken and never quote the token.
+// ValidateToken returns an error unless password is a valid short-form server or agent token. Errors name the broken rule and never quote
+// the token.
 func ValidateToken(password string) error {
 	switch {
 	case password == "":
@@ -62,9 +62,9 @@ func isControl(r rune) bool {
 	return r < ' ' || r == 0x7f
 }
 
-// CAHash returns what K3s calls the hash of a cluster's CA, 64 hexadecimal digits, for the PEM bundle that a server
-// serves as /cacerts (its server-ca.crt, byte for byte). If the first certificate leads to a root in the bundle, it is
-// the SHA-256 of that root, so it outlives a new leaf CA. For anything else it is the SHA-256 of the bundle's bytes.
+// CAHash returns K3s' hash of a cluster's CA, as 64 hexadecimal digits. bundle is the PEM that a server returns for /cacerts: its
+// server-ca.crt, byte for byte. If the first certificate chains to a root in the bundle, the hash is the SHA-256 of that root, so it stays
+// the same when the leaf CA is rotated. Otherwise it is the SHA-256 of the whole bundle.
 func CAHash(bundle []byte) (string, error) {
 	certificates, err := cert.ParseCertsPEM(bundle)
 	if err != nil {
@@ -81,14 +81,14 @@ func hexSum(data []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// TokenHash returns what K3s notes on each snapshot of the server token that it needs, given in the short form: the first
-// 12 hexadecimal digits of its SHA-256.
+// TokenHash returns the first 12 hexadecimal digits of the SHA-256 of a short-form server token. K3s records this hash on each snapshot to
+// identify the token that can restore it.
 func TokenHash(password string) string {
 	return hexSum([]byte(password))[:12]
 }
 
-// rootOf returns the root among others that a certificate leads to, or nil. What is a root is K3s' rule: joining
-// machines must come to the same hash.
+// rootOf returns the root among others that a certificate chains to, or nil. It identifies roots exactly as K3s does, because joining
+// machines must compute the same hash.
 func rootOf(certificate *x509.Certificate, others []*x509.Certificate) *x509.Certificate {
 	roots, intermediates := x509.NewCertPool(), x509.NewCertPool()
 	for _, other := range others {
@@ -118,9 +118,8 @@ func FullToken(caBundle []byte, user, password string) (string, error) {
 	return fullTokenPrefix + hash + "::" + user + ":" + password, nil
 }
 
-// ParseToken takes a token apart. The short form, which is a password alone, has neither CA hash nor user; K3s also
-// takes a full form with an empty hash, which verifies nothing.
-// Errors never quote the token.
+// ParseToken splits a token into its parts. The short form is only a password, so caHash and user are empty. K3s also accepts a full form
+// with an empty hash, which disables verification of the server. Errors never quote the token.
 func ParseToken(s string) (caHash, user, password string, err error) {
 	if s == "" {
 		return "", "", "", errTokenEmpty

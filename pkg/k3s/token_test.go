@@ -17,7 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// noCertificate is how client-go says that there is none.
+// noCertificate is client-go's error for PEM data without a certificate.
 const noCertificate = "does not contain any valid RSA or ECDSA certificates"
 
 func TestValidateToken(t *testing.T) {
@@ -106,7 +106,7 @@ func TestCAHash_OfABundleWithoutTheRootIsTheHashOfTheBytes(t *testing.T) {
 	}
 }
 
-func TestCAHash_RefusesWhatIsNoBundle(t *testing.T) {
+func TestCAHash_RejectsInvalidBundle(t *testing.T) {
 	_, err := CAHash(nil)
 	require.ErrorContains(t, err, noCertificate)
 	_, err = CAHash([]byte("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"))

@@ -31,7 +31,7 @@ func WithKubeconfigProxy(ctx context.Context, reader client.Reader, cluster clie
 	return context.WithValue(ctx, proxyKey{}, sync.OnceValues(func() (*url.URL, error) { return kubeconfigProxy(ctx, reader, cluster) }))
 }
 
-// kubeconfigProxy returns nil if there is no usable kubeconfig, or it has no proxy-url.
+// kubeconfigProxy returns the proxy-url in the cluster's kubeconfig Secret. It returns nil if there is no usable kubeconfig or no proxy.
 func kubeconfigProxy(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*url.URL, error) {
 	secret, name := &corev1.Secret{}, cluster.Name+"-kubeconfig"
 	if err := reader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, secret); client.IgnoreNotFound(err) != nil {
@@ -47,7 +47,7 @@ func kubeconfigProxy(ctx context.Context, reader client.Reader, cluster client.O
 	}
 	proxy, err := url.Parse(config.Clusters[current.Cluster].ProxyURL)
 	if err != nil || proxy.Host == "" {
-		// The cause would quote the URL, which may contain a password.
+		// Do not wrap err: it quotes the URL, which may contain a password.
 		return nil, errors.New("proxy-url in Secret " + name + " is not a valid URL")
 	}
 	return proxy, nil
@@ -62,7 +62,7 @@ func proxyFor(req *http.Request) (*url.URL, error) {
 	return proxyFromEnvironment(req)
 }
 
-// newHTTPClient creates every client that connects to a supervisor.
+// newHTTPClient returns an HTTP client for the supervisor. All connections to a supervisor must use it.
 func newHTTPClient(tlsConfig *tls.Config) *http.Client {
 	return &http.Client{
 		Timeout: supervisorTimeout,
@@ -73,7 +73,7 @@ func newHTTPClient(tlsConfig *tls.Config) *http.Client {
 			DialContext:         (&net.Dialer{Timeout: connectTimeout}).DialContext,
 			TLSHandshakeTimeout: connectTimeout,
 			TLSClientConfig:     tlsConfig,
-			// HTTP/1.1: a request that must reach another server needs a connection of its own.
+			// Use HTTP/1.1, so that a retry can open a new connection and reach a different server.
 			ForceAttemptHTTP2:   false,
 			MaxIdleConnsPerHost: 1,
 			IdleConnTimeout:     90 * time.Second,

@@ -94,7 +94,7 @@ func TestSupervisor_ClosesConnectionWhenHandshakeHangs(t *testing.T) {
 	t.Cleanup(func() { _ = listener.Close() })
 	s := &Supervisor{endpoint: Endpoint{Host: "127.0.0.1", Port: int32(listener.Addr().(*net.TCPAddr).Port)}} //nolint:gosec // a port
 	s.withCert = newHTTPClient(s.verifyingConfig(nil))
-	require.ErrorIs(t, s.Ready(t.Context()), errNoAnswer)
+	require.ErrorIs(t, s.Ready(t.Context()), errTimeout)
 
 	conn, err := listener.Accept()
 	require.NoError(t, err)

@@ -11,21 +11,21 @@ import (
 
 // Version is the version of a K3s release, such as v1.36.3+k3s1 or v1.36.3-rc2+k3s1.
 type Version struct {
-	// Kubernetes is the version of Kubernetes, with the pre-release of a candidate and without build metadata.
+	// Kubernetes is the Kubernetes version, including the pre-release part of a release candidate, without build metadata.
 	Kubernetes semver.Version
 
 	// Build is the number after +k3s: 2 for v1.36.3+k3s2.
 	Build uint64
 }
 
-// A candidate's number is taken apart from its name, so that rc10 comes after rc9.
+// versionForm captures the pre-release name and number separately, so that rc10 sorts after rc9.
 var versionForm = regexp.MustCompile(`^v(\d+\.\d+\.\d+)(?:-([a-z]+)\.?(\d+))?\+k3s(\d+)$`)
 
-// ParseVersion parses the version of a K3s release. The v and the number of the K3s build are needed.
+// ParseVersion parses the version of a K3s release. The leading v and the +k3sN suffix are required.
 func ParseVersion(s string) (Version, error) {
 	parts := versionForm.FindStringSubmatch(s)
 	if parts == nil {
-		return Version{}, fmt.Errorf("%q isn't the version of a K3s release: write it as v1.36.3+k3s1", s)
+		return Version{}, fmt.Errorf("%q is not a valid K3s version: write it as v1.36.3+k3s1", s)
 	}
 	number := parts[1]
 	if parts[2] != "" {
@@ -33,11 +33,11 @@ func ParseVersion(s string) (Version, error) {
 	}
 	kubernetes, err := semver.Parse(number)
 	if err != nil {
-		return Version{}, fmt.Errorf("%q isn't the version of a K3s release: %w", s, err)
+		return Version{}, fmt.Errorf("%q is not a valid K3s version: %w", s, err)
 	}
 	build, err := strconv.ParseUint(parts[4], 10, 32)
 	if err != nil {
-		return Version{}, fmt.Errorf("%q isn't the version of a K3s release: build number: %w", s, err)
+		return Version{}, fmt.Errorf("%q is not a valid K3s version: build number: %w", s, err)
 	}
 	return Version{Kubernetes: kubernetes, Build: build}, nil
 }
@@ -50,9 +50,8 @@ func (v Version) Compare(w Version) int {
 	return cmp.Compare(v.Build, w.Build)
 }
 
-// Compare is negative if version a is older than b, zero if they are the same, positive if a is newer. Unlike semantic
-// versioning it tells v1.36.3+k3s1 from v1.36.3+k3s2. What isn't the version of a release comes first, in the order of
-// its text.
+// Compare is negative if version a is older than b, zero if they are the same, and positive if a is newer. Unlike semantic versioning, it
+// distinguishes v1.36.3+k3s1 from v1.36.3+k3s2. Invalid versions sort first, in lexical order.
 func Compare(a, b string) int {
 	first, _ := ParseVersion(a)
 	second, _ := ParseVersion(b)
@@ -66,7 +65,7 @@ func SameMinor(a, b string) bool {
 	return first.Kubernetes.Major == second.Kubernetes.Major && first.Kubernetes.Minor == second.Kubernetes.Minor
 }
 
-// SkipsMinor reports whether a minor version lies between two releases, which Kubernetes doesn't allow in an upgrade.
+// SkipsMinor reports whether an upgrade between two releases skips a minor version, which Kubernetes does not allow.
 func SkipsMinor(from, to string) bool {
 	first, err := ParseVersion(from)
 	second, nextErr := ParseVersion(to)

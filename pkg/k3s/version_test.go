@@ -37,7 +37,7 @@ func TestCompare_OrdersReleases(t *testing.T) {
 	}
 }
 
-func TestParseVersion_RefusesWhatIsNoRelease(t *testing.T) {
+func TestParseVersion_RejectsInvalidVersions(t *testing.T) {
 	for _, s := range []string{
 		"", "v1.36.3", "1.36.3+k3s1", "v1.36+k3s1", "v1.36.3+rke2r1", "v1.36.3+k3s", "v1.36.3+k3s1 ", "v1.36.3-k3s1",
 		"v01.36.3+k3s1", "v1.36.3+k3s99999999999999999999", "latest", "v1.36.3+k3s1; reboot",
