@@ -87,7 +87,7 @@ func TestFile_OpensArmorAndKeysAsEditorsSaveThem(t *testing.T) {
 		assert.Equal(t, []age.Recipient{identity.Recipient()}, recipients, name)
 	}
 	_, err = backupfile.ParseRecipients([]byte("\nage1" + secret))
-	assert.EqualError(t, err, "line 2 is not a public key of age (age1...)")
+	assert.EqualError(t, err, "line 2 is not an age public key (age1...)")
 }
 
 func TestFile_NamesTheDefectAndQuotesNothing(t *testing.T) {
@@ -101,8 +101,8 @@ func TestFile_NamesTheDefectAndQuotesNothing(t *testing.T) {
 		"broken header":   {"age-encryption.org/v1\n" + secret + "\n", "is damaged"},
 		"broken armor":    {armor.Header + "\nAAAA\n" + secret + "\n", "is damaged"},
 		"truncated":       {good[:len(good)-1], "is damaged"},
-		"no JSON":         {encrypt(t, secret, to), "does not hold a list of objects"},
-		"no kind":         {encrypt(t, `{"items":[{"a":"`+secret+`"}]}`, to), "does not hold a list of objects"},
+		"no JSON":         {encrypt(t, secret, to), "does not contain a list of objects"},
+		"no kind":         {encrypt(t, `{"items":[{"a":"`+secret+`"}]}`, to), "does not contain a list of objects"},
 		"a large object":  {encrypt(t, `{"items":["`+strings.Repeat("a", 11<<20)+`"]}`, to), "an object exceeds the limit"},
 		"too many values": {encrypt(t, `{"items":[[`+strings.Repeat("0,", 300_000)+`0]]}`, to), "an object exceeds the limit"},
 	} {
@@ -112,7 +112,7 @@ func TestFile_NamesTheDefectAndQuotesNothing(t *testing.T) {
 	}
 }
 
-func TestPassphrases_IncludeWhatReleasesMadeOfTheFile(t *testing.T) {
+func TestPassphrases_IncludeThoseOfEarlierReleases(t *testing.T) {
 	const plain = "correct horse"
 	released := func(file string) string { return strings.TrimRight(file, "\r\n") } // As v0.6.0 read the file.
 	for name, file := range savedForms(plain + "\n") {
@@ -133,5 +133,5 @@ func TestUnlockWithPassphrase_RefusesAWorkFactorAboveTheMemoryLimit(t *testing.T
 	f, err := backupfile.Open(input.Stdin, strings.NewReader(strings.Replace(encrypt(t, list, recipient), " 1\n", " 22\n", 1)))
 	require.NoError(t, err)
 	defer f.Close()
-	assert.ErrorContains(t, f.UnlockWithPassphrase(secret), "more than the limit of 512 MiB")
+	assert.ErrorContains(t, f.UnlockWithPassphrase(secret), "memory limit of 512 MiB")
 }

@@ -1,5 +1,5 @@
-// Package backupfile reads the backups of the plugin: a JSON list of objects, encrypted with age, binary or in ASCII armor. It streams
-// the file, so that memory does not depend on its size. Its errors never quote the file or a key, which age's errors do.
+// Package backupfile reads the plugin's backups: a JSON list of objects encrypted with age, in binary form or ASCII armor. The file is
+// streamed, so memory use does not depend on its size. Unlike age's errors, the errors of this package never quote the file or a key.
 package backupfile
 
 import (
@@ -20,12 +20,12 @@ import (
 const (
 	binaryIntro = "age-encryption.org/"
 
-	// maxWorkFactor limits scrypt to 512 MiB. The plugin and the age program write 18, which needs 256 MiB.
+	// maxWorkFactor limits scrypt to 512 MiB. The plugin and the age CLI use work factor 18, which needs 256 MiB.
 	maxWorkFactor = 19
 )
 
-// ErrWrongKey means that no given key or passphrase opens the backup.
-var ErrWrongKey = errors.New("no key opens the backup")
+// ErrWrongKey means that none of the given keys or passphrases decrypts the backup.
+var ErrWrongKey = errors.New("none of the given keys decrypts the backup")
 
 // File is an open backup.
 type File struct {
@@ -34,7 +34,7 @@ type File struct {
 	armored bool
 	header  []byte
 
-	// key is the file key, so that scrypt runs only once for all passes over the file.
+	// key caches the decrypted file key, so that scrypt runs only once for all passes over the file.
 	key age.Identity
 }
 
@@ -43,7 +43,7 @@ func Open(name string, stdin io.Reader) (*File, error) {
 	f := &File{name: input.DisplayName(name)}
 	err := f.open(name, stdin)
 	if tooLarge := (*input.TooLargeError)(nil); errors.As(err, &tooLarge) {
-		err = fmt.Errorf("%w for a backup. If it is one, restore it with: age --decrypt FILE | kubectl create --filename=-", err)
+		err = fmt.Errorf("%w for a backup. If the file is a backup, restore it with: age --decrypt FILE | kubectl create --filename=-", err)
 	}
 	if err != nil {
 		f.Close()
@@ -89,14 +89,14 @@ func (f *File) Close() {
 // HasPassphrase reports whether the backup is encrypted with a passphrase, and not with public keys.
 func (f *File) HasPassphrase() bool { return bytes.Contains(f.header, []byte("\n-> scrypt ")) }
 
-// Unlock finds the file key with private keys. It returns [ErrWrongKey] if none fits.
+// Unlock decrypts the file key with the given private keys. It returns [ErrWrongKey] if none of them matches.
 func (f *File) Unlock(identities ...age.Identity) error {
 	key, err := age.DecryptHeader(f.header, identities...)
 	switch noMatch := (*age.NoIdentityMatchError)(nil); {
 	case errors.As(err, &noMatch):
 		return ErrWrongKey
 	case err != nil && strings.Contains(err.Error(), "work factor too large"):
-		return fmt.Errorf("the passphrase of %s needs more than the limit of 512 MiB of memory. Encrypt the file again with the age program", f.name)
+		return fmt.Errorf("decrypting %s with its passphrase exceeds the memory limit of 512 MiB. Decrypt and re-encrypt the file with the age CLI", f.name)
 	case err != nil:
 		return f.damaged()
 	}
@@ -116,7 +116,7 @@ func (f *File) UnlockWithPassphrase(passphrase string) error {
 }
 
 func (f *File) damaged() error {
-	return fmt.Errorf("%s is damaged: it is incomplete, or was changed or converted as text. Use another copy of the backup", f.name)
+	return fmt.Errorf("%s is damaged: it was truncated, modified or transferred in text mode. Use another copy of the backup", f.name)
 }
 
 // encrypted returns the file in age's binary format.

@@ -16,16 +16,16 @@ import (
 
 // ParseRecipients returns the public keys in the content of a file or a flag.
 func ParseRecipients(content []byte) ([]age.Recipient, error) {
-	return parseKeys(content, age.ParseRecipients, "public key of age (age1...)")
+	return parseKeys(content, age.ParseRecipients, "age public key (age1...)")
 }
 
 // ParseIdentities returns the private keys in the content of a file.
 func ParseIdentities(content []byte) ([]age.Identity, error) {
-	return parseKeys(content, age.ParseIdentities, "private key of age (AGE-SECRET-KEY-1...)")
+	return parseKeys(content, age.ParseIdentities, "age private key (AGE-SECRET-KEY-1...)")
 }
 
-// parseKeys parses one line at a time, to name the line without age's error, which may quote it.
-func parseKeys[Key any](content []byte, parse func(io.Reader) ([]Key, error), what string) ([]Key, error) {
+// parseKeys parses one line at a time, so that an error can give the line number instead of age's message, which may quote a key.
+func parseKeys[Key any](content []byte, parse func(io.Reader) ([]Key, error), keyType string) ([]Key, error) {
 	var keys []Key
 	for i, line := range input.Lines(content) {
 		// age-keygen prints the public key with this label, and users copy the whole line.
@@ -35,39 +35,39 @@ func parseKeys[Key any](content []byte, parse func(io.Reader) ([]Key, error), wh
 		}
 		parsed, err := parse(strings.NewReader(line))
 		if err != nil {
-			return nil, fmt.Errorf("line %d is not a %s", i+1, what)
+			return nil, fmt.Errorf("line %d is not an %s", i+1, keyType)
 		}
 		keys = append(keys, parsed...)
 	}
 	if len(keys) == 0 {
-		return nil, errors.New("it contains no " + what)
+		return nil, errors.New("it contains no " + keyType)
 	}
 	return keys, nil
 }
 
-// Passphrase returns the passphrase that new backups use for the content of a file: its text, without blank lines and without white
-// space around lines. A binary file is used as it is, apart from trailing line ends. The result is empty for a blank file.
+// Passphrase returns the passphrase for new backups from the content of a passphrase file: its text, without blank lines and without white
+// space around lines. A binary file is used unchanged, apart from trailing newlines. The result is empty for a blank file.
 func Passphrase(content []byte) string {
 	if text := input.Text(content); !utf8.Valid(text) {
-		return releasedPassphrase(content)
+		return legacyPassphrase(content)
 	}
 	return strings.Join(slices.DeleteFunc(input.Lines(content), func(line string) bool { return line == "" }), "\n")
 }
 
-// releasedPassphrase returns the passphrase that releases up to v0.6.0 used for the content of a file.
-func releasedPassphrase(content []byte) string { return strings.TrimRight(string(content), "\r\n") }
+// legacyPassphrase returns the passphrase that releases up to v0.6.0 derived from a passphrase file.
+func legacyPassphrase(content []byte) string { return strings.TrimRight(string(content), "\r\n") }
 
-// Passphrases returns the passphrases with which a backup may have been encrypted, the most likely first. Releases did not decode
-// the file, so the list includes what they made of this file, and of the same text as common editors and shells save it.
+// Passphrases returns the passphrases that a backup may have been encrypted with, the most likely first. Releases up to v0.6.0 did not
+// decode the passphrase file, so the list includes its raw bytes, and the same text in the encodings of common editors and shells.
 func Passphrases(content []byte) []string {
 	plain := Passphrase(content)
-	all := []string{plain, releasedPassphrase(content)}
+	all := []string{plain, legacyPassphrase(content)}
 	if plain != "" && utf8.ValidString(plain) {
 		all = append(all, input.BOM+plain, plain+" ") // "echo text > file" in cmd.exe adds the space.
 		for _, order := range []unicode.Endianness{unicode.LittleEndian, unicode.BigEndian} {
 			for _, end := range []string{"\r\n", "\n", ""} {
-				saved, _ := unicode.UTF16(order, unicode.UseBOM).NewEncoder().Bytes([]byte(plain + end)) // Valid UTF-8 can be encoded.
-				all = append(all, releasedPassphrase(saved))
+				saved, _ := unicode.UTF16(order, unicode.UseBOM).NewEncoder().Bytes([]byte(plain + end)) // Encoding valid UTF-8 cannot fail.
+				all = append(all, legacyPassphrase(saved))
 			}
 		}
 	}

@@ -12,16 +12,16 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-// Limits of one object. They are above what the API server stores, even with JSON's escapes.
+// The size limits of one object are higher than any object that the API server can store, even after JSON escaping.
 const (
 	maxObjectBytes = 10 << 20
 	maxObjectNodes = 300_000
 )
 
 var (
-	errNoList         = errors.New("it does not hold a list of objects")
+	errNoList         = errors.New("it does not contain a list of objects")
 	errObjectTooLarge = fmt.Errorf("an object exceeds the limit of %d MiB or %d values", maxObjectBytes>>20, maxObjectNodes)
-	errTooManyObjects = fmt.Errorf("it holds more than the limit of %d objects", input.MaxObjects)
+	errTooManyObjects = fmt.Errorf("it exceeds the limit of %d objects", input.MaxObjects)
 )
 
 // Each decrypts the unlocked backup and calls visit with each object in turn, until visit returns an error. Damage near the end of the
@@ -49,7 +49,7 @@ func (f *File) Each(visit func(*unstructured.Unstructured) error) error {
 	case errors.Is(err, errObjectTooLarge), errors.Is(err, errTooManyObjects):
 		return fmt.Errorf("%s cannot be restored: %w", f.name, err)
 	case err != nil:
-		return fmt.Errorf("%s is not the backup of a cluster: %w", f.name, errNoList)
+		return fmt.Errorf("%s is not a cluster backup: %w", f.name, errNoList)
 	}
 	return nil
 }
@@ -91,7 +91,7 @@ func eachItem(source *objectSource, visit func(*unstructured.Unstructured) bool)
 	if _, err := decoder.Token(); err != nil {
 		return err
 	}
-	// age detects a truncated file only at its end.
+	// Read to the end of the file, because age detects truncation only there.
 	if _, err := decoder.Token(); !errors.Is(err, io.EOF) {
 		return errNoList
 	}
@@ -127,7 +127,7 @@ func countNodes(encoded []byte) int {
 	return count
 }
 
-// objectSource limits the bytes of one object, and tells a failed decryption from malformed JSON.
+// objectSource limits the size of each object, and records decryption failures to distinguish them from malformed JSON.
 type objectSource struct {
 	from    io.Reader
 	read    int
@@ -140,6 +140,6 @@ func (s *objectSource) Read(p []byte) (int, error) {
 	}
 	n, err := s.from.Read(p)
 	s.read += n
-	s.damaged = s.damaged || err != nil && err != io.EOF // Not errors.Is: age may wrap io.EOF for a truncated file
+	s.damaged = s.damaged || err != nil && err != io.EOF // errors.Is would hide truncation, for which age may wrap io.EOF.
 	return n, err
 }

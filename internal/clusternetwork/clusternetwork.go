@@ -1,7 +1,7 @@
 // Package clusternetwork applies a Cluster's spec.clusterNetwork to its servers.
 //
-// The values are read once, when the first server is created, because K3s cannot change them later. The initialization record
-// keeps them, and each server's KThreesConfig gets them in an annotation.
+// The values are read once, when the first server is created, because K3s cannot change them later. They are stored in the initialization
+// record, and copied to an annotation on each server's KThreesConfig.
 package clusternetwork
 
 import (
@@ -16,10 +16,10 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Network has the values that a cluster inherits. The zero value inherits nothing.
+// Network holds the network settings that servers inherit from the Cluster. The zero value inherits nothing.
 type Network = controlplanev1.InheritedNetwork
 
-// OfCluster returns the current values of a Cluster.
+// OfCluster returns the current spec.clusterNetwork settings of a Cluster.
 func OfCluster(cluster *clusterv1.Cluster) Network {
 	network := cluster.Spec.ClusterNetwork
 	return Network{
@@ -28,12 +28,12 @@ func OfCluster(cluster *clusterv1.Cluster) Network {
 	}
 }
 
-// OfConfig returns the values that a server was created with.
+// OfConfig returns the inherited network settings that a server was created with, from its KThreesConfig.
 func OfConfig(config *bootstrapv1.KThreesConfig) (Network, error) {
 	value := config.Annotations[bootstrapv1.ClusterNetworkAnnotation]
 	var network Network
 	if value != "" && json.Unmarshal([]byte(value), &network) != nil {
-		return Network{}, fmt.Errorf("annotation %s is not the JSON that the operator writes", bootstrapv1.ClusterNetworkAnnotation)
+		return Network{}, fmt.Errorf("annotation %s is malformed: it must be a JSON object of network settings", bootstrapv1.ClusterNetworkAnnotation)
 	}
 	return network, nil
 }
@@ -43,12 +43,12 @@ func Annotation(network Network) string {
 	if len(settings(network)) == 0 {
 		return ""
 	}
-	// Strings can always be encoded.
+	// Marshaling a struct of strings cannot fail.
 	value, _ := json.Marshal(network)
 	return string(value)
 }
 
-// Apply returns a shallow copy of the spec with the network's values for the settings that neither a field nor a drop-in file has.
+// Apply returns a shallow copy of the spec in which the inherited network settings fill in those that no field or drop-in file sets.
 func Apply(network Network, spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThreesConfigSpec {
 	applied, dropIns := *spec, k3s.Config{}.WithDropIns(spec)
 	server := &applied.ServerConfig
@@ -64,7 +64,7 @@ func Apply(network Network, spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KT
 	return &applied
 }
 
-// Differences returns a warning for each value of the Cluster that the servers do not use. spec is the result of [Apply].
+// Differences returns a warning for each network setting of the Cluster that the servers do not use. spec is the result of [Apply].
 func Differences(cluster Network, spec *bootstrapv1.KThreesConfigSpec) []string {
 	config, err := k3s.ServerConfig(k3s.Server{}, spec)
 	if err != nil {
@@ -92,7 +92,7 @@ func describe(setting string, config, effective k3s.Config) string {
 	return "from a file in " + k3s.DropInDir
 }
 
-// settings returns the values that a network has, by the names of K3s' settings.
+// settings returns the non-empty network settings, keyed by their K3s names.
 func settings(network Network) k3s.Config {
 	config := k3s.Config{}
 	if len(network.ClusterCidr) > 0 {

@@ -11,26 +11,26 @@ import (
 // Stdin is the file name that stands for the standard input.
 const Stdin = "-"
 
-// Size limits. The documentation lists them. They keep the plugin within 1 GB of address space, of which the Go runtime
-// reserves about three quarters.
+// These limits keep the plugin within 1 GB of address space, of which the Go runtime reserves about three quarters. Keep the documentation
+// in sync with them.
 const (
-	// MaxKeyFile limits a file with a passphrase, with private keys or with public keys.
+	// MaxKeyFile limits the size of a file that contains a passphrase, private keys or public keys.
 	MaxKeyFile = 1 << 20
 
-	// MaxManifests limits the sum of all manifests of one command.
+	// MaxManifests limits the total size of the manifests that one command reads.
 	MaxManifests = 16 << 20
 
-	// MaxBackup limits a backup, which is streamed and so can be larger than the memory.
+	// MaxBackup limits the size of a backup. Backups are streamed, so they need not fit in memory.
 	MaxBackup = 256 << 20
 
 	// MaxObjects limits the number of objects in the manifests of one command, and in a backup.
 	MaxObjects = 50_000
 
-	// MaxValues limits the size of one decoded document; see [CountValues].
+	// MaxValues limits the number of values in one document; see [CountValues].
 	MaxValues = 100_000
 )
 
-// headSize is enough to recognize a format behind leading blank lines.
+// headSize is the number of bytes read to detect a file's format. It allows for leading blank lines.
 const headSize = 4096
 
 // TooLargeError reports a file that exceeds its size limit.
@@ -63,7 +63,7 @@ type File struct {
 	// opened is nil for the standard input.
 	opened *os.File
 
-	// regular can be read repeatedly. It is opened, a temporary copy of a stream, or nil before the copy exists.
+	// regular is a seekable file: either opened itself, or a temporary copy of a stream. It is nil until that copy is created.
 	regular *os.File
 }
 
@@ -158,12 +158,12 @@ func (f *File) Close() {
 		_ = os.Remove(f.regular.Name())
 	}
 	if f.opened != nil {
-		_ = f.opened.Close() // It was only read.
+		_ = f.opened.Close() // Closing a read-only file cannot lose data.
 	}
 }
 
-// CountValues estimates how many values a YAML or JSON document has, without parsing it: each value needs one of the counted
-// indicators. A decoded value takes hundreds of bytes, so the size of a document alone does not bound its memory.
+// CountValues estimates the number of values in a YAML or JSON document without parsing it, by counting the punctuation that introduces a
+// value. A decoded value takes hundreds of bytes, so the size of a document alone does not bound its memory use.
 func CountValues(document []byte) int {
 	count := 0
 	for i, b := range document {

@@ -1,4 +1,4 @@
-// Package input reads what users hand over, in the encodings that their editors and shells produce, and within size limits.
+// Package input reads user-supplied files within size limits, in the encodings that common editors and shells produce.
 // Its errors never quote the content.
 package input
 

@@ -10,7 +10,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// WorkerConfig returns the config.yaml that v0.1.0 and v0.6.0 rendered for a worker, for [SameWorker]. Those releases did not
+// WorkerConfig returns the config.yaml that v0.1.0 and v0.6.0 rendered for a worker, for use with [SameWorker]. Those releases did not
 // read drop-in files or the KubeletConfiguration, split labels and taints, add node-ip, or recognize flags with leading dashes.
 func WorkerConfig(agent k3s.Agent, spec bootstrapv1.KThreesConfigSpec) (k3s.Config, error) {
 	spec.Files, spec.AgentConfig.KubeletConfiguration = nil, apiextensionsv1.JSON{}

@@ -14,10 +14,10 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// maxUnpacked limits decompression. It is the most that the files of a spec may have together.
+// maxUnpacked limits the size of decompressed data. It equals the limit on the total size of a spec's files.
 const maxUnpacked = 16 << 20
 
-// The errors are fixed texts because those of the parsers quote the data, which contains secrets.
+// These errors have fixed texts, because the parsers' errors quote the bootstrap data, which contains secrets.
 var (
 	errFormat   = errors.New("it is neither a cloud-config nor an Ignition config")
 	errEncoding = errors.New("its encoding is unknown or invalid")
@@ -26,20 +26,20 @@ var (
 
 // document is parsed bootstrap data.
 type document struct {
-	// gzipped reports that the data is compressed as a whole, and templated that cloud-init renders it with Jinja.
+	// gzipped is true if the whole document is compressed. templated is true if cloud-init renders it with Jinja.
 	gzipped, templated bool
 
 	// files are the entries of write_files or storage.files, in order.
 	files []file
 
-	// rest is everything else, as JSON with sorted keys.
+	// rest is the document without its files, as JSON with sorted keys.
 	rest []byte
 }
 
 // object is a JSON object whose values are not decoded.
 type object map[string]json.RawMessage
 
-// file has the fields of both formats.
+// file is a file entry of a cloud-config or of an Ignition config. It has the fields of both formats.
 type file struct {
 	Path string `json:"path"`
 
@@ -50,11 +50,11 @@ type file struct {
 	// Contents belongs to an Ignition config.
 	Contents resource `json:"contents"`
 
-	// entry is the whole entry as JSON with sorted keys, and attributes the same without the content.
+	// entry is the whole file entry as JSON with sorted keys. attributes is the same JSON without the content.
 	entry, attributes []byte
 }
 
-// resource is content in an Ignition config.
+// resource is the content of a file in an Ignition config.
 type resource struct {
 	Source      string `json:"source"`
 	Compression string `json:"compression"`
@@ -89,7 +89,7 @@ func parseDocument(data []byte) (*document, error) {
 		}
 	}
 	if doc.templated = bytes.HasPrefix(data, []byte("## template: jinja\n")); doc.templated {
-		data = sameTags(data)
+		data = normalizeTags(data)
 	}
 	// Ignition's JSON is YAML too.
 	if data, err = yaml.YAMLToJSON(data); err != nil || doc.split(data) != nil {
@@ -106,7 +106,7 @@ func (d *document) split(data []byte) (err error) {
 	}
 	files := top["write_files"]
 	delete(top, "write_files")
-	// v0.1.0 and v0.6.0 wrote the command as a list of words, none of which needs quotes.
+	// v0.1.0 and v0.6.0 wrote the runcmd entry as a list of words. None of them needs quoting, so joining them gives today's form.
 	var commands [][]string
 	if json.Unmarshal(top["runcmd"], &commands) == nil && len(commands) == 1 {
 		if top["runcmd"], err = json.Marshal([]string{strings.Join(commands[0], " ")}); err != nil {
@@ -127,15 +127,16 @@ func (d *document) split(data []byte) (err error) {
 }
 
 var (
-	// rawPlaceholder is a placeholder such as {{ .NodeIP }}, of which v0.1.0 and v0.6.0 escaped the braces.
+	// rawPlaceholder matches a placeholder such as {{ .NodeIP }} with its braces escaped as v0.1.0 and v0.6.0 did.
 	rawPlaceholder = regexp.MustCompile(`\{% raw %\}\{\{([^{}]*\}\})\{% endraw %\}`)
 
-	// escapedName is an expression that is now written as it is, for the infrastructure providers that replace it.
+	// escapedName matches the old, escaped form of the hostname and failure domain expressions. They are now written unescaped, because
+	// some infrastructure providers replace them textually.
 	escapedName = regexp.MustCompile(`\{\{ \(+ds\.meta_data\|default\(\{\}\)\)\.(hostname|failuredomain)\|string(?:\|tojson\)\[1:-1\])+ \}\}`)
 )
 
-// sameTags gives one spelling to the Jinja tags that releases wrote differently.
-func sameTags(data []byte) []byte {
+// normalizeTags normalizes the Jinja tags that differ between releases.
+func normalizeTags(data []byte) []byte {
 	data = rawPlaceholder.ReplaceAll(data, []byte("{{ '{{' }}$1"))
 	return escapedName.ReplaceAll(data, []byte("{{ ds.meta_data.$1 }}"))
 }
@@ -153,7 +154,7 @@ func (d *document) contentOf(path string) ([]byte, error) {
 	return nil, nil
 }
 
-// unescaped returns a file without the escapes that it has as plain text in a template.
+// unescaped returns the file with Jinja escapes removed. Only plain-text files in a templated document have them.
 func (d *document) unescaped(f file) file {
 	if d.templated && f.Encoding == "" {
 		f.Content = unescapeJinja.Replace(f.Content)

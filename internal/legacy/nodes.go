@@ -9,7 +9,7 @@ import (
 // standInLabel is v0.1.0's name of [controlplanev1.PlaceholderNodeLabel].
 const standInLabel = "controlplane.cluster.x-k8s.io/k3s-stand-in"
 
-// IsPlaceholderNode reports whether any release created the Node to make K3s remove an etcd member.
+// IsPlaceholderNode reports whether the operator, in any release, created the Node so that K3s would remove an etcd member.
 func IsPlaceholderNode(node *corev1.Node) bool {
 	_, current := node.Labels[controlplanev1.PlaceholderNodeLabel]
 	_, old := node.Labels[standInLabel]

@@ -5,21 +5,21 @@ import (
 	"slices"
 )
 
-// Files that the operator writes regardless of the user's settings, and that differ between releases.
+// The operator writes these files regardless of the user's settings, and they differ between releases.
 const (
 	scriptPath = "/etc/cluster-api/k3s/bootstrap.sh"
 
-	// mountsPath is missing from the data of v0.1.0.
+	// mountsPath is absent from the bootstrap data of v0.1.0.
 	mountsPath = "/etc/systemd/system/k3s-agent.service.d/10-mounts.conf"
 
-	// sharedShellPath makes the user's commands share a shell. The script of v0.1.0 always did that, that of v0.6.0 never.
+	// sharedShellPath is present if the user's commands run in one shell. They always did in v0.1.0, and never did in v0.6.0.
 	sharedShellPath = "/etc/cluster-api/k3s/shared.sh"
 )
 
-// SameWorker reports whether a worker's bootstrap data from v0.1.0 or v0.6.0 has the same inputs as newly rendered data: both
-// differ only in the operator's own scripts. Those releases did not record the inputs. Unreadable data equals nothing.
+// SameWorker reports whether a worker's bootstrap data from v0.1.0 or v0.6.0 equals newly rendered data, apart from the operator's own
+// scripts. The data is compared because those releases did not record its inputs. It returns false if either cannot be parsed.
 //
-// When the operator adds a file of its own to the data of every worker, ignore it here.
+// If the operator starts to add a new file to every worker's data, exclude that file from this comparison.
 func SameWorker(stored, rendered []byte) bool {
 	a, err := parseDocument(stored)
 	if err != nil {

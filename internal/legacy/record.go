@@ -19,7 +19,7 @@ type storedRecord struct {
 	Token string `json:"token"`
 }
 
-// storedRecordOf returns false unless v0.1.0 initialized the cluster and no later release has written the record since.
+// storedRecordOf returns v0.1.0's initialization record. It returns false if the record is missing or a later release wrote it.
 func storedRecordOf(controlPlane *controlplanev1.KThreesControlPlane) (storedRecord, bool) {
 	var record storedRecord
 	err := json.Unmarshal([]byte(controlPlane.Annotations[controlplanev1.InitializedAnnotation]), &record)
@@ -31,11 +31,11 @@ type Record struct {
 	// Reinit reports that the cluster had been initialized before.
 	Reinit bool
 
-	// Served reports that the cluster may have data although no status shows it. v0.1.0 kept that fact only in the status,
-	// which a move or a restore drops. Both create the control plane again, later than the time in the record.
+	// Served reports that the cluster may have been initialized although its status does not say so. v0.1.0 kept that fact only in the
+	// status, which a move or a restore drops. Both are detected by a creation timestamp that is later than the time in the record.
 	Served bool
 
-	// Abandoned reports that the first server is being remediated before it ever served. v0.1.0 derived that from the
+	// Abandoned reports that the first server is being remediated before it initialized the cluster. v0.1.0 derived this from the
 	// remediation record, which is removed once the replacement exists.
 	Abandoned bool
 }

@@ -19,10 +19,10 @@ import (
 // withheldAnnotation was set by v0.1.0 on the token Secret while machines must not be given the token.
 const withheldAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-withheld"
 
-// TokenWasVerified reports whether v0.1.0 gave machines the server token that the token Secret holds: it initialized the
-// cluster with that token, and did not withhold it. v0.1.0 wrote no [controlplanev1.TokenVerifiedAnnotation].
+// TokenWasVerified reports whether v0.1.0 treated the server token in the token Secret as verified: it initialized the cluster with that
+// token, and did not withhold it from machines. v0.1.0 wrote no [controlplanev1.TokenVerifiedAnnotation].
 //
-// It can take as long as [TokenDigest].
+// It may call [TokenDigest], which is slow.
 func TokenWasVerified(controlPlane *controlplanev1.KThreesControlPlane, secret *corev1.Secret, serverToken string) bool {
 	if secret.Annotations[withheldAnnotation] != "" || secret.Annotations[controlplanev1.TokenVerifiedAnnotation] != "" {
 		return false
@@ -37,13 +37,13 @@ const (
 	digestScheme              = "scrypt-15-8-1"
 )
 
-// digesting bounds the memory after an upgrade, when many clusters are reconciled at once.
-var digesting sync.Mutex
+// digestMutex serializes scrypt calls, to bound memory use when many clusters are reconciled at once after an operator upgrade.
+var digestMutex sync.Mutex
 
 // TokenDigest returns v0.1.0's salted digest of a token. It takes about 0.1 s and 32 MiB.
 func TokenDigest(token string, salt []byte) string {
-	digesting.Lock()
-	defer digesting.Unlock()
+	digestMutex.Lock()
+	defer digestMutex.Unlock()
 	sum, err := scrypt.Key([]byte(token), salt, scryptN, scryptR, scryptP, digestBytes)
 	if err != nil { // Only invalid cost parameters cause an error.
 		panic(err)

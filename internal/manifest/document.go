@@ -8,8 +8,8 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-// MaxDocument limits the bytes of one YAML document or JSON file, also with its aliases expanded. The API server accepts no
-// object above 3 MiB.
+// MaxDocument limits the size of one YAML document or JSON file, both before and after aliases are expanded. The API server rejects
+// objects larger than 3 MiB.
 const MaxDocument = 4 << 20
 
 // Position is a line of a file.
@@ -42,7 +42,7 @@ func (d document) atOffset(offset int) Position {
 
 // appendDocuments splits a file at the markers "---" and "...". It drops documents that have only comments and directives.
 func appendDocuments(documents []document, file string, text []byte) ([]document, error) {
-	if bytes.Contains(text, []byte("\n"+input.BOM)) { // Concatenated files keep their marks.
+	if bytes.Contains(text, []byte("\n"+input.BOM)) { // Concatenated files each start with a byte order mark.
 		text = bytes.ReplaceAll(text, []byte("\n"+input.BOM), []byte("\n"))
 	}
 	start, from, empty := Position{File: file, Line: 1}, 0, true
@@ -83,7 +83,7 @@ func isDirective(line []byte) bool {
 	return bytes.HasPrefix(line, []byte("%YAML ")) || bytes.HasPrefix(line, []byte("%TAG "))
 }
 
-// check refuses a document that is not text, or that would need too much memory.
+// check rejects a document that is not text, or that would need too much memory to decode.
 func (d document) check() error {
 	for offset := 0; offset < len(d.text); {
 		r, size := utf8.DecodeRune(d.text[offset:])
@@ -103,5 +103,5 @@ func (d document) tooLarge(how string) error {
 }
 
 func tooManyObjects(at Position) error {
-	return at.errorf("the input has more than the limit of %d objects. Pass only the manifests of this cluster", input.MaxObjects)
+	return at.errorf("the input exceeds the limit of %d objects. Pass only the manifests of this cluster", input.MaxObjects)
 }

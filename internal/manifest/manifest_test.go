@@ -83,7 +83,7 @@ func TestRead_NamesTheLineAndQuotesNothing(t *testing.T) {
 		"escapes":            {"a: " + strings.Repeat("<", 1<<20), "as JSON with its aliases expanded, exceeds"},
 		"recursive alias":    {"a: &a [*a]", "with its aliases expanded, exceeds"},
 		"many values":        {"a: [" + strings.Repeat("1,", input.MaxValues) + "1]", "the document exceeds the limit"},
-		"many documents":     {strings.Repeat("a\n---\n", input.MaxObjects+1), "more than the limit of 50000 objects"},
+		"many documents":     {strings.Repeat("a\n---\n", input.MaxObjects+1), "exceeds the limit of 50000 objects"},
 		"many bytes":         {strings.Repeat("#", input.MaxManifests+1), "larger than the limit of 16 MiB"},
 	} {
 		_, err := readText(tc.text)

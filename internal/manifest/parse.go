@@ -16,10 +16,10 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-// maxListDepth bounds lists in lists, each of which is decoded again.
+// maxListDepth limits the nesting of lists, because each level is decoded again.
 const maxListDepth = 4
 
-// identifier matches an API version, a kind or a namespace. These are printed, so they must not be arbitrary text.
+// identifier matches an API version, a kind or a namespace. These values appear in output, so they must not be arbitrary text.
 var identifier = regexp.MustCompile(`^[\w./${}-]*$`)
 
 // Object is an object of a manifest. It stays encoded until it is needed, because decoded objects are many times larger.
@@ -93,7 +93,7 @@ func (p *parser) recoverJSON(d document, first bool, offset int) error {
 			return p.add(encoded, at, metav1.TypeMeta{}, 0)
 		}
 	}
-	// Only Unmarshal reports the offset in the text. Its message quotes the text.
+	// Only json.Unmarshal reports the offset of a syntax error. Its message is not used, because it quotes the input.
 	at := rest.atOffset(len(bytes.TrimRight(rest.text, " \t\n")))
 	if syntax := (*json.SyntaxError)(nil); errors.As(json.Unmarshal(rest.text, &struct{}{}), &syntax) {
 		at = rest.atOffset(max(int(syntax.Offset)-1, 0))

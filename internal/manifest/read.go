@@ -19,10 +19,10 @@ import (
 const MaxFiles = 10_000
 
 var (
-	// extensions are those of the files that kubectl reads from a directory.
+	// extensions are the file extensions that kubectl reads from a directory.
 	extensions = []string{".json", ".yaml", ".yml"}
 
-	errTooManyFiles = fmt.Errorf("the input has more than the limit of %d files: pass only the manifests of this cluster", MaxFiles)
+	errTooManyFiles = fmt.Errorf("the input exceeds the limit of %d files: pass only the manifests of this cluster", MaxFiles)
 )
 
 // Set is the result of [Read].
@@ -30,7 +30,7 @@ type Set struct {
 	// Objects are in the order of the input. A list is replaced by its items.
 	Objects []Object
 
-	// Unread are the subdirectories and the files with other extensions that were left out of a directory, except hidden ones.
+	// Unread lists the skipped entries of directories: subdirectories, and files with other extensions. Hidden entries are omitted.
 	Unread []Unread
 }
 
@@ -122,7 +122,7 @@ func (r *reader) readDirectory(path string) error {
 	return nil
 }
 
-// list returns the sorted entries of a directory. Unlike [os.ReadDir], it stops at the limit.
+// list returns the sorted entries of a directory. Unlike [os.ReadDir], it stops reading at [MaxFiles].
 func (r *reader) list(path string) ([]fs.DirEntry, error) {
 	directory, err := os.Open(path)
 	if err != nil {
@@ -147,7 +147,7 @@ func (r *reader) readFile(name string) error {
 	r.seen[filepath.Clean(name)] = true
 	content, err := input.Read(name, r.stdin, input.MaxManifests-r.size)
 	if tooLarge := (*input.TooLargeError)(nil); errors.As(err, &tooLarge) {
-		return fmt.Errorf("with %s, the input is larger than the limit of %d MiB: pass only the manifests of this cluster",
+		return fmt.Errorf("including %s, the input is larger than the limit of %d MiB: pass only the manifests of this cluster",
 			tooLarge.Name, input.MaxManifests>>20)
 	}
 	if err != nil {

@@ -15,15 +15,15 @@ import (
 const (
 	redacted = "[redacted]"
 
-	// minBareLength is the length from which a value is redacted even without quotes. Shorter ones occur in ordinary words.
+	// minBareLength is the minimum length of a value that is redacted even when unquoted. Shorter values occur inside ordinary words.
 	minBareLength = 8
 )
 
 // valuePrefix precedes the value in the API server's field errors.
 var valuePrefix = regexp.MustCompile(`(Invalid value|Unsupported value|Duplicate value|Not found): `)
 
-// Redact removes the values of an object from the error of a request that sent it. The API server and admission webhooks quote the
-// values that they refuse, which may be secret. Field paths and rules stay. The result still wraps err.
+// Redact removes an object's values from the error of the request that sent the object. The API server and admission webhooks quote the
+// values that they reject, which may be secret. Field paths and rules are kept. The result still wraps err.
 func Redact(err error, sent *unstructured.Unstructured) error {
 	if err == nil {
 		return nil
@@ -43,7 +43,7 @@ func Redact(err error, sent *unstructured.Unstructured) error {
 	for _, public := range []string{"", sent.GetName(), sent.GetNamespace(), sent.GetKind(), sent.GroupVersionKind().Group} {
 		delete(values, public)
 	}
-	// Longer values first, because they may contain shorter ones.
+	// Replace longer values first, because they may contain shorter ones.
 	for _, value := range slices.SortedFunc(maps.Keys(values), func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) }) {
 		quoted := strconv.Quote(value)
 		message = strings.ReplaceAll(message, quoted, redacted)
@@ -85,7 +85,7 @@ func valueLength(text string) int {
 	return len(value)
 }
 
-// collectStrings adds each string of a decoded JSON value, and each line of it.
+// collectStrings adds every string in a decoded JSON value, and every line of those strings, to the set into.
 func collectStrings(value any, into map[string]bool) {
 	switch value := value.(type) {
 	case string:

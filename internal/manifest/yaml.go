@@ -22,7 +22,7 @@ var (
 	// syntaxError matches the errors of YAML's scanner and parser. Their messages are constants; other errors quote the input.
 	syntaxError = regexp.MustCompile(`^yaml: line (\d+): ([^\n]*)$`)
 
-	// parserProblem matches the errors for which the library counts lines from 0.
+	// parserProblem matches the errors in which the YAML library counts lines from 0.
 	parserProblem = regexp.MustCompile(`^(did not find expected (key|node content|'-' indicator|',' or|<)|found undefined tag handle)`)
 
 	unknownAnchor = regexp.MustCompile(`^yaml: unknown anchor '(.*)' referenced$`)
@@ -35,7 +35,7 @@ func yamlToJSON(d document) ([]byte, Position, error) {
 		return nil, at, err
 	}
 	if large {
-		// Each step leaves a tree of up to 60 MB behind, and the collector would let the heap grow to twice their sum.
+		// Each parsing step leaves up to 60 MB of garbage. Collect it now, or the heap would grow to twice the total.
 		runtime.GC()
 		defer runtime.GC()
 	}
@@ -46,8 +46,8 @@ func yamlToJSON(d document) ([]byte, Position, error) {
 	return encoded, at, nil
 }
 
-// inspect checks the syntax tree of a document for what the conversion does not report: it expands aliases without a size limit, drops
-// text after the first value, and merges two objects that have no marker between them.
+// inspect checks a document's syntax tree for problems that the conversion to JSON does not report. That conversion expands aliases
+// without a size limit, drops text after the first value, and merges two objects that have no marker between them.
 func inspect(d document) (start Position, large bool, err error) {
 	decoder, root := yamlv3.NewDecoder(bytes.NewReader(d.text)), &yamlv3.Node{}
 	if err := decoder.Decode(root); errors.Is(err, io.EOF) {
@@ -69,10 +69,10 @@ func inspect(d document) (start Position, large bool, err error) {
 	return d.at(top.Line), left.bytes < MaxDocument*3/4 || left.nodes < maxNodes*3/4, nil
 }
 
-// syntaxError describes why the document cannot be parsed. It uses version 2 of the library, which reports the line of the problem;
+// syntaxError describes why the document cannot be parsed. It uses version 2 of the YAML library, which reports the line of the problem;
 // version 3 reports the start of the enclosing block.
 func (d document) syntaxError() error {
-	// The library reports no line number for the first line, so add one. An empty struct expands no alias.
+	// Prepend a newline, because the library reports no line number for the first line. Decoding into an empty struct expands no aliases.
 	decoder := yamlv2.NewDecoder(io.MultiReader(bytes.NewReader([]byte("\n")), bytes.NewReader(d.text)))
 	err := decoder.Decode(&struct{}{})
 	if mismatch := (*yamlv2.TypeError)(nil); err == nil || errors.As(err, &mismatch) {
@@ -95,7 +95,7 @@ func (d document) syntaxError() error {
 	return d.at(line).errorf("invalid YAML: %s%s", match[2], d.hint(line))
 }
 
-// hint names the invisible or pasted characters that commonly break a line or its predecessor.
+// hint returns advice if the given line or the one before it has a tab, a code fence or a non-breaking space. Otherwise it returns "".
 func (d document) hint(line int) string {
 	number := 0
 	for text := range bytes.Lines(d.text) {
@@ -106,7 +106,7 @@ func (d document) hint(line int) string {
 		case bytes.HasPrefix(text, []byte("```")):
 			return ". Remove the Markdown code fence"
 		case bytes.ContainsRune(text, '\u00a0'):
-			return ". Replace the non-breaking space by a normal one"
+			return ". Replace the non-breaking space with a regular space"
 		}
 	}
 	return ""
@@ -125,13 +125,13 @@ func repeatedKey(node *yamlv3.Node) int {
 	return 0
 }
 
-// budget is what a document may still expand to.
+// budget is the remaining size and node count that a document may expand to.
 type budget struct {
 	bytes, nodes int
 }
 
-// spend charges a node with its aliases expanded, and reports whether it fits. It walks breadth first and without recursion, so that
-// an alias that contains itself only exhausts the budget.
+// spend subtracts a node, with its aliases expanded, from the budget, and reports whether it fits. It walks breadth first and without
+// recursion, so that a self-referencing alias exhausts the budget instead of the stack.
 func (b *budget) spend(top *yamlv3.Node) bool {
 	b.nodes--
 	for queue := []*yamlv3.Node{top}; len(queue) > 0; queue = queue[1:] {

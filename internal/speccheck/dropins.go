@@ -13,11 +13,11 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// DropIns has the current content of the Secrets' keys that drop-in files come from.
+// DropIns holds the current content of drop-in files that come from Secrets, by Secret name and key.
 type DropIns map[bootstrapv1.SecretFileSource][]byte
 
-// ReadDropIns reads the Secrets that the drop-in files of the specs name, from the first reader that has them. It skips a
-// missing Secret, which the bootstrap provider reports.
+// ReadDropIns reads the Secrets that the specs' drop-in files reference, trying the readers in order. It skips a missing Secret, which the
+// bootstrap provider reports.
 func ReadDropIns(ctx context.Context, namespace string, specs []*bootstrapv1.KThreesConfigSpec, readers ...client.Reader) (DropIns, error) {
 	dropIns := DropIns{}
 	for _, spec := range specs {
@@ -40,8 +40,8 @@ func ReadDropIns(ctx context.Context, namespace string, specs []*bootstrapv1.KTh
 	return dropIns, nil
 }
 
-// Resolve returns a shallow copy of the spec in which the drop-in files from Secrets also have their content, so that package
-// k3s merges them. The copy contains secrets: never store or log it.
+// Resolve returns a shallow copy of the spec with the content of Secret-backed drop-in files filled in, so that package k3s can merge
+// them. The copy contains secrets: never store or log it.
 func (d DropIns) Resolve(spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThreesConfigSpec {
 	if len(d) == 0 {
 		return spec

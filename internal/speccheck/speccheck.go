@@ -1,5 +1,5 @@
-// Package speccheck validates the effective configuration of a control plane's servers. The controller reports the result in
-// the condition SpecValid, and the plugin's diff command before a change is applied.
+// Package speccheck validates the effective configuration of a control plane's servers. The controller reports the result in the SpecValid
+// condition, and the plugin's diff command reports it before a change is applied.
 package speccheck
 
 import (
@@ -16,31 +16,31 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Input is a spec and the cluster that it is for.
+// Input is the spec to validate, and the state of the cluster that it applies to.
 type Input struct {
 	Spec    *bootstrapv1.KThreesConfigSpec
 	Version string
 	Cluster *clusterv1.Cluster
 
-	// Network has the values that the cluster inherited from the Cluster.
+	// Network holds the network settings that the servers inherited from the Cluster.
 	Network clusternetwork.Network
 
 	// Servers are the servers that have joined the cluster.
 	Servers []Server
 
-	// DropIns has the content of drop-in files from Secrets. Files that it lacks are not checked.
+	// DropIns holds the content of drop-in files from Secrets. Files that are missing from it are not checked.
 	DropIns DropIns
 }
 
 // Server is a server that has joined the cluster.
 type Server struct {
-	// Machine is the name of its Machine.
+	// Machine is the name of the server's Machine.
 	Machine string
 	Config  *bootstrapv1.KThreesConfig
 }
 
-// JoinedServers returns the servers whose settings are those of the cluster, oldest first. configs are by the name of the
-// Machine. A server that is still booting may have the wrong settings, so it counts only if no Machine has a nodeRef, as after a move.
+// JoinedServers returns the servers that have joined the cluster, oldest first. configs is keyed by Machine name. A server without a
+// nodeRef may still be booting with wrong settings, so it is included only if no Machine has a nodeRef, as after a move.
 func JoinedServers(machines collections.Machines, configs map[string]*bootstrapv1.KThreesConfig) []Server {
 	joined := machines.Filter(collections.HasNode())
 	if len(joined) == 0 {
@@ -55,17 +55,17 @@ func JoinedServers(machines collections.Machines, configs map[string]*bootstrapv
 	return servers
 }
 
-// Result has messages for the user.
+// Result holds the validation messages for the user.
 type Result struct {
 	// Errors say why no new server can be created from the spec.
 	Errors []string
 
-	// Warnings name settings that lack the intended effect. They block nothing.
+	// Warnings name settings that do not have the intended effect. They do not block any operation.
 	Warnings []string
 }
 
-// Check validates the spec. A problem with which a server already runs is only a warning: the server shows that the check lacks
-// some knowledge, and an operator upgrade must not block a running cluster.
+// Check validates the spec. A problem that a running server also has is only a warning: that server proves that the configuration works,
+// and an operator upgrade must not block a running cluster.
 func Check(in Input) Result {
 	var result Result
 	var err error
@@ -75,7 +75,7 @@ func Check(in Input) Result {
 	spec := in.effectiveSpec()
 	for _, problem := range k3s.CheckServer(spec, k3s.EndpointOf(in.Cluster), in.Version) {
 		message := problem.Message + in.inheritedHint(problem.Message, spec)
-		if problem.Fatal && !slices.ContainsFunc(in.Servers, func(server Server) bool { return in.runsWith(server, problem) }) {
+		if problem.Fatal && !slices.ContainsFunc(in.Servers, func(server Server) bool { return in.serverHasProblem(server, problem) }) {
 			result.Errors = append(result.Errors, message)
 		} else {
 			result.Warnings = append(result.Warnings, message)
@@ -93,8 +93,8 @@ func Check(in Input) Result {
 	return result
 }
 
-// Conflict names a setting that must be the same on all servers, and with which a new server cannot join. It is empty if there
-// is none.
+// Conflict returns a message if a new server could not join, because the spec changes a setting that must be the same on all servers.
+// Otherwise it returns "".
 func Conflict(in Input) string {
 	if message, certain := in.conflict(); certain {
 		return message
@@ -102,8 +102,8 @@ func Conflict(in Input) string {
 	return ""
 }
 
-// conflict returns no message if the spec agrees with any of the servers, because that server has joined the others. The
-// conflict is not certain if a command or an unreadable file may decide the setting.
+// conflict implements [Conflict]. The message is empty if the spec matches any joined server, because that server was able to join.
+// certain is false if a command or an unreadable file may override the setting.
 func (in Input) conflict() (message string, certain bool) {
 	spec := in.effectiveSpec()
 	for _, server := range slices.Backward(in.Servers) {
@@ -127,7 +127,7 @@ func (in Input) conflict() (message string, certain bool) {
 const DatastoreMessage = "serverConfig.datastore (datastore-endpoint) differs from the running servers, and a cluster cannot move between " +
 	"the embedded etcd and an external datastore. Restore the previous setting"
 
-// DatastoreChanged reports whether the spec and the first of the servers disagree about using an external datastore.
+// DatastoreChanged reports whether the spec switches between embedded etcd and an external datastore, compared with the oldest server.
 func DatastoreChanged(in Input) bool {
 	return len(in.Servers) > 0 && k3s.UsesDatastore(in.specOf(in.Servers[0])) != k3s.UsesDatastore(in.effectiveSpec())
 }
@@ -144,9 +144,9 @@ func (in Input) specOf(server Server) *bootstrapv1.KThreesConfigSpec {
 	return clusternetwork.Apply(network, in.DropIns.Resolve(&server.Config.Spec))
 }
 
-// runsWith reports whether a server has the same problem.
-func (in Input) runsWith(server Server, problem k3s.Problem) bool {
-	// The file may have a different position in the server's spec.
+// serverHasProblem reports whether a server has the same problem.
+func (in Input) serverHasProblem(server Server, problem k3s.Problem) bool {
+	// Ignore the index in files[N], because the file may have a different position in the server's spec.
 	withoutIndex := func(message string) string {
 		if _, rest, found := strings.Cut(message, "]: "); found && strings.HasPrefix(message, "files[") {
 			return rest
@@ -158,7 +158,7 @@ func (in Input) runsWith(server Server, problem k3s.Problem) bool {
 	})
 }
 
-// inheritedHint says where a field that a message names has its value from, if that is the Cluster.
+// inheritedHint returns a sentence to append to message if a field that it names is inherited from the Cluster. Otherwise it returns "".
 func (in Input) inheritedHint(message string, effective *bootstrapv1.KThreesConfigSpec) string {
 	hint := ""
 	own, applied := &in.Spec.ServerConfig, &effective.ServerConfig

@@ -9,7 +9,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Reading is one meaning of a value.
+// Reading is one interpretation of a token value.
 type Reading struct {
 	// Password is the token in K3s' short form.
 	Password string
@@ -18,11 +18,11 @@ type Reading struct {
 	CAHash, User string
 }
 
-// Parse returns the meanings of a value. Like K3s with its token file, it ignores surrounding white space and takes the password
-// from the full form. It also decodes the value as [input.Text] does. Errors never quote the value.
+// Parse returns the possible interpretations of a token value. Like K3s with its token file, it ignores surrounding white space and takes
+// the password from the full form. It also decodes the value as [input.Text] does. Errors never quote the value.
 //
-// A value has two meanings if it starts with a byte order mark and is a valid token as it is. Releases up to v0.6.0 made the mark
-// a part of the password, and their clusters still use it. That literal meaning comes first.
+// A value has two interpretations if it starts with a byte order mark and is also a valid token with the mark. Releases up to v0.6.0 kept
+// the mark in the password, and their clusters still use it. That literal interpretation comes first.
 func Parse(value []byte) ([]Reading, error) {
 	cleaned, err := clean(value)
 	literal := Reading{Password: string(value)}
@@ -45,9 +45,9 @@ func clean(value []byte) (Reading, error) {
 	return Reading{Password: password, CAHash: hash, User: user}, k3s.ValidateToken(password)
 }
 
-// Same reports whether two values are equal or can mean the same password.
+// Same reports whether two token values are equal or can be interpreted as the same password.
 func Same(a, b []byte) bool {
-	first, _ := Parse(a) // An invalid value has no meaning.
+	first, _ := Parse(a) // An invalid value yields no readings.
 	second, _ := Parse(b)
 	return slices.Equal(a, b) || slices.ContainsFunc(first, func(x Reading) bool {
 		return slices.ContainsFunc(second, func(y Reading) bool { return x.Password == y.Password })

@@ -11,11 +11,11 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// LaterServerKeys are settings of a K3s server that v0.1.0 did not know. It accepted them in agentConfig.extraConfig, where they
-// took effect on servers. The current version accepts them only in serverConfig.extraConfig.
+// LaterServerKeys are K3s server settings that were not in v0.1.0's table. That release accepted them in agentConfig.extraConfig, where
+// they took effect on servers. The current version accepts them only in serverConfig.extraConfig.
 var LaterServerKeys = []string{"etcd-snapshot-restrictions", "write-kubeconfig-name"}
 
-// implied is a field of the current version whose value v1beta3 implies.
+// implied is a field that exists only in the current API version, with the value that preserves v1beta3's behavior.
 type implied struct {
 	// parent is the object that holds the field; nil if it is absent.
 	parent map[string]any
@@ -23,7 +23,7 @@ type implied struct {
 	field, value string
 }
 
-// These match the validation of MachineNamingSpec in the current version.
+// These patterns must match the validation of MachineNamingSpec in the current API version.
 var (
 	plainTemplate = regexp.MustCompile(`^([a-z0-9.-]|[{]{2} ?[.](cluster[.]name|kthreesControlPlane[.]name|random) ?[}]{2})+$`)
 	badHostName   = regexp.MustCompile(`^[.-]|[.-]$|[.][.-]|-[.]`)
@@ -52,8 +52,8 @@ func impliedFields(kind string, fields map[string]any) []implied {
 	return found
 }
 
-// ToCurrent returns the spec and status of a v1beta3 object in the current version. It returns a [*ForeignError] for an
-// object of cluster-api-k3s. The result is valid in the current version, because clusterctl move and backups use that one.
+// ToCurrent converts the spec and status of a v1beta3 object to the current version. It returns a [*ForeignError] for an object of
+// cluster-api-k3s. The result passes the current version's validation, because clusterctl move and backups write that version.
 func ToCurrent(kind string, fields map[string]any) (map[string]any, error) {
 	if err := CheckOwn(kind, fields); err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func ToCurrent(kind string, fields map[string]any) (map[string]any, error) {
 	return fields, moveServerKeys(objectAt(fields, kinds[kind].config))
 }
 
-// FromCurrent returns the spec and status of an object in v1beta3, without the values that v1beta3 implies.
+// FromCurrent converts the spec and status of an object to v1beta3, and drops the values that v1beta3 implies.
 func FromCurrent(kind string, fields map[string]any) map[string]any {
 	fields = runtime.DeepCopyJSON(fields)
 	for _, i := range impliedFields(kind, fields) {

@@ -1,7 +1,7 @@
 // Package v1beta3 describes how API version v1beta3 differs from the current one.
 //
 // v1beta3 is the API of release v0.1.0. It is served with the current fields, but keeps that release's meaning and validation
-// (convert.go). cluster-api-k3s has a different version of the same name, whose objects are recognized and left unchanged
+// (convert.go). cluster-api-k3s has a different API version with the same name, whose objects are recognized and left unchanged
 // (foreign.go, stored.go).
 package v1beta3
 

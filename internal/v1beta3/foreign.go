@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// ForeignAdvice says why an object of cluster-api-k3s' v1beta3 is refused, and what to do.
+// ForeignAdvice explains why a v1beta3 object of cluster-api-k3s is rejected, and what the user should do.
 const ForeignAdvice = "cluster-api-k3s has a different API version v1beta3, which this operator cannot convert. " +
 	"Keep or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md"
 
@@ -20,8 +20,8 @@ type ForeignField struct {
 	Type string
 }
 
-// ForeignFields returns the fields by which an object of that kind is recognized as one of cluster-api-k3s. They follow that
-// project's unreleased Go types at its commits 9ecec49, 32764bc and 5a11b85.
+// ForeignFields returns the fields that identify an object of the given kind as belonging to cluster-api-k3s. They follow that project's
+// unreleased Go types at its commits 9ecec49, 32764bc and 5a11b85.
 func ForeignFields(kind string) []ForeignField {
 	var fields []ForeignField
 	add := func(parent, openAPIType string, names ...string) {
@@ -56,7 +56,7 @@ type ForeignError struct {
 	Fields []string
 }
 
-// Error returns the state, the cause and the action.
+// Error names the fields and appends [ForeignAdvice].
 func (e *ForeignError) Error() string {
 	return fmt.Sprintf("the object has fields of cluster-api-k3s (%s): %s", strings.Join(e.Fields, ", "), ForeignAdvice)
 }
@@ -77,7 +77,7 @@ func CheckOwn(kind string, object map[string]any) error {
 	return &ForeignError{Fields: found}
 }
 
-// typeOf returns the OpenAPI type of a JSON value, or nothing for a type that no foreign field has.
+// typeOf returns the OpenAPI type of a JSON value, or "" for types that no [ForeignField] has.
 func typeOf(value any) string {
 	switch value.(type) {
 	case string:

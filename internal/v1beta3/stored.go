@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// StoredKinds returns those of the kinds that are served in v1beta3 and may have objects stored in it. The migration to the
-// current version empties the result.
+// StoredKinds returns the kinds that are served in v1beta3 and may still have objects stored in that version. The result is empty once the
+// storage migration has finished.
 func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.GroupKind) ([]schema.GroupKind, error) {
 	var stored []schema.GroupKind
 	for _, kind := range kinds {
@@ -34,13 +34,13 @@ func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.Grou
 	return stored, nil
 }
 
-// Guard keeps the operator away from an installation that holds objects of cluster-api-k3s' v1beta3. One such object stops
-// all work, because the others probably have the same origin and cannot be recognized.
+// Guard blocks the operator while any v1beta3 object of cluster-api-k3s is stored. One such object stops all work, because the other
+// objects probably have the same origin even if they cannot be recognized.
 type Guard struct {
 	// Reader must bypass the cache.
 	Reader client.Reader
 
-	// Recorder gets a warning for each object of cluster-api-k3s.
+	// Recorder records a warning event for each object of cluster-api-k3s.
 	Recorder events.EventRecorder
 
 	// Kinds are the kinds to check.

@@ -15,20 +15,20 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// change is a field that an object gets another value in by being converted and back.
+// change records a field whose value does not survive a round trip through a different API version.
 type change struct {
-	// Path of the field. An item of a list is named by its index and the checksum of what it was converted to, so that it
-	// is found again, and only it, when the list has changed.
+	// Path is the path of the field. A list item is identified by its index and the checksum of its converted value, so that the same item
+	// is found after the list has changed.
 	Path []string `json:"path"`
 
-	// Converted is the checksum of what the field was converted to; without one, the field was gone.
+	// Converted is the checksum of the field's value after the round trip. It is empty if the field was dropped.
 	Converted string `json:"converted,omitempty"`
 
-	// Original is the value that the field had; without one, there was no such field.
+	// Original is the field's value before the round trip. It is nil if the field was absent.
 	Original any `json:"original,omitempty"`
 }
 
-// changes returns what has to be undone to get the original from what came back.
+// changes returns the fields that differ between an original value and the result of its round trip.
 func changes(original, returned any, path ...string) []change {
 	if reflect.DeepEqual(original, returned) {
 		return nil
@@ -59,8 +59,8 @@ func changes(original, returned any, path ...string) []change {
 	return []change{{Path: path, Converted: checksum(returned), Original: original}}
 }
 
-// undo gives each field its original value that still has the one that it was converted to. All of them are looked for
-// before the first is changed, which changes the checksum of the item that it is in.
+// undo restores the original value of each recorded field that was not modified since the conversion. It locates all fields before it
+// writes any, because a write changes the checksum of the enclosing list item.
 func undo(fields map[string]any, changes []change) {
 	var writes []func()
 	for _, c := range changes {
@@ -73,17 +73,17 @@ func undo(fields map[string]any, changes []change) {
 	}
 }
 
-// find returns the function that gives the field its original value, or nil if the field has been changed.
+// find returns a function that restores the field's original value, or nil if the field was modified since the conversion.
 func (c change) find(fields any) func() {
 	value, write := fields, func() {}
 	for i, name := range c.Path {
 		switch parent := value.(type) {
 		case map[string]any:
-			if _, there := parent[name]; !there && i < len(c.Path)-1 {
+			if _, found := parent[name]; !found && i < len(c.Path)-1 {
 				if c.Converted != "" || c.Original == nil {
 					return nil
 				}
-				// What it is in has no other field in that version, or lost them: it comes back with this one.
+				// The parent object is absent, because it has no other fields in this version. Create it together with the field.
 				return func() { _ = unstructured.SetNestedField(parent, c.Original, c.Path[i:]...) }
 			}
 			value = parent[name]
@@ -113,7 +113,8 @@ func (c change) find(fields any) func() {
 
 func itemName(index int, item any) string { return strconv.Itoa(index) + ":" + checksum(item) }
 
-// findItem returns the index of an item: the one that it had or, if the list has changed, that of an equal item.
+// findItem returns the index of the named list item: its recorded index or, if the item moved, the index of an equal item. It returns -1
+// if there is none.
 func findItem(list []any, name string) int {
 	index, sum, _ := strings.Cut(name, ":")
 	if i, err := strconv.Atoi(index); err == nil && i < len(list) && checksum(list[i]) == sum {
@@ -122,18 +123,18 @@ func findItem(list []any, name string) int {
 	return slices.IndexFunc(list, func(item any) bool { return checksum(item) == sum })
 }
 
-// checksum returns that of a value, and nothing for nil. It only has to tell the values of one field apart.
+// checksum returns a short hash of a value, or "" for nil. It only has to distinguish the values of a single field.
 func checksum(value any) string {
 	if value == nil {
 		return ""
 	}
-	data, _ := json.Marshal(value) // which was decoded from JSON
+	data, _ := json.Marshal(value) // The value was decoded from JSON, so encoding cannot fail.
 	sum := sha256.Sum256(data)
 	return hex.EncodeToString(sum[:6])
 }
 
-// readChanges returns what the object's annotation records, by the version that the changes are to be undone in. One that
-// can't be read counts as none: an object that can't be converted would keep all others from being listed.
+// readChanges returns the changes in the object's conversion annotation, keyed by the API version in which to undo them. A malformed
+// annotation is ignored, because one object that fails to convert would break every list request.
 func readChanges(object *unstructured.Unstructured) map[string][]change {
 	lost := map[string][]change{}
 	if err := json.Unmarshal([]byte(object.GetAnnotations()[bootstrapv1.ConversionAnnotation]), &lost); err != nil {

@@ -13,15 +13,15 @@ import (
 )
 
 const (
-	// anonymousAuth was given to each kube-apiserver by cluster-api-k3s, though no spec said so. Load balancers may need it
-	// for their health checks.
+	// anonymousAuth is a flag that cluster-api-k3s implicitly passed to every kube-apiserver. Load balancers may need it for their health
+	// checks.
 	anonymousAuth = "anonymous-auth=true"
 
 	externalCloudProvider = "external"
 )
 
-// specFromV1Beta2 is used for control planes and KThreesConfigs alike: whether a server is up to date is decided by
-// comparing the two.
+// specFromV1Beta2 converts the config spec of both control planes and KThreesConfigs. They must convert identically, because the two are
+// compared to decide whether a server is up to date.
 func specFromV1Beta2(old *bootstrapv1beta2.KThreesConfigSpec) bootstrapv1.KThreesConfigSpec {
 	spec := bootstrapv1.KThreesConfigSpec{
 		PreK3sCommands:  old.PreK3sCommands,
@@ -55,7 +55,7 @@ func specFromV1Beta2(old *bootstrapv1beta2.KThreesConfigSpec) bootstrapv1.KThree
 	case provider == "" || slices.Contains(args, flag):
 	case provider == externalCloudProvider && !hasFlag(args, "cloud-provider"):
 		spec.AgentConfig.CloudProvider = provider
-	default: // the last one counts
+	default: // Append the flag, because the kubelet uses the last value.
 		spec.AgentConfig.KubeletArgs = append(slices.Clone(args), flag)
 	}
 	return spec
@@ -124,8 +124,8 @@ func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThrees
 	if old.AgentConfig.AirGapped {
 		old.AgentConfig.AirGappedInstallScriptPath = spec.Install.ScriptPath
 	}
-	// What comes back by itself is left out, and nothing empty in its place: the API server, which removes what a manifest has no
-	// more, would take the rest of the object for null.
+	// Omit the values that specFromV1Beta2 adds again, and use nil instead of an empty value. Otherwise, when server-side apply removes
+	// the fields that a manifest no longer has, the API server would treat the remaining object as null.
 	if agent.CloudProvider == externalCloudProvider {
 		old.ServerConfig.CloudProviderName = nil
 	}
@@ -138,7 +138,7 @@ func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThrees
 	return old
 }
 
-// v1beta1 has one switch for the cloud provider and K3s' own cloud controller.
+// specFromV1Beta1 converts through v1beta2. In v1beta1, one field controls both the cloud provider and K3s' own cloud controller.
 func specFromV1Beta1(old *bootstrapv1beta1.KThreesConfigSpec) bootstrapv1.KThreesConfigSpec {
 	newer := bootstrapv1beta2.KThreesConfigSpec{
 		MachineSpec:  old.MachineSpec,
@@ -199,7 +199,7 @@ func hasFlag(args []string, name string) bool {
 	})
 }
 
-// portFrom returns 0 for what is no port.
+// portFrom parses a port number. It returns 0 if text is not a valid port.
 func portFrom(text string) int32 {
 	port, err := strconv.ParseUint(text, 10, 16)
 	if err != nil {

@@ -152,7 +152,8 @@ func referenceFrom(old corev1.ObjectReference) clusterv1.ContractVersionedObject
 	}
 }
 
-// referenceTo names a version, which the old reference needs but nobody goes by: Cluster API takes the one that fits.
+// referenceTo converts a reference to the old form, which requires an API version. The version is a placeholder: Cluster API looks up the
+// actual version from the CRD's contract labels.
 func referenceTo(reference clusterv1.ContractVersionedObjectReference) corev1.ObjectReference {
 	if reference.APIGroup == "" {
 		return corev1.ObjectReference{Kind: reference.Kind, Name: reference.Name}
@@ -164,7 +165,7 @@ func referenceTo(reference clusterv1.ContractVersionedObjectReference) corev1.Ob
 	}
 }
 
-// secondsFrom returns nil for what is no duration, or one that a number of seconds can't hold.
+// secondsFrom converts a duration to seconds. It returns nil if text is not a duration, is negative or overflows an int32.
 func secondsFrom(text string) *int32 {
 	duration, err := time.ParseDuration(text)
 	if seconds := duration / time.Second; err == nil && seconds >= 0 && seconds <= math.MaxInt32 {
@@ -180,7 +181,7 @@ func secondsTo(seconds *int32) string {
 	return (time.Duration(*seconds) * time.Second).String()
 }
 
-// timeFrom returns no time for what is none.
+// timeFrom parses an RFC 3339 time. It returns the zero time if text is invalid.
 func timeFrom(text string) metav1.Time {
 	parsed, err := time.Parse(time.RFC3339, text)
 	if err != nil {

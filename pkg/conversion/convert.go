@@ -13,10 +13,11 @@ import (
 	"github.com/capk3s/capk3s/internal/v1beta3"
 )
 
-// hub is the version in which objects are stored. The others are converted from and to it.
+// hub is the storage version. All other API versions are converted to and from it.
 var hub = bootstrapv1.GroupVersion.Version
 
-// equivalents convert the fields of an object, spec and status, that have an equivalent.
+// equivalents holds the functions that convert spec and status between one API version and the hub. They drop fields that have no
+// equivalent.
 type equivalents struct {
 	toHub, fromHub func(fields map[string]any) (map[string]any, error)
 }
@@ -50,8 +51,8 @@ func v1beta3Equivalents(kind string) equivalents {
 	}
 }
 
-// Convert returns an object of this project's API in another version of it. It returns an error for an object in the
-// different v1beta3 of cluster-api-k3s, so that the API server cannot store it with fields missing.
+// Convert converts an object of this project's API to the given version. It returns an error for a v1beta3 object of cluster-api-k3s,
+// whose schema is different, so that the API server cannot store it with fields missing.
 func Convert(object *unstructured.Unstructured, version string) (*unstructured.Unstructured, error) {
 	from := object.GroupVersionKind()
 	if from.Version == version {
@@ -72,9 +73,9 @@ func Convert(object *unstructured.Unstructured, version string) (*unstructured.U
 	return converted, nil
 }
 
-// convert is [Convert] where one of the versions is that in which objects are stored.
+// convert implements [Convert] for the case that the source or the target version is the hub.
 func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, version string) (*unstructured.Unstructured, error) {
-	there, back, err := directions(from, version)
+	forward, backward, err := directions(from, version)
 	if err != nil {
 		return nil, err
 	}
@@ -82,25 +83,25 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 	if err != nil {
 		return nil, err
 	}
-	fields, err := there(original)
+	fields, err := forward(original)
 	if err != nil {
 		return nil, err
 	}
 	lost := readChanges(object)
 	undo(fields, lost[version])
 	delete(lost, version)
-	returned, err := back(fields)
+	returned, err := backward(fields)
 	if err != nil {
-		// The annotation is anybody's to write: one that doesn't fit is left out, or a list would fail for the sake of one object.
-		if fields, err = there(original); err != nil {
+		// Users can edit the annotation. Ignore it if it produces an invalid object, or that one object would break every list request.
+		if fields, err = forward(original); err != nil {
 			return nil, err
 		}
-		if returned, err = back(fields); err != nil {
+		if returned, err = backward(fields); err != nil {
 			return nil, err
 		}
 	}
 	if from.Version != hub {
-		// The status of v1beta3 is the current one, and what cluster-api-k3s wrote there is soon out of date.
+		// Do not record status differences: v1beta3 has the current status, and a status from cluster-api-k3s is soon out of date.
 		delete(original, "status")
 		delete(returned, "status")
 	}
@@ -112,8 +113,8 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 	return converted, writeChanges(converted, lost)
 }
 
-// directions returns how the fields are converted from one version into another, and back.
-func directions(from schema.GroupVersionKind, version string) (there, back func(map[string]any) (map[string]any, error), err error) {
+// directions returns the functions that convert spec and status to the given version, and back.
+func directions(from schema.GroupVersionKind, version string) (forward, backward func(map[string]any) (map[string]any, error), err error) {
 	old := version
 	if from.Version != hub {
 		old = from.Version
@@ -142,7 +143,7 @@ func fieldsOf(object any) (map[string]any, error) {
 	return fields, nil
 }
 
-// typed lets a conversion of Go types convert fields.
+// typed adapts a conversion between Go types to unstructured spec and status fields.
 func typed[From, To any](convert func(*From, *To)) func(map[string]any) (map[string]any, error) {
 	return func(fields map[string]any) (map[string]any, error) {
 		data, err := json.Marshal(fields)

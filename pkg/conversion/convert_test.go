@@ -16,8 +16,8 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// What cluster-api-k3s did without a word in the spec is in the spec now.
-func TestConvert_SaysWhatClusterAPIK3sMeant(t *testing.T) {
+// The implicit behavior of cluster-api-k3s becomes explicit in the converted spec.
+func TestConvert_MakesImplicitBehaviorExplicit(t *testing.T) {
 	for _, tc := range []struct{ name, version, old, spec string }{
 		{
 			"defaults", "v1beta2", `{}`,
@@ -74,7 +74,7 @@ func TestConvert_SaysWhatClusterAPIK3sMeant(t *testing.T) {
 	}
 }
 
-// What was changed in the other version stays so, and so does everything else.
+// Edits made in the other API version are kept, and all other fields are restored.
 func TestConvert_RestoresOnlyWhatWasNotChanged(t *testing.T) {
 	old := config(t, "v1beta2", `{version: v1.33.5+k3s1, serverConfig: {httpsListenPort: "06443", advertisePort: "06444", clusterCidr: "10.42.0.0/16, fd00::/56"}}`)
 	stored := mustConvert(t, old, hub)
@@ -86,8 +86,8 @@ func TestConvert_RestoresOnlyWhatWasNotChanged(t *testing.T) {
 	assert.Equal(t, old.Object["spec"], returned.Object["spec"])
 }
 
-// The annotation is anybody's to write, and a list fails if one object can't be converted.
-func TestConvert_LeavesOutWhatDoesNotFitTheObject(t *testing.T) {
+// Users can edit the annotation, and a list request fails if one object cannot be converted.
+func TestConvert_IgnoresAnInvalidAnnotation(t *testing.T) {
 	stored := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{}}}
 	stored.SetAPIVersion("bootstrap.cluster.x-k8s.io/v1beta4")
 	stored.SetKind("KThreesConfig")
@@ -97,7 +97,7 @@ func TestConvert_LeavesOutWhatDoesNotFitTheObject(t *testing.T) {
 	require.NotContains(t, converted.Object["spec"], "files")
 }
 
-func TestConvert_AnEditInAnOlderVersionKeepsWhatThatVersionDoesNotHave(t *testing.T) {
+func TestConvert_EditInOlderVersionKeepsNewerFields(t *testing.T) {
 	stored := config(t, hub, `{agentConfig: {registries: {secret: {name: r, key: a}}}, serverConfig: {etcdSnapshots: {retention: 3}}}`)
 	older := mustConvert(t, stored, "v1beta2")
 	require.NoError(t, unstructured.SetNestedStringSlice(older.Object, []string{"a=b"}, "spec", "agentConfig", "nodeLabels"))
@@ -108,7 +108,7 @@ func TestConvert_AnEditInAnOlderVersionKeepsWhatThatVersionDoesNotHave(t *testin
 	assert.Equal(t, stored.Object["spec"], returned.Object["spec"])
 }
 
-func TestConvert_DumpedObjectsComeBackAsTheyWere(t *testing.T) {
+func TestConvert_DumpedObjectsSurviveARoundTrip(t *testing.T) {
 	for _, version := range []string{"v1beta1", "v1beta2"} {
 		for _, object := range dumped(t, version) {
 			t.Run(version+" "+object.GetKind()+" "+object.GetName(), func(t *testing.T) {
@@ -157,7 +157,7 @@ func mustConvert(t *testing.T, object *unstructured.Unstructured, version string
 	return converted
 }
 
-// dumped returns objects that cluster-api-k3s made.
+// dumped returns objects that cluster-api-k3s created.
 func dumped(t *testing.T, version string) []*unstructured.Unstructured {
 	t.Helper()
 	file, err := os.ReadFile("testdata/" + version + ".yaml")

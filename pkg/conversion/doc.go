@@ -1,10 +1,10 @@
-// Package conversion converts objects between the versions of this project's API: v1beta4, in which they are stored;
-// v1beta3 of release v0.1.0; and v1beta1 and v1beta2, which clusters of cluster-api-k3s and their manifests use.
+// Package conversion converts objects between the versions of this project's API: v1beta4, the storage version; v1beta3 of release v0.1.0;
+// and v1beta1 and v1beta2, which cluster-api-k3s uses.
 //
-// Nothing is lost on the way there and back. What has an equivalent is converted field by field. Then the result is
-// converted back and compared with the original, and the differences are recorded in an annotation. When the object
-// returns, each is undone, unless the field was changed meanwhile.
+// A round trip loses nothing. Fields that have an equivalent are converted directly. The result is then converted back and compared with
+// the original, and the differences are recorded in an annotation. When the object is later converted to its original version, each
+// recorded field is restored, unless it was modified in the meantime.
 //
-// Files: convert.go does that for any kind; changes.go finds and undoes the differences; config.go, controlplane.go and
-// status.go have the equivalents; webhook.go serves it all to the API server.
+// convert.go implements this for all kinds, and changes.go records and restores the differences. config.go, controlplane.go and status.go
+// convert the individual fields. webhook.go serves the conversion webhook.
 package conversion

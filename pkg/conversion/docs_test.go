@@ -71,7 +71,7 @@ spec:
 
 var row = regexp.MustCompile("(?m)^\\| `([^`]+)` \\| (v1beta1|v1beta2|both) \\| ([^|]*)\\|")
 
-func TestDocs_TheTableSaysWhatBecomesOfEachField(t *testing.T) {
+func TestDocs_FieldTableMatchesTheConversion(t *testing.T) {
 	page, err := os.ReadFile(filepath.Join(checkout.Root(), "docs/api/cluster-api-k3s.md"))
 	require.NoError(t, err)
 	for kind, crd := range map[string]string{

@@ -45,8 +45,8 @@ var all = []struct {
 	{controlplanev1.GroupVersion.Group, "v1beta4", controlplanev1.KThreesControlPlaneTemplate{}},
 }
 
-// Whatever an object says, it says again after a stay in any other version, and so it does when it isn't valid.
-func TestConvert_NothingIsLostThereAndBack(t *testing.T) {
+// Every object, valid or not, is unchanged after a round trip through any other version.
+func TestConvert_RoundTripLosesNothing(t *testing.T) {
 	filler := capiconversion.GetFuzzer(runtime.NewScheme(), func(runtimeserializer.CodecFactory) []any {
 		return []any{func(value *apiextensionsv1.JSON, c randfill.Continue) {
 			value.Raw = []byte([]string{`{"a":[1,null,{"b":"c"}]}`, `2.5`, `""`, `false`}[c.Intn(4)])

@@ -30,7 +30,7 @@ func configStatusTo(status *bootstrapv1.KThreesConfigStatus) bootstrapv1beta1.KT
 	}
 }
 
-// controlPlaneStatusFrom keeps what Cluster API decides by until the control plane is reconciled.
+// controlPlaneStatusFrom converts the status fields that Cluster API relies on until the control plane is next reconciled.
 func controlPlaneStatusFrom(old *controlplanev1beta2.KThreesControlPlaneStatus) controlplanev1.KThreesControlPlaneStatus {
 	status := controlplanev1.KThreesControlPlaneStatus{
 		Conditions:         conditionsFrom(old.Conditions),
@@ -78,9 +78,9 @@ func controlPlaneStatusTo(status *controlplanev1.KThreesControlPlaneStatus) cont
 	return controlplanev1beta2.KThreesControlPlaneStatus{KThreesControlPlaneStatus: old, Version: status.Version}
 }
 
-// conditionsFrom leaves out the conditions that cluster-api-k3s wrote. One that is true has no reason, without which the
-// API server takes no status any more; one that is false has a severity; and nobody would ever change those that are
-// unknown. What the operator wrote comes back, except for what is unknown, too, which it finds out again.
+// conditionsFrom converts the conditions that this operator wrote, and drops those of cluster-api-k3s. The True conditions of
+// cluster-api-k3s have no reason, so the API server would reject every status update. Its False conditions are recognized by their
+// severity. All Unknown conditions are dropped: the operator sets its own again, and would never update the others.
 func conditionsFrom(old []bootstrapv1beta1.Condition) []metav1.Condition {
 	var conditions []metav1.Condition
 	for _, c := range old {

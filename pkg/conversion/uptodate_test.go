@@ -13,7 +13,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// Else the control plane would replace each server when it takes over.
+// A mismatch would make the control plane replace every server after a migration.
 func TestConvert_ServersOfClusterAPIK3sMatchTheirControlPlane(t *testing.T) {
 	for _, version := range []string{"v1beta1", "v1beta2"} {
 		controlPlanes := map[string]*controlplanev1.KThreesControlPlane{}

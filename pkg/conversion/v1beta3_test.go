@@ -38,7 +38,7 @@ func TestConvert_V1Beta3KeepsItsMeaning(t *testing.T) {
 	}
 }
 
-// A program that was built with v0.1.0 drops the spec fields that it does not know, but keeps annotations.
+// A client built with v0.1.0 drops unknown spec fields, but keeps annotations.
 func TestConvert_AnUpdateInV1Beta3KeepsSeparateShells(t *testing.T) {
 	old := mustConvert(t, config(t, hub, `{preK3sCommands: [a]}`), "v1beta3")
 	require.Equal(t, config(t, "v1beta3", `{preK3sCommands: [a]}`).Object["spec"], old.Object["spec"])

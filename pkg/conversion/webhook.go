@@ -10,10 +10,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/conversion"
 )
 
-// Path is where the API server finds the webhook.
+// Path is the URL path of the conversion webhook.
 const Path = "/convert"
 
-// Webhook answers the API server, for all kinds and versions.
+// Webhook returns the conversion webhook handler for all kinds and versions.
 func Webhook() http.Handler {
 	scheme, registry := runtime.NewScheme(), conversion.NewRegistry()
 	for kind, versions := range kinds {
@@ -28,7 +28,7 @@ func Webhook() http.Handler {
 
 type converter struct{}
 
-// ConvertObject is [Convert] into the version that dst names.
+// ConvertObject converts src to the API version of dst, using [Convert].
 func (converter) ConvertObject(_ context.Context, src, dst runtime.Object) error {
 	from, to := src.(*unstructured.Unstructured), dst.(*unstructured.Unstructured)
 	converted, err := Convert(from, to.GroupVersionKind().Version)
