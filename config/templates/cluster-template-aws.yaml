@@ -27,10 +27,10 @@ spec:
   sshKeyName: ${AWS_SSH_KEY_NAME:=""}
   controlPlaneLoadBalancer:
     loadBalancerType: nlb
-    healthCheckProtocol: TCP # K3s refuses a health check over HTTPS without authentication.
+    healthCheckProtocol: TCP # K3s rejects unauthenticated HTTPS health checks.
   network:
     cni:
-      cniIngressRules: # K3s' network, flannel, in place of the provider's default.
+      cniIngressRules: # Allow flannel, K3s' default CNI, instead of the provider's default CNI.
       - description: flannel VXLAN
         protocol: udp
         fromPort: 8472
@@ -54,10 +54,10 @@ spec:
       clusterCidr: ["${POD_CIDR:=10.42.0.0/16}"]
       serviceCidr: ["${SERVICE_CIDR:=10.43.0.0/16}"]
       disableCloudController: true
-      disableComponents: [servicelb] # The cloud has load balancers.
+      disableComponents: [servicelb] # The cloud provides load balancers.
     agentConfig:
       cloudProvider: external
-      # The cloud controller manager looks for the full name. Many images have only its first part as host name.
+      # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
       nodeName: "{{ ds.meta_data.local_hostname }}"
     files:
     # K3s installs the cloud controller manager. It sets the provider ids, and removes the taint from the Nodes.
@@ -91,12 +91,12 @@ spec:
       iamInstanceProfile: control-plane.cluster-api-provider-aws.sigs.k8s.io
       sshKeyName: ${AWS_SSH_KEY_NAME:=""}
       ami:
-        id: ${AWS_AMI_ID} # The provider selects images by Kubernetes version, and has none for versions of K3s.
+        id: ${AWS_AMI_ID} # The provider selects images by Kubernetes version, and has none for K3s versions.
       cloudInit:
-        # If false, bootstrap data go through AWS Secrets Manager, which needs the AWS CLI in the image.
+        # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
         insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=true}
       uncompressedUserData: false
-      instanceMetadataOptions: # The bootstrap data have secrets: pods can't read them with these.
+      instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
         httpTokens: required
         httpPutResponseHopLimit: 1
       rootVolume:
@@ -135,12 +135,12 @@ spec:
       iamInstanceProfile: nodes.cluster-api-provider-aws.sigs.k8s.io
       sshKeyName: ${AWS_SSH_KEY_NAME:=""}
       ami:
-        id: ${AWS_AMI_ID} # The provider selects images by Kubernetes version, and has none for versions of K3s.
+        id: ${AWS_AMI_ID} # The provider selects images by Kubernetes version, and has none for K3s versions.
       cloudInit:
-        # If false, bootstrap data go through AWS Secrets Manager, which needs the AWS CLI in the image.
+        # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
         insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=true}
       uncompressedUserData: false
-      instanceMetadataOptions: # The bootstrap data have secrets: pods can't read them with these.
+      instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
         httpTokens: required
         httpPutResponseHopLimit: 1
       rootVolume:
@@ -155,7 +155,7 @@ spec:
     spec:
       agentConfig:
         cloudProvider: external
-        # The cloud controller manager looks for the full name. Many images have only its first part as host name.
+        # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
         nodeName: "{{ ds.meta_data.local_hostname }}"
 ---
 apiVersion: cluster.x-k8s.io/v1beta2

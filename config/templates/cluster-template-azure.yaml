@@ -57,8 +57,8 @@ spec:
       clusterCidr: ["${POD_CIDR:=10.42.0.0/16}"]
       serviceCidr: ["${SERVICE_CIDR:=10.43.0.0/16}"]
       disableCloudController: true
-      disableComponents: [servicelb] # The cloud has load balancers.
-      # The load balancer asks /readyz without authentication. Such a request can see only health and version.
+      disableComponents: [servicelb] # The cloud provides load balancers.
+      # The load balancer probes /readyz without authentication. Anonymous requests can read only health and version.
       kubeAPIServerArg: [anonymous-auth=true]
     agentConfig:
       cloudProvider: external
@@ -105,7 +105,7 @@ spec:
   template:
     spec:
       vmSize: ${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}
-      image: # The provider's own images have no K3s and go by Kubernetes version.
+      image: # The provider's default images are selected by Kubernetes version and do not include K3s.
         marketplace:
           publisher: Canonical
           offer: ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
@@ -114,7 +114,7 @@ spec:
       osDisk:
         osType: Linux
         diskSizeGB: ${AZURE_CONTROL_PLANE_DISK_GIB:=64}
-      sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64} # Without one, a ClusterClass would get a new one again and again.
+      sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64} # If empty, the provider generates a new key on every ClusterClass reconcile.
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
@@ -146,7 +146,7 @@ spec:
   template:
     spec:
       vmSize: ${AZURE_WORKER_MACHINE_TYPE:=Standard_D2s_v3}
-      image: # The provider's own images have no K3s and go by Kubernetes version.
+      image: # The provider's default images are selected by Kubernetes version and do not include K3s.
         marketplace:
           publisher: Canonical
           offer: ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
@@ -155,7 +155,7 @@ spec:
       osDisk:
         osType: Linux
         diskSizeGB: ${AZURE_WORKER_DISK_GIB:=64}
-      sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64} # Without one, a ClusterClass would get a new one again and again.
+      sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64} # If empty, the provider generates a new key on every ClusterClass reconcile.
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate

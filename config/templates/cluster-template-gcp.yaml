@@ -1,4 +1,4 @@
-# Google Compute Engine, behind a load balancer. There is no cloud controller manager: the provider id comes from the
+# Google Compute Engine, behind a load balancer. There is no cloud controller manager: the provider ID comes from the
 # instance data.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
@@ -47,7 +47,7 @@ spec:
       clusterCidr: ["${POD_CIDR:=10.42.0.0/16}"]
       serviceCidr: ["${SERVICE_CIDR:=10.43.0.0/16}"]
       disableCloudController: true
-      # The load balancer asks /readyz without authentication. Such a request can see only health and version.
+      # The load balancer probes /readyz without authentication. Anonymous requests can read only health and version.
       kubeAPIServerArg: [anonymous-auth=true]
     agentConfig:
       providerID: "gce://${GCP_PROJECT}/{{ v1.availability_zone }}/{{ v1.local_hostname }}"
@@ -66,7 +66,7 @@ spec:
   template:
     spec:
       instanceType: ${GCP_CONTROL_PLANE_MACHINE_TYPE:=n2-standard-2}
-      # The provider's own images have no K3s and go by Kubernetes version.
+      # The provider's default images are selected by Kubernetes version and do not include K3s.
       imageFamily: ${GCP_IMAGE_FAMILY:=projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64}
       rootDeviceSize: ${GCP_CONTROL_PLANE_DISK_GB:=40}
       publicIP: ${GCP_PUBLIC_IP:=true} # Not needed if the network has Cloud NAT.
@@ -101,7 +101,7 @@ spec:
   template:
     spec:
       instanceType: ${GCP_WORKER_MACHINE_TYPE:=n2-standard-2}
-      # The provider's own images have no K3s and go by Kubernetes version.
+      # The provider's default images are selected by Kubernetes version and do not include K3s.
       imageFamily: ${GCP_IMAGE_FAMILY:=projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64}
       rootDeviceSize: ${GCP_WORKER_DISK_GB:=40}
       publicIP: ${GCP_PUBLIC_IP:=true} # Not needed if the network has Cloud NAT.
@@ -116,7 +116,7 @@ spec:
       agentConfig:
         providerID: "gce://${GCP_PROJECT}/{{ v1.availability_zone }}/{{ v1.local_hostname }}"
       files:
-      # As on the servers.
+      # This rule blocks pods from reading the bootstrap data from the metadata service.
       - path: /etc/systemd/system/k3s-agent.service.d/metadata.conf
         content: |
           [Service]

@@ -1,4 +1,4 @@
-# Hetzner Cloud, behind one of its load balancers. The Secret <cluster>-cloud has the token in the key hcloud.
+# Hetzner Cloud, behind a load balancer. The Secret <cluster>-cloud must contain the API token in the key hcloud.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -59,8 +59,8 @@ spec:
       clusterCidr: ["${POD_CIDR:=10.42.0.0/16}"]
       serviceCidr: ["${SERVICE_CIDR:=10.43.0.0/16}"]
       disableCloudController: true
-      disableComponents: [servicelb, traefik] # The cloud has load balancers. Traefik's Service doesn't say where it wants one.
-      flannelBackend: wireguard-native # The machines have no private network: traffic of pods is encrypted.
+      disableComponents: [servicelb, traefik] # The cloud provides load balancers, but needs a location that Traefik's Service does not set.
+      flannelBackend: wireguard-native # Encrypt pod traffic, because the machines have no private network.
     agentConfig:
       cloudProvider: external
     files:
@@ -152,7 +152,7 @@ spec:
       agentConfig:
         cloudProvider: external
       files:
-      # As on the servers.
+      # This rule blocks pods from reading the bootstrap data from the metadata service.
       - path: /etc/systemd/system/k3s-agent.service.d/metadata.conf
         content: |
           [Service]

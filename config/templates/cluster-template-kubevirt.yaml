@@ -1,5 +1,5 @@
-# Virtual machines of KubeVirt in the management cluster, with disks that the Containerized Data Importer makes. The
-# infrastructure provider sets the provider ids.
+# KubeVirt virtual machines in the management cluster, with disks created by the Containerized Data Importer. The
+# infrastructure provider sets the provider IDs.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:

@@ -1,5 +1,5 @@
-# Bare metal with Metal3, with a virtual address that kube-vip holds. Nodes have the names of the BareMetalHosts. The
-# infrastructure provider finds them by a label, and sets the provider ids.
+# Bare metal with Metal3, with a virtual IP from kube-vip. Nodes are named after their BareMetalHosts. The
+# infrastructure provider finds them by a label, and sets the provider IDs.
 # Apply metal3-rbac.yaml of the same release first: without it, CAPM3 v1.14 cannot delete a server.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
@@ -103,7 +103,7 @@ spec:
     spec:
       image:
         url: ${IMAGE_URL}
-        checksum: ${IMAGE_CHECKSUM} # Or a URL that has it.
+        checksum: ${IMAGE_CHECKSUM} # This is the checksum itself, or the URL of a checksum file.
         checksumType: ${IMAGE_CHECKSUM_TYPE:=sha256}
         diskFormat: ${IMAGE_FORMAT:=qcow2}
 ---
@@ -138,7 +138,7 @@ spec:
     spec:
       image:
         url: ${IMAGE_URL}
-        checksum: ${IMAGE_CHECKSUM} # Or a URL that has it.
+        checksum: ${IMAGE_CHECKSUM} # This is the checksum itself, or the URL of a checksum file.
         checksumType: ${IMAGE_CHECKSUM_TYPE:=sha256}
         diskFormat: ${IMAGE_FORMAT:=qcow2}
 ---

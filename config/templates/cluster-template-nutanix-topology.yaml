@@ -1,4 +1,4 @@
-# A cluster of the ClusterClass in clusterclass-k3s-nutanix.yaml, which must be there first, in the same namespace.
+# A cluster that uses the ClusterClass in clusterclass-k3s-nutanix.yaml. Apply that file to the same namespace first.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:

@@ -1,4 +1,4 @@
-# Nutanix AHV, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has the credentials for Prism
+# Nutanix AHV, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain the credentials for Prism
 # Central in the key credentials.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
@@ -139,7 +139,7 @@ metadata:
 spec:
   template:
     spec:
-      providerID: nutanix://${CLUSTER_NAME} # The provider replaces it by the id of the machine.
+      providerID: nutanix://${CLUSTER_NAME} # The provider replaces this value with the machine's ID.
       bootType: ${NUTANIX_MACHINE_BOOT_TYPE:=legacy}
       cluster:
         type: name
@@ -184,7 +184,7 @@ metadata:
 spec:
   template:
     spec:
-      providerID: nutanix://${CLUSTER_NAME} # The provider replaces it by the id of the machine.
+      providerID: nutanix://${CLUSTER_NAME} # The provider replaces this value with the machine's ID.
       bootType: ${NUTANIX_MACHINE_BOOT_TYPE:=legacy}
       cluster:
         type: name

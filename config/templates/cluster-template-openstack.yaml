@@ -1,4 +1,4 @@
-# OpenStack, behind a load balancer of Octavia. The Secret <cluster>-cloud has clouds.yaml, and cacert if needed.
+# OpenStack, behind an Octavia load balancer. The Secret <cluster>-cloud must contain clouds.yaml, and cacert if needed.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -34,7 +34,7 @@ spec:
   - cidr: ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
     dnsNameservers: ["${OPENSTACK_DNS_NAMESERVER}"]
   managedSecurityGroups:
-    allNodesSecurityGroupRules: # K3s' network, flannel.
+    allNodesSecurityGroupRules: # Allow flannel, K3s' default CNI.
     - name: flannel
       description: flannel VXLAN
       direction: ingress
@@ -62,7 +62,7 @@ spec:
       clusterCidr: ["${POD_CIDR:=10.42.0.0/16}"]
       serviceCidr: ["${SERVICE_CIDR:=10.43.0.0/16}"]
       disableCloudController: true
-      disableComponents: [servicelb, traefik] # The cloud has load balancers. That of Traefik would outlive the cluster.
+      disableComponents: [servicelb, traefik] # The cloud provides load balancers. Traefik's would be left behind when the cluster is deleted.
     agentConfig:
       cloudProvider: external
     files:
@@ -173,7 +173,7 @@ spec:
       agentConfig:
         cloudProvider: external
       files:
-      # As on the servers.
+      # This rule blocks pods from reading the bootstrap data from the metadata service.
       - path: /etc/systemd/system/k3s-agent.service.d/metadata.conf
         content: |
           [Service]

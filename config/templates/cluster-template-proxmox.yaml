@@ -1,5 +1,5 @@
-# Proxmox VE, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has url, token and secret. There is no
-# cloud controller manager: the provider id comes from the instance data. Needs CAPMOX v0.8 or later.
+# Proxmox VE, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain url, token and secret. There is no
+# cloud controller manager: the provider ID comes from the instance data. Needs CAPMOX v0.8 or later.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:

@@ -1,4 +1,4 @@
-# vSphere, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has username and password.
+# vSphere, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain username and password.
 # Needs CAPV v1.16 or later.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
@@ -162,7 +162,7 @@ spec:
       thumbprint: ${VSPHERE_TLS_THUMBPRINT}
       datacenter: ${VSPHERE_DATACENTER}
       datastore: ${VSPHERE_DATASTORE}
-      folder: ${VSPHERE_FOLDER:=./vm} # These two defaults select what the provider selects without the fields.
+      folder: ${VSPHERE_FOLDER:=./vm} # The defaults of folder and resourcePool match the provider's own.
       resourcePool: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
       template: ${VSPHERE_TEMPLATE}
       cloneMode: ${VSPHERE_CLONE_MODE:=fullClone} # A linkedClone ignores diskGiB.
@@ -207,7 +207,7 @@ spec:
       thumbprint: ${VSPHERE_TLS_THUMBPRINT}
       datacenter: ${VSPHERE_DATACENTER}
       datastore: ${VSPHERE_DATASTORE}
-      folder: ${VSPHERE_FOLDER:=./vm} # These two defaults select what the provider selects without the fields.
+      folder: ${VSPHERE_FOLDER:=./vm} # The defaults of folder and resourcePool match the provider's own.
       resourcePool: ${VSPHERE_RESOURCE_POOL:="*/Resources"}
       template: ${VSPHERE_TEMPLATE}
       cloneMode: ${VSPHERE_CLONE_MODE:=fullClone} # A linkedClone ignores diskGiB.

@@ -1,6 +1,6 @@
 # Amazon EC2, behind a network load balancer.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -197,7 +197,7 @@ spec:
         path: /spec/template/spec/rootVolume/size
         valueFrom:
           variable: workerDiskGiB
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:
@@ -280,10 +280,10 @@ spec:
       sshKeyName: ""
       controlPlaneLoadBalancer:
         loadBalancerType: nlb
-        healthCheckProtocol: TCP # K3s refuses a health check over HTTPS without authentication.
+        healthCheckProtocol: TCP # K3s rejects unauthenticated HTTPS health checks.
       network:
         cni:
-          cniIngressRules: # K3s' network, flannel, in place of the provider's default.
+          cniIngressRules: # Allow flannel, K3s' default CNI, instead of the provider's default CNI.
           - description: flannel VXLAN
             protocol: udp
             fromPort: 8472
@@ -299,10 +299,10 @@ spec:
       kthreesConfigSpec:
         serverConfig:
           disableCloudController: true
-          disableComponents: [servicelb] # The cloud has load balancers.
+          disableComponents: [servicelb] # The cloud provides load balancers.
         agentConfig:
           cloudProvider: external
-          # The cloud controller manager looks for the full name. Many images have only its first part as host name.
+          # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
           nodeName: "{{ ds.meta_data.local_hostname }}"
         files:
         # K3s installs the cloud controller manager. It sets the provider ids, and removes the taint from the Nodes.
@@ -336,12 +336,12 @@ spec:
       iamInstanceProfile: control-plane.cluster-api-provider-aws.sigs.k8s.io
       sshKeyName: ""
       ami:
-        id: ami-0123456789abcdef0 # The provider selects images by Kubernetes version, and has none for versions of K3s.
+        id: ami-0123456789abcdef0 # The provider selects images by Kubernetes version, and has none for K3s versions.
       cloudInit:
-        # If false, bootstrap data go through AWS Secrets Manager, which needs the AWS CLI in the image.
+        # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
         insecureSkipSecretsManager: true
       uncompressedUserData: false
-      instanceMetadataOptions: # The bootstrap data have secrets: pods can't read them with these.
+      instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
         httpTokens: required
         httpPutResponseHopLimit: 1
       rootVolume:
@@ -356,7 +356,7 @@ spec:
     spec:
       agentConfig:
         cloudProvider: external
-        # The cloud controller manager looks for the full name. Many images have only its first part as host name.
+        # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
         nodeName: "{{ ds.meta_data.local_hostname }}"
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
@@ -370,12 +370,12 @@ spec:
       iamInstanceProfile: nodes.cluster-api-provider-aws.sigs.k8s.io
       sshKeyName: ""
       ami:
-        id: ami-0123456789abcdef0 # The provider selects images by Kubernetes version, and has none for versions of K3s.
+        id: ami-0123456789abcdef0 # The provider selects images by Kubernetes version, and has none for K3s versions.
       cloudInit:
-        # If false, bootstrap data go through AWS Secrets Manager, which needs the AWS CLI in the image.
+        # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
         insecureSkipSecretsManager: true
       uncompressedUserData: false
-      instanceMetadataOptions: # The bootstrap data have secrets: pods can't read them with these.
+      instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
         httpTokens: required
         httpPutResponseHopLimit: 1
       rootVolume:

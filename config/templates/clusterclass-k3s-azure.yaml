@@ -1,6 +1,6 @@
 # Azure, behind a public load balancer.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -258,7 +258,7 @@ spec:
         path: /spec/template/spec/sshPublicKey
         valueFrom:
           variable: sshPublicKeyB64
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:
@@ -360,8 +360,8 @@ spec:
       kthreesConfigSpec:
         serverConfig:
           disableCloudController: true
-          disableComponents: [servicelb] # The cloud has load balancers.
-          # The load balancer asks /readyz without authentication. Such a request can see only health and version.
+          disableComponents: [servicelb] # The cloud provides load balancers.
+          # The load balancer probes /readyz without authentication. Anonymous requests can read only health and version.
           kubeAPIServerArg: [anonymous-auth=true]
         agentConfig:
           cloudProvider: external
@@ -374,7 +374,7 @@ spec:
   template:
     spec:
       vmSize: Standard_D2s_v3
-      image: # The provider's own images have no K3s and go by Kubernetes version.
+      image: # The provider's default images are selected by Kubernetes version and do not include K3s.
         marketplace:
           publisher: Canonical
           offer: ubuntu-24_04-lts
@@ -383,7 +383,7 @@ spec:
       osDisk:
         osType: Linux
         diskSizeGB: 64
-      sshPublicKey: c3NoLWVkMjU1MTkgQUFBQQ== # Without one, a ClusterClass would get a new one again and again.
+      sshPublicKey: c3NoLWVkMjU1MTkgQUFBQQ== # If empty, the provider generates a new key on every ClusterClass reconcile.
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -403,7 +403,7 @@ spec:
   template:
     spec:
       vmSize: Standard_D2s_v3
-      image: # The provider's own images have no K3s and go by Kubernetes version.
+      image: # The provider's default images are selected by Kubernetes version and do not include K3s.
         marketplace:
           publisher: Canonical
           offer: ubuntu-24_04-lts
@@ -412,4 +412,4 @@ spec:
       osDisk:
         osType: Linux
         diskSizeGB: 64
-      sshPublicKey: c3NoLWVkMjU1MTkgQUFBQQ== # Without one, a ClusterClass would get a new one again and again.
+      sshPublicKey: c3NoLWVkMjU1MTkgQUFBQQ== # If empty, the provider generates a new key on every ClusterClass reconcile.

@@ -1,6 +1,6 @@
-# Machines are containers, only for tests. The infrastructure provider sets the provider ids.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# Docker containers as machines, for tests only. The infrastructure provider sets the provider IDs.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -134,7 +134,7 @@ spec:
             - name: {{ . }}
               controlPlane: true
             {{- end }}
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:
@@ -226,10 +226,10 @@ spec:
       kthreesConfigSpec:
         serverConfig:
           disableCloudController: true
-          # The load balancer asks /healthz without authentication. Such a request can see only health and version.
+          # The load balancer probes /healthz without authentication. Anonymous requests can read only health and version.
           kubeAPIServerArg: [anonymous-auth=true]
         agentConfig:
-          # The kubelet sees the disk of the host, and would evict all pods when that is nearly full. These are kind's settings.
+          # The kubelet sees the host's disk, and would evict all pods when it is nearly full. kind uses the same settings.
           kubeletConfiguration:
             imageGCHighThresholdPercent: 100
             evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%"}
@@ -244,7 +244,7 @@ spec:
       backend:
         docker:
           customImage: kindest/node:v1.36.1
-          bootstrapTimeout: 20m # K3s is downloaded.
+          bootstrapTimeout: 20m # Allow time to download K3s.
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
 kind: KThreesConfigTemplate
@@ -254,7 +254,7 @@ spec:
   template:
     spec:
       agentConfig:
-        # The kubelet sees the disk of the host, and would evict all pods when that is nearly full. These are kind's settings.
+        # The kubelet sees the host's disk, and would evict all pods when it is nearly full. kind uses the same settings.
         kubeletConfiguration:
           imageGCHighThresholdPercent: 100
           evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%"}
@@ -269,4 +269,4 @@ spec:
       backend:
         docker:
           customImage: kindest/node:v1.36.1
-          bootstrapTimeout: 20m # K3s is downloaded.
+          bootstrapTimeout: 20m # Allow time to download K3s.

@@ -1,7 +1,7 @@
-# Google Compute Engine, behind a load balancer. There is no cloud controller manager: the provider id comes from the
+# Google Compute Engine, behind a load balancer. There is no cloud controller manager: the provider ID comes from the
 # instance data.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -227,7 +227,7 @@ spec:
         path: /spec/template/spec/publicIP
         valueFrom:
           variable: publicIP
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:
@@ -321,7 +321,7 @@ spec:
       kthreesConfigSpec:
         serverConfig:
           disableCloudController: true
-          # The load balancer asks /readyz without authentication. Such a request can see only health and version.
+          # The load balancer probes /readyz without authentication. Anonymous requests can read only health and version.
           kubeAPIServerArg: [anonymous-auth=true]
         agentConfig:
           providerID: "gce://project/{{ v1.availability_zone }}/{{ v1.local_hostname }}"
@@ -340,7 +340,7 @@ spec:
   template:
     spec:
       instanceType: n2-standard-2
-      # The provider's own images have no K3s and go by Kubernetes version.
+      # The provider's default images are selected by Kubernetes version and do not include K3s.
       imageFamily: projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64
       rootDeviceSize: 40
       publicIP: true # Not needed if the network has Cloud NAT.
@@ -355,7 +355,7 @@ spec:
       agentConfig:
         providerID: "gce://project/{{ v1.availability_zone }}/{{ v1.local_hostname }}"
       files:
-      # As on the servers.
+      # This rule blocks pods from reading the bootstrap data from the metadata service.
       - path: /etc/systemd/system/k3s-agent.service.d/metadata.conf
         content: |
           [Service]
@@ -369,7 +369,7 @@ spec:
   template:
     spec:
       instanceType: n2-standard-2
-      # The provider's own images have no K3s and go by Kubernetes version.
+      # The provider's default images are selected by Kubernetes version and do not include K3s.
       imageFamily: projects/ubuntu-os-cloud/global/images/family/ubuntu-2404-lts-amd64
       rootDeviceSize: 40
       publicIP: true # Not needed if the network has Cloud NAT.

@@ -1,6 +1,6 @@
-# Hetzner Cloud, behind one of its load balancers. The Secret <cluster>-cloud has the token in the key hcloud.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# Hetzner Cloud, behind a load balancer. The Secret <cluster>-cloud must contain the API token in the key hcloud.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -205,7 +205,7 @@ spec:
         path: /spec/template/spec/imageName
         valueFrom:
           variable: imageName
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:
@@ -312,8 +312,8 @@ spec:
       kthreesConfigSpec:
         serverConfig:
           disableCloudController: true
-          disableComponents: [servicelb, traefik] # The cloud has load balancers. Traefik's Service doesn't say where it wants one.
-          flannelBackend: wireguard-native # The machines have no private network: traffic of pods is encrypted.
+          disableComponents: [servicelb, traefik] # The cloud provides load balancers, but needs a location that Traefik's Service does not set.
+          flannelBackend: wireguard-native # Encrypt pod traffic, because the machines have no private network.
         agentConfig:
           cloudProvider: external
         postK3sCommands:
@@ -342,7 +342,7 @@ spec:
       agentConfig:
         cloudProvider: external
       files:
-      # As on the servers.
+      # This rule blocks pods from reading the bootstrap data from the metadata service.
       - path: /etc/systemd/system/k3s-agent.service.d/metadata.conf
         content: |
           [Service]

@@ -1,7 +1,7 @@
-# Virtual machines of KubeVirt in the management cluster, with disks that the Containerized Data Importer makes. The
-# infrastructure provider sets the provider ids.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# KubeVirt virtual machines in the management cluster, with disks created by the Containerized Data Importer. The
+# infrastructure provider sets the provider IDs.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -198,7 +198,7 @@ spec:
         path: /spec/template/spec/virtualMachineTemplate/spec/template/spec/domain/memory/guest
         valueFrom:
           variable: workerMemorySize
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:

@@ -1,8 +1,8 @@
-# Bare metal with Metal3, with a virtual address that kube-vip holds. Nodes have the names of the BareMetalHosts. The
-# infrastructure provider finds them by a label, and sets the provider ids.
+# Bare metal with Metal3, with a virtual IP from kube-vip. Nodes are named after their BareMetalHosts. The
+# infrastructure provider finds them by a label, and sets the provider IDs.
 # Apply metal3-rbac.yaml of the same release first: without it, CAPM3 v1.14 cannot delete a server.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -235,7 +235,7 @@ spec:
         path: /spec/template/spec/image/diskFormat
         valueFrom:
           variable: imageFormat
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:
@@ -341,7 +341,7 @@ spec:
     spec:
       image:
         url: https://images.example.com/ubuntu-24.04.img
-        checksum: https://images.example.com/SHA256SUMS # Or a URL that has it.
+        checksum: https://images.example.com/SHA256SUMS # This is the checksum itself, or the URL of a checksum file.
         checksumType: sha256
         diskFormat: qcow2
 ---
@@ -364,6 +364,6 @@ spec:
     spec:
       image:
         url: https://images.example.com/ubuntu-24.04.img
-        checksum: https://images.example.com/SHA256SUMS # Or a URL that has it.
+        checksum: https://images.example.com/SHA256SUMS # This is the checksum itself, or the URL of a checksum file.
         checksumType: sha256
         diskFormat: qcow2

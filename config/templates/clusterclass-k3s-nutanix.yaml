@@ -1,7 +1,7 @@
-# Nutanix AHV, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has the credentials for Prism
+# Nutanix AHV, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain the credentials for Prism
 # Central in the key credentials.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -370,7 +370,7 @@ spec:
         path: /spec/template/spec/systemDiskSize
         valueFrom:
           variable: workerDiskSize
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:
@@ -484,7 +484,7 @@ metadata:
 spec:
   template:
     spec:
-      providerID: nutanix://example # The provider replaces it by the id of the machine.
+      providerID: nutanix://example # The provider replaces this value with the machine's ID.
       bootType: legacy
       cluster:
         type: name
@@ -517,7 +517,7 @@ metadata:
 spec:
   template:
     spec:
-      providerID: nutanix://example # The provider replaces it by the id of the machine.
+      providerID: nutanix://example # The provider replaces this value with the machine's ID.
       bootType: legacy
       cluster:
         type: name

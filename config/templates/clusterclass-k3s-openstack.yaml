@@ -1,6 +1,6 @@
-# OpenStack, behind a load balancer of Octavia. The Secret <cluster>-cloud has clouds.yaml, and cacert if needed.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# OpenStack, behind an Octavia load balancer. The Secret <cluster>-cloud must contain clouds.yaml, and cacert if needed.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -245,7 +245,7 @@ spec:
         path: /spec/template/spec/sshKeyName
         valueFrom:
           variable: sshKeyName
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:
@@ -335,7 +335,7 @@ spec:
       - cidr: 10.6.0.0/24
         dnsNameservers: ["192.0.2.53"]
       managedSecurityGroups:
-        allNodesSecurityGroupRules: # K3s' network, flannel.
+        allNodesSecurityGroupRules: # Allow flannel, K3s' default CNI.
         - name: flannel
           description: flannel VXLAN
           direction: ingress
@@ -355,7 +355,7 @@ spec:
       kthreesConfigSpec:
         serverConfig:
           disableCloudController: true
-          disableComponents: [servicelb, traefik] # The cloud has load balancers. That of Traefik would outlive the cluster.
+          disableComponents: [servicelb, traefik] # The cloud provides load balancers. Traefik's would be left behind when the cluster is deleted.
         agentConfig:
           cloudProvider: external
         postK3sCommands:
@@ -386,7 +386,7 @@ spec:
       agentConfig:
         cloudProvider: external
       files:
-      # As on the servers.
+      # This rule blocks pods from reading the bootstrap data from the metadata service.
       - path: /etc/systemd/system/k3s-agent.service.d/metadata.conf
         content: |
           [Service]

@@ -1,7 +1,7 @@
-# vSphere, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has username and password.
+# vSphere, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain username and password.
 # Needs CAPV v1.16 or later.
-# This is a ClusterClass: version, replicas, rollout.after and failure domains of workers are fields of a Cluster's
-# topology. Other settings that differ between clusters are variables. It has no variables of clusterctl.
+# In a Cluster of this ClusterClass, set version, replicas, rollout.after and the workers' failure domains in spec.topology.
+# Other per-cluster settings are ClusterClass variables. This file has no clusterctl variables.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -509,7 +509,7 @@ spec:
       jsonPatches:
       - op: remove
         path: /spec/template/spec/resourcePool
-  # Without these two, K3s would take its own ranges, whatever the Cluster says.
+  # These two patches pass the Cluster's pod and service CIDRs to K3s.
   - name: clusterCidr
     enabledIf: "{{ if .builtin.cluster.network.pods }}true{{ end }}"
     definitions:

@@ -11,8 +11,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// class is what a ClusterClass is made of: the objects of a plain template become its templates, and the variables of
-// clusterctl in them become variables of the class.
+// class holds the parts of a ClusterClass. The objects of the plain cluster template become its templates, and their clusterctl variables
+// become ClusterClass variables.
 type class struct {
 	*provider
 	Variables []*variable
@@ -20,17 +20,17 @@ type class struct {
 	Templates []yaml.Node
 }
 
-// patch sets those values of a template that depend on variables.
+// patch is a ClusterClass patch that sets the values of a template that depend on variables.
 type patch struct {
 	Name, APIVersion, Kind string
-	// Match says for which templates of the kind it is.
+	// Match is the patch's matchResources selector, as YAML.
 	Match  string
 	Values []patchedValue
 }
 
 type patchedValue struct {
 	Path string
-	// Variable is the value, or else what Template makes of variables.
+	// Variable names the variable that provides the value. If it is empty, the Go template in Template computes the value.
 	Variable, Template string
 	// OmitEmpty adds a patch that removes the field if Variable is empty.
 	OmitEmpty bool
@@ -102,8 +102,8 @@ func decode(manifest []byte) (map[string]*yaml.Node, error) {
 	}
 }
 
-// patchValues takes the variables of clusterctl out of a part of a template. What the API wants there gets the default or
-// an example; the values that it returns replace them.
+// patchValues replaces the clusterctl variables in part of a template with their defaults or examples, so that the template is valid by
+// itself. It returns the patch values that set those fields from the ClusterClass variables.
 func (c *class) patchValues(mapping *yaml.Node, path string) []patchedValue {
 	var values []patchedValue
 	var kept []*yaml.Node
@@ -137,9 +137,9 @@ func (c *class) patchValues(mapping *yaml.Node, path string) []patchedValue {
 	return values
 }
 
-// secretOfServers is how the infrastructure provider of Azure names the Secret with the configuration of the cloud
-// controller manager: after the template of the machines, whose name isn't known before.
-var secretOfServers = strings.NewReplacer(
+// azureSecretName rewrites the name of the Secret with Azure's cloud controller manager configuration. The Azure provider names that
+// Secret after the machine template, whose name is generated in a managed topology.
+var azureSecretName = strings.NewReplacer(
 	"${CLUSTER_NAME}-control-plane-azure-json", "{{ .builtin.controlPlane.machineTemplate.infrastructureRef.name }}-azure-json",
 )
 
@@ -149,9 +149,9 @@ func (c *class) patchedValue(value *yaml.Node, path string) patchedValue {
 	}
 	bare := *value
 	bare.LineComment = ""
-	// What is in braces already is for the machine.
+	// Escape existing {{ }} expressions: the machine evaluates them, not the topology controller.
 	template := strings.ReplaceAll(string(encode(&bare)), "{{", `{{ "{{" }}`)
-	template = expression.ReplaceAllStringFunc(secretOfServers.Replace(template), func(found string) string {
+	template = expression.ReplaceAllStringFunc(azureSecretName.Replace(template), func(found string) string {
 		value := "{{ ." + c.reference(found) + " }}"
 		if strings.HasSuffix(found, `:=""}`) {
 			return `"` + value + `"`

@@ -1,5 +1,5 @@
-// Command templates makes the templates of clusters in config/templates: for each infrastructure provider one of plain
-// objects, a ClusterClass, and one of a Cluster of that class. What a provider has of its own is in providers.
+// Command templates generates config/templates. For each infrastructure provider it writes a plain cluster template, a ClusterClass, and a
+// cluster template that uses the class. The provider-specific parts are in the providers directory.
 package main
 
 import (
@@ -18,7 +18,7 @@ func main() {
 	}
 }
 
-// generate writes the templates of all providers whose files are in a directory into another one.
+// generate reads the provider files in the directory from, and writes their templates to the directory to.
 func generate(from, to string) error {
 	paths, err := filepath.Glob(filepath.Join(from, "*.yaml"))
 	if err != nil || len(paths) == 0 {
@@ -31,7 +31,7 @@ func generate(from, to string) error {
 		}
 		files, err := p.files()
 		if err != nil {
-			return fmt.Errorf("making the templates for %s: %w", p.Name, err)
+			return fmt.Errorf("generating the templates for %s: %w", p.Name, err)
 		}
 		for name, content := range files {
 			if err := os.WriteFile(filepath.Join(to, name), content, 0o600); err != nil {
@@ -42,7 +42,7 @@ func generate(from, to string) error {
 	return nil
 }
 
-// files are the three templates of a provider.
+// files returns the three templates of a provider, keyed by file name.
 func (p *provider) files() (map[string][]byte, error) {
 	cluster, err := render("cluster", p)
 	if err != nil {

@@ -7,14 +7,14 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// encode writes a node as it is in the templates: lists aren't indented.
+// encode returns a node as YAML in the style of the templates, in which lists are not indented.
 func encode(node *yaml.Node) []byte {
 	var out bytes.Buffer
 	encoder := yaml.NewEncoder(&out)
 	encoder.SetIndent(2)
 	encoder.CompactSeqIndent()
 	if err := encoder.Encode(node); err != nil {
-		panic(err) // The node was read from YAML.
+		panic(err) // The node was decoded from YAML, so encoding cannot fail.
 	}
 	return out.Bytes()
 }
@@ -29,7 +29,7 @@ func find(mapping *yaml.Node, key string) *yaml.Node {
 	return nil
 }
 
-// set gives a key its value.
+// set adds a key to a mapping, or replaces its value.
 func set(mapping *yaml.Node, key string, value *yaml.Node) {
 	if old := find(mapping, key); old != nil {
 		*old = *value
@@ -39,7 +39,7 @@ func set(mapping *yaml.Node, key string, value *yaml.Node) {
 	mapping.Content = append(mapping.Content, text(key), value)
 }
 
-// remove takes a key out.
+// remove deletes a key from a mapping.
 func remove(mapping *yaml.Node, key string) {
 	for i := 0; i < len(mapping.Content); i += 2 {
 		if mapping.Content[i].Value == key {
@@ -49,7 +49,7 @@ func remove(mapping *yaml.Node, key string) {
 	}
 }
 
-// at returns the mapping below a path, and makes what isn't there.
+// at returns the mapping at a path, and creates any missing mappings along it.
 func at(mapping *yaml.Node, path ...string) *yaml.Node {
 	for _, key := range path {
 		if find(mapping, key) == nil {

@@ -10,31 +10,31 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// provider is what the templates for an infrastructure have of their own. Parts of objects are nodes, so that their
-// comments and their style stay.
+// provider holds the parts of the templates that are specific to one infrastructure provider. Parts of objects are YAML nodes, so that
+// their comments and style are preserved.
 type provider struct {
 	Name string `yaml:"-"`
-	// About is the first comment of the templates.
+	// About is the comment at the top of the templates.
 	About string `yaml:"about"`
-	// APIVersion is that of the infrastructure provider's objects.
+	// APIVersion is the API version of the infrastructure provider's objects.
 	APIVersion string `yaml:"apiVersion"`
 	Cluster    struct {
 		Kind string    `yaml:"kind"`
 		Spec yaml.Node `yaml:"spec"`
-		// Template is the spec in a template of the kind, where that isn't the same.
+		// Template is the spec to use in the ClusterClass template of this kind. It is empty if Spec can be used.
 		Template yaml.Node `yaml:"template"`
 	} `yaml:"cluster"`
 	Machine struct {
 		Kind string `yaml:"kind"`
-		// Spec is that of a server. Workers have the same, with variables of their own.
+		// Spec is the machine spec of servers. Workers get a copy with separate variables.
 		Spec yaml.Node `yaml:"spec"`
-		// Worker has the fields that are others on workers, or null for those that workers don't have.
+		// Worker overrides fields of Spec for workers. A null value removes the field.
 		Worker     yaml.Node `yaml:"worker"`
 		WorkerSpec yaml.Node `yaml:"-"`
 	} `yaml:"machine"`
-	// FailureDomain of the workers, where the provider wants one.
+	// FailureDomain is the failure domain of the workers. It is empty unless the provider requires one.
 	FailureDomain string `yaml:"failureDomain"`
-	// HealthCheck has the seconds after which a machine is replaced: one that is no Node yet, and one that isn't ready.
+	// HealthCheck holds the MachineHealthCheck timeouts in seconds: for a Node to register, and for a Node that is not ready.
 	HealthCheck struct {
 		Startup  int `yaml:"startup"`
 		NotReady int `yaml:"notReady"`
@@ -42,20 +42,19 @@ type provider struct {
 
 	ServerConfig yaml.Node `yaml:"serverConfig"`
 	AgentConfig  yaml.Node `yaml:"agentConfig"`
-	// Files are further ones of the servers.
+	// Files are additional files for the servers.
 	Files yaml.Node `yaml:"files"`
-	// MetadataService is true where pods could read the bootstrap data from the metadata service of the cloud.
+	// MetadataService is true if pods could read the bootstrap data from the cloud's metadata service.
 	MetadataService bool `yaml:"metadataService"`
-	// VirtualIP is true where the servers have to hold the address of the endpoint themselves.
+	// VirtualIP is true if the servers must announce the endpoint's address themselves, with kube-vip.
 	VirtualIP       bool             `yaml:"virtualIP"`
 	CloudController *cloudController `yaml:"cloudController"`
 
-	// Class has what the ClusterClass has besides.
+	// Class holds additional settings for the ClusterClass.
 	Class struct {
 		Variables yaml.Node `yaml:"variables"`
 		Patches   yaml.Node `yaml:"patches"`
-		// OmitEmpty names optional fields whose CRD refuses an empty string. The class removes such a field if its variable
-		// is empty.
+		// OmitEmpty names optional fields whose CRD rejects an empty string. The class removes such a field if its variable is empty.
 		OmitEmpty []string `yaml:"omitEmpty"`
 		// Defaults replace the defaults of clusterctl variables in the class, as YAML. They keep the values of a released class,
 		// so that applying a newer class does not replace the Machines of existing Clusters.
@@ -71,13 +70,13 @@ type cloudController struct {
 	Chart   string `yaml:"chart"`
 	Version string `yaml:"version"`
 	Values  string `yaml:"values"`
-	// Manifests are objects besides the chart.
+	// Manifests are additional objects to install with the chart.
 	Manifests string `yaml:"manifests"`
 	Secret    struct {
 		Name  string `yaml:"name"`
 		Files []struct {
 			Name string `yaml:"name"`
-			// Key of the Secret that has the credentials for the infrastructure, or else the content.
+			// Key is the key in the infrastructure credentials Secret that provides the file. If it is empty, Content is used.
 			Key     string `yaml:"key"`
 			Content string `yaml:"content"`
 		} `yaml:"files"`

@@ -24,8 +24,8 @@ var functions = template.FuncMap{
 	},
 }
 
-// render fills a template in. Its own expressions are in square brackets, since the result has those of others in braces.
-// Lines that stay empty are left out.
+// render executes a template and drops blank lines from the result. The template's delimiters are [[ and ]], because the output contains
+// {{ }} expressions for other tools.
 func render(name string, data any) ([]byte, error) {
 	name += ".yaml.tmpl"
 	parsed, err := template.New(name).Delims("[[", "]]").Funcs(functions).Option("missingkey=error").ParseFS(sources, name)
@@ -34,7 +34,7 @@ func render(name string, data any) ([]byte, error) {
 	}
 	var filled, out bytes.Buffer
 	if err := parsed.Execute(&filled, data); err != nil {
-		return nil, fmt.Errorf("filling %s in: %w", name, err)
+		return nil, fmt.Errorf("rendering %s: %w", name, err)
 	}
 	for line := range strings.Lines(filled.String()) {
 		if strings.TrimSpace(line) != "" {

@@ -10,20 +10,20 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// variable is one of clusterctl and of the ClusterClass.
+// variable is a clusterctl variable and the ClusterClass variable that corresponds to it.
 type variable struct {
-	// Name in the class, and the Expression that clusterctl replaces.
+	// Name is the variable's name in the ClusterClass. Expression is the text that clusterctl replaces.
 	Name, Expression string
-	// Type of the value in OpenAPI.
+	// Type is the OpenAPI type of the value.
 	Type string
-	// Default or Example, as YAML.
+	// Default is the default value, as YAML. Example is set instead if there is no default.
 	Default, Example string
 }
 
-// expression finds a variable of clusterctl, with its default.
+// expression matches a clusterctl variable and its optional default.
 var expression = regexp.MustCompile(`\$\{([A-Z0-9_]+)(?::=([^}]*))?\}`)
 
-// reference returns the variable of the class that stands for one of clusterctl.
+// reference returns the name of the ClusterClass variable that replaces a clusterctl expression.
 func (c *class) reference(found string) string {
 	if found == "${CLUSTER_NAME}" {
 		return "builtin.cluster.name"
@@ -31,7 +31,7 @@ func (c *class) reference(found string) string {
 	return c.variable(found).Name
 }
 
-// variable returns that of an expression, and adds it to the class if it is new.
+// variable returns the variable for a clusterctl expression, and adds it to the class if it is new.
 func (c *class) variable(found string) *variable {
 	parts := expression.FindStringSubmatch(found)
 	name := c.nameOf(parts[1])
@@ -41,7 +41,7 @@ func (c *class) variable(found string) *variable {
 	added := &variable{Name: name, Expression: found, Default: cmp.Or(c.Class.Defaults[parts[1]], parts[2])}
 	value := yaml.Node{}
 	if added.Default != "" {
-		_ = yaml.Unmarshal([]byte(added.Default), &value) // A text in any case.
+		_ = yaml.Unmarshal([]byte(added.Default), &value) // Every default is a valid YAML scalar.
 		value = *value.Content[0]
 	} else {
 		example, ok := c.Examples[parts[1]]
@@ -60,16 +60,16 @@ func (c *class) variable(found string) *variable {
 	return added
 }
 
-// tags of YAML by their types in OpenAPI.
+// tags maps OpenAPI types to YAML tags.
 var tags = map[string]string{"integer": "!!int", "boolean": "!!bool", "string": "!!str"}
 
-// initialisms are written as in the fields of Kubernetes' API.
+// initialisms maps words to their capitalization in Kubernetes API fields.
 var initialisms = map[string]string{
 	"id": "ID", "ami": "AMI", "ip": "IP", "vmid": "VMID", "dns": "DNS", "tls": "TLS", "ssh": "SSH", "url": "URL", "cidr": "CIDR",
 	"cpus": "CPUs", "vcpus": "VCPUs", "gib": "GiB", "mib": "MiB", "gb": "GB", "vm": "VM",
 }
 
-// nameOf makes controlPlaneDiskGiB of AWS_CONTROL_PLANE_DISK_GIB.
+// nameOf converts a clusterctl variable name such as AWS_CONTROL_PLANE_DISK_GIB to a name such as controlPlaneDiskGiB.
 func (c *class) nameOf(variable string) string {
 	for _, prefix := range []string{strings.ToUpper(c.provider.Name) + "_", "HCLOUD_"} {
 		variable = strings.TrimPrefix(variable, prefix)
@@ -88,7 +88,7 @@ func (c *class) nameOf(variable string) string {
 	return name.String()
 }
 
-// fillIn puts defaults and examples in the place of variables.
+// fillIn replaces the variables in a node with their defaults or examples.
 func (c *class) fillIn(node *yaml.Node) {
 	for _, inner := range node.Content {
 		c.fillIn(inner)

@@ -7,10 +7,10 @@ cluster:
     sshKeyName: ${AWS_SSH_KEY_NAME:=""}
     controlPlaneLoadBalancer:
       loadBalancerType: nlb
-      healthCheckProtocol: TCP # K3s refuses a health check over HTTPS without authentication.
+      healthCheckProtocol: TCP # K3s rejects unauthenticated HTTPS health checks.
     network:
       cni:
-        cniIngressRules: # K3s' network, flannel, in place of the provider's default.
+        cniIngressRules: # Allow flannel, K3s' default CNI, instead of the provider's default CNI.
         - description: flannel VXLAN
           protocol: udp
           fromPort: 8472
@@ -22,12 +22,12 @@ machine:
     iamInstanceProfile: control-plane.cluster-api-provider-aws.sigs.k8s.io
     sshKeyName: ${AWS_SSH_KEY_NAME:=""}
     ami:
-      id: ${AWS_AMI_ID} # The provider selects images by Kubernetes version, and has none for versions of K3s.
+      id: ${AWS_AMI_ID} # The provider selects images by Kubernetes version, and has none for K3s versions.
     cloudInit:
-      # If false, bootstrap data go through AWS Secrets Manager, which needs the AWS CLI in the image.
+      # If false, the bootstrap data is delivered through AWS Secrets Manager, which needs the AWS CLI in the image.
       insecureSkipSecretsManager: ${AWS_SKIP_SECRETS_MANAGER:=true}
     uncompressedUserData: false
-    instanceMetadataOptions: # The bootstrap data have secrets: pods can't read them with these.
+    instanceMetadataOptions: # These options block pods from reading the bootstrap data, which contains secrets.
       httpTokens: required
       httpPutResponseHopLimit: 1
     rootVolume:
@@ -35,10 +35,10 @@ machine:
   worker:
     iamInstanceProfile: nodes.cluster-api-provider-aws.sigs.k8s.io
 serverConfig:
-  disableComponents: [servicelb] # The cloud has load balancers.
+  disableComponents: [servicelb] # The cloud provides load balancers.
 agentConfig:
   cloudProvider: external
-  # The cloud controller manager looks for the full name. Many images have only its first part as host name.
+  # The cloud controller manager looks up Nodes by their full DNS name, but many images set a short host name.
   nodeName: "{{ ds.meta_data.local_hostname }}"
 cloudController:
   repo: https://kubernetes.github.io/cloud-provider-aws

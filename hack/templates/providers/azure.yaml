@@ -18,7 +18,7 @@ cluster:
         role: control-plane
       - name: ${CLUSTER_NAME}-node
         role: node
-  # It has no names of the resource group and the network: both get the name of the cluster.
+  # The template omits the names of the resource group and the network, which default to the cluster's name.
   template:
     subscriptionID: ${AZURE_SUBSCRIPTION_ID}
     location: ${AZURE_LOCATION}
@@ -36,7 +36,7 @@ machine:
   kind: AzureMachineTemplate
   spec:
     vmSize: ${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}
-    image: # The provider's own images have no K3s and go by Kubernetes version.
+    image: # The provider's default images are selected by Kubernetes version and do not include K3s.
       marketplace:
         publisher: Canonical
         offer: ${AZURE_IMAGE_OFFER:=ubuntu-24_04-lts}
@@ -45,10 +45,10 @@ machine:
     osDisk:
       osType: Linux
       diskSizeGB: ${AZURE_CONTROL_PLANE_DISK_GIB:=64}
-    sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64} # Without one, a ClusterClass would get a new one again and again.
+    sshPublicKey: ${AZURE_SSH_PUBLIC_KEY_B64} # If empty, the provider generates a new key on every ClusterClass reconcile.
 serverConfig:
-  disableComponents: [servicelb] # The cloud has load balancers.
-  # The load balancer asks /readyz without authentication. Such a request can see only health and version.
+  disableComponents: [servicelb] # The cloud provides load balancers.
+  # The load balancer probes /readyz without authentication. Anonymous requests can read only health and version.
   kubeAPIServerArg: [anonymous-auth=true]
 agentConfig:
   cloudProvider: external

@@ -1,4 +1,4 @@
-about: Machines are containers, only for tests. The infrastructure provider sets the provider ids.
+about: Docker containers as machines, for tests only. The infrastructure provider sets the provider IDs.
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 cluster:
   kind: DevCluster
@@ -11,12 +11,12 @@ machine:
     backend:
       docker:
         customImage: ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
-        bootstrapTimeout: 20m # K3s is downloaded.
+        bootstrapTimeout: 20m # Allow time to download K3s.
 serverConfig:
-  # The load balancer asks /healthz without authentication. Such a request can see only health and version.
+  # The load balancer probes /healthz without authentication. Anonymous requests can read only health and version.
   kubeAPIServerArg: [anonymous-auth=true]
 agentConfig:
-  # The kubelet sees the disk of the host, and would evict all pods when that is nearly full. These are kind's settings.
+  # The kubelet sees the host's disk, and would evict all pods when it is nearly full. kind uses the same settings.
   kubeletConfiguration:
     imageGCHighThresholdPercent: 100
     evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%"}

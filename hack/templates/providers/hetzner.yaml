@@ -1,4 +1,4 @@
-about: Hetzner Cloud, behind one of its load balancers. The Secret <cluster>-cloud has the token in the key hcloud.
+about: Hetzner Cloud, behind a load balancer. The Secret <cluster>-cloud must contain the API token in the key hcloud.
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 cluster:
   kind: HetznerCluster
@@ -27,18 +27,18 @@ machine:
     imageName: ${HCLOUD_IMAGE_NAME:=ubuntu-24.04}
     placementGroupName: control-plane
   worker:
-    placementGroupName: null # A group takes only ten machines.
+    placementGroupName: null # A placement group is limited to ten machines.
 failureDomain: ${HCLOUD_REGION:=fsn1}
 metadataService: true
 serverConfig:
-  disableComponents: [servicelb, traefik] # The cloud has load balancers. Traefik's Service doesn't say where it wants one.
-  flannelBackend: wireguard-native # The machines have no private network: traffic of pods is encrypted.
+  disableComponents: [servicelb, traefik] # The cloud provides load balancers, but needs a location that Traefik's Service does not set.
+  flannelBackend: wireguard-native # Encrypt pod traffic, because the machines have no private network.
 agentConfig:
   cloudProvider: external
 cloudController:
   repo: https://charts.hetzner.cloud
   chart: hcloud-cloud-controller-manager
-  version: 1.30.1 # Older ones fail since July 2026, when a field went from the API.
+  version: 1.30.1 # Older versions fail since July 2026, when Hetzner removed a field from its API.
   values: |
     nodeSelector:
       node-role.kubernetes.io/control-plane: "true"

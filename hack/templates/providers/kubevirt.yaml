@@ -1,6 +1,6 @@
 about: |
-  Virtual machines of KubeVirt in the management cluster, with disks that the Containerized Data Importer makes. The
-  infrastructure provider sets the provider ids.
+  KubeVirt virtual machines in the management cluster, with disks created by the Containerized Data Importer. The
+  infrastructure provider sets the provider IDs.
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
 cluster:
   kind: KubevirtCluster

@@ -1,6 +1,6 @@
 about: |
-  Bare metal with Metal3, with a virtual address that kube-vip holds. Nodes have the names of the BareMetalHosts. The
-  infrastructure provider finds them by a label, and sets the provider ids.
+  Bare metal with Metal3, with a virtual IP from kube-vip. Nodes are named after their BareMetalHosts. The
+  infrastructure provider finds them by a label, and sets the provider IDs.
   Apply metal3-rbac.yaml of the same release first: without it, CAPM3 v1.14 cannot delete a server.
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 cluster:
@@ -15,11 +15,11 @@ machine:
   spec:
     image:
       url: ${IMAGE_URL}
-      checksum: ${IMAGE_CHECKSUM} # Or a URL that has it.
+      checksum: ${IMAGE_CHECKSUM} # This is the checksum itself, or the URL of a checksum file.
       checksumType: ${IMAGE_CHECKSUM_TYPE:=sha256}
       diskFormat: ${IMAGE_FORMAT:=qcow2}
 virtualIP: true
-# Hosts take long to be cleaned, to be written and to start again, and a new one would take as long.
+# The timeouts are long, because cleaning, imaging and rebooting a host is slow, and a replacement would take as long.
 healthCheck: {startup: 0, notReady: 1800}
 agentConfig:
   nodeLabels: ["metal3.io/uuid={{ ds.meta_data.uuid }}"]

@@ -1,5 +1,5 @@
 about: |
-  Nutanix AHV, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has the credentials for Prism
+  Nutanix AHV, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain the credentials for Prism
   Central in the key credentials.
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 cluster:
@@ -18,7 +18,7 @@ cluster:
 machine:
   kind: NutanixMachineTemplate
   spec:
-    providerID: nutanix://${CLUSTER_NAME} # The provider replaces it by the id of the machine.
+    providerID: nutanix://${CLUSTER_NAME} # The provider replaces this value with the machine's ID.
     bootType: ${NUTANIX_MACHINE_BOOT_TYPE:=legacy}
     cluster:
       type: name

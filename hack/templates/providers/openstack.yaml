@@ -1,5 +1,5 @@
 about: |
-  OpenStack, behind a load balancer of Octavia. The Secret <cluster>-cloud has clouds.yaml, and cacert if needed.
+  OpenStack, behind an Octavia load balancer. The Secret <cluster>-cloud must contain clouds.yaml, and cacert if needed.
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 cluster:
   kind: OpenStackCluster
@@ -15,7 +15,7 @@ cluster:
     - cidr: ${OPENSTACK_NODE_CIDR:=10.6.0.0/24}
       dnsNameservers: ["${OPENSTACK_DNS_NAMESERVER}"]
     managedSecurityGroups:
-      allNodesSecurityGroupRules: # K3s' network, flannel.
+      allNodesSecurityGroupRules: # Allow flannel, K3s' default CNI.
       - name: flannel
         description: flannel VXLAN
         direction: ingress
@@ -35,7 +35,7 @@ machine:
 failureDomain: ${OPENSTACK_FAILURE_DOMAIN:=nova}
 metadataService: true
 serverConfig:
-  disableComponents: [servicelb, traefik] # The cloud has load balancers. That of Traefik would outlive the cluster.
+  disableComponents: [servicelb, traefik] # The cloud provides load balancers. Traefik's would be left behind when the cluster is deleted.
 agentConfig:
   cloudProvider: external
 cloudController:

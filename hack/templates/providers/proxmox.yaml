@@ -1,6 +1,6 @@
 about: |
-  Proxmox VE, with a virtual address that kube-vip holds. The Secret <cluster>-cloud has url, token and secret. There is no
-  cloud controller manager: the provider id comes from the instance data. Needs CAPMOX v0.8 or later.
+  Proxmox VE, with a virtual IP from kube-vip. The Secret <cluster>-cloud must contain url, token and secret. There is no
+  cloud controller manager: the provider ID comes from the instance data. Needs CAPMOX v0.8 or later.
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 cluster:
   kind: ProxmoxCluster
