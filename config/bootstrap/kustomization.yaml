@@ -1,4 +1,4 @@
-# The components of the bootstrap provider, as clusterctl installs them.
+# The components of the bootstrap provider, which clusterctl installs.
 namespace: capi-k3s-bootstrap-system
 namePrefix: capi-k3s-bootstrap-
 
@@ -13,7 +13,7 @@ resources:
 - ../manager
 
 patches:
-# The other provider's kinds are in its own components.
+# Drop the control plane CRDs, which the control plane provider installs.
 - target:
     kind: CustomResourceDefinition
     name: kthreescontrolplane.*
@@ -42,7 +42,7 @@ patches:
               name: capi-k3s-bootstrap-webhook-service
               namespace: capi-k3s-bootstrap-system
               path: /convert
-# The webhook sets commandShell, and only for objects that have commands.
+# Drop the commandShell default from v1beta3. The conversion webhook sets the field, and only for objects with commands.
 - target: {name: 'kthreesconfigs\..*'}
   patch: |
     - {op: remove, path: /spec/versions/2/schema/openAPIV3Schema/properties/spec/properties/commandShell/default}

@@ -1,4 +1,4 @@
-# The components of the control-plane provider, as clusterctl installs them.
+# The components of the control plane provider, which clusterctl installs.
 namespace: capi-k3s-control-plane-system
 namePrefix: capi-k3s-control-plane-
 
@@ -13,7 +13,7 @@ resources:
 - ../manager
 
 patches:
-# The other provider's kinds are in its own components.
+# Drop the bootstrap CRDs, which the bootstrap provider installs.
 - target:
     kind: CustomResourceDefinition
     name: kthreesconfig.*
@@ -42,7 +42,7 @@ patches:
               name: capi-k3s-control-plane-webhook-service
               namespace: capi-k3s-control-plane-system
               path: /convert
-# The webhook sets commandShell, and only for objects that have commands.
+# Drop the commandShell default from v1beta3. The conversion webhook sets the field, and only for objects with commands.
 - target: {name: 'kthreescontrolplanes\..*'}
   patch: |
     - {op: remove, path: /spec/versions/2/schema/openAPIV3Schema/properties/spec/properties/kthreesConfigSpec/properties/commandShell/default}

@@ -23,9 +23,9 @@ spec:
       - key: node-role.kubernetes.io/control-plane
         effect: NoSchedule
       containers:
-      - name: manager # clusterctl finds the container by this name
+      - name: manager # clusterctl finds the container by this name.
         image: ghcr.io/capk3s/capk3s:dev
-        args: # ${NAME:=default} are variables of clusterctl
+        args: # clusterctl substitutes the variables in these flags.
         - --leader-elect
         - --health-addr=:9440
         - "--diagnostics-address=${CAPI_DIAGNOSTICS_ADDRESS:=:8443}"

@@ -1,6 +1,5 @@
-# What the two providers have in common. The names get the provider's prefix;
-# those of cluster-wide objects start with "system-", because clusterctl deletes
-# only the ones whose name starts with the provider's namespace.
+# The resources that both providers share. Each provider adds its name prefix. Names of cluster-scoped objects start
+# with "system-", because clusterctl deletes them only if their name starts with the provider's namespace.
 resources:
 - namespace.yaml
 - rbac.yaml

@@ -4,7 +4,7 @@ metadata:
   name: manager
   namespace: system
 ---
-# system-manager is generated from the markers of the controllers.
+# The ClusterRole system-manager is generated from the controllers' RBAC markers.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
@@ -18,15 +18,15 @@ subjects:
   name: manager
   namespace: system
 ---
-# cluster-api-k3s let the default service account of this namespace read all Secrets, by a role of this name that clusterctl
-# leaves there when it upgrades.
+# This empty role overwrites the role of the same name from cluster-api-k3s, which lets the namespace's default
+# service account read all Secrets. clusterctl does not delete that role during an upgrade.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: manager-role
 rules: []
 ---
-# The diagnostics endpoint asks the API server who is calling and whether they may.
+# The diagnostics endpoint authenticates and authorizes its callers through the API server.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,6 +1,6 @@
-# The webhook that converts objects between the API versions. Its certificate is made by cert-manager, which Cluster API
-# needs anyway. The names are those of cluster-api-k3s, from which clusterctl can upgrade: its Secret is there until
-# cert-manager has looked at the new Certificate.
+# The conversion webhook. Its certificate is issued by cert-manager, which Cluster API already requires. The names
+# match those of cluster-api-k3s, so that after a clusterctl upgrade the existing Secret is used until cert-manager
+# has reconciled the new Certificate.
 apiVersion: v1
 kind: Service
 metadata:
@@ -21,7 +21,7 @@ metadata:
 spec:
   selfSigned: {}
 ---
-# The providers add the names, which kustomize doesn't know to be some.
+# Each provider patches in the issuer, Secret and DNS names, because kustomize does not add its prefix to those fields.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -31,8 +31,8 @@ spec:
   issuerRef:
     kind: Issuer
 ---
-# Nobody answers the webhooks that cluster-api-k3s had under these names, and without clusterctl nobody deletes them: no
-# KThreesControlPlane could be written any more.
+# These empty configurations overwrite the admission webhooks of cluster-api-k3s, which only clusterctl would delete.
+# This operator does not serve those webhooks, so they would block every write to a KThreesControlPlane.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:

@@ -1,3 +1,3 @@
-# Released as metal3-rbac.yaml.
+# This kustomization is released as metal3-rbac.yaml.
 resources:
 - rbac.yaml

@@ -14,7 +14,7 @@ spec:
       for: 10m
       labels: {severity: critical}
       annotations:
-        summary: The control plane of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} isn't available.
+        summary: The control plane of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} is not available.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sEtcdQuorumAtRisk
       expr: |
@@ -22,7 +22,7 @@ spec:
       for: 15m
       labels: {severity: critical}
       annotations:
-        summary: An etcd member of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} isn't healthy. The next failure may cost the quorum.
+        summary: An etcd member of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} is unhealthy. One more failure may cause the loss of quorum.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sTokenUnavailable
       expr: |
@@ -30,7 +30,7 @@ spec:
       for: 5m
       labels: {severity: critical}
       annotations:
-        summary: No machine can join cluster {{ $labels.namespace }}/{{ $labels.cluster_name }}, which has no join token that its servers accept.
+        summary: No machine can join cluster {{ $labels.namespace }}/{{ $labels.cluster_name }}, because it has no valid join token.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sCertificatesUnavailable
       expr: |
@@ -38,7 +38,7 @@ spec:
       for: 5m
       labels: {severity: critical}
       annotations:
-        summary: The certificate authorities or the kubeconfig of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} can't be used.
+        summary: The certificate authorities or the kubeconfig of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} are missing or invalid.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sCertificateAuthorityExpiresSoon
       expr: |
@@ -52,7 +52,7 @@ spec:
         min by (namespace, cluster_name) (capi_kthreesconfig_annotation_certificates_expiry) - time() < 30 * 24 * 3600
       labels: {severity: warning}
       annotations:
-        summary: Certificates of a machine of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} expire within 30 days, unless K3s was restarted there.
+        summary: The certificates of a machine in cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} expire within 30 days, unless K3s was restarted on it.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sSnapshotOverdue
       expr: |
@@ -69,7 +69,7 @@ spec:
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: The rollout of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has replaced no server for an hour.
+        summary: The rollout of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has not replaced a server for an hour.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sOperatorDown
       expr: |
@@ -79,5 +79,5 @@ spec:
       for: 10m
       labels: {severity: critical}
       annotations:
-        summary: The provider {{ $labels.job }} isn't running. Clusters keep running, but nothing is created, replaced or repaired.
+        summary: The provider {{ $labels.job }} is not running. Existing clusters keep running, but no machine is created, replaced or remediated.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts

@@ -1,5 +1,5 @@
-# What kube-state-metrics reads of K3s control planes, in the style of Cluster API's own configuration, which it can be
-# joined with.
+# The kube-state-metrics configuration for K3s control planes. It follows Cluster API's own configuration, so the
+# metrics of both can be joined.
 kind: CustomResourceStateMetrics
 spec:
   resources:
@@ -56,7 +56,7 @@ spec:
             type: [type]
             reason: [reason]
     - name: status_condition_last_transition_time
-      help: The condition's last transition time of a kthreescontrolplane.
+      help: The last transition time of a kthreescontrolplane's condition.
       each:
         type: Gauge
         gauge:
@@ -74,8 +74,8 @@ spec:
       cluster_name: [metadata, labels, cluster.x-k8s.io/cluster-name]
     metrics:
     - name: annotation_certificates_expiry
-      help: When the certificates expire that a server got at its first boot, as a Unix timestamp.
-      errorLogV: 4 # Workers have no date, which isn't worth a line in the log each time.
+      help: The expiry time of the certificates issued at a machine's first boot, as a Unix timestamp.
+      errorLogV: 4 # Some KThreesConfigs do not have this annotation, so do not log its absence.
       each:
         type: Gauge
         gauge: {path: [metadata, annotations, machine.cluster.x-k8s.io/certificates-expiry]}

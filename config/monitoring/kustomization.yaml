@@ -1,4 +1,4 @@
-# For an own Prometheus, with the Prometheus operator. docs/monitoring.md says more.
+# Monitoring resources for an existing Prometheus Operator installation. See docs/monitoring.md.
 namespace: capi-k3s-control-plane-system
 
 resources:

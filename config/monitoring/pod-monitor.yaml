@@ -1,4 +1,4 @@
-# Scrapes the pods of both providers, which serve their metrics only to those who may read them.
+# Scrapes the pods of both providers. Their metrics endpoints require an authorized token.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -13,9 +13,9 @@ spec:
   podMetricsEndpoints:
   - port: metrics
     scheme: https
-    honorLabels: true # of the control planes that a metric is about
+    honorLabels: true # Keep the labels that identify the control plane of a metric.
     tlsConfig:
-      insecureSkipVerify: true # the certificate is self-signed
+      insecureSkipVerify: true # The metrics endpoint's certificate is self-signed.
     authorization:
       credentials: {name: capk3s-metrics-reader, key: token}
 ---
@@ -53,7 +53,7 @@ subjects:
   name: capk3s-metrics-reader
   namespace: capi-k3s-control-plane-system
 ---
-# For kube-state-metrics, by the label with which Cluster API's configuration collects the roles that it needs.
+# Lets kube-state-metrics read the K3s kinds. Cluster API's configuration aggregates roles with this label.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
