@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 
-# For those who build images with a container engine. Releases are built by "make image-push" with ko, which uses the same base
-# image and the same path for the binary.
+# Builds the operator's image with a container engine. Releases are built with ko ("make image-push") instead, from the same base
+# image and with the same binary path.
 
 # The compiler runs on the builder's platform and cross-compiles.
 FROM --platform=$BUILDPLATFORM golang:1.26 AS build
@@ -10,7 +10,7 @@ WORKDIR /src
 COPY go.mod go.sum ./
 RUN --mount=type=cache,target=/go/pkg/mod go mod download
 
-# Only what .dockerignore lets through.
+# .dockerignore limits which files are copied.
 COPY . .
 ARG TARGETOS
 ARG TARGETARCH

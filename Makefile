@@ -1,27 +1,26 @@
-# "make help" lists the targets. What they do is in fragments, one idea a file.
+# Run "make help" to list the targets. They are defined in hack/make, one topic per file.
 
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-builtin-rules --no-print-directory
 .SUFFIXES:
 .DELETE_ON_ERROR:
 
-# All that is built has these flags, so that no package is compiled twice: no cgo, which would ask for a C compiler, but
-# for the race detector, and neither the folder of the checkout nor its commit, so that a clean clone finds what another
-# one compiled, and the same code gives the same programs.
+# All builds share these flags, so that no package is compiled twice. cgo needs a C compiler, so it is enabled only
+# for the race detector. Binaries embed neither the checkout path nor the commit, so builds are reproducible and
+# clones share the build cache.
 export CGO_ENABLED := $(if $(findstring -race,$(GO_TEST_FLAGS)),1,0)
 export GOFLAGS := $(strip $(filter-out -trimpath -buildvcs=%,$(GOFLAGS)) -trimpath -buildvcs=false)
 
-# A test that lacks a program fails under make. With a plain "go test" it is skipped; see test/programs.
+# Under make, a test fails if a binary that it needs is missing. A plain "go test" skips it; see test/programs.
 export CAPK3S_NO_SKIP := 1
 
-# Programs that are built here or that the tests need live outside the checkout,
-# so that a clean clone finds them again.
+# Built and downloaded binaries are cached outside the checkout, so that a fresh clone can reuse them.
 CAPK3S_CACHE ?= $${XDG_CACHE_HOME:-$$HOME/.cache}/capk3s
 override CAPK3S_CACHE := $(shell echo "$(CAPK3S_CACHE)")
 export CAPK3S_CACHE
 BIN := $(CAPK3S_CACHE)/bin
 
-# First those that name programs: prerequisites are expanded where they are read.
+# Include the files that define binary paths first, because make expands prerequisites when it reads a rule.
 include hack/make/tools.mk test/binaries/binaries.mk
 include $(filter-out hack/make/tools.mk,$(sort $(wildcard hack/make/*.mk)))
 

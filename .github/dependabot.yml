@@ -17,12 +17,12 @@ updates:
   - /test/velero
   schedule: {interval: weekly}
   groups:
-    kubernetes: # have to change together
+    kubernetes: # These modules must be updated together.
       patterns: ["k8s.io/*", "sigs.k8s.io/*"]
 - package-ecosystem: gomod
   directories: [/test/binaries/kubernetes-oldest]
   schedule: {interval: weekly}
-  open-pull-requests-limit: 0 # It changes only when Cluster API drops this version of Kubernetes.
+  open-pull-requests-limit: 0 # Update this module only when Cluster API drops its Kubernetes version.
 - package-ecosystem: github-actions
   directory: /
   schedule: {interval: weekly}

@@ -5,7 +5,7 @@ body:
 - type: markdown
   attributes:
     value: |
-      [Troubleshooting](https://github.com/capk3s/capk3s/blob/main/docs/conditions.md) explains the conditions and reasons. Report vulnerabilities [in private](https://github.com/capk3s/capk3s/security/advisories/new).
+      [Troubleshooting](https://github.com/capk3s/capk3s/blob/main/docs/conditions.md) explains the conditions and reasons. Report vulnerabilities [privately](https://github.com/capk3s/capk3s/security/advisories/new).
 - type: textarea
   id: what
   attributes:
@@ -21,11 +21,11 @@ body:
   id: status
   attributes:
     label: Output of `clusterctl k3s status NAME`
-    description: It has no tokens or keys.
+    description: The output contains no tokens or keys.
     render: text
   validations: {required: true}
 - type: textarea
   id: more
   attributes:
-    label: How can we see it, too?
-    description: Manifests, the infrastructure provider, and the operator's log from that time. Leave out tokens, keys and kubeconfigs.
+    label: How can we reproduce it?
+    description: Include your manifests, the infrastructure provider, and the operator's log from that time. Remove tokens, keys and kubeconfigs.

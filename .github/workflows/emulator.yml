@@ -1,4 +1,4 @@
-# The conformance suite runs no operator, so its result against the emulator changes only with these files.
+# The conformance suite does not use the operator, so it needs to run against the emulator only when the paths below change.
 name: Emulator
 
 on:

@@ -9,7 +9,7 @@ permissions:
   contents: read
 
 env:
-  GO_TEST_FLAGS: -count=1 # The restored Go cache holds test results, too.
+  GO_TEST_FLAGS: -count=1 # Ignore the test results in the restored Go cache.
 
 jobs:
   all:
@@ -24,7 +24,7 @@ jobs:
     - run: sudo make deps
     - run: make test-all
 
-  # "make test-all" has these stages too, but stops at the first failure.
+  # "make test-all" also runs these stages, but stops at the first failure.
   compatibility:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
@@ -51,7 +51,7 @@ jobs:
     - run: sudo make deps
     - run: make test-product test-integration GO_TEST_FLAGS='-race -count=1'
 
-  # Every write of the operator meets every kind of fault.
+  # Injects every kind of fault into every write of the operator.
   fault-matrix:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
@@ -63,7 +63,7 @@ jobs:
     - run: sudo make deps
     - run: make test-integration INTEGRATION_THOROUGHNESS=5
 
-  # Each test prints its seed, with which a failure can be repeated.
+  # Each test prints its seed, so that a failure can be reproduced.
   random-seeds:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
@@ -99,7 +99,7 @@ jobs:
     - run: sudo make deps
     - run: make test-e2e K3S_VERSION=v1.36.3+k3s1
 
-  # "make test-all" leaves this out, because that job does not run as root.
+  # The job "all" skips the Docker tests, because it does not run as root.
   docker:
     runs-on: ubuntu-24.04
     timeout-minutes: 360

@@ -5,9 +5,9 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write # the release
-  packages: write # the image
-  id-token: write # cosign signs as this workflow
+  contents: write # Creates the release.
+  packages: write # Pushes the image.
+  id-token: write # Lets cosign sign with this workflow's identity.
 
 env:
   VERSION: ${{ github.ref_name }}
@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
     - uses: actions/checkout@v6
-      with: {fetch-depth: 0} # the notes list the commits since the last release
+      with: {fetch-depth: 0} # The release notes list the commits since the last release.
     - uses: actions/setup-go@v6
       with: {go-version: "1.26"}
     - uses: docker/login-action@v4

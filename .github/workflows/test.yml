@@ -22,7 +22,7 @@ jobs:
     - run: .ci/run
 
   more:
-    needs: test # which leaves the programs that these tests need in Go's cache
+    needs: test # That job fills the Go build cache for these tests.
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
@@ -34,12 +34,12 @@ jobs:
     - run: make test-release
     - run: make test-fleet
 
-  # Real K3s does what the emulator does that all other tests use.
+  # Checks that real K3s behaves like the emulator that all other tests use.
   conformance:
-    needs: test # which leaves the programs that these tests need in Go's cache
+    needs: test # That job fills the Go build cache for these tests.
     runs-on: ubuntu-24.04
     timeout-minutes: 120
-    continue-on-error: ${{ matrix.k3s != 'v1.36.3+k3s1' }} # the tests expect what this one does
+    continue-on-error: ${{ matrix.k3s != 'v1.36.3+k3s1' }} # The tests assert this release's behavior.
     strategy:
       fail-fast: false
       matrix:

@@ -1,4 +1,4 @@
-// Package checkout finds this repository on the disk, for build tools and tests, which are run in it.
+// Package checkout locates this repository's root directory for build tools and tests.
 package checkout
 
 import (
@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 )
 
-// Root returns the top directory of the repository that the working directory is in. Outside of it that is the working
-// directory itself, where what is looked for will be missing.
+// Root returns the root of the repository that contains the working directory. Outside the repository it returns the working directory, so
+// callers fail with a file-not-found error.
 func Root() string {
 	here, err := os.Getwd()
 	if err != nil {

@@ -1,4 +1,4 @@
-# The comparison with earlier releases; see docs/releasing.md. The target test-product runs its tests.
+# Records earlier releases for the compatibility tests, which test-product runs; see docs/releasing.md.
 
 .PHONY: record-releases
 record-releases: ## Build every release, and record its flags, commands and file names for test/compatibility

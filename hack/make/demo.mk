@@ -1,7 +1,6 @@
-# The guided tour of the operator in the test environment.
+# Runs the demo, a guided tour of the operator in the test environment.
 
-# A program of its own rather than "go run", which would leave it running when
-# it is killed itself.
+# The demo is built as a binary, because killing "go run" would leave the demo running.
 DEMO := $(BIN)/capk3s-demo
 
 .PHONY: demo
@@ -9,11 +8,11 @@ demo: demo-deps demo-binaries plugin ## Create, scale, restart and delete a K3s 
 	@KEEP=$(KEEP) K3S_BINARY=$(K3S_BINARY) exec $(DEMO)
 
 .PHONY: demo-shell
-demo-shell: demo-program ## Open a shell with kubectl and clusterctl in the environment of a demo that was left running
+demo-shell: demo-program ## Open a shell with kubectl and clusterctl in a demo started with KEEP=1
 	@exec $(DEMO) shell
 
 .PHONY: demo-down
-demo-down: demo-program ## End a demo that was left running
+demo-down: demo-program ## Stop a demo started with KEEP=1
 	@exec $(DEMO) down
 
 demo: demo-program

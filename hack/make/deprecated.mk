@@ -1,4 +1,4 @@
-# Targets of earlier releases. They stay for the scripts that call them.
+# Deprecated targets of earlier releases, kept for the scripts that call them.
 
 .PHONY: docker-build
 docker-build: ## Deprecated, use image-push: build the image with Docker (IMAGE=, TAG=, PLATFORMS=, DOCKER_ARGS=--push)

@@ -7,14 +7,14 @@ NEEDS_ROOT := test-docker needs root, because it starts a Docker Engine and priv
 ONLINE ?=
 IS_ONLINE := $(filter-out 0,$(ONLINE))
 
-# Its name changes with the script.
+# The stamp's name includes the checksum of debian.sh, so changing the script triggers a rebuild.
 DEBIAN_STAMP := $(CAPK3S_CACHE)/docker/stamp-$(firstword $(shell cksum $(BINARIES)/debian.sh))
 
 .PHONY: test-docker docker-deps docker-binaries
 # An ordinary user's PATH may lack the directories of iptables and ldconfig.
 test-docker: export override PATH := $(PATH):/usr/sbin:/sbin
 test-docker: export CAPK3S_ONLINE := $(IS_ONLINE)
-test-docker: $(if $(IS_ROOT),docker-deps docker-binaries) ## Run the quick start and more with the docker provider and systemd, as root (ONLINE=1 uses real K3s)
+test-docker: $(if $(IS_ROOT),docker-deps docker-binaries) ## Run the quick start and other scenarios with the docker provider and systemd, as root (ONLINE=1 uses real K3s)
 	$(if $(IS_ROOT),,$(error $(NEEDS_ROOT)))
 	$(GO_TEST_E2E) -tags e2e,docker -count=1 -timeout $(if $(IS_ONLINE),4h,60m) -run '^TestDocker$$' $(GO_TEST_FLAGS) ./test/e2e
 	$(show_totals)

@@ -1,11 +1,11 @@
 #!/bin/sh
-# Downloads K3s for this machine and compares its checksum: download-k3s.sh URL-OF-A-RELEASE FILE
+# Downloads K3s for this architecture and verifies its checksum: download-k3s.sh RELEASE-URL FILE
 set -eu
 
 case $(uname -m) in
 x86_64) name=k3s sums=sha256sum-amd64.txt ;;
 aarch64) name=k3s-arm64 sums=sha256sum-arm64.txt ;;
-*) echo "there is no K3s for $(uname -m)" >&2 && exit 1 ;;
+*) echo "cannot download K3s: architecture $(uname -m) is not supported" >&2 && exit 1 ;;
 esac
 
 mkdir -p "$(dirname "$2")"

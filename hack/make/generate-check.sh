@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Generates in a copy of the working tree and compares, so that the tree itself
-# stays as it is, with whatever is uncommitted in it.
+# Checks that the generated files are up to date. It runs "make generate" in a copy, so that the working tree and its
+# uncommitted changes are not modified.
 set -euo pipefail
 
 copy=$(mktemp -d)
@@ -10,7 +10,7 @@ git ls-files -z --cached --others --exclude-standard |
 	while IFS= read -r -d '' file; do [ ! -e "$file" ] || printf '%s\0' "$file"; done |
 	tar --create --null --files-from=- | tar --extract --directory "$copy"
 
-# The last ones name the supported versions.
+# generated DIRECTORY lists the generated files, followed by the files into which hack/versions writes the supported versions.
 generated() {
 	(cd "$1" && find bootstrap controlplane config docs test/sandbox \
 		-name 'zz_generated.*.go' -o -path '*/docs/api/*.md' -o -path '*/crd/bases/*.yaml' -o -path '*/rbac/*/role.yaml' \
@@ -18,7 +18,7 @@ generated() {
 	printf '%s\n' README.md docs/testing.md docs/support.md .github/workflows/{test,nightly}.yml
 }
 
-# Gone from the copy first, so that a file that nothing generates any more shows.
+# Delete the generated YAML from the copy first, so that files that are no longer generated show up in the diff.
 generated "$copy" | grep '[.]yaml$' | (cd "$copy" && xargs rm -f)
 make -C "$copy" --no-print-directory generate >/dev/null
 

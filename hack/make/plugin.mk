@@ -1,7 +1,7 @@
-# The plugins of clusterctl. With their directory on PATH they are called as "clusterctl k3s" and "clusterctl rollout".
+# Builds the clusterctl plugins. With their directory on PATH, they run as "clusterctl k3s" and "clusterctl rollout".
 
 .PHONY: plugin rollout-plugin
-plugin: rollout-plugin ## Build clusterctl-k3s and clusterctl-rollout, the plugins of clusterctl, into the cache
+plugin: rollout-plugin ## Build the plugins clusterctl-k3s and clusterctl-rollout into the cache
 	@mkdir -p $(BIN)
 	go build -o $(BIN)/clusterctl-k3s ./pkg/plugin/cmd/clusterctl-k3s
 
@@ -9,5 +9,5 @@ rollout-plugin:
 	@mkdir -p $(BIN)
 	go build -o $(BIN)/clusterctl-rollout ./pkg/plugin/cmd/clusterctl-rollout
 
-# The end-to-end tests run it through clusterctl.
+# The end-to-end tests run the rollout plugin through clusterctl.
 demo-binaries: rollout-plugin

@@ -1,12 +1,12 @@
 # The linters and the test suites. tiers.mk combines them.
 
-# Go modules besides the root's that have code of this project.
+# The Go modules with this project's code, other than the root module.
 NESTED_MODULES := test/k3s test/velero test/capispecs test/monitoring test/fleet
-# Build tags of their tests.
+# The build tags of the tests in the nested modules.
 NESTED_TAGS := conformance,e2e
-# Build tags of the end-to-end tests, including the one that needs the machine to itself.
+# The build tags of the end-to-end tests, including the fleet test, which must run alone.
 FLEET_TAGS := e2e,fleet
-# Packages are tested two at a time: many start a kube-apiserver. The target lint has vetted them.
+# Test two packages at a time, because many start a kube-apiserver. go vet is off, because the lint target runs it.
 GO_TEST := go test -vet=off -p 2 -timeout 60m $(GO_TEST_FLAGS)
 
 # $(call each_module,COMMAND): runs the command in every nested module, stops at the first failure.
@@ -14,7 +14,7 @@ each_module = @for module in $(NESTED_MODULES); do \
 	(cd $$module && echo "in $$module: $(1)" && $(1)) || exit 1; done
 
 .PHONY: lint lint-root lint-modules
-lint: lint-root lint-modules ## Run golangci-lint, with go vet in it, on every module, and actionlint on the workflows
+lint: lint-root lint-modules ## Run golangci-lint (including go vet) on every module, and actionlint on the workflows
 
 lint-root: $(GOLANGCI_LINT) $(ACTIONLINT) ## Lint the root module and the workflows
 	$(ACTIONLINT) -shellcheck= -pyflakes= .github/workflows/*.yml
@@ -26,19 +26,18 @@ lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 SUITES := test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
 	test-smoke-oldest test-upgrade test-docker release-fixtures test-capi-specs chaos conformance
 
-# The fragment of the binaries decides at parse time what to build; from here on
-# the tests are told where it all is.
+# Set KUBEBUILDER_ASSETS only for these targets, because binaries.mk uses its original value to decide what to build.
 $(SUITES) bench: export KUBEBUILDER_ASSETS := $(or $(KUBEBUILDER_ASSETS),$(BIN))
 
-# Dozens of kube-apiservers start in the tests, and memory is cheaper than their time.
+# The tests start dozens of kube-apiservers. A higher GOGC trades memory for shorter run times.
 $(filter-out test-fleet,$(SUITES)): export GOGC ?= 400
 
-# The K3s that servers run in place of the emulator; empty for none. Tests start in the directory of their package.
+# K3S_BINARY is a real K3s to run instead of the emulator. The path is made absolute, because tests run in their package directory.
 K3S_BINARY ?=
 export override K3S_BINARY := $(abspath $(K3S_BINARY))
 
-# How much the tests tried. go test hides the output of a package that passes, so the tests also write these totals
-# into files, which outlive a cached result.
+# The tests write totals, such as the number of simulated runs, into files. go test hides the output of a passing package, and
+# the files are still there when the result is cached.
 $(SUITES): export CAPK3S_TOTALS = $(CAPK3S_CACHE)/totals/$@
 show_totals = @cat $(CAPK3S_TOTALS)/* 2>/dev/null || true
 
@@ -48,15 +47,14 @@ depending_on = PROGRAMS_CHECKSUM="$$(find -H $(1) -type f 2>/dev/null | sort -u 
 THIRD_PARTY_BINARIES = $(foreach name,etcd kube-apiserver kube-controller-manager kubectl clusterctl,$(BIN)/$(name) $(KUBEBUILDER_ASSETS)/$(name))
 ENVIRONMENT_INPUTS = $(BIN) $(KUBEBUILDER_ASSETS) $(CAPK3S_CACHE)/manifests config docs/samples test/sandbox/config metadata.yaml $(K3S_BINARY)
 
-# The packages of the root module that test the test environment and the release tool. A package that is not listed
-# here belongs to "make test".
+# The packages that test the test environment and the release tool. "make test" runs the root module's other packages.
 HARNESS_PACKAGES := ./test/environment/... ./test/sandbox/... ./hack/release/...
 # go test starts packages in this order. The slowest come first, so that none of them runs alone at the end.
 PRODUCT_PACKAGES = ./pkg/plugin ./test/manifests ./controlplane/controllers ./bootstrap/controllers \
 	$(filter-out $(shell go list -e $(HARNESS_PACKAGES) ./test/integration),$(shell go list -e ./...))
 
 .PHONY: test-unit test-product test-integration test-harness
-test-unit: test-product test-integration test-harness ## Run the tests of all packages, those against a real kube-apiserver included
+test-unit: test-product test-integration test-harness ## Run the tests of all packages, including the envtest suites
 
 test-product: test-deps demo-binaries ## Run the unit and envtest suites of the product, the simulation, and the tests of the docs
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) $(GO_TEST) $(PRODUCT_PACKAGES)
@@ -77,8 +75,8 @@ test-plain: ## Check that "go test ./..." passes without the binaries, as in a f
 
 GO_TEST_E2E := go test -vet=off -tags e2e
 
-# $(call e2e,FLAGS): runs end-to-end tests. They limit their own parallelism, and each step has its own time limit,
-# which is enough where a real K3s sets the pace.
+# $(call e2e,FLAGS): runs end-to-end tests, which limit their own parallelism. With a real K3s there is no overall timeout,
+# because each step has its own.
 e2e = @$(call depending_on,$(ENVIRONMENT_INPUTS)) $(GO_TEST_E2E) -timeout $(if $(K3S_BINARY),0,120m) -parallel 99 $(1) $(GO_TEST_FLAGS) ./test/e2e
 
 .PHONY: test-smoke test-smoke-oldest test-e2e-core test-e2e
@@ -86,7 +84,7 @@ test-smoke: test-deps demo-binaries ## Run one end-to-end test: create a cluster
 	$(call e2e,-run '^TestSmoke_')
 	$(show_totals)
 
-# The workload cluster keeps the newer Kubernetes.
+# Only the management cluster runs the oldest Kubernetes. The workload cluster keeps the newer version.
 test-smoke-oldest: export CAPK3S_MANAGEMENT_KUBERNETES := $(OLDEST_KUBERNETES_DIR)
 test-smoke-oldest: ENVIRONMENT_INPUTS += $(OLDEST_KUBERNETES_DIR)
 test-smoke-oldest: test-deps demo-binaries oldest-kubernetes ## Run the smoke test on the oldest supported management cluster
@@ -106,36 +104,36 @@ test-release: deps test-binaries release-test-inputs ## Release the operator int
 	$(GO_TEST_E2E) -count=1 -timeout 30m $(GO_TEST_FLAGS) ./test/quickstart
 
 .PHONY: test-fleet
-test-fleet: deps test-binaries ## Check that clusters at rest cause no write, connection or key generation
+test-fleet: deps test-binaries ## Check that idle clusters cause no writes, connections or key generation
 	$(call e2e,-tags $(FLEET_TAGS) -run '^TestFleet_')
 	@$(call depending_on,$(ENVIRONMENT_INPUTS)) go -C test/fleet test -vet=off -tags e2e -timeout 30m $(GO_TEST_FLAGS) ./...
 
 .PHONY: simulation
-simulation: ## Run the simulation alone (MODEL_RUNS=1000 MODEL_FIRST_SEED=0, or random)
+simulation: ## Run only the simulation (MODEL_RUNS=1000 MODEL_FIRST_SEED=0, or random)
 	go test -vet=off -count=1 -v -timeout 0 -run Simulated $(GO_TEST_FLAGS) ./controlplane/controllers
 
 SPECS ?= 50
 
 .PHONY: property
-property: deps ## Boot random bootstrap data and compare each byte, and say how much it was (SPECS=50)
+property: deps ## Boot random bootstrap data and check that its content arrives byte for byte (SPECS=50)
 	PROPERTY_SPECS=$(SPECS) go test -count=1 -v -timeout 0 -run '^TestProperty_' $(GO_TEST_FLAGS) ./bootstrap/internal/...
 
-# Empty: all of them.
+# FOCUS selects the specs to run. Empty means all.
 FOCUS ?=
 
-# In no tier: it takes as long as all end-to-end tests, which cover its main scenarios. The nightly workflow runs it.
+# This target is in no tier, because it takes as long as all end-to-end tests, which cover its main scenarios. It runs nightly.
 .PHONY: test-capi-specs
-test-capi-specs: deps test-binaries ## Run Cluster API's own specs in the test environment (FOCUS='QuickStart$$' for some of them)
+test-capi-specs: deps test-binaries ## Run Cluster API's own specs in the test environment (FOCUS='QuickStart$$' selects specs)
 	cd test/capispecs && $(GO_TEST_E2E) -count=1 -timeout 0 -v $(GO_TEST_FLAGS) . -ginkgo.focus='$(FOCUS)'
 
 OPS ?= 20
 SEED ?= 0
 
 .PHONY: chaos
-chaos: deps test-binaries ## Run random operations on a cluster (OPS=20 SEED=0, which is a random one; K3S_BINARY= uses a real K3s)
+chaos: deps test-binaries ## Run random operations on a cluster (OPS=20; SEED=0 picks a random seed; K3S_BINARY= uses a real K3s)
 	$(GO_TEST_E2E) -count=1 -timeout 0 -v -run '^TestChaos_' $(GO_TEST_FLAGS) ./test/e2e/... -chaos.operations $(OPS) -chaos.seed $(SEED)
 
-# As PROGRAMS_CHECKSUM.
+# Like PROGRAMS_CHECKSUM, K3S_CHECKSUM invalidates cached test results when the binaries change.
 K3S_CHECKSUM = $$(cat $(BIN)/s3-server $(or $(K3S_BINARY),$(BIN)/k3s-emulator $(KUBEBUILDER_ASSETS)/kube-apiserver) | sha256sum)
 
 .PHONY: conformance
@@ -143,7 +141,7 @@ conformance: deps test-binaries ## Run the conformance cases against the K3s emu
 	cd test/k3s && K3S_CHECKSUM="$(K3S_CHECKSUM)" go test -vet=off -tags conformance -parallel 3 -timeout $(if $(K3S_BINARY),0,30m) $(GO_TEST_FLAGS) ./conformance/...
 
 .PHONY: bench
-bench: deps test-binaries ## Print sizes of bootstrap data, requests of an idle cluster, memory and delays, also beside 1,000 offline clusters
+bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory and latency, also with 1,000 offline clusters
 	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/...
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration
 	go test -tags e2e -run '^$$' -bench . -benchtime 1x -timeout 45m ./test/e2e/...

@@ -1,5 +1,5 @@
-# The test tiers; docs/testing.md has their time budgets. Stages run one at a time, because each has work for two cores.
-# Within a tier, the stage that fails soonest comes first.
+# The test tiers; docs/testing.md has their time budgets. Stages run one at a time, because each keeps two cores busy.
+# Within a tier, the fastest stages to fail come first.
 
 QUICK_STAGES := test-deps generate-check demo-binaries lint-root test-product test-smoke
 EXTENDED_STAGES := lint-modules test-integration test-e2e-core
@@ -7,7 +7,7 @@ EXTENDED_STAGES := lint-modules test-integration test-e2e-core
 ALL_STAGES := deps generate-check test-binaries lint test-product test-plain test-integration test-harness \
 	conformance test-e2e test-smoke-oldest test-upgrade test-fleet test-release $(if $(IS_ROOT),test-docker)
 
-# $(call stages,TARGETS)
+# $(call stages,TARGETS): runs the targets in order, and prints the time of each.
 stages = @MAKE='$(MAKE)' hack/make/stages.sh $(1)
 
 .PHONY: test test-extended test-all

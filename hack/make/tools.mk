@@ -1,5 +1,5 @@
-# Programs that generate, check and release, pinned in modules of their own so that the
-# operator's module graph doesn't carry them.
+# Tools for code generation, linting and releases. They are pinned in separate modules, to keep them out of the
+# operator's dependencies.
 
 CONTROLLER_GEN := $(BIN)/controller-gen
 CRD_REF_DOCS := $(BIN)/crd-ref-docs
@@ -19,7 +19,7 @@ $(ACTIONLINT): hack/tools/go.mod
 	cd hack/tools && go build -o $@ github.com/rhysd/actionlint/cmd/actionlint
 	@touch $@
 
-# Silent, because scripts read the output of image-push.
+# This recipe is silent, because scripts parse the output of image-push.
 $(KO): hack/release-tools/go.mod
 	@cd hack/release-tools && go build -o $@ github.com/google/ko
 	@touch $@
@@ -28,6 +28,6 @@ $(KO): hack/release-tools/go.mod
 $(GOLANGCI_LINT): hack/lint/go.mod
 	@[ "v$$($@ version --short 2>/dev/null)" != $(GOLANGCI_LINT_VERSION) ] || exit 0; \
 		$(call download_or,golangci-lint,$(GOLANGCI_LINT_VERSION),golangci-lint) \
-		echo "building golangci-lint; the first time this takes some minutes" && \
+		echo "building golangci-lint; the first build takes several minutes" && \
 		cd hack/lint && go build -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
 	@touch $@

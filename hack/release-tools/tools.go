@@ -1,7 +1,7 @@
 //go:build tools
 
-// Package tools pins the programs that build a release, and crane for its tests. They are not in hack/tools, so that
-// "make test" does not download them.
+// Package tools pins the tools that build a release, and crane for the release tests. They are not in hack/tools, so that "make test" does
+// not download them.
 package tools
 
 import (

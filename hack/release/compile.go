@@ -20,11 +20,11 @@ func compile(platform, pkg, binary string, ldflags ...string) error {
 	return nil
 }
 
-// goCommand runs go for a platform, as the image's build does, and returns what it prints.
+// goCommand runs the go command for a platform, with the same environment as the image build, and returns its standard output.
 func goCommand(platform string, args ...string) (string, error) {
 	system, architecture, found := strings.Cut(platform, "/")
 	if !found {
-		return "", fmt.Errorf("%q is no platform: write it like linux/amd64", platform)
+		return "", fmt.Errorf("%q is not a valid platform: write it like linux/amd64", platform)
 	}
 	cmd := exec.Command("go", args...)
 	cmd.Dir = checkout.Root()

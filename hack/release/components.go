@@ -12,7 +12,7 @@ import (
 	"github.com/capk3s/capk3s/hack/checkout"
 )
 
-// imageInManifests is the image that the manifests in the repository name.
+// imageInManifests is the image name in the repository's manifests, which a release replaces.
 const imageInManifests = "ghcr.io/capk3s/capk3s"
 
 // components renders the manifests of one provider.

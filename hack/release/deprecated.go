@@ -1,7 +1,7 @@
 package release
 
 import (
-	_ "embed" // for the ClusterClass
+	_ "embed" // Required for the embedded ClusterClass.
 	"slices"
 	"strings"
 )

@@ -1,3 +1,3 @@
-// Package release makes the files of a release, as clusterctl expects them in a repository. The same source and
-// version give the same bytes, on any machine.
+// Package release builds the files of a release, in the layout of a clusterctl repository. The same source and version produce the same
+// bytes on any machine.
 package release

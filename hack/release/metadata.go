@@ -12,17 +12,17 @@ import (
 	"github.com/capk3s/capk3s/hack/checkout"
 )
 
-// metadataFor returns the metadata of the releases, which must list the version's series: clusterctl refuses to
-// install a version that it doesn't.
+// metadataFor returns metadata.yaml. It returns an error if the file does not list the version's release series, because clusterctl would
+// not install that version.
 func metadataFor(version string) ([]byte, error) {
 	number, found := strings.CutPrefix(version, "v")
 	parsed, err := semver.Parse(number)
 	if err != nil || !found {
-		return nil, fmt.Errorf("version %q is none: write it like v0.6.0", version)
+		return nil, fmt.Errorf("version %q is not valid: write it like v0.6.0", version)
 	}
 	content, err := os.ReadFile(filepath.Join(checkout.Root(), MetadataFile))
 	if err != nil {
-		return nil, fmt.Errorf("reading the releases' metadata: %w", err)
+		return nil, fmt.Errorf("reading the release metadata: %w", err)
 	}
 	var metadata struct {
 		ReleaseSeries []struct{ Major, Minor uint64 }
@@ -35,6 +35,6 @@ func metadataFor(version string) ([]byte, error) {
 			return content, nil
 		}
 	}
-	return nil, fmt.Errorf("%s doesn't list the series %d.%d of version %s: add it to releaseSeries",
+	return nil, fmt.Errorf("%s does not list the series %d.%d of version %s: add it to releaseSeries",
 		MetadataFile, parsed.Major, parsed.Minor, version)
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints the notes of a release: what CHANGELOG.md says of it, and the commits since the release before it.
+# Prints the notes of a release: its section of CHANGELOG.md, and the commits since the previous release.
 set -eu
 
 version=$1

@@ -16,14 +16,14 @@ var plugins = []string{"clusterctl-k3s", "clusterctl-rollout"}
 
 const archiveSuffix = ".tar.gz"
 
-// Platforms are those that a release has the plugins for.
+// Platforms are the platforms that a release includes the plugins for.
 var Platforms = []string{"linux/amd64", "linux/arm64", "darwin/amd64", "darwin/arm64", "windows/amd64"}
 
 // addPlugins compiles each plugin for each platform.
 func (f Files) addPlugins(o Options) error {
 	directory, err := os.MkdirTemp("", "release")
 	if err != nil {
-		return fmt.Errorf("making a directory for the plugins: %w", err)
+		return fmt.Errorf("creating a directory for the plugins: %w", err)
 	}
 	defer os.RemoveAll(directory)
 	for _, platform := range o.Platforms {
@@ -61,18 +61,18 @@ func pluginFile(plugin, platform, suffix string) string {
 	return plugin + "-" + strings.ReplaceAll(platform, "/", "-") + suffix
 }
 
-// archive packs the program for a platform, without the time, so that it gives the same bytes again.
-func archive(name, platform string, program []byte) ([]byte, error) {
+// archive packs a binary into a tar.gz file. It omits timestamps, so that the archive is reproducible.
+func archive(name, platform string, binary []byte) ([]byte, error) {
 	if strings.HasPrefix(platform, "windows/") {
 		name += ".exe"
 	}
 	var packed bytes.Buffer
 	compressed := gzip.NewWriter(&packed)
 	files := tar.NewWriter(compressed)
-	if err := files.WriteHeader(&tar.Header{Name: name, Mode: 0o755, Size: int64(len(program))}); err != nil {
+	if err := files.WriteHeader(&tar.Header{Name: name, Mode: 0o755, Size: int64(len(binary))}); err != nil {
 		return nil, err
 	}
-	if _, err := files.Write(program); err != nil {
+	if _, err := files.Write(binary); err != nil {
 		return nil, err
 	}
 	if err := errors.Join(files.Close(), compressed.Close()); err != nil {

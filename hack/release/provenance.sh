@@ -1,6 +1,6 @@
 #!/bin/sh
-# Prints the provenance of a release: the commit that its image was made from, and the run of the workflow that made it.
-# The form is that of https://slsa.dev/spec/v1.0/provenance.
+# Prints the provenance of a release: the commit that its image was built from, and the workflow run that built it.
+# The format is https://slsa.dev/spec/v1.0/provenance.
 set -eu
 
 version=$1

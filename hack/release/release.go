@@ -6,14 +6,14 @@ import (
 	"path/filepath"
 )
 
-// The names that clusterctl looks for.
+// These are the file names that clusterctl looks for.
 const (
 	BootstrapComponents    = "bootstrap-components.yaml"
 	ControlPlaneComponents = "control-plane-components.yaml"
 	MetadataFile           = "metadata.yaml"
 )
 
-// The files that are for the users' eyes.
+// These files are for users; clusterctl does not read them.
 const (
 	MonitoringFile = "monitoring.yaml"
 	Metal3RBACFile = "metal3-rbac.yaml"
@@ -21,22 +21,22 @@ const (
 	ChecksumsFile  = "SHA256SUMS"
 )
 
-// Options say what is to be released.
+// Options configure a release build.
 type Options struct {
-	// Version of the release, for example v0.6.0.
+	// Version is the release version, for example v0.6.0.
 	Version string
-	// Image of the operator without its tag, which is the version.
+	// Image is the operator's image without a tag. The tag is Version.
 	Image string
-	// Platforms to compile clusterctl's plugins for, for example linux/amd64; see [Platforms].
+	// Platforms are the platforms to build the clusterctl plugins for, for example linux/amd64; see [Platforms].
 	Platforms []string
 	// SkipSBOMs leaves out the SBOMs, so that cyclonedx-gomod is neither downloaded nor compiled.
 	SkipSBOMs bool
 }
 
-// Files are a release: names and contents.
+// Files holds the contents of a release's files, keyed by name.
 type Files map[string][]byte
 
-// Build makes all files of a release.
+// Build returns all files of a release.
 func Build(o Options) (Files, error) {
 	files, err := Repository(o)
 	if err != nil {
@@ -63,7 +63,7 @@ func Build(o Options) (Files, error) {
 	return files, nil
 }
 
-// Repository makes what clusterctl reads when it installs the providers: the components of both and the metadata.
+// Repository returns the files that clusterctl needs to install the providers: both components files and the metadata.
 func Repository(o Options) (Files, error) {
 	metadata, err := metadataFor(o.Version)
 	if err != nil {
@@ -78,10 +78,10 @@ func Repository(o Options) (Files, error) {
 	return files, nil
 }
 
-// WriteTo writes the files into a directory, which is made if need be.
+// WriteTo writes the files into a directory, which it creates if necessary.
 func (f Files) WriteTo(directory string) error {
 	if err := os.MkdirAll(directory, 0o755); err != nil {
-		return fmt.Errorf("making the release's directory: %w", err)
+		return fmt.Errorf("creating the release directory: %w", err)
 	}
 	for name, content := range f {
 		mode := os.FileMode(0o644)

@@ -25,7 +25,7 @@ var options = Options{Version: "v0.6.0", Image: "registry.example.com/k3s/operat
 // here is the platform of the tests, on which the plugin can be run.
 const here = runtime.GOOS + "/" + runtime.GOARCH
 
-// Two programs, since the order of a map may differ between runs only.
+// The test runs two processes, because map iteration order may differ only between runs.
 func TestRelease_IsTheSameBytesEachTime(t *testing.T) {
 	program := programs.Build(t, "release", "./cmd/release")
 	// That binary compiles the plugins and the operator, runs cyclonedx-gomod and reads the manifests.
@@ -75,7 +75,7 @@ func requirePlugins(t *testing.T, dir string) {
 		require.NoError(t, err, "%s", out)
 		assert.Contains(t, string(out), usage)
 	}
-	// Without a management cluster it fails, but says this.
+	// Without a management cluster the command fails, but still prints its version.
 	out, _ := exec.Command(filepath.Join(unpacked, "clusterctl-k3s"), "version", "--kubeconfig", os.DevNull).CombinedOutput()
 	assert.Contains(t, string(out), "Plugin: v0.6.0")
 }
@@ -107,7 +107,7 @@ func modulesIn(t *testing.T, sbom string) []string {
 	return modules
 }
 
-func TestBuild_HasTheTemplatesAsTheyAre(t *testing.T) {
+func TestBuild_IncludesTheTemplatesUnchanged(t *testing.T) {
 	files, err := Build(options)
 	require.NoError(t, err)
 	templates := contents(t, filepath.Join("..", "..", "config", "templates"))
@@ -131,7 +131,7 @@ func contents(t *testing.T, dir string) map[string]string {
 	return files
 }
 
-func TestBuild_ChecksumsAreThoseOfTheFiles(t *testing.T) {
+func TestBuild_ChecksumsMatchTheFiles(t *testing.T) {
 	files, err := Build(options)
 	require.NoError(t, err)
 	listed := map[string]string{}
@@ -156,27 +156,27 @@ func TestBuild_BothComponentsHaveTheImageOfTheRelease(t *testing.T) {
 	}
 }
 
-func TestBuild_RefusesVersionsThatClusterctlWould(t *testing.T) {
+func TestBuild_RejectsVersionsThatClusterctlCannotInstall(t *testing.T) {
 	for version, message := range map[string]string{
 		"0.6.0":  "write it like v0.6.0",
 		"v0.6":   "write it like v0.6.0",
-		"v9.9.0": "doesn't list the series 9.9",
+		"v9.9.0": "does not list the series 9.9",
 	} {
 		_, err := Build(Options{Version: version, Image: options.Image})
 		require.ErrorContains(t, err, message, version)
 	}
 }
 
-func TestBuild_RefusesAPlatformThatIsNone(t *testing.T) {
+func TestBuild_RejectsAnInvalidPlatform(t *testing.T) {
 	_, err := Build(Options{Version: "v0.6.0", Image: options.Image, Platforms: []string{"linux"}})
-	require.ErrorContains(t, err, `"linux" is no platform: write it like linux/amd64`)
+	require.ErrorContains(t, err, `"linux" is not a valid platform: write it like linux/amd64`)
 }
 
 func TestPluginFile_NamesThePlatform(t *testing.T) {
 	assert.Equal(t, "clusterctl-k3s-darwin-arm64.tar.gz", pluginFile("clusterctl-k3s", "darwin/arm64", archiveSuffix))
 }
 
-func TestMetadata_IsOfTheContract(t *testing.T) {
+func TestMetadata_NamesTheContract(t *testing.T) {
 	content, err := metadataFor("v0.6.0")
 	require.NoError(t, err)
 	var metadata struct {

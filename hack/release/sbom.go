@@ -7,14 +7,14 @@ import (
 	"runtime"
 )
 
-// sbomSuffix ends the name of each SBOM.
+// sbomSuffix is the file name suffix of every SBOM.
 const sbomSuffix = ".cdx.json"
 
 // addOperatorSBOM compiles the operator as the image's build does, and adds its SBOM.
 func (f Files) addOperatorSBOM(o Options) error {
 	directory, err := os.MkdirTemp("", "release")
 	if err != nil {
-		return fmt.Errorf("making a directory for the operator: %w", err)
+		return fmt.Errorf("creating a directory for the operator: %w", err)
 	}
 	defer os.RemoveAll(directory)
 	binary := filepath.Join(directory, "capk3s")

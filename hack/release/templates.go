@@ -8,7 +8,7 @@ import (
 	"github.com/capk3s/capk3s/hack/checkout"
 )
 
-// addTemplates adds the templates of clusters and the ClusterClass as they are: clusterctl fills their variables in.
+// addTemplates adds the cluster templates and ClusterClasses unchanged, because clusterctl substitutes their variables.
 func (f Files) addTemplates() error {
 	directory := filepath.Join(checkout.Root(), "config", "templates")
 	entries, err := os.ReadDir(directory)

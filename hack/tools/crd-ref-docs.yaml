@@ -1,4 +1,4 @@
-# How the API reference is made from the Go types.
+# Configures how the API reference is generated from the Go types.
 processor:
   ignoreTypes: ["List$"]
   ignoreFields: ["TypeMeta$"]

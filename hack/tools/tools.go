@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package tools pins the programs that generate code, manifests and documents, and that check the workflows.
+// Package tools pins the tools that generate code, manifests and documentation, and that lint the workflows.
 package tools
 
 import (

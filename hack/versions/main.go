@@ -1,4 +1,4 @@
-// Command versions writes the supported versions into the files that name them. It runs at the top of the repository.
+// Command versions writes the supported versions into the docs and workflows. Run it from the repository root.
 package main
 
 import (
@@ -19,7 +19,7 @@ type versions struct {
 	Kubernetes []string `json:"kubernetes"`
 }
 
-// place is where a file names versions: what the first group of the pattern matches.
+// place is a location in a file that lists versions. The first group of pattern matches the text to replace.
 type place struct {
 	file    string
 	pattern string
@@ -68,20 +68,20 @@ func run() error {
 func (p place) write(v versions) error {
 	content, err := os.ReadFile(p.file)
 	if err != nil {
-		return fmt.Errorf("reading what names versions: %w", err)
+		return fmt.Errorf("reading a file that lists versions: %w", err)
 	}
 	at := regexp.MustCompile(p.pattern).FindSubmatchIndex(content)
 	if at == nil {
-		return fmt.Errorf("%s has nothing like %q", p.file, p.pattern)
+		return fmt.Errorf("%s does not match the pattern %q: restore the text or update hack/versions", p.file, p.pattern)
 	}
 	changed := string(content[:at[2]]) + p.text(v) + string(content[at[3]:])
-	if err := os.WriteFile(p.file, []byte(changed), 0o644); err != nil { //nolint:gosec // it is in Git
+	if err := os.WriteFile(p.file, []byte(changed), 0o644); err != nil { //nolint:gosec // The file is public source.
 		return fmt.Errorf("writing the versions: %w", err)
 	}
 	return nil
 }
 
-// minors returns 1.36 for v1.36.3+k3s1.
+// minors returns the minor version of each release, for example 1.36 for v1.36.3+k3s1.
 func minors(releases []string) []string {
 	var all []string
 	for _, release := range releases {

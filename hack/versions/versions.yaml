@@ -1,7 +1,7 @@
-# The versions that this operator supports: those that its tests run with. "make generate" writes them into the documentation
-# and the workflows; what the tests build has to have the same minor versions.
+# The versions that this operator supports and is tested with. "make generate" writes them into the documentation and the
+# workflows. The binaries that the tests build must have the same minor versions.
 
-k3s: [v1.33.13+k3s1, v1.34.9+k3s1, v1.35.6+k3s1, v1.36.3+k3s1, v1.37.2+k3s1] # the newest release of each minor version
-expected: v1.36.3+k3s1 # the conformance tests expect what this K3s does
+k3s: [v1.33.13+k3s1, v1.34.9+k3s1, v1.35.6+k3s1, v1.36.3+k3s1, v1.37.2+k3s1] # The newest release of each minor version.
+expected: v1.36.3+k3s1 # The conformance tests assert this release's behavior.
 clusterAPI: ["1.14"]
-kubernetes: ["1.33", "1.36"] # in the management cluster: the oldest that Cluster API supports, and the one of most tests
+kubernetes: ["1.33", "1.36"] # Management cluster: the oldest version that Cluster API supports, and the tests' default.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds Go programs, and says how far it is: the largest take 20 minutes.
+# Builds Go binaries and prints the progress, because the largest take 20 minutes.
 #
 #     build.sh NAME OUTPUT [FLAG...] PACKAGE...
 set -euo pipefail
@@ -7,14 +7,14 @@ set -euo pipefail
 name=$1 output=$2
 shift 2
 
-# Of a program, only linking may be left to do.
+# Do not count packages that are already in the build cache and only need linking.
 linked='not installed but available in build cache'
 total=$(go list -deps -f "{{if and .Stale (ne .StaleReason \"$linked\")}}{{.ImportPath}}{{end}}" "$@" | wc -l)
 [ "$total" = 0 ] || echo "building $name: $total packages to compile"
 
-# go build names each package in a line of its own. What the compiler says has more than one word.
+# go build -v prints one package name per line. Lines that contain a space are compiler messages.
 go build -v -o "$output" "$@" 2>&1 | {
-	compiled=0 told=0
+	compiled=0 reported=0
 	while IFS= read -r line; do
 		if [[ $line == *' '* ]]; then
 			echo "$line" >&2
@@ -22,8 +22,8 @@ go build -v -o "$output" "$@" 2>&1 | {
 		fi
 		compiled=$((compiled + 1))
 		percent=$((100 * compiled / (total + 1)))
-		if [ $percent -ge $((told + 5)) ]; then
-			told=$percent
+		if [ $percent -ge $((reported + 5)) ]; then
+			reported=$percent
 			echo "building $name: $percent %"
 		fi
 	done

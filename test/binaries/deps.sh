@@ -1,10 +1,9 @@
 #!/bin/sh
-# Checks for the system programs that a target needs: deps.sh demo|test|docker|all. "all" is for the suites that need no root.
-# When run as root on a machine with apt, installs what is missing; otherwise says what
-# to do.
+# Checks for the system binaries that a target needs: deps.sh demo|test|docker|all. "all" is for the suites that need no root.
+# As root on a machine with apt, it installs the missing packages. Otherwise it prints the command that installs them.
 set -eu
 
-# program:Debian package that brings it
+# Each entry is BINARY:DEBIAN-PACKAGE.
 needed="ip:iproute2 bwrap:bubblewrap nsenter:util-linux cloud-init:cloud-init"
 [ "$1" = demo ] || needed="$needed jq:jq openssl:openssl curl:curl wget:wget"
 [ "$1" != docker ] || needed="$needed mmdebstrap:mmdebstrap iptables:iptables setpriv:util-linux"
@@ -18,7 +17,7 @@ done
 [ -e /etc/ssl/certs/ca-certificates.crt ] || missing="$missing ca-certificates"
 if [ "$1" = docker ]; then
 	[ -e /usr/share/keyrings/debian-archive-keyring.gpg ] || missing="$missing debian-archive-keyring"
-	# library:package, for the binaries of Docker Engine
+	# Each entry is LIBRARY:DEBIAN-PACKAGE. The Docker Engine binaries need these libraries.
 	for entry in libdevmapper.so.1.02.1:libdevmapper1.02.1 libseccomp.so.2:libseccomp2 libsystemd.so.0:libsystemd0; do
 		ldconfig -p | grep -qF "${entry%%:*} " || missing="$missing ${entry##*:}"
 	done
@@ -29,14 +28,14 @@ fi
 if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
 	echo "installing:$missing"
 	export DEBIAN_FRONTEND=noninteractive
-	# shellcheck disable=SC2086 # a list of package names
+	# shellcheck disable=SC2086 # The package list must be split into words.
 	{ apt-get update -q && apt-get install -y -q --no-install-recommends $missing; } >/dev/null ||
 		{ echo "apt-get could not install:$missing" >&2; exit 1; }
 	exit 0
 fi
 
 cat >&2 <<EOF
-The test environment needs programs that are missing here. Install these packages
+The test environment needs binaries that are not installed. Install these packages
 (names as in Debian and Ubuntu), then run this again:
 
     sudo apt-get install --no-install-recommends$missing

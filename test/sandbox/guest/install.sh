@@ -1,7 +1,6 @@
 #!/bin/sh
-# The install script of the test environment: behaves like the one that K3s serves for
-# the variables that bootstrap data uses, and puts the K3s emulator in K3s' place.
-# When the machine was given a real K3s binary, servers run that one instead.
+# The test environment's replacement for K3s' install script. It handles the variables that bootstrap data uses in the same
+# way, but installs the K3s emulator. If the machine was given a real K3s binary, servers run that binary instead.
 set -e
 
 sandbox=/var/lib/sandbox
@@ -14,7 +13,7 @@ fatal() {
 	exit 1
 }
 
-# Wraps each argument in single quotes, one per line, as the unit file wants them.
+# Wraps each argument in single quotes, one per line, for the unit file.
 quote() {
 	for arg in "$@"; do
 		printf '%s\n' "$arg" | sed "s/'/'\\\\''/g;1s/^/'/;\$s/\$/'/"
@@ -48,7 +47,7 @@ choose_command() {
 # A release exists if one of the patterns in the machine's list matches it.
 release_exists() {
 	while read -r pattern; do
-		# shellcheck disable=SC2254 # a pattern is what it should be
+		# shellcheck disable=SC2254 # $pattern must be matched as a glob.
 		case "$1" in
 		$pattern) return 0 ;;
 		esac
@@ -80,7 +79,7 @@ link_tools() {
 	[ -L "$bin_dir/kubectl" ] || ln -s "$sandbox/bin/kubectl" "$bin_dir/kubectl"
 }
 
-# What of the caller's environment K3s is to see, and nobody else may read.
+# Writes the caller's K3s, containerd and proxy variables to a file that only its owner can read.
 write_env_file() {
 	info "env: Creating environment file $1"
 	(
@@ -135,12 +134,12 @@ units() {
 	return 0
 }
 
-# A number that changes with the binary, a unit or its environment.
+# Prints a checksum that changes with the binary, the unit or its environment.
 installed_state() {
 	cat "$bin_dir/k3s.version" "$unit_dir/$name.service" "$unit_dir/$name.service.env" 2>/dev/null | cksum
 }
 
-# shellcheck disable=SC2086 # words are what INSTALL_K3S_EXEC holds
+# shellcheck disable=SC2086 # INSTALL_K3S_EXEC must be split into words.
 eval set -- $INSTALL_K3S_EXEC '"$@"'
 choose_command "$@"
 if [ -n "$INSTALL_K3S_NAME" ]; then

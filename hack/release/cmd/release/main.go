@@ -14,11 +14,11 @@ func main() {
 	var o release.Options
 	flag.StringVar(&o.Version, "version", "", "The version, for example v0.6.0.")
 	flag.StringVar(&o.Image, "image", "ghcr.io/capk3s/capk3s", "The operator's image, without a tag.")
-	platforms := flag.String("plugin-platforms", strings.Join(release.Platforms, ","), "What to compile clusterctl's plugin for.")
+	platforms := flag.String("plugin-platforms", strings.Join(release.Platforms, ","), "The comma-separated platforms to build the clusterctl plugins for.")
 	out := flag.String("out", "", "The directory to write to.")
 	flag.Parse()
 	if *out == "" {
-		fmt.Fprintln(os.Stderr, "release: --out is missing")
+		fmt.Fprintln(os.Stderr, "release: --out is required")
 		os.Exit(2)
 	}
 	o.Platforms = strings.FieldsFunc(*platforms, func(r rune) bool { return r == ',' })
