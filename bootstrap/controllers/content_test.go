@@ -98,10 +98,10 @@ func TestReconcile_WaitsForEachSecret(t *testing.T) {
 		drop   string
 		want   string
 	}{
-		"registries":        {everySecret, "registries", "yaml", "spec.agentConfig.registries.contentFrom.secret: waiting for"},
-		"endpoint":          {everySecret, "database", "endpoint", "spec.serverConfig.datastore.endpointFrom.secret: waiting for"},
-		"certificates":      {everySecret, "database-tls", "tls.key", "spec.serverConfig.datastore.tlsSecret: waiting for"},
-		"credentials of S3": {withS3, "s3", "etcd-s3-secret-key", "spec.serverConfig.etcdSnapshots.s3.secret: waiting for"},
+		"registries":        {everySecret, "registries", "yaml", "spec.agentConfig.registries.contentFrom.secret"},
+		"endpoint":          {everySecret, "database", "endpoint", "spec.serverConfig.datastore.endpointFrom.secret"},
+		"certificates":      {everySecret, "database-tls", "tls.key", "spec.serverConfig.datastore.tlsSecret"},
+		"credentials of S3": {withS3, "s3", "etcd-s3-secret-key", "spec.serverConfig.etcdSnapshots.s3.secret"},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -155,13 +155,13 @@ func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
 		}, "spec.agentConfig.privateRegistry must be an absolute path"},
 		"token as a label": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.AgentConfig.NodeLabels = []string{"a=b", "t=" + serverToken}
-		}, "spec.agentConfig.nodeLabels[1] holds the cluster's token"},
+		}, "spec.agentConfig.nodeLabels[1] appears to contain a join token"},
 		"token as an argument": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.AgentConfig.KubeletArgs = []string{"node-labels=t=" + agentToken}
-		}, "spec.agentConfig.kubeletArgs[0] holds the cluster's token"},
+		}, "spec.agentConfig.kubeletArgs[0] appears to contain a join token"},
 		"another token as a name": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.AgentConfig.NodeName = "{{ v1.region }}K10" + strings.Repeat("0a", 32) + "::server:x"
-		}, "spec.agentConfig.nodeName holds the cluster's token"},
+		}, "spec.agentConfig.nodeName appears to contain a join token"},
 		"file of the operator": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.Files = []bootstrapv1.File{{Path: "/a", Content: "a"}, {Path: "/etc/rancher/k3s/registries.yaml", Content: "a"}}
 			s.AgentConfig.Registries.Content = "mirrors: {}"
@@ -182,7 +182,7 @@ func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
 			for i := range 40 {
 				s.Files = append(s.Files, bootstrapv1.File{Path: fmt.Sprintf("/%d", i), ContentFrom: sourceOf("large", "a")})
 			}
-		}, "spec.files: they have more than 16 MiB together"},
+		}, "spec.files: the total size exceeds 16 MiB"},
 		"expression in Ignition": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.Format, s.AgentConfig.NodeName = bootstrapv1.Ignition, "{{ ds.meta_data.hostname }}"
 		}, "spec.agentConfig.nodeName holds an expression over cloud-init's instance data"},

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -56,11 +57,11 @@ func owned(secret *corev1.Secret, config *bootstrapv1.KThreesConfig) *corev1.Sec
 }
 
 // writeDataSecret creates the Secret with the bootstrap data, or brings one up to date that no machine has used.
-func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, in *inputs, content map[string][]byte) error {
+func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, node *nodeconfig.Node, content map[string][]byte) error {
 	if s.secret != nil {
 		wanted := owned(s.secret, s.config)
 		wanted.Data = content
-		in.annotatePoolData(s, wanted)
+		annotatePoolData(s, node, wanted)
 		if err := r.patchSecret(ctx, s, wanted); err != nil {
 			return err
 		}
@@ -74,7 +75,7 @@ func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, in *inputs, 
 		Type: clusterv1.ClusterSecretType,
 		Data: content,
 	}, s.config)
-	in.annotatePoolData(s, secret)
+	annotatePoolData(s, node, secret)
 	if err := r.Client.Create(ctx, secret); err != nil {
 		return writeError(secret.Name, err)
 	}

@@ -2,61 +2,74 @@ package controllers
 
 import (
 	"context"
-	"fmt"
-	"net/netip"
+	"errors"
 	"path"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// inputs are the secrets that bootstrap data are made from.
-type inputs struct {
-	token   *token.Token
-	certs   *certs.Set
-	content *content
-
-	// peers are the addresses of the other servers; only a joining server has them.
-	peers []netip.Addr
-}
-
-// readInputs returns a [*refusal.Error] as long as one of them is missing.
-func (r *Reconciler) readInputs(ctx context.Context, s *scope, role bootdata.Role) (*inputs, error) {
-	in := &inputs{}
+// readNode reads the inputs of the bootstrap data. It returns a [*refusal.Error] if an input is missing or unusable.
+func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role) (*nodeconfig.Node, error) {
+	node := &nodeconfig.Node{Role: role, Version: s.owner.version, Endpoint: k3s.EndpointOf(s.cluster), WorkerTaints: speccheck.WorkerTaints()}
 	key := client.ObjectKeyFromObject(s.cluster)
 	var err error
-	if in.certs, err = certs.Lookup(ctx, r.Client, key); err != nil {
-		return nil, missing(s.config, err, bootstrapv1.CertificatesAvailableCondition, bootstrapv1.WaitingForCertificatesReason,
+	if node.Certs, err = certs.Lookup(ctx, r.Client, key); err != nil {
+		return nil, setUnavailable(s.config, err, bootstrapv1.CertificatesAvailableCondition, bootstrapv1.WaitingForCertificatesReason,
 			"Waiting for the certificate authorities of Cluster "+s.cluster.Name)
 	}
 	setFound(s.config, bootstrapv1.CertificatesAvailableCondition)
-	serverCA, _ := in.certs.Pair(certs.ServerCA)
-	if in.token, err = token.Lookup(ctx, r.Client, key, serverCA); err != nil {
-		return nil, missing(s.config, err, bootstrapv1.TokenAvailableCondition, bootstrapv1.WaitingForTokenReason,
+	serverCA, _ := node.Certs.Pair(certs.ServerCA)
+	if node.Token, err = token.Lookup(ctx, r.Client, key, serverCA); err != nil {
+		return nil, setUnavailable(s.config, err, bootstrapv1.TokenAvailableCondition, bootstrapv1.WaitingForTokenReason,
 			"Waiting for the token of Cluster "+s.cluster.Name)
 	}
 	setFound(s.config, bootstrapv1.TokenAvailableCondition)
 	if role == bootdata.JoiningServer {
-		if in.peers, err = r.readPeers(ctx, s); err != nil {
+		if node.Peers, err = r.readPeers(ctx, s); err != nil {
 			return nil, err
 		}
 	}
-	in.content, err = r.readContent(ctx, s.config, role)
-	return in, err
+	if node.Content, err = nodeconfig.ReadContent(&s.config.Spec, role, r.secretGetter(ctx, s.config)); err != nil {
+		return nil, specRefusal(err)
+	}
+	if node.Network, err = clusternetwork.OfConfig(s.config); err != nil {
+		return nil, refusal.New(bootstrapv1.InvalidConfigReason, "The %v. Delete the Machine so that it is replaced", err)
+	}
+	return node, nil
 }
 
-// missing turns the absence of a Secret into a refusal, and says in a condition of its own why there is none to use.
-func missing(config *bootstrapv1.KThreesConfig, err error, condition, reason, message string) error {
+// secretGetter reads the Secrets that a config references, and watches those that are not in the cache. A Secret that exists
+// is watched too: its content may turn out to be invalid, and a MachinePool needs every change.
+func (r *Reconciler) secretGetter(ctx context.Context, config *bootstrapv1.KThreesConfig) nodeconfig.SecretGetter {
+	return func(name string) (*corev1.Secret, error) {
+		key := client.ObjectKey{Namespace: config.Namespace, Name: name}
+		secret, err := clustersecret.Read(ctx, key, r.Client, r.APIReader)
+		if apierrors.IsNotFound(err) {
+			r.unlabelled.await(key, "", client.ObjectKeyFromObject(config))
+		} else if err == nil && secret.Labels[clusterv1.ClusterNameLabel] == "" {
+			r.unlabelled.await(key, secret.ResourceVersion, client.ObjectKeyFromObject(config))
+		}
+		return secret, err
+	}
+}
+
+// setUnavailable sets a condition to False if err is NotFound or a refusal, and returns a refusal. It returns other errors unchanged.
+func setUnavailable(config *bootstrapv1.KThreesConfig, err error, condition, reason, message string) error {
 	refused := refusal.In(err)
 	if apierrors.IsNotFound(err) {
 		refused = refusal.Wait(reason, "%s", message)
@@ -68,79 +81,42 @@ func missing(config *bootstrapv1.KThreesConfig, err error, condition, reason, me
 	return refused
 }
 
-// machine puts together what a machine of that role gets. A worker gets neither the servers' token, unless the cluster
-// knows no other, nor a key; only a first or restored server gets the certificate authorities.
-func (in *inputs) machine(s *scope, role bootdata.Role) (bootdata.Machine, error) {
-	endpoint := k3s.EndpointOf(s.cluster)
-	m := bootdata.FromSpec(&s.config.Spec)
-	m.Role, m.Version, m.Endpoint, m.Peers = role, s.owner.version, endpoint, in.peers
-	m.Registries, m.SettingsFiles, m.Files = in.content.registries, in.content.settingsFiles, in.content.files
+// specRefusal converts a [*nodeconfig.SpecError] to a refusal. It returns other errors unchanged.
+func specRefusal(err error) error {
+	problem, found := errors.AsType[*nodeconfig.SpecError](err)
+	switch {
+	case !found:
+		return err
+	case problem.Missing != "":
+		return refusal.Wait(bootstrapv1.WaitingForSecretReason, "Waiting for %s, referenced by spec.%s", problem.Missing, problem.Field)
+	}
+	return invalid(problem)
+}
+
+// assemble returns the node's settings and files, with the encoding options for its infrastructure and the snapshot to restore.
+func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
+	m, err := node.Assemble()
+	if err != nil {
+		return m, specRefusal(err)
+	}
 	m.DockerProvider = s.owner.onDocker()
 	m.PlainFiles, m.PackInline = m.DockerProvider, s.owner.onLimitedCloud()
-	if err := in.refuseVisibleToken(&s.config.Spec); err != nil {
-		return m, invalid(err)
+	if node.Role == bootdata.RestoredServer {
+		m.Snapshot, err = snapshotOf(s.config, m.Config)
 	}
-	user := k3s.ServerUser
-	if role == bootdata.Worker {
-		user = k3s.NodeUser
-	}
-	full, err := k3s.FullToken(in.certs.ServerCABundle(), user, in.token.Of(user))
-	if err != nil {
-		return m, fmt.Errorf("making the token of a %s: %w", role, err)
-	}
-	spec, err := in.effectiveSpec(s)
-	if err != nil {
-		return m, err
-	}
-	if role == bootdata.Worker {
-		m.Config, err = k3s.AgentConfig(agentOf(s, full), spec)
-	} else {
-		m.Config, err = k3s.ServerConfig(k3s.Server{
-			Init: role == bootdata.FirstServer, Endpoint: endpoint, Token: full, AgentToken: in.token.Agent, Secret: in.content.settings,
-		}, spec)
-	}
-	if err != nil {
-		return m, invalid(err)
-	}
-	if role == bootdata.RestoredServer {
-		if m.Snapshot, err = snapshotOf(s.config, m.Config); err != nil {
-			return m, err
-		}
-	}
-	if role == bootdata.FirstServer || role == bootdata.RestoredServer {
-		for _, file := range in.certs.SeedFiles() {
-			m.CAFiles = append(m.CAFiles, bootdata.File{
-				Path:        path.Join(m.Config.DataDir(), file.Path),
-				Permissions: fmt.Sprintf("%04o", file.Mode),
-				Content:     file.Content,
-			})
-		}
-	}
-	return m, nil
+	return m, err
 }
 
-// effectiveSpec returns the spec with the network that the server inherits and the content of drop-in files from Secrets.
-func (in *inputs) effectiveSpec(s *scope) (*bootstrapv1.KThreesConfigSpec, error) {
-	network, err := clusternetwork.OfConfig(s.config)
-	if err != nil {
-		return nil, refusal.New(bootstrapv1.InvalidConfigReason, "%v. Delete the Machine, so that it is replaced", err)
-	}
-	return clusternetwork.Apply(network, in.content.dropIns.Resolve(&s.config.Spec)), nil
-}
-
-func agentOf(s *scope, token string) k3s.Agent {
-	return k3s.Agent{Endpoint: k3s.EndpointOf(s.cluster), Token: token, Taints: speccheck.WorkerTaints()}
-}
-
-// snapshotOf returns what a restored server starts from. K3s reads a bucket only with settings of the machine itself.
+// snapshotOf returns the snapshot that a restored server starts from. K3s can download it only with the server's own S3 settings.
 func snapshotOf(config *bootstrapv1.KThreesConfig, settings k3s.Config) (string, error) {
 	snapshot := config.Annotations[bootstrapv1.RestoreSnapshotAnnotation]
 	switch {
 	case snapshot == "":
-		return "", refusal.New(bootstrapv1.InvalidConfigReason, "the annotation %s is missing, which names the snapshot", bootstrapv1.RestoreSnapshotAnnotation)
+		return "", refusal.New(bootstrapv1.InvalidConfigReason, "The snapshot to restore is unknown: the annotation %s is missing",
+			bootstrapv1.RestoreSnapshotAnnotation)
 	case !path.IsAbs(snapshot) && !settings.HasSnapshotBucket():
-		return "", refusal.New(bootstrapv1.InvalidConfigReason, "snapshot %s is in no bucket that the machine knows: set "+
-			"spec.serverConfig.etcdSnapshots.s3, or name a file by its absolute path", snapshot)
+		return "", refusal.New(bootstrapv1.InvalidConfigReason, "Snapshot %s cannot be downloaded because no S3 bucket is configured. Set "+
+			"spec.serverConfig.etcdSnapshots.s3, or specify a local file by its absolute path", snapshot)
 	}
 	return snapshot, nil
 }

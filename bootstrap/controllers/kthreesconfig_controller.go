@@ -22,6 +22,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
@@ -161,16 +162,16 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 	if err != nil {
 		return err
 	}
-	in, err := r.readInputs(ctx, s, role)
+	node, err := r.readNode(ctx, s, role)
 	if err != nil {
 		return err
 	}
-	content, err := in.secretData(s, role)
+	content, err := secretData(s, node)
 	if err != nil {
 		return err
 	}
-	if s.owner.kind == machinePoolKind && in.poolIsCurrent(s, content) {
-		return r.writeDataSecret(ctx, s, in, s.secret.Data)
+	if s.owner.kind == machinePoolKind && poolIsCurrent(s, node, content) {
+		return r.writeDataSecret(ctx, s, node, s.secret.Data)
 	}
 	if err := r.confirmUnused(ctx, s); err != nil {
 		return err
@@ -187,11 +188,11 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 	if s.secret != nil {
 		written = "DataSecretUpdated"
 	}
-	if err := r.writeDataSecret(ctx, s, in, content); err != nil {
+	if err := r.writeDataSecret(ctx, s, node, content); err != nil {
 		return err
 	}
 	setDataSecret(s.config, s.config.Name)
-	r.warnAboutSettings(s, in, role)
+	r.warnAboutSettings(s, node)
 	size := len(content[valueKey])
 	if warning := sizeWarning(size); warning != "" && !s.owner.onDocker() {
 		r.event(s.config, corev1.EventTypeWarning, "LargeBootstrapData", "%s", warning)
@@ -203,8 +204,8 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 
 // secretData returns the content of the Secret with the bootstrap data of a machine of that role: the data, their
 // format, and, for a server, a copy of the token it joins with. The same inputs give the same bytes.
-func (in *inputs) secretData(s *scope, role bootdata.Role) (map[string][]byte, error) {
-	machine, err := in.machine(s, role)
+func secretData(s *scope, node *nodeconfig.Node) (map[string][]byte, error) {
+	machine, err := assemble(s, node)
 	if err != nil {
 		return nil, err
 	}
@@ -213,8 +214,8 @@ func (in *inputs) secretData(s *scope, role bootdata.Role) (map[string][]byte, e
 		return nil, invalid(err)
 	}
 	content := map[string][]byte{valueKey: data, formatKey: []byte(formatOf(&s.config.Spec))}
-	if role != bootdata.Worker {
-		maps.Copy(content, in.token.Copy())
+	if node.Role != bootdata.Worker {
+		maps.Copy(content, node.Token.Copy())
 	}
 	return content, fitsSecret(content)
 }

@@ -1,6 +1,8 @@
 package controllers
 
 import (
+	"strings"
+
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -8,8 +10,11 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/internal/legacy"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
 // invalid is for an error that begins with the path of a field below the spec.
@@ -22,6 +27,23 @@ func mayRender(s *scope) error {
 	for _, check := range []func(*scope) *refusal.Error{nameIsFree, infrastructureIsProvisioned, versionIsKnown, endpointIsKnown} {
 		if r := check(s); r != nil {
 			return r
+		}
+	}
+	return nil
+}
+
+// clusterSecretNames returns the names of the Secrets that hold a cluster's token, CAs, kubeconfig and records.
+func clusterSecretNames(cluster string) []string {
+	return append(certs.SecretNames(cluster), token.SecretName(cluster), token.SnapshotSecretName(cluster), clustersecret.RecordsSecretName(cluster))
+}
+
+// nameIsFree rejects a config whose bootstrap data Secret could take the name of a control plane Secret, of this cluster or of
+// any current or future cluster in the namespace.
+func nameIsFree(s *scope) *refusal.Error {
+	for _, suffix := range clusterSecretNames("") {
+		if strings.HasSuffix(s.config.Name, suffix) {
+			return refusal.New(bootstrapv1.ForeignSecretReason, "The bootstrap data Secret cannot be named after this KThreesConfig: "+
+				"names that end in %s are reserved for control plane Secrets. Use a different name for the KThreesConfig", suffix)
 		}
 	}
 	return nil

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/certs"
@@ -26,7 +26,7 @@ const inputsAnnotation = "bootstrap.cluster.x-k8s.io/k3s-inputs"
 
 // poolIsCurrent reports whether a MachinePool can keep its stored bootstrap data instead of the newly rendered data. It compares
 // inputs, because the rendering changes with the operator's version, and some providers replace instances when the data changes.
-func (in *inputs) poolIsCurrent(s *scope, rendered map[string][]byte) bool {
+func poolIsCurrent(s *scope, node *nodeconfig.Node, rendered map[string][]byte) bool {
 	if s.secret == nil {
 		return false
 	}
@@ -35,20 +35,21 @@ func (in *inputs) poolIsCurrent(s *scope, rendered map[string][]byte) bool {
 		return true
 	}
 	if digest, recorded := s.secret.Annotations[inputsAnnotation]; recorded {
-		return digest == in.poolDigest(s, stored)
+		return digest == poolDigest(s, node, stored)
 	}
-	return bytes.Equal(stored[formatKey], rendered[formatKey]) && legacy.SameWorker(stored[valueKey], in.asReleased(s))
+	return bytes.Equal(stored[formatKey], rendered[formatKey]) && legacy.SameWorker(stored[valueKey], asReleased(s, node))
 }
 
 // asReleased returns a worker's bootstrap data with the config.yaml of the releases without digests, and without
 // spec.compatibility, which they lacked. It returns nil if the data cannot be rendered.
-func (in *inputs) asReleased(s *scope) []byte {
-	machine, err := in.machine(s, bootdata.Worker)
+func asReleased(s *scope, node *nodeconfig.Node) []byte {
+	machine, err := assemble(s, node)
 	if err != nil {
 		return nil
 	}
 	machine.ClusterAPIK3s = false
-	if machine.Config, err = legacy.WorkerConfig(agentOf(s, machine.Config.Effective("token")), s.config.Spec); err != nil {
+	agent := k3s.Agent{Endpoint: node.Endpoint, Token: machine.Config.Effective("token"), Taints: node.WorkerTaints}
+	if machine.Config, err = legacy.WorkerConfig(agent, s.config.Spec); err != nil {
 		return nil
 	}
 	data, _ := userdata.Render(&s.config.Spec, machine)
@@ -56,9 +57,9 @@ func (in *inputs) asReleased(s *scope) []byte {
 }
 
 // annotatePoolData records that the data in the Secret matches the inputs. It does nothing for a Machine.
-func (in *inputs) annotatePoolData(s *scope, secret *corev1.Secret) {
+func annotatePoolData(s *scope, node *nodeconfig.Node, secret *corev1.Secret) {
 	if s.owner.kind == machinePoolKind {
-		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, inputsAnnotation, in.poolDigest(s, secret.Data))
+		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, inputsAnnotation, poolDigest(s, node, secret.Data))
 	}
 }
 
@@ -67,8 +68,8 @@ func (in *inputs) annotatePoolData(s *scope, secret *corev1.Secret) {
 //
 // The digest is stored: a change to its computation renders the data of every MachinePool again. A new input may be added only
 // if it is left out when empty.
-func (in *inputs) poolDigest(s *scope, data map[string][]byte) string {
-	key, _ := in.certs.Pair(certs.ServiceAccount)
+func poolDigest(s *scope, node *nodeconfig.Node, data map[string][]byte) string {
+	key, _ := node.Certs.Pair(certs.ServiceAccount)
 	mac := hmac.New(sha256.New, key.Key)
 	add := func(name string, value []byte) {
 		if len(value) > 0 {
@@ -81,10 +82,10 @@ func (in *inputs) poolDigest(s *scope, data map[string][]byte) string {
 	add("version", []byte(s.owner.version))
 	add("infrastructure", []byte(s.owner.infrastructure))
 	add("endpoint", []byte(k3s.EndpointOf(s.cluster).URL()))
-	add("ca-hash", []byte(in.certs.CAHash()))
-	add("token", []byte(in.token.Of(k3s.NodeUser)))
-	add("registries", in.content.registries)
-	for _, file := range in.content.files {
+	add("ca-hash", []byte(node.Certs.CAHash()))
+	add("token", []byte(node.Token.Of(k3s.NodeUser)))
+	add("registries", node.Content.Registries)
+	for _, file := range node.Content.Files {
 		add("file "+file.Path, file.Content)
 	}
 	return hex.EncodeToString(mac.Sum(nil))

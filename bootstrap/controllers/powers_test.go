@@ -158,7 +158,7 @@ func TestReconcile_NoFileHoldsAKey(t *testing.T) {
 			config := f.machine("m", "worker", func(_ *clusterv1.Machine, c *bootstrapv1.KThreesConfig) { c.Spec.Files = fileFrom(tt.secret, tt.key) })
 			f.mustReconcile(config)
 			if tt.refused {
-				f.requireWaiting(config, bootstrapv1.InvalidConfigReason, "Secret "+tt.secret+" holds keys of a cluster")
+				f.requireWaiting(config, bootstrapv1.InvalidConfigReason, "Secret "+tt.secret+" contains cluster credentials")
 				return
 			}
 			require.Equal(t, "content of the Secret", f.requireData(config).files["/"+tt.key])
@@ -185,7 +185,7 @@ func TestReconcile_NoSettingHoldsAKey(t *testing.T) {
 			config := f.machine("m", bootstrapv1.RoleJoin, func(_ *clusterv1.Machine, c *bootstrapv1.KThreesConfig) { set(&c.Spec) })
 			f.mustReconcile(config)
 			f.requireWaiting(config, bootstrapv1.InvalidConfigReason, "spec."+field)
-			f.requireWaiting(config, bootstrapv1.InvalidConfigReason, "Secret d-token holds keys of a cluster")
+			f.requireWaiting(config, bootstrapv1.InvalidConfigReason, "Secret d-token contains cluster credentials")
 		})
 	}
 }

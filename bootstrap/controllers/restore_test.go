@@ -48,7 +48,7 @@ func TestReconcile_RefusesASnapshotThatTheMachineCouldNotRead(t *testing.T) {
 		snapshot string
 		message  string
 	}{
-		"nowhere": {"snapshot-1", "set spec.serverConfig.etcdSnapshots.s3"},
+		"nowhere": {"snapshot-1", "spec.serverConfig.etcdSnapshots.s3"},
 		"missing": {"", "the annotation " + bootstrapv1.RestoreSnapshotAnnotation + " is missing"},
 	} {
 		config := f.machine(name, bootstrapv1.RoleRestore, restores(tc.snapshot))

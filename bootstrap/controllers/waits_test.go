@@ -95,7 +95,7 @@ func TestReconcile_WaitsAndSaysForWhat(t *testing.T) {
 					c.Spec.Files = []bootstrapv1.File{{Path: "/a", Content: "a"}, {Path: "/b", ContentFrom: fromSecret}}
 				})
 			},
-			reason: bootstrapv1.WaitingForSecretReason, message: "spec.files[1].contentFrom.secret: waiting for Secret content",
+			reason: bootstrapv1.WaitingForSecretReason, message: "Waiting for Secret content, referenced by spec.files[1].contentFrom.secret",
 			then: func(f *fixture) {
 				env.Create(f.t, envtest.Secret(f.cluster, "content", map[string]string{"key": ""}, opaque))
 			},
@@ -107,7 +107,7 @@ func TestReconcile_WaitsAndSaysForWhat(t *testing.T) {
 					c.Spec.Files = []bootstrapv1.File{{Path: "/b", ContentFrom: fromSecret}}
 				})
 			},
-			reason: bootstrapv1.WaitingForSecretReason, message: "waiting for key key of Secret content",
+			reason: bootstrapv1.WaitingForSecretReason, message: "Waiting for key key of Secret content",
 			then: func(f *fixture) {
 				secret := f.readSecret("content")
 				f.update(secret, func() { secret.Data["key"] = []byte("x") })

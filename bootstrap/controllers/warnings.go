@@ -7,6 +7,7 @@ import (
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
+	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -16,13 +17,10 @@ const settingsIgnoredEvent = "SettingsIgnored"
 
 // warnAboutSettings records one event with the problems of a machine's effective configuration. None of them withholds the
 // bootstrap data: earlier releases accepted these specs, and this controller cannot tell whether workers run with them.
-func (r *Reconciler) warnAboutSettings(s *scope, in *inputs, role bootdata.Role) {
-	spec, err := in.effectiveSpec(s)
-	if err != nil {
-		return
-	}
+func (r *Reconciler) warnAboutSettings(s *scope, node *nodeconfig.Node) {
+	spec := node.EffectiveSpec()
 	var warnings []string
-	if role == bootdata.Worker {
+	if node.Role == bootdata.Worker {
 		warnings = speccheck.Worker(spec, s.owner.version)
 	} else {
 		// SpecValid has most of these, but a server need not belong to a KThreesControlPlane.
@@ -31,7 +29,7 @@ func (r *Reconciler) warnAboutSettings(s *scope, in *inputs, role bootdata.Role)
 		}
 		warnings = append(warnings, cloudconfig.Notices(spec)...)
 	}
-	warnings = append(warnings, bootdata.SkippedRegistryKeys(in.content.registries)...)
+	warnings = append(warnings, bootdata.SkippedRegistryKeys(node.Content.Registries)...)
 	if len(warnings) > 0 {
 		r.event(s.config, corev1.EventTypeWarning, settingsIgnoredEvent, "spec.%s", strings.Join(warnings, ". spec."))
 	}

@@ -194,10 +194,10 @@ func TestManager_SecretsWithoutALabelTakeEffectAtOnce(t *testing.T) {
 			}, within, 20*time.Millisecond, what)
 		}
 	}
-	waitsFor(20*time.Second, "waiting for Secret content")
+	waitsFor(20*time.Second, "Waiting for Secret content")
 	content := envtest.Secret(f.cluster, "content", map[string]string{"other": "x"}, opaque, func(s *corev1.Secret) { s.Labels = nil })
 	env.Create(t, content)
-	waitsFor(soon, "waiting for key key of Secret content")
+	waitsFor(soon, "Waiting for key key of Secret content")
 	f.update(content, func() { content.Data["key"] = []byte("x") })
 	f.eventually(machine, soon, bootstrapv1.AvailableReason)
 	f.eventually(pool, soon, bootstrapv1.AvailableReason)

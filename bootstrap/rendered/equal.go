@@ -10,6 +10,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
+	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -58,26 +59,12 @@ type server struct {
 
 // joiningServer returns the machine that joins a cluster with the spec, without the values from the cluster and from Secrets.
 func joiningServer(spec *bootstrapv1.KThreesConfigSpec, version string) (bootdata.Machine, error) {
-	m := bootdata.FromSpec(spec)
-	m.Role, m.Version = bootdata.JoiningServer, version
-	m.Registries = []byte(spec.AgentConfig.Registries.Content)
-	var err error
-	if m.Config, err = k3s.ServerConfig(k3s.Server{}, spec); err != nil {
-		return m, err
+	content, err := nodeconfig.InlineContent(spec)
+	if err != nil {
+		return bootdata.Machine{}, err
 	}
-	for _, file := range spec.Files {
-		// The encoding stands for a content that isn't known here, and that couldn't be decoded.
-		var content []byte
-		if file.ContentFrom.Secret.Name != "" {
-			content, file.Encoding = []byte(file.Encoding), ""
-		}
-		f, err := bootdata.FromAPI(&file, content)
-		if err != nil {
-			return m, err
-		}
-		m.Files = append(m.Files, f)
-	}
-	return m, nil
+	node := nodeconfig.Node{Role: bootdata.JoiningServer, Version: version, Content: content}
+	return node.Assemble()
 }
 
 func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error) {

@@ -31,7 +31,7 @@ func TestCheckWithSecrets_ReportsUnusableSecrets(t *testing.T) {
 	for want, spec := range map[string]bootstrapv1.KThreesConfigSpec{
 		"":                       file(bootstrapv1.File{ContentFrom: source("plain", "key")}),
 		"does not exist":         file(bootstrapv1.File{ContentFrom: source("missing", "key")}),
-		"has no key other":       file(bootstrapv1.File{ContentFrom: source("plain", "other")}),
+		"key other of Secret":    file(bootstrapv1.File{ContentFrom: source("plain", "other")}),
 		"cluster credentials":    file(bootstrapv1.File{ContentFrom: source("ca", "key")}),
 		"base64":                 file(bootstrapv1.File{ContentFrom: source("plain", "key"), Encoding: bootstrapv1.Base64}),
 		"etcd-s3-access-key":     s3,

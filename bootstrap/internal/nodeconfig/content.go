@@ -1,0 +1,177 @@
+package nodeconfig
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// secretDir is the directory on the node for files that come from Secrets and that config.yaml refers to.
+const secretDir = "/etc/rancher/k3s/secret"
+
+// maxFilesSize limits the total uncompressed size of spec.files, because many files can copy the same large Secret.
+const maxFilesSize = 16 << 20
+
+// Content is a spec together with the content of the Secrets that it references. Never store or log a Content.
+type Content struct {
+	// Files are the decoded entries of spec.files.
+	Files []bootdata.File
+
+	// Registries is the K3s registries file, or empty if there is none.
+	Registries []byte
+
+	// spec is a shallow copy of the spec in which drop-in files from Secrets have their content, so that package k3s merges them.
+	spec bootstrapv1.KThreesConfigSpec
+
+	// settings are the K3s settings that come from Secrets, and settingsFiles are the files that those settings refer to.
+	settings      k3s.Config
+	settingsFiles []bootdata.File
+}
+
+// ReadContent reads the Secrets that a node with the given role needs. Secrets for servers are not read for a worker. It
+// returns a [*SpecError] if a Secret is missing or unusable.
+func ReadContent(spec *bootstrapv1.KThreesConfigSpec, role bootdata.Role, get SecretGetter) (*Content, error) {
+	c := &Content{spec: *spec, settings: k3s.Config{}, Registries: []byte(spec.AgentConfig.Registries.Content)}
+	c.spec.Files = slices.Clone(spec.Files)
+	steps := []func(SecretGetter) error{c.addFiles, c.addRegistries}
+	if role != bootdata.Worker {
+		steps = append(steps, c.addDatastore, c.addDatastoreTLS, c.addS3)
+	}
+	for _, step := range steps {
+		if err := step(get); err != nil {
+			return nil, err
+		}
+	}
+	return c, nil
+}
+
+// InlineContent returns the content of a spec without reading Secrets, for checking and comparing specs. A file from a Secret
+// gets the name of its encoding as content, so that a change of the encoding is still a difference.
+func InlineContent(spec *bootstrapv1.KThreesConfigSpec) (*Content, error) {
+	c := &Content{spec: *spec, Registries: []byte(spec.AgentConfig.Registries.Content)}
+	for i, file := range spec.Files {
+		var placeholder []byte
+		if file.ContentFrom.Secret.Name != "" {
+			placeholder, file.Encoding = []byte(file.Encoding), ""
+		}
+		decoded, err := bootdata.FromAPI(&file, placeholder)
+		if err != nil {
+			return nil, invalid("files[%d]: %v", i, err)
+		}
+		c.Files = append(c.Files, decoded)
+	}
+	return c, nil
+}
+
+func (c *Content) addFiles(get SecretGetter) error {
+	size := 0
+	for i := range c.spec.Files {
+		file := &c.spec.Files[i]
+		value, err := get.value(file.ContentFrom, fmt.Sprintf("files[%d].contentFrom", i))
+		if err != nil {
+			return err
+		}
+		decoded, err := bootdata.FromAPI(file, value)
+		if err != nil {
+			return invalid("files[%d]: %v", i, err)
+		}
+		if size += len(decoded.Content); size > maxFilesSize {
+			return invalid("files: the total size exceeds %d MiB. Download large files with a command instead", maxFilesSize>>20)
+		}
+		c.Files = append(c.Files, decoded)
+		if value != nil && k3s.IsDropIn(file.Path) {
+			file.Content = string(value)
+		}
+	}
+	return nil
+}
+
+func (c *Content) addRegistries(get SecretGetter) (err error) {
+	if source := c.spec.AgentConfig.Registries.ContentFrom; source.Secret.Name != "" {
+		c.Registries, err = get.value(source, "agentConfig.registries.contentFrom")
+	}
+	return err
+}
+
+func (c *Content) addDatastore(get SecretGetter) error {
+	const field = "serverConfig.datastore.endpointFrom"
+	source := c.spec.ServerConfig.Datastore.EndpointFrom
+	if source.Secret.Name == "" {
+		return nil
+	}
+	endpoint, err := get.value(source, field)
+	if err != nil {
+		return err
+	}
+	setting, err := k3s.SecretSetting(source.Secret.Name, source.Secret.Key, endpoint)
+	if err != nil {
+		return invalid("%s: %v", field, err)
+	}
+	c.settings["datastore-endpoint"] = setting
+	return nil
+}
+
+func (c *Content) addDatastoreTLS(get SecretGetter) error {
+	const field = "serverConfig.datastore.tlsSecret"
+	name := c.spec.ServerConfig.Datastore.TLSSecret.Name
+	if name == "" {
+		return nil
+	}
+	secret, err := get.secret(name, "", field)
+	if err != nil {
+		return err
+	}
+	_, hasCA := secret.Data["ca.crt"]
+	_, hasCert := secret.Data[corev1.TLSCertKey]
+	_, hasKey := secret.Data[corev1.TLSPrivateKeyKey]
+	if hasCert != hasKey || !hasCert && !hasCA {
+		return missing(field, "a complete set of keys (ca.crt, or tls.crt and tls.key, or all three) in Secret "+name)
+	}
+	for _, file := range []struct{ key, setting string }{
+		{"ca.crt", "datastore-cafile"}, {corev1.TLSCertKey, "datastore-certfile"}, {corev1.TLSPrivateKeyKey, "datastore-keyfile"},
+	} {
+		if data, found := secret.Data[file.key]; found {
+			c.addSettingsFile(file.setting, "datastore-"+file.key, data)
+		}
+	}
+	return nil
+}
+
+func (c *Content) addS3(get SecretGetter) error {
+	const field = "serverConfig.etcdSnapshots.s3.secret"
+	name := c.spec.ServerConfig.EtcdSnapshots.S3.Secret.Name
+	if name == "" {
+		return nil
+	}
+	secret, err := get.secret(name, "", field)
+	if err != nil {
+		return err
+	}
+	credentials, err := k3s.ParseS3Secret(secret)
+	if unusable, ok := errors.AsType[*k3s.SecretKeyError](err); ok && unusable.Missing {
+		return missing(field, "key "+unusable.Key+" of Secret "+name)
+	}
+	if err != nil {
+		return invalid("%s: %v", field, err)
+	}
+	maps.Copy(c.settings, credentials.Settings)
+	if credentials.EndpointCA != nil {
+		c.addSettingsFile("etcd-s3-endpoint-ca", "etcd-s3-ca.crt", credentials.EndpointCA)
+	}
+	return nil
+}
+
+// addSettingsFile adds a file that only root can read, and points a K3s setting at that file.
+func (c *Content) addSettingsFile(setting, name string, data []byte) {
+	file := bootdata.SecretFile(path.Join(secretDir, name), data)
+	c.settings[setting] = file.Path
+	c.settingsFiles = append(c.settingsFiles, file)
+}

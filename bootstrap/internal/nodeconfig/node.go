@@ -1,0 +1,110 @@
+// Package nodeconfig assembles a K3s node's config.yaml and the files that it refers to. The bootstrap controller and package
+// rendered both use it, so specs are checked and compared by the code that also produces the bootstrap data.
+package nodeconfig
+
+import (
+	"fmt"
+	"net/netip"
+	"path"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/clusternetwork"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// Node holds the inputs of a node's configuration. Checking a spec requires only Role, Version and Content.
+type Node struct {
+	Role     bootdata.Role
+	Version  string
+	Content  *Content
+	Endpoint k3s.Endpoint
+
+	// Token and Certs are both set or both nil. If they are nil, the node gets no credentials.
+	Token *token.Token
+	Certs *certs.Set
+
+	// Network holds the values that a server inherits from its Cluster.
+	Network clusternetwork.Network
+
+	// Peers are the addresses of the other servers. Only a joining server uses them.
+	Peers []netip.Addr
+
+	// WorkerTaints are added to the taints of the spec when a worker registers.
+	WorkerTaints []string
+}
+
+// EffectiveSpec returns the spec with the inherited network and the content of drop-in files from Secrets. Never store or log it.
+func (n *Node) EffectiveSpec() *bootstrapv1.KThreesConfigSpec {
+	return clusternetwork.Apply(n.Network, &n.Content.spec)
+}
+
+// Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. A worker gets the server token only
+// if the cluster has no agent token. Only a first or restored server gets the CAs.
+func (n *Node) Assemble() (bootdata.Machine, error) {
+	spec := n.EffectiveSpec()
+	m := bootdata.FromSpec(spec)
+	m.Role, m.Version, m.Endpoint, m.Peers = n.Role, n.Version, n.Endpoint, n.Peers
+	m.Registries, m.SettingsFiles, m.Files = n.Content.Registries, n.Content.settingsFiles, n.Content.Files
+	joinToken, agentToken, err := n.tokens()
+	if err != nil {
+		return m, err
+	}
+	if n.Role == bootdata.Worker {
+		m.Config, err = k3s.AgentConfig(k3s.Agent{Endpoint: n.Endpoint, Token: joinToken, Taints: n.WorkerTaints}, spec)
+	} else {
+		m.Config, err = k3s.ServerConfig(k3s.Server{
+			Init: n.Role == bootdata.FirstServer, Endpoint: n.Endpoint, Token: joinToken, AgentToken: agentToken, Secret: n.Content.settings,
+		}, spec)
+	}
+	if err != nil {
+		return m, invalid("%v", err)
+	}
+	if n.Certs != nil && (n.Role == bootdata.FirstServer || n.Role == bootdata.RestoredServer) {
+		for _, file := range n.Certs.SeedFiles() {
+			m.CAFiles = append(m.CAFiles, bootdata.File{
+				Path: path.Join(m.Config.DataDir(), file.Path), Permissions: fmt.Sprintf("%04o", file.Mode), Content: file.Content,
+			})
+		}
+	}
+	return m, nil
+}
+
+// tokens returns the token that the node joins with, in the secure format, and the agent token that a server accepts.
+func (n *Node) tokens() (join, agent string, err error) {
+	if n.Token == nil {
+		return "", "", nil
+	}
+	if err := checkTokenNotExposed(&n.Content.spec.AgentConfig, n.Token); err != nil {
+		return "", "", err
+	}
+	user := k3s.ServerUser
+	if n.Role == bootdata.Worker {
+		user = k3s.NodeUser
+	}
+	if join, err = k3s.FullToken(n.Certs.ServerCABundle(), user, n.Token.Of(user)); err != nil {
+		return "", "", fmt.Errorf("building the join token of a %s: %w", n.Role, err)
+	}
+	return join, n.Token.Agent, nil
+}
+
+// SpecError is a problem in a spec or in a Secret that the spec references. It never quotes the content of a Secret.
+type SpecError struct {
+	// Missing names the Secret or key that Field references and that does not exist. Both are empty for other problems.
+	Missing, Field string
+
+	message string
+}
+
+// Error returns a message that begins with a field path relative to the spec.
+func (e *SpecError) Error() string { return e.message }
+
+func invalid(format string, args ...any) error {
+	return &SpecError{message: fmt.Sprintf(format, args...)}
+}
+
+func missing(field, object string) error {
+	return &SpecError{Missing: object, Field: field, message: field + ": " + object + " does not exist"}
+}

@@ -1,0 +1,87 @@
+package nodeconfig
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// SecretGetter returns a Secret from the namespace of the spec, or a NotFound error.
+type SecretGetter func(name string) (*corev1.Secret, error)
+
+// value returns the Secret value that source references, or nil if source is not set.
+func (get SecretGetter) value(source bootstrapv1.FileSource, field string) ([]byte, error) {
+	name, key := source.Secret.Name, source.Secret.Key
+	if name == "" {
+		return nil, nil
+	}
+	field += ".secret"
+	secret, err := get.secret(name, key, field)
+	if err != nil {
+		return nil, err
+	}
+	value, found := secret.Data[key]
+	if !found {
+		return nil, missing(field, "key "+key+" of Secret "+name)
+	}
+	return value, nil
+}
+
+// secret returns a Secret if the value of key may be copied to a node. An empty key means all values.
+func (get SecretGetter) secret(name, key, field string) (*corev1.Secret, error) {
+	secret, err := get(name)
+	switch {
+	case apierrors.IsNotFound(err):
+		return nil, missing(field, "Secret "+name)
+	case err != nil:
+		return nil, err
+	case HoldsClusterKey(secret, key):
+		return nil, invalid("%s: Secret %s contains cluster credentials and cannot be copied to a machine. "+
+			"Reference a different Secret, or only the key %s", field, name, corev1.TLSCertKey)
+	}
+	return secret, nil
+}
+
+// HoldsClusterKey reports whether a value of a Secret may be a token, a CA key, a kubeconfig or bootstrap data. An empty key
+// means all values. The certificate in such a Secret is public.
+func HoldsClusterKey(secret *corev1.Secret, key string) bool {
+	cluster := secret.Labels[clusterv1.ClusterNameLabel]
+	names := append(certs.SecretNames(cluster), token.SecretName(cluster), token.SnapshotSecretName(cluster))
+	return key != corev1.TLSCertKey && (secret.Type == clusterv1.ClusterSecretType || slices.Contains(names, secret.Name))
+}
+
+// fullTokenPrefix matches the start of a K3s token in the secure format, which includes the CA hash.
+var fullTokenPrefix = regexp.MustCompile(`K10[0-9a-f]{64}::`)
+
+// checkTokenNotExposed rejects a token in the fields that are visible to every user who can read Nodes.
+func checkTokenNotExposed(agent *bootstrapv1.AgentConfig, tokens *token.Token) error {
+	hasToken := func(text string) bool {
+		return fullTokenPrefix.MatchString(text) ||
+			slices.ContainsFunc([]string{tokens.Server, tokens.Agent}, func(t string) bool { return t != "" && strings.Contains(text, t) })
+	}
+	for _, visible := range []struct {
+		field  string
+		values []string
+	}{
+		{"nodeName", []string{agent.NodeName}},
+		{"providerID", []string{agent.ProviderID}},
+		{"nodeLabels[%d]", agent.NodeLabels},
+		{"nodeTaints[%d]", agent.NodeTaints},
+		{"kubeletArgs[%d]", agent.KubeletArgs},
+	} {
+		if i := slices.IndexFunc(visible.values, hasToken); i >= 0 {
+			return invalid("agentConfig.%s appears to contain a join token, which would be visible on the Node. Remove it, and treat "+
+				"the token as leaked if others have seen it", strings.Replace(visible.field, "%d", strconv.Itoa(i), 1))
+		}
+	}
+	return nil
+}
