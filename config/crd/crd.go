@@ -1,9 +1,9 @@
-// Package crd holds the definitions of the API, for those who check objects without an API server.
+// Package crd embeds the CRDs, so that objects can be validated without an API server.
 package crd
 
 import "embed"
 
-// Bases has the generated definitions in the directory bases.
+// Bases holds the generated CRDs in the directory bases.
 //
 //go:embed bases/*.yaml
 var Bases embed.FS

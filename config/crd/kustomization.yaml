@@ -1,12 +1,12 @@
-# All four CRDs, for a cluster on which the operator runs some other way. v1beta1 and v1beta2 do not work there: they need
-# the webhook, whose address the providers add. Start the operator with --webhook-port=0.
+# Installs only the four CRDs, for an operator that runs outside the cluster. v1beta1 and v1beta2 do not work then: they need
+# the conversion webhook, which the provider manifests configure. Start the operator with --webhook-port=0.
 resources:
 - bases/bootstrap.cluster.x-k8s.io_kthreesconfigs.yaml
 - bases/bootstrap.cluster.x-k8s.io_kthreesconfigtemplates.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreescontrolplanes.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreescontrolplanetemplates.yaml
 
-# Without the webhook, only a default can keep the shared shell of v1beta3 objects. The providers remove it.
+# Without the webhook, v1beta3 objects keep their shared shell only through this default. The provider manifests remove it.
 patches:
 - target: {name: 'kthreesconfigs\..*'}
   patch: |

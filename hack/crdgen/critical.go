@@ -12,20 +12,21 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// absent holds the CEL value of a setting that OBJECT does not have, where that is not K3s' default.
-var absent = map[string]string{
+// unsetValues holds the CEL value of an unset field for settings where that value is not the K3s default. OBJECT stands for self or
+// oldSelf.
+var unsetValues = map[string]string{
 	"disable-cloud-controller": "true",
 	"secrets-encryption":       isSet("OBJECT", ".spec.kthreesConfigSpec.profile"),
 }
 
-// inherited are the settings whose value can come from the Cluster. The status has it under the name of the field.
+// inherited lists the settings that can come from the Cluster. status.inheritedNetwork holds their values by field name.
 var inherited = []string{"cluster-cidr", "service-cidr", "cluster-domain"}
 
 // keepCriticalSettings makes the critical settings of a control plane immutable. The rules are on the whole object: a rule on
 // a field does not run when the field is added or removed, and cannot read the status.
 //
-// A rule refuses a change only if CEL can see the effective value before and after it. In the other cases the controller
-// compares the spec with the running servers, and reports a difference in the condition SpecValid.
+// A rule rejects a change only if CEL can compute the effective value before and after it. Otherwise the controller compares the
+// spec with the running servers, and reports a difference in the SpecValid condition.
 func keepCriticalSettings(schema *apiextensionsv1.JSONSchemaProps) error {
 	for _, key := range k3s.ServerKeys() {
 		if !key.Critical {
@@ -46,23 +47,23 @@ func keepCriticalSettings(schema *apiextensionsv1.JSONSchemaProps) error {
 		}
 		schema.XValidations = append(schema.XValidations, apiextensionsv1.ValidationRule{
 			Rule: strings.Join(alternatives, " || "),
-			Message: key.Owner + " can't change: K3s lets no server join whose value differs from the others'. " +
-				"Write the value that it had, or create a new cluster with the new value",
+			Message: key.Owner + " is immutable, because K3s requires the same value on all servers. " +
+				"Restore the previous value, or create a new cluster",
 			FieldPath: path,
 		})
 	}
 	return nil
 }
 
-// fallbackOf returns the CEL value of a setting whose field OBJECT does not have.
+// fallbackOf returns the CEL value of a setting when its field is unset in OBJECT.
 func fallbackOf(key k3s.Key) (string, error) {
-	fallback, known := absent[key.Name]
+	fallback, known := unsetValues[key.Name]
 	switch {
 	case known:
 	case key.Type == k3s.Bool:
 		fallback = cmp.Or(key.Default, "false")
 	case key.Default == "":
-		return "", fmt.Errorf("critical setting %s: say in absent what its absence means", key.Name)
+		return "", fmt.Errorf("critical setting %s has no default: add its unset value to the map unsetValues", key.Name)
 	case key.Type == k3s.List:
 		fallback = "['" + key.Default + "']"
 	default:
@@ -75,23 +76,23 @@ func fallbackOf(key k3s.Key) (string, error) {
 	return fallback, nil
 }
 
-// hasDropIn returns the expression that is true if the object has a file that can override any field.
+// hasDropIn returns a CEL expression that is true if the object has a K3s drop-in file, which can override any field.
 func hasDropIn(object string) string {
 	const files = ".spec.kthreesConfigSpec.files"
 	return isSet(object, files) + " && " + object + files + ".exists(f, f.path.startsWith('" + k3s.DropInDir + "/'))"
 }
 
-// isBeingCorrected is true while the controller refuses the spec. The previous spec is then not that of the servers, and the
+// isBeingCorrected is a CEL expression that is true while the controller rejects the spec. The servers do not run that spec, so a
 // correction must not be compared with it.
 var isBeingCorrected = isSet("self", ".status.conditions") + " && self.status.conditions.exists(c, c.type == '" +
 	controlplanev1.SpecValidCondition + "' && c.reason == '" + controlplanev1.SpecInvalidReason + "')"
 
-// hasOwnServiceCIDR is true if the default of cluster-dns, the tenth address of each service range, may not be 10.43.0.10. CEL
-// cannot compute it.
+// hasOwnServiceCIDR is a CEL expression that is true if the Service CIDR is not the default. The default of cluster-dns, the tenth
+// address of that CIDR, is then unknown, because CEL cannot compute it.
 var hasOwnServiceCIDR = "(" + isSet("self", ".spec.kthreesConfigSpec.serverConfig.serviceCidr") +
 	" ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr != ['10.43.0.0/16'] : " + isSet("self", ".status.inheritedNetwork.serviceCidr") + ")"
 
-// isSet returns the expression that is true if the field at that path of the object, and all above it, are there.
+// isSet returns a CEL expression that is true if the field at path and all its parents are set.
 func isSet(object, path string) string {
 	var tests []string
 	for _, name := range strings.Split(strings.TrimPrefix(path, "."), ".") {

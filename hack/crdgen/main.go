@@ -1,6 +1,5 @@
-// Command crdgen adds to the generated CRDs the rules that markers on Go types can't express well: those about the
-// keys of an extraConfig, the settings that can't change, and the order of versions. It also derives the API
-// version v1beta3 from the current one.
+// Command crdgen adds validation rules that kubebuilder markers cannot express well to the generated CRDs: forbidden extraConfig
+// keys, immutable settings and allowed version changes. It also derives API version v1beta3 from the current version.
 //
 // Usage: crdgen FOLDER
 package main
@@ -60,7 +59,7 @@ func rewrite(path string) error {
 	if err != nil {
 		return err
 	}
-	// The versions of cluster-api-k3s get no rules: they accept what they always accepted.
+	// Only the storage version gets rules. The API versions of cluster-api-k3s must keep accepting the same objects.
 	index := slices.IndexFunc(versions, func(version any) bool { return version.(map[string]any)["storage"] == true })
 	if index < 0 {
 		return fmt.Errorf("kind %s has no storage version", kind)
@@ -93,7 +92,7 @@ func addRules(kind string, version map[string]any) error {
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(raw, schema); err != nil {
 		return err
 	}
-	refuseKeys(schema)
+	forbidKeys(schema)
 	if kind == "KThreesControlPlane" {
 		orderVersions(schema)
 		if err := keepCriticalSettings(schema); err != nil {

@@ -9,41 +9,41 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Why the operator decides a setting itself; the others are explained by the lack of a choice.
-var ownedBecause = map[string]string{
+// ownedReasons explains why the operator manages a setting. Settings without an entry get a generic explanation.
+var ownedReasons = map[string]string{
 	"token":                      "the token is in the Secret CLUSTER-token, which you may create before the cluster",
 	"token-file":                 "the token is in the Secret CLUSTER-token, which you may create before the cluster",
 	"agent-token":                "the workers' token is the key agent-token of the Secret CLUSTER-token",
 	"agent-token-file":           "the workers' token is the key agent-token of the Secret CLUSTER-token",
 	"server":                     "machines join at the Cluster's spec.controlPlaneEndpoint",
 	"cluster-init":               "the operator decides which machine initializes the cluster",
-	"cluster-reset":              "it would make a server forget the others",
-	"cluster-reset-restore-path": "it would make a server forget the others",
-	"supervisor-port":            "it is that of the kube-apiserver, serverConfig.httpsListenPort",
+	"cluster-reset":              "it would remove all other servers from etcd",
+	"cluster-reset-restore-path": "it would remove all other servers from etcd",
+	"supervisor-port":            "the supervisor uses the port of kube-apiserver, serverConfig.httpsListenPort",
 }
 
-// refusals returns, by key, why a key may not be in the extraConfig of a serverConfig or agentConfig.
-func refusals(parent string) map[string]refusal {
+// forbiddenKeys returns the keys that are forbidden in the extraConfig of serverConfig or agentConfig.
+func forbiddenKeys(parent string) map[string]forbiddenKey {
 	known, others := k3s.ServerKeys(), k3s.AgentKeys()
 	if parent == "agentConfig" {
 		known, others = others, known
 	}
-	refused := map[string]refusal{}
+	refused := map[string]forbiddenKey{}
 	add := func(key k3s.Key, why string) {
-		refused[key.Name] = refusal{schema: schemaOf(key.Type), message: why}
+		refused[key.Name] = forbiddenKey{schema: schemaOf(key.Type), message: why}
 		if key.Short != "" {
 			refused[key.Short] = refused[key.Name]
 		}
 	}
 	for _, key := range others {
-		add(key, elsewhere(key, parent))
+		add(key, wrongRoleMessage(key, parent))
 	}
 	for _, key := range known {
 		switch {
 		case key.OperatorOwned():
-			add(key, fmt.Sprintf("remove %s: %s", key.Name, because(key)))
+			add(key, fmt.Sprintf("remove %s: %s", key.Name, ownedReason(key)))
 		case key.Owner != "" && !key.InExtra:
-			add(key, fmt.Sprintf("write %s instead of %s", key.Owner, key.Name))
+			add(key, fmt.Sprintf("use %s instead of %s", key.Owner, key.Name))
 		default:
 			delete(refused, key.Name)
 			delete(refused, key.Short)
@@ -52,27 +52,27 @@ func refusals(parent string) map[string]refusal {
 	return refused
 }
 
-// elsewhere says what to do with a setting that only the other one of server and agent knows.
-func elsewhere(key k3s.Key, parent string) string {
+// wrongRoleMessage returns the message for a server-only setting in agentConfig, or an agent-only setting in serverConfig.
+func wrongRoleMessage(key k3s.Key, parent string) string {
 	switch {
 	case key.OperatorOwned():
-		return fmt.Sprintf("remove %s: %s", key.Name, because(key))
+		return fmt.Sprintf("remove %s: %s", key.Name, ownedReason(key))
 	case parent == "serverConfig":
-		return fmt.Sprintf("write %s into agentConfig.extraConfig: a server doesn't know it", key.Name)
+		return fmt.Sprintf("%s is an agent setting; move it to agentConfig.extraConfig", key.Name)
 	case key.Owner != "":
-		return fmt.Sprintf("remove %s: an agent doesn't start with it; for servers write %s", key.Name, key.Owner)
+		return fmt.Sprintf("%s is a server setting that keeps an agent from starting; use %s instead", key.Name, key.Owner)
 	}
-	return fmt.Sprintf("remove %s: an agent doesn't start with it; for servers write it into serverConfig.extraConfig", key.Name)
+	return fmt.Sprintf("%s is a server setting that keeps an agent from starting; move it to serverConfig.extraConfig", key.Name)
 }
 
-func because(key k3s.Key) string {
-	if why, found := ownedBecause[key.Name]; found {
+func ownedReason(key k3s.Key) string {
+	if why, found := ownedReasons[key.Name]; found {
 		return why
 	}
-	return "the operator decides it"
+	return "the operator manages this setting"
 }
 
-// visibleKeys are the keys of an extraConfig that rules elsewhere look at.
+// visibleKeys returns the extraConfig keys that must be declared in the schema because other CEL rules read them.
 func visibleKeys(parent string) map[string]apiextensionsv1.JSONSchemaProps {
 	if parent != "serverConfig" {
 		return nil
@@ -80,12 +80,12 @@ func visibleKeys(parent string) map[string]apiextensionsv1.JSONSchemaProps {
 	endpoint := schemaOf(k3s.String)
 	endpoint.XValidations = apiextensionsv1.ValidationRules{{
 		Rule:    "self != ''",
-		Message: "remove datastore-endpoint, or name a datastore: an empty one is none, and the servers use the embedded etcd",
+		Message: "datastore-endpoint must not be empty; remove it to use the embedded etcd",
 	}}
 	return map[string]apiextensionsv1.JSONSchemaProps{"datastore-endpoint": endpoint}
 }
 
-// schemaOf returns the schema of a setting's value. The bounds only keep the rules' cost in check.
+// schemaOf returns the schema of a setting's value. The size limits exist only to bound the estimated cost of CEL rules.
 func schemaOf(kind k3s.Type) apiextensionsv1.JSONSchemaProps {
 	text := apiextensionsv1.JSONSchemaProps{Type: "string", MaxLength: ptr.To[int64](4096)}
 	switch kind {

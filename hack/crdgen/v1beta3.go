@@ -35,7 +35,7 @@ func v1beta3Of(group, kind string, storage map[string]any) (map[string]any, erro
 // CRD fits the annotation of client-side apply.
 func relax(parent, name string, schema *apiextensionsv1.JSONSchemaProps) {
 	schema.Description = ""
-	// The conversion sets validation to Relaxed where a value needs it.
+	// Rules that read the validation field are dropped. The conversion sets that field to Relaxed if a value requires it.
 	schema.XValidations = slices.DeleteFunc(schema.XValidations, func(rule apiextensionsv1.ValidationRule) bool {
 		return strings.Contains(rule.Rule, "self.validation")
 	})
@@ -62,9 +62,9 @@ func relax(parent, name string, schema *apiextensionsv1.JSONSchemaProps) {
 	}
 }
 
-// declareForeign adds a field of cluster-api-k3s' v1beta3 to the schema, with a rule that refuses it. The API server prunes
-// undeclared fields when it reads a stored object, so the conversion would not see them. A field that both versions have
-// needs nothing: a value of the wrong type is refused, and is not pruned.
+// declareForeign adds a field from the v1beta3 of cluster-api-k3s to the schema, with a rule that rejects it. Otherwise the API
+// server would prune the field from stored objects before conversion. A field that exists in both APIs needs no change, because a
+// value of the wrong type is rejected rather than pruned.
 func declareForeign(schema *apiextensionsv1.JSONSchemaProps, path []string, openAPIType string) error {
 	property, exists := schema.Properties[path[0]]
 	switch {

@@ -1,5 +1,5 @@
-// Package v1beta1 has the oldest version of the bootstrap provider's API, as clusters of cluster-api-k3s use it. It is
-// served for their manifests; pkg/conversion converts it, and no other code uses it.
+// Package v1beta1 contains the oldest bootstrap API version of cluster-api-k3s. It is served so that existing manifests keep
+// working. Only pkg/conversion uses it.
 //
 // +groupName=bootstrap.cluster.x-k8s.io
 package v1beta1

@@ -1,6 +1,6 @@
 package v1beta1
 
-// ServerConfig configures the K3s server. A field's comment names the key of K3s' config.yaml.
+// ServerConfig configures the K3s server. Each field's description gives its config.yaml key in parentheses.
 type ServerConfig struct {
 	// kubeAPIServerArg are flags of kube-apiserver as name=value (kube-apiserver-arg).
 	// +optional
@@ -14,7 +14,7 @@ type ServerConfig struct {
 	// +optional
 	KubeSchedulerArgs []string `json:"kubeSchedulerArgs,omitempty"`
 
-	// tlsSan are further names and addresses of the server's certificate (tls-san).
+	// tlsSan lists additional host names and IP addresses for the server certificate (tls-san).
 	// +optional
 	TLSSan []string `json:"tlsSan,omitempty"`
 
@@ -54,13 +54,13 @@ type ServerConfig struct {
 	// +optional
 	DisableComponents []string `json:"disableComponents,omitempty"`
 
-	// disableExternalCloudProvider lets K3s' own cloud controller run, in place of an external one. It has an effect in
-	// v1beta1 only.
+	// disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
+	// v1beta1.
 	// +optional
 	DisableExternalCloudProvider bool `json:"disableExternalCloudProvider,omitempty"`
 }
 
-// AgentConfig configures the node part of K3s. A field's comment names the key of K3s' config.yaml.
+// AgentConfig configures the K3s agent. Each field's description gives its config.yaml key in parentheses.
 type AgentConfig struct {
 	// nodeLabels are labels of the Node at registration (node-label).
 	// +optional
@@ -86,7 +86,7 @@ type AgentConfig struct {
 	// +optional
 	NodeName string `json:"nodeName,omitempty"`
 
-	// airGapped says that nothing is downloaded: install script and K3s are on the machine already.
+	// airGapped disables downloads. The install script and the K3s binary must already be on the machine.
 	// +optional
 	AirGapped bool `json:"airGapped,omitempty"`
 }

@@ -10,14 +10,14 @@ type KThreesConfigSpec struct {
 	// +optional
 	ServerConfig ServerConfig `json:"serverConfig,omitempty,omitzero"`
 
-	// agentConfig configures the node part of K3s.
+	// agentConfig configures the K3s agent, which runs on servers and workers.
 	// +optional
 	AgentConfig AgentConfig `json:"agentConfig,omitempty,omitzero"`
 }
 
-// MachineSpec is the part of a KThreesConfigSpec that is about the machine.
+// MachineSpec holds the fields of a KThreesConfigSpec that configure the machine rather than K3s.
 type MachineSpec struct {
-	// version of K3s. The Machine's version decides: this field has no effect.
+	// version has no effect. The K3s version comes from the Machine.
 	// +optional
 	Version string `json:"version,omitempty"`
 
@@ -25,16 +25,16 @@ type MachineSpec struct {
 	// +optional
 	Files []File `json:"files,omitempty"`
 
-	// preK3sCommands run before K3s is installed. One that fails stops nothing.
+	// preK3sCommands run before K3s is installed. A failing command does not stop the bootstrap.
 	// +optional
 	PreK3sCommands []string `json:"preK3sCommands,omitempty"`
 
-	// postK3sCommands run once K3s was started. One that fails stops nothing.
+	// postK3sCommands run after K3s has started. A failing command does not stop the bootstrap.
 	// +optional
 	PostK3sCommands []string `json:"postK3sCommands,omitempty"`
 }
 
-// Encoding says how the content of a file is encoded.
+// Encoding specifies how the content of a file is encoded.
 // +kubebuilder:validation:Enum=base64;gzip;gzip+base64
 type Encoding string
 
@@ -59,18 +59,18 @@ type File struct {
 	// +optional
 	Content string `json:"content,omitempty"`
 
-	// contentFrom names a source of the content.
+	// contentFrom references a Secret that holds the content.
 	// +optional
 	ContentFrom *FileSource `json:"contentFrom,omitempty"`
 }
 
 // FileSource is a source of a file's content.
 type FileSource struct {
-	// secret whose value is the content.
+	// secret selects the Secret key that holds the content.
 	Secret SecretFileSource `json:"secret"`
 }
 
-// SecretFileSource names a key of a Secret in the same namespace.
+// SecretFileSource selects a key of a Secret in the same namespace.
 type SecretFileSource struct {
 	// name of the Secret.
 	Name string `json:"name"`
@@ -85,7 +85,7 @@ type KThreesConfigStatus struct {
 	// +optional
 	Ready bool `json:"ready,omitempty"`
 
-	// bootstrapData was never in use.
+	// bootstrapData is unused.
 	// +optional
 	BootstrapData []byte `json:"bootstrapData,omitempty"`
 
@@ -93,11 +93,11 @@ type KThreesConfigStatus struct {
 	// +optional
 	DataSecretName string `json:"dataSecretName,omitempty"`
 
-	// failureReason isn't in use any more: see the conditions.
+	// failureReason is no longer set. See conditions instead.
 	// +optional
 	FailureReason string `json:"failureReason,omitempty"`
 
-	// failureMessage isn't in use any more: see the conditions.
+	// failureMessage is no longer set. See conditions instead.
 	// +optional
 	FailureMessage string `json:"failureMessage,omitempty"`
 
@@ -110,7 +110,7 @@ type KThreesConfigStatus struct {
 	Conditions []Condition `json:"conditions,omitempty"`
 }
 
-// Condition is an observation, in the form that Cluster API had before v1beta2.
+// Condition is a condition in the format that Cluster API used before v1beta2.
 type Condition struct {
 	// type of the condition.
 	Type string `json:"type"`
@@ -122,14 +122,14 @@ type Condition struct {
 	// +optional
 	Severity string `json:"severity,omitempty"`
 
-	// lastTransitionTime is when the status changed last.
+	// lastTransitionTime is the time of the last status change.
 	LastTransitionTime metav1.Time `json:"lastTransitionTime"`
 
 	// reason for the status, in CamelCase.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
-	// message for the user.
+	// message is a human-readable description of the status.
 	// +optional
 	Message string `json:"message,omitempty"`
 }
@@ -156,13 +156,13 @@ type KThreesConfig struct {
 
 // KThreesConfigTemplateSpec is the desired state of a KThreesConfigTemplate.
 type KThreesConfigTemplateSpec struct {
-	// template is the KThreesConfig to be made from this template.
+	// template describes the KThreesConfigs that are created from this template.
 	Template KThreesConfigTemplateResource `json:"template"`
 }
 
-// KThreesConfigTemplateResource is a KThreesConfig without a name.
+// KThreesConfigTemplateResource describes the KThreesConfigs that are created from a template.
 type KThreesConfigTemplateResource struct {
-	// spec of the KThreesConfigs made from this template.
+	// spec is the desired state of each KThreesConfig.
 	// +optional
 	Spec KThreesConfigSpec `json:"spec,omitempty,omitzero"`
 }

@@ -14,7 +14,7 @@ type KThreesConfigSpec struct {
 	// +optional
 	ServerConfig ServerConfig `json:"serverConfig,omitempty,omitzero"`
 
-	// agentConfig configures the node part of K3s.
+	// agentConfig configures the K3s agent, which runs on servers and workers.
 	// +optional
 	AgentConfig AgentConfig `json:"agentConfig,omitempty,omitzero"`
 }
@@ -23,11 +23,11 @@ type KThreesConfigSpec struct {
 type ServerConfig struct {
 	v1beta1.ServerConfig `json:",inline"`
 
-	// disableCloudController switches off K3s' own cloud controller (disable-cloud-controller). Defaults to true.
+	// disableCloudController disables the built-in cloud controller of K3s (disable-cloud-controller). Defaults to true.
 	// +optional
 	DisableCloudController *bool `json:"disableCloudController,omitempty"`
 
-	// cloudProviderName is the cloud provider of the kubelet, on workers too. Defaults to external; an empty one is none.
+	// cloudProviderName is the kubelet's cloud provider on servers and workers. Defaults to external. An empty string means none.
 	// +optional
 	CloudProviderName *string `json:"cloudProviderName,omitempty"`
 
@@ -35,12 +35,12 @@ type ServerConfig struct {
 	// +optional
 	SystemDefaultRegistry string `json:"systemDefaultRegistry,omitempty"`
 
-	// etcdProxyImage is the image of a proxy that isn't deployed any more.
+	// etcdProxyImage has no effect, because the etcd proxy is no longer deployed.
 	// +optional
 	EtcdProxyImage string `json:"etcdProxyImage,omitempty"`
 }
 
-// AgentConfig configures the node part of K3s.
+// AgentConfig configures the K3s agent.
 type AgentConfig struct {
 	v1beta1.AgentConfig `json:",inline"`
 
@@ -70,13 +70,13 @@ type KThreesConfig struct {
 
 // KThreesConfigTemplateSpec is the desired state of a KThreesConfigTemplate.
 type KThreesConfigTemplateSpec struct {
-	// template is the KThreesConfig to be made from this template.
+	// template describes the KThreesConfigs that are created from this template.
 	Template KThreesConfigTemplateResource `json:"template"`
 }
 
-// KThreesConfigTemplateResource is a KThreesConfig without a name.
+// KThreesConfigTemplateResource describes the KThreesConfigs that are created from a template.
 type KThreesConfigTemplateResource struct {
-	// spec of the KThreesConfigs made from this template.
+	// spec is the desired state of each KThreesConfig.
 	// +optional
 	Spec KThreesConfigSpec `json:"spec,omitempty,omitzero"`
 }

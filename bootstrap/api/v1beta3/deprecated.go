@@ -44,7 +44,7 @@ const (
 	OrderJoin     = "join"
 )
 
-// NotAvailableReason is Cluster API's reason of that name.
+// NotAvailableReason is the same as Cluster API's NotAvailableReason.
 const NotAvailableReason = clusterv1.NotAvailableReason
 
 // These constants are the same as in v1beta4.

@@ -1,31 +1,29 @@
 package v1beta4
 
-// BootstrapRoleAnnotation is set by the control plane controller on each KThreesConfig that it creates: the machine
-// initializes the cluster (RoleInit), joins it (RoleJoin) or restores it (RoleRestore). A control plane machine without it
-// joins: the bootstrap provider never turns a join into an init.
+// BootstrapRoleAnnotation on a server's KThreesConfig says whether the machine initializes, joins or restores the cluster. The
+// control plane controller sets it. A server without the annotation always joins.
 const BootstrapRoleAnnotation = "bootstrap.cluster.x-k8s.io/k3s-bootstrap-role"
 
 const (
 	// RoleInit makes the machine initialize a new cluster (K3s' cluster-init).
 	RoleInit = "init"
 
-	// RoleReinit is RoleInit for a cluster that was initialized before and lost all its servers. It is given only
-	// when the user allowed it.
+	// RoleReinit initializes a new cluster after all servers were lost. It is assigned only with the user's permission.
 	RoleReinit = "reinit"
 
 	// RoleJoin makes the machine join the cluster behind the control plane endpoint.
 	RoleJoin = "join"
 
-	// RoleRestore makes the machine start the cluster again from the snapshot that RestoreSnapshotAnnotation names. It is
-	// given to one Machine at a time, once that is on record.
+	// RoleRestore makes the machine restore the cluster from the snapshot in RestoreSnapshotAnnotation. It is assigned to one Machine
+	// at a time, after the assignment was recorded.
 	RoleRestore = "restore"
 )
 
-// ConversionAnnotation is written by the conversion between the API versions, on objects of both groups. It records what
-// the other versions have no field for, so that nothing is lost on the way back.
+// ConversionAnnotation preserves fields that the target API version cannot represent, so that a round trip loses nothing. The
+// conversion webhook writes it on objects of both API groups.
 const ConversionAnnotation = "cluster.x-k8s.io/k3s-conversion"
 
-// RestoreSnapshotAnnotation on a KThreesConfig with RoleRestore names the snapshot: that of an object in the bucket of
+// RestoreSnapshotAnnotation on a KThreesConfig with RoleRestore identifies the snapshot: an object name in the bucket of
 // serverConfig.etcdSnapshots.s3, or the absolute path of a file on the machine.
 const RestoreSnapshotAnnotation = "bootstrap.cluster.x-k8s.io/k3s-restore-snapshot"
 
@@ -33,6 +31,5 @@ const RestoreSnapshotAnnotation = "bootstrap.cluster.x-k8s.io/k3s-restore-snapsh
 // cluster was created. They apply where the spec and its drop-in files set none. The control plane controller writes it.
 const ClusterNetworkAnnotation = "bootstrap.cluster.x-k8s.io/k3s-cluster-network"
 
-// DataSecretLabel marks the Secrets with bootstrap data, so that the bootstrap provider knows them without their owner
-// reference.
+// DataSecretLabel marks bootstrap data Secrets, so that the bootstrap provider recognizes them even without an owner reference.
 const DataSecretLabel = "bootstrap.cluster.x-k8s.io/k3s-data"

@@ -19,42 +19,42 @@ const (
 
 // Reasons of the conditions of a KThreesConfig.
 const (
-	// AvailableReason says that what the condition speaks of exists.
+	// AvailableReason means that the bootstrap data, token or CAs exist.
 	AvailableReason = clusterv1.AvailableReason
 
-	// InternalErrorReason says that the state could not be read or written; it is tried again.
+	// InternalErrorReason means that reading or writing an object failed. The controller retries.
 	InternalErrorReason = clusterv1.InternalErrorReason
 
-	// WaitingForInfrastructureReason says that the cluster's infrastructure isn't provisioned yet.
+	// WaitingForInfrastructureReason means that the cluster's infrastructure is not provisioned yet.
 	WaitingForInfrastructureReason = "WaitingForClusterInfrastructureReady"
 
-	// WaitingForControlPlaneReason says that the machine can only join once the control plane is initialized.
+	// WaitingForControlPlaneReason means that the machine cannot join until the control plane is initialized.
 	WaitingForControlPlaneReason = "WaitingForControlPlaneInitialized"
 
-	// WaitingForEndpointReason says that the cluster has no control plane endpoint yet.
+	// WaitingForEndpointReason means that the cluster has no control plane endpoint yet.
 	WaitingForEndpointReason = "WaitingForControlPlaneEndpoint"
 
-	// WaitingForInitLockReason says that another machine is initializing the cluster.
+	// WaitingForInitLockReason means that a different Machine is initializing the cluster.
 	WaitingForInitLockReason = "WaitingForInitLock"
 
-	// WaitingForTokenReason says that the control plane hasn't provided the join token yet.
+	// WaitingForTokenReason means that the control plane has not provided the join token yet.
 	WaitingForTokenReason = "WaitingForToken"
 
-	// WaitingForCertificatesReason says that the control plane hasn't provided the certificate authorities yet.
+	// WaitingForCertificatesReason means that the control plane has not provided the certificate authorities yet.
 	WaitingForCertificatesReason = "WaitingForCertificates"
 
-	// WaitingForVersionReason says that the Machine or MachinePool has no version.
+	// WaitingForVersionReason means that the Machine or MachinePool has no version.
 	WaitingForVersionReason = "WaitingForVersion"
 
-	// WaitingForSecretReason says that a Secret that the spec names, or its key, doesn't exist.
+	// WaitingForSecretReason means that a Secret or key that the spec references does not exist.
 	WaitingForSecretReason = "WaitingForSecret"
 
-	// InvalidConfigReason says that the spec can't be rendered and what to write instead.
+	// InvalidConfigReason means that the spec cannot be rendered. The message names the field to correct.
 	InvalidConfigReason = "InvalidConfig"
 
-	// ForeignSecretReason says that a Secret of another owner has the name of the bootstrap data Secret.
+	// ForeignSecretReason means that the name of the bootstrap data Secret is taken by, or reserved for, a different owner.
 	ForeignSecretReason = "ForeignSecret"
 
-	// DataSecretLostReason says that the bootstrap data was created once and is gone; it isn't made again.
+	// DataSecretLostReason means that the bootstrap data Secret was deleted. A Machine's data is not generated again.
 	DataSecretLostReason = "DataSecretLost"
 )

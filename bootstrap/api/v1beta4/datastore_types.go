@@ -1,7 +1,7 @@
 package v1beta4
 
-// DatastoreSpec is a datastore outside of the cluster, in place of the embedded etcd.
-// +kubebuilder:validation:XValidation:rule="has(self.endpoint) != has(self.endpointFrom)",message="set either endpoint or endpointFrom"
+// DatastoreSpec configures an external datastore, which replaces the embedded etcd.
+// +kubebuilder:validation:XValidation:rule="has(self.endpoint) != has(self.endpointFrom)",message="exactly one of endpoint and endpointFrom must be set"
 type DatastoreSpec struct {
 	// endpoint is the data source name without a password, for example postgres://k3s@db.example.com:5432/k3s
 	// (datastore-endpoint).
@@ -10,17 +10,17 @@ type DatastoreSpec struct {
 	// +kubebuilder:validation:MaxLength=4096
 	Endpoint string `json:"endpoint,omitempty"`
 
-	// endpointFrom names where the data source name is, if it has a password.
+	// endpointFrom references a Secret that holds the data source name. Use it if the name contains a password.
 	// +optional
 	EndpointFrom FileSource `json:"endpointFrom,omitempty,omitzero"`
 
-	// tlsSecret has the certificates for the connection: ca.crt (datastore-cafile), and tls.crt with tls.key
-	// (datastore-certfile, datastore-keyfile).
+	// tlsSecret references a Secret with the TLS files for the connection: ca.crt (datastore-cafile), tls.crt and tls.key
+	// (datastore-certfile, datastore-keyfile), or all three.
 	// +optional
 	TLSSecret SecretReference `json:"tlsSecret,omitempty,omitzero"`
 }
 
-// SecretReference names a Secret in the namespace of the KThreesConfig.
+// SecretReference references a Secret in the namespace of the KThreesConfig.
 type SecretReference struct {
 	// name of the Secret.
 	// +required
@@ -29,10 +29,10 @@ type SecretReference struct {
 	Name string `json:"name,omitempty"`
 }
 
-// EtcdSnapshotsSpec is about the snapshots that K3s takes of the embedded etcd.
+// EtcdSnapshotsSpec configures the snapshots that K3s takes of the embedded etcd.
 // +kubebuilder:validation:MinProperties=1
 type EtcdSnapshotsSpec struct {
-	// disabled switches scheduled snapshots off (etcd-disable-snapshots).
+	// disabled turns off scheduled snapshots (etcd-disable-snapshots).
 	// +optional
 	Disabled *bool `json:"disabled,omitempty"`
 
@@ -42,13 +42,13 @@ type EtcdSnapshotsSpec struct {
 	// +kubebuilder:validation:MaxLength=128
 	Schedule string `json:"schedule,omitempty"`
 
-	// retention is how many snapshots are kept (etcd-snapshot-retention). Defaults to 5.
+	// retention is the number of snapshots to keep (etcd-snapshot-retention). Defaults to 5.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
 	Retention int32 `json:"retention,omitempty"`
 
-	// name that those of the snapshots begin with (etcd-snapshot-name). Defaults to etcd-snapshot.
+	// name is the prefix of snapshot names (etcd-snapshot-name). Defaults to etcd-snapshot.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
@@ -60,16 +60,16 @@ type EtcdSnapshotsSpec struct {
 	// +kubebuilder:validation:MaxLength=512
 	Dir string `json:"dir,omitempty"`
 
-	// compress compresses snapshots (etcd-snapshot-compress).
+	// compress enables compression of snapshots (etcd-snapshot-compress).
 	// +optional
 	Compress *bool `json:"compress,omitempty"`
 
-	// s3 stores snapshots in a bucket as well (etcd-s3).
+	// s3 also uploads snapshots to an S3 bucket (etcd-s3).
 	// +optional
 	S3 SnapshotS3Spec `json:"s3,omitempty,omitzero"`
 }
 
-// SnapshotS3Spec is a bucket for snapshots.
+// SnapshotS3Spec configures an S3 bucket for snapshots.
 type SnapshotS3Spec struct {
 	// bucket is the name of the bucket (etcd-s3-bucket).
 	// +required
@@ -77,7 +77,7 @@ type SnapshotS3Spec struct {
 	// +kubebuilder:validation:MaxLength=253
 	Bucket string `json:"bucket,omitempty"`
 
-	// endpoint of the service, as host or host:port (etcd-s3-endpoint). Defaults to s3.amazonaws.com.
+	// endpoint is the S3 service, as host or host:port (etcd-s3-endpoint). Defaults to s3.amazonaws.com.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
@@ -95,41 +95,42 @@ type SnapshotS3Spec struct {
 	// +kubebuilder:validation:MaxLength=512
 	Folder string `json:"folder,omitempty"`
 
-	// retention is how many snapshots are kept in the bucket, those of all servers together (etcd-s3-retention). Defaults to
-	// etcdSnapshots.retention, but to 5 in the K3s releases from August 2025 to early March 2026. On those releases, setting
-	// it to the value of etcdSnapshots.retention starts no rollout: the condition SnapshotsUpToDate asks for a restart.
+	// retention is the total number of snapshots to keep in the bucket for all servers (etcd-s3-retention). Defaults to
+	// etcdSnapshots.retention, except in K3s releases from August 2025 to early March 2026, where it defaults to 5. On those
+	// releases, setting it equal to etcdSnapshots.retention triggers no rollout, and the SnapshotsUpToDate condition reports that K3s
+	// must be restarted.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
 	Retention int32 `json:"retention,omitempty"`
 
-	// bucketLookupType says how the bucket is addressed (etcd-s3-bucket-lookup-type). Defaults to auto.
+	// bucketLookupType selects how the bucket is addressed (etcd-s3-bucket-lookup-type). Defaults to auto.
 	// +optional
 	// +kubebuilder:validation:Enum=auto;dns;path
 	BucketLookupType string `json:"bucketLookupType,omitempty"`
 
-	// proxy of the requests to the service (etcd-s3-proxy).
+	// proxy is the proxy server for S3 requests (etcd-s3-proxy).
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	Proxy string `json:"proxy,omitempty"`
 
-	// insecure connects to the service over HTTP, without TLS (etcd-s3-insecure).
+	// insecure connects to S3 over HTTP, without TLS (etcd-s3-insecure).
 	// +optional
 	Insecure *bool `json:"insecure,omitempty"`
 
-	// skipSSLVerify trusts any certificate of the service (etcd-s3-skip-ssl-verify).
+	// skipSSLVerify disables verification of the S3 server certificate (etcd-s3-skip-ssl-verify).
 	// +optional
 	SkipSSLVerify *bool `json:"skipSSLVerify,omitempty"`
 
-	// secret has what the service asks for, by the names of K3s' settings: etcd-s3-access-key, etcd-s3-secret-key,
-	// etcd-s3-session-token and etcd-s3-endpoint-ca, the last as PEM. Without it, K3s uses the machine's own rights.
+	// secret references a Secret with the S3 credentials. Its keys are etcd-s3-access-key, etcd-s3-secret-key, etcd-s3-session-token
+	// and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's own credentials.
 	// +optional
 	Secret SecretReference `json:"secret,omitempty,omitzero"`
 }
 
-// HasDatastore reports whether the servers use a datastore outside of the cluster. Before it had a field, it was named in
-// extraConfig, where an empty one means none to K3s.
+// HasDatastore reports whether the servers use an external datastore. Older specs set datastore-endpoint in extraConfig, where K3s
+// treats an empty value as no datastore.
 func (c *ServerConfig) HasDatastore() bool {
 	extra, found := c.ExtraConfig["datastore-endpoint"]
 	return found && string(extra.Raw) != `""` || c.Datastore != DatastoreSpec{}

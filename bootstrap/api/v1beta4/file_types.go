@@ -1,34 +1,34 @@
 package v1beta4
 
-// Encoding says how the content of a file is encoded in the API object.
+// Encoding specifies how the content of a file is encoded in the API object.
 // +kubebuilder:validation:Enum=base64;gzip;gzip+base64
 type Encoding string
 
 const (
-	// Base64 content is decoded on the machine.
+	// Base64 content is decoded by the controller.
 	Base64 Encoding = "base64"
 
-	// Gzip content is unpacked on the machine; it only makes sense for content from a Secret.
+	// Gzip content is decompressed on the machine. It can be used only with contentFrom.
 	Gzip Encoding = "gzip"
 
-	// GzipBase64 content is decoded, then unpacked, on the machine.
+	// GzipBase64 content is decoded by the controller and decompressed on the machine.
 	GzipBase64 Encoding = "gzip+base64"
 )
 
-// File is a file that is written to the machine. Its content arrives byte for byte, unless compatibility is ClusterAPIK3s.
-// +kubebuilder:validation:XValidation:rule="!(has(self.content) && has(self.contentFrom))",message="set either content or contentFrom, not both"
-// +kubebuilder:validation:XValidation:rule="!has(self.content) || !has(self.encoding) || self.encoding != 'gzip'",message="inline content can't hold raw gzip bytes; use encoding gzip+base64"
+// File is a file to write to the machine. Its content is written byte for byte, unless compatibility is ClusterAPIK3s.
+// +kubebuilder:validation:XValidation:rule="!(has(self.content) && has(self.contentFrom))",message="content and contentFrom are mutually exclusive"
+// +kubebuilder:validation:XValidation:rule="!has(self.content) || !has(self.encoding) || self.encoding != 'gzip'",message="encoding gzip cannot be used with inline content; use encoding gzip+base64"
 type File struct {
-	// path is the absolute path of the file; no two files have the same.
+	// path is the absolute path of the file. It must be unique among all files.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.startsWith('/')",message="path must be absolute: start it with a slash"
-	// +kubebuilder:validation:XValidation:rule="!self.endsWith('/') && !self.contains('//') && !(self + '/').contains('/./') && !(self + '/').contains('/../')",message="path must be that of a file, without //, /./, /../ or a slash at the end"
-	// +kubebuilder:validation:XValidation:rule="self != '/etc/rancher/k3s/config.yaml'",message="the operator writes this file: put settings into serverConfig, agentConfig or their extraConfig"
+	// +kubebuilder:validation:XValidation:rule="self.startsWith('/')",message="path must be absolute"
+	// +kubebuilder:validation:XValidation:rule="!self.endsWith('/') && !self.contains('//') && !(self + '/').contains('/./') && !(self + '/').contains('/../')",message="path must not contain //, /./ or /../, or end with a slash"
+	// +kubebuilder:validation:XValidation:rule="self != '/etc/rancher/k3s/config.yaml'",message="the operator writes this file; use serverConfig, agentConfig or their extraConfig instead"
 	Path string `json:"path,omitempty"`
 
-	// owner of the file as user:group, each a name or a number, for example root:root, which is the default.
+	// owner is the owner of the file as user:group, each a name or a numeric ID. Defaults to root:root.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
@@ -42,7 +42,7 @@ type File struct {
 	// +kubebuilder:validation:Pattern=`^[0-7]{3,5}$`
 	Permissions string `json:"permissions,omitempty"`
 
-	// encoding of content, or of the value that contentFrom names. Omitted: the content is the file.
+	// encoding is the encoding of content, or of the value that contentFrom references. If omitted, the content is not decoded.
 	// +optional
 	Encoding Encoding `json:"encoding,omitempty"`
 
@@ -50,29 +50,28 @@ type File struct {
 	// +optional
 	Append *bool `json:"append,omitempty"`
 
-	// content of the file. Expressions over cloud-init's instance data, such as
-	// {{ ds.meta_data.hostname }}, are rendered on the machine unless encoding is set; every other brace
-	// arrives as typed.
+	// content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as {{
+	// ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=10240
 	Content string `json:"content,omitempty"`
 
-	// contentFrom names a source of the content. It is not rendered, unless compatibility is ClusterAPIK3s.
+	// contentFrom references a Secret that holds the content. Expressions are not rendered, unless compatibility is ClusterAPIK3s.
 	// +optional
 	ContentFrom FileSource `json:"contentFrom,omitempty,omitzero"`
 }
 
 // FileSource is a source of a file's content.
 type FileSource struct {
-	// secret whose value is the content.
+	// secret selects the Secret key that holds the content.
 	// +required
 	Secret SecretFileSource `json:"secret,omitempty,omitzero"`
 }
 
-// SecretFileSource names a key of a Secret in the namespace of the KThreesConfig.
+// SecretFileSource selects a key of a Secret in the namespace of the KThreesConfig.
 type SecretFileSource struct {
-	// name of the Secret. Tokens, CA keys, kubeconfigs and bootstrap data of clusters are refused.
+	// name is the name of the Secret. A cluster's token, CA keys, kubeconfig and bootstrap data cannot be referenced.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253

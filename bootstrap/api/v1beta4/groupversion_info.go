@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// KThreesConfigKind is the kind of a KThreesConfig; typed objects come without it.
+// KThreesConfigKind is the kind name of KThreesConfig. Typed clients leave an object's Kind field empty.
 const KThreesConfigKind = "KThreesConfig"
 
 var (

@@ -2,18 +2,17 @@ package v1beta4
 
 import apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
-// ExtraConfig holds settings of K3s' config.yaml that have no field of their own, keyed as in config.yaml
-// (for example "pause-image"). Keys that the operator owns, such as token, server or cluster-init, and keys that
-// have a field of their own, are refused.
+// ExtraConfig holds K3s settings that have no dedicated field, by their config.yaml key (for example "pause-image"). Keys that
+// have a field, and keys that the operator manages, such as token, server or cluster-init, are rejected.
 // +kubebuilder:validation:MaxProperties=100
 type ExtraConfig map[string]apiextensionsv1.JSON
 
-// ServerConfig configures the K3s server. A field's comment names the key of K3s' config.yaml. Immutable fields may
-// be set to K3s' default when they were absent, and the other way round.
-// +kubebuilder:validation:XValidation:rule="!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())",message="clusterCidr and serviceCidr must have the same IP families in the same order: set both for dual-stack"
+// ServerConfig configures the K3s server. Each field's description gives its config.yaml key in parentheses. An immutable field
+// can still change between unset and its default value.
+// +kubebuilder:validation:XValidation:rule="!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())",message="clusterCidr and serviceCidr must have the same IP families in the same order"
 // +kubebuilder:validation:XValidation:rule="!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p, self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))",message="clusterCidr and serviceCidr must not overlap"
-// +kubebuilder:validation:XValidation:rule="!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a, isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents) && self.disableComponents.exists(d, d.contains('coredns')) || self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))",message="clusterDNS must be within serviceCidr, unless disableComponents has coredns"
-// +kubebuilder:validation:XValidation:rule="!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots) || has(self.etcdExposeMetrics))",message="etcdArgs, etcdSnapshots and etcdExposeMetrics are about the embedded etcd: remove them, or datastore"
+// +kubebuilder:validation:XValidation:rule="!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a, isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents) && self.disableComponents.exists(d, d.contains('coredns')) || self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))",message="clusterDNS must be within serviceCidr, unless disableComponents includes coredns"
+// +kubebuilder:validation:XValidation:rule="!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots) || has(self.etcdExposeMetrics))",message="etcdArgs, etcdSnapshots and etcdExposeMetrics apply only to the embedded etcd and cannot be set with datastore"
 type ServerConfig struct {
 	// kubeAPIServerArg are flags of kube-apiserver as name=value (kube-apiserver-arg).
 	// +optional
@@ -44,8 +43,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:items:MaxLength=4096
 	EtcdArgs []string `json:"etcdArgs,omitempty"`
 
-	// tlsSan are further names and addresses of the server's certificate (tls-san). The control plane endpoint
-	// is always among them.
+	// tlsSan lists additional host names and IP addresses for the server certificate (tls-san). The control plane endpoint is always
+	// included.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -87,7 +86,7 @@ type ServerConfig struct {
 	// +kubebuilder:validation:MaxItems=2
 	// +kubebuilder:validation:items:MaxLength=49
 	// +kubebuilder:validation:XValidation:rule="self.all(c, isCIDR(c))",message="each entry must be a CIDR, for example 10.42.0.0/16"
-	// +kubebuilder:validation:XValidation:rule="self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",message="two entries must be of different IP families: one of IPv4 and one of IPv6"
+	// +kubebuilder:validation:XValidation:rule="self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",message="must contain at most one IPv4 CIDR and one IPv6 CIDR"
 	ClusterCidr []string `json:"clusterCidr,omitempty"`
 
 	// serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
@@ -98,7 +97,7 @@ type ServerConfig struct {
 	// +kubebuilder:validation:MaxItems=2
 	// +kubebuilder:validation:items:MaxLength=49
 	// +kubebuilder:validation:XValidation:rule="self.all(c, isCIDR(c))",message="each entry must be a CIDR, for example 10.43.0.0/16"
-	// +kubebuilder:validation:XValidation:rule="self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",message="two entries must be of different IP families: one of IPv4 and one of IPv6"
+	// +kubebuilder:validation:XValidation:rule="self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",message="must contain at most one IPv4 CIDR and one IPv6 CIDR"
 	ServiceCidr []string `json:"serviceCidr,omitempty"`
 
 	// clusterDNS are the addresses of the DNS Service, within serviceCidr (cluster-dns). Immutable. Defaults to the tenth
@@ -131,8 +130,7 @@ type ServerConfig struct {
 	// +optional
 	FlannelExternalIP *bool `json:"flannelExternalIP,omitempty"`
 
-	// egressSelectorMode says how kube-apiserver reaches nodes and pods (egress-selector-mode). Immutable.
-	// Defaults to agent.
+	// egressSelectorMode selects how kube-apiserver reaches nodes and pods (egress-selector-mode). Immutable. Defaults to agent.
 	// +optional
 	// +kubebuilder:validation:Enum=agent;cluster;pod;disabled
 	EgressSelectorMode string `json:"egressSelectorMode,omitempty"`
@@ -146,11 +144,11 @@ type ServerConfig struct {
 	// +kubebuilder:validation:Enum=aescbc;secretbox
 	SecretsEncryptionProvider string `json:"secretsEncryptionProvider,omitempty"`
 
-	// embeddedRegistry serves images from node to node (embedded-registry). Immutable.
+	// embeddedRegistry enables the registry mirror that shares images between nodes (embedded-registry). Immutable.
 	// +optional
 	EmbeddedRegistry *bool `json:"embeddedRegistry,omitempty"`
 
-	// supervisorMetrics serves K3s' own metrics (supervisor-metrics). Immutable.
+	// supervisorMetrics exposes the metrics of the K3s supervisor (supervisor-metrics). Immutable.
 	// +optional
 	SupervisorMetrics *bool `json:"supervisorMetrics,omitempty"`
 
@@ -162,20 +160,20 @@ type ServerConfig struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	DisableComponents []string `json:"disableComponents,omitempty"`
 
-	// disableCloudController switches off K3s' own cloud controller (disable-cloud-controller). Immutable.
-	// Defaults to true: K3s' controller sets a provider id that no infrastructure provider knows.
+	// disableCloudController disables the built-in cloud controller of K3s (disable-cloud-controller). Immutable. Defaults to true,
+	// because that controller sets provider IDs that no infrastructure provider recognizes.
 	// +optional
 	DisableCloudController *bool `json:"disableCloudController,omitempty"`
 
-	// disableNetworkPolicy switches off K3s' network policy controller (disable-network-policy). Immutable.
+	// disableNetworkPolicy disables the built-in network policy controller (disable-network-policy). Immutable.
 	// +optional
 	DisableNetworkPolicy *bool `json:"disableNetworkPolicy,omitempty"`
 
-	// disableHelmController switches off K3s' Helm controller (disable-helm-controller). Immutable.
+	// disableHelmController disables the built-in Helm controller (disable-helm-controller). Immutable.
 	// +optional
 	DisableHelmController *bool `json:"disableHelmController,omitempty"`
 
-	// disableKubeProxy switches off kube-proxy (disable-kube-proxy).
+	// disableKubeProxy disables kube-proxy (disable-kube-proxy).
 	// +optional
 	DisableKubeProxy *bool `json:"disableKubeProxy,omitempty"`
 
@@ -185,8 +183,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:MaxLength=512
 	SystemDefaultRegistry string `json:"systemDefaultRegistry,omitempty"`
 
-	// serviceNodePortRange are the ports of Services of type NodePort (service-node-port-range), as FIRST-LAST, as
-	// FIRST+OFFSET or as one port. Defaults to 30000-32767.
+	// serviceNodePortRange is the port range for NodePort Services (service-node-port-range), as FIRST-LAST, FIRST+OFFSET or a single
+	// port. Defaults to 30000-32767.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=11
@@ -204,13 +202,12 @@ type ServerConfig struct {
 	// +optional
 	EtcdExposeMetrics *bool `json:"etcdExposeMetrics,omitempty"`
 
-	// etcdSnapshots says when snapshots are taken of the embedded etcd, and where they go.
+	// etcdSnapshots configures the schedule and storage of snapshots of the embedded etcd.
 	// +optional
 	EtcdSnapshots EtcdSnapshotsSpec `json:"etcdSnapshots,omitempty,omitzero"`
 
-	// datastore is one outside of the cluster, in place of the embedded etcd. A cluster can't change between the two.
-	// Its data can be used only with the cluster's token and certificate authorities, which are deleted with the
-	// Cluster: keep a copy of their Secrets.
+	// datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two. The
+	// data is usable only with the cluster's token and CAs, which are deleted with the Cluster, so back up their Secrets.
 	// +optional
 	Datastore DatastoreSpec `json:"datastore,omitempty,omitzero"`
 
@@ -219,13 +216,12 @@ type ServerConfig struct {
 	ExtraConfig ExtraConfig `json:"extraConfig,omitempty"`
 }
 
-// AgentConfig configures the node part of K3s. A field's comment names the key of K3s' config.yaml.
+// AgentConfig configures the K3s agent. Each field's description gives its config.yaml key in parentheses.
 // +kubebuilder:validation:XValidation:rule="!has(self.providerID) || !has(self.kubeletArgs) || !self.kubeletArgs.exists(a, a.startsWith('provider-id='))",message="set either providerID or provider-id in kubeletArgs, not both"
 // +kubebuilder:validation:XValidation:rule="!has(self.cloudProvider) || !has(self.kubeletArgs) || !self.kubeletArgs.exists(a, a.startsWith('cloud-provider='))",message="set either cloudProvider or cloud-provider in kubeletArgs, not both"
 type AgentConfig struct {
-	// nodeName is the name of the Node (node-name). Defaults to the host's name. Where several machines are made
-	// from it, it must contain an expression over the instance data, for example {{ ds.meta_data.local_hostname }}, or a
-	// placeholder of the infrastructure provider.
+	// nodeName is the name of the Node (node-name). Defaults to the host name. In a spec that several machines share, it must contain
+	// an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder of the infrastructure provider.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -236,9 +232,9 @@ type AgentConfig struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.all(l, l.contains('{{') || l.contains('{%') || l.contains('[[[') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))",message="each entry must be key=value, as Kubernetes writes labels; the value may be empty"
-	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.split('=')[0].matches('^([^/]*[.])?(kubernetes|k8s)[.]io/') && !l.startsWith('node-role.kubernetes.io/') && !l.split('=')[0].matches('^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/') && !(l.split('=')[0] in ['kubernetes.io/hostname', 'kubernetes.io/arch', 'kubernetes.io/os', 'beta.kubernetes.io/arch', 'beta.kubernetes.io/os', 'beta.kubernetes.io/instance-type', 'topology.kubernetes.io/zone', 'topology.kubernetes.io/region', 'failure-domain.beta.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/region']))",message="a kubelet doesn't start with labels of kubernetes.io and k8s.io that aren't its own: use a prefix of yours, or, for node-restriction.kubernetes.io, put the label on the Machine, in the metadata of the machine template, and Cluster API keeps it on the Node"
-	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.startsWith('node-role.kubernetes.io/'))",message="a kubelet may not give itself a role: put the node-role.kubernetes.io label on the Machine, in the metadata of the machine template, and Cluster API keeps it on the Node"
+	// +kubebuilder:validation:XValidation:rule="self.all(l, l.contains('{{') || l.contains('{%') || l.contains('[[[') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))",message="each entry must be key=value in Kubernetes label syntax; the value may be empty"
+	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.split('=')[0].matches('^([^/]*[.])?(kubernetes|k8s)[.]io/') && !l.startsWith('node-role.kubernetes.io/') && !l.split('=')[0].matches('^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/') && !(l.split('=')[0] in ['kubernetes.io/hostname', 'kubernetes.io/arch', 'kubernetes.io/os', 'beta.kubernetes.io/arch', 'beta.kubernetes.io/os', 'beta.kubernetes.io/instance-type', 'topology.kubernetes.io/zone', 'topology.kubernetes.io/region', 'failure-domain.beta.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/region']))",message="the kubelet cannot set this kubernetes.io or k8s.io label; use your own prefix, or put node-restriction.kubernetes.io labels in the metadata of the machine template, which Cluster API syncs to the Node"
+	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.startsWith('node-role.kubernetes.io/'))",message="the kubelet cannot set node-role.kubernetes.io labels; put them in the metadata of the machine template, which Cluster API syncs to the Node"
 	NodeLabels []string `json:"nodeLabels,omitempty"`
 
 	// nodeTaints are taints of the Node at registration as key=value:effect (node-taint).
@@ -263,15 +259,15 @@ type AgentConfig struct {
 	// +kubebuilder:validation:items:MaxLength=4096
 	KubeProxyArgs []string `json:"kubeProxyArgs,omitempty"`
 
-	// dataDir is the directory of K3s' state (data-dir). Defaults to /var/lib/rancher/k3s.
+	// dataDir is the directory in which K3s stores its state (data-dir). Defaults to /var/lib/rancher/k3s.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(/[A-Za-z0-9_.-]+)+$')",message="must be an absolute path of letters, digits, dots, dashes and underscores, without a slash at the end"
 	DataDir string `json:"dataDir,omitempty"`
 
-	// nodeIPs are the addresses of the Node, one per IP family (node-ip). An expression over the instance data, such
-	// as {{ ds.meta_data.local_ipv4 }}, is rendered on the machine. A dual-stack cluster without a cloud controller needs both.
+	// nodeIPs are the addresses of the Node, one per IP family (node-ip). Instance data expressions such as {{
+	// ds.meta_data.local_ipv4 }} are rendered on the machine. A dual-stack cluster without a cloud controller needs both addresses.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -291,35 +287,34 @@ type AgentConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, an expression such as {{ ds.meta_data.public_ipv4 }}, or a placeholder of the infrastructure provider"
 	NodeExternalIPs []string `json:"nodeExternalIPs,omitempty"`
 
-	// withNodeID adds an id of the machine to the Node's name (with-node-id), for hosts that may share a name.
+	// withNodeID appends a unique ID to the Node name (with-node-id). Use it if hosts may have the same name.
 	// +optional
 	WithNodeID *bool `json:"withNodeID,omitempty"`
 
-	// providerID is the Node's provider id (provider-id of the kubelet), where neither a cloud provider nor the
-	// infrastructure provider sets it: an expression such as aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}.
+	// providerID is the Node's provider ID (kubelet flag provider-id), for example aws:///{{ v1.availability_zone }}/{{
+	// v1.instance_id }}. Set it only if neither a cloud controller manager nor the infrastructure provider sets the ID.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	ProviderID string `json:"providerID,omitempty"`
 
-	// cloudProvider is external if a cloud controller manager initializes the Nodes (cloud-provider of the kubelet):
-	// until it did, they are tainted node.cloudprovider.kubernetes.io/uninitialized. Leave it out if there is none.
+	// cloudProvider must be external if a cloud controller manager initializes the Nodes, and omitted otherwise (kubelet flag
+	// cloud-provider). With external, Nodes have the taint node.cloudprovider.kubernetes.io/uninitialized until they are initialized.
 	// +optional
 	// +kubebuilder:validation:Enum=external
 	CloudProvider string `json:"cloudProvider,omitempty"`
 
-	// flannelIface is the network interface of pod traffic (flannel-iface).
+	// flannelIface is the network interface for pod traffic (flannel-iface).
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	FlannelIface string `json:"flannelIface,omitempty"`
 
-	// selinux labels containers (selinux). The machine must have K3s' policy.
+	// selinux enables SELinux in containerd (selinux). The K3s SELinux policy must be installed on the machine.
 	// +optional
 	SELinux *bool `json:"selinux,omitempty"`
 
-	// protectKernelDefaults lets the kubelet start only if the kernel's settings are those that it wants
-	// (protect-kernel-defaults).
+	// protectKernelDefaults makes the kubelet fail if kernel parameters differ from its expected values (protect-kernel-defaults).
 	// +optional
 	ProtectKernelDefaults *bool `json:"protectKernelDefaults,omitempty"`
 
@@ -340,21 +335,21 @@ type AgentConfig struct {
 	// +kubebuilder:validation:MaxLength=512
 	PrivateRegistry string `json:"privateRegistry,omitempty"`
 
-	// extraConfig holds any other setting that a K3s agent knows, keyed as in config.yaml.
+	// extraConfig holds any other setting of a K3s agent, keyed as in config.yaml.
 	// +optional
 	ExtraConfig ExtraConfig `json:"extraConfig,omitempty"`
 }
 
-// RegistriesSpec is the content of K3s' registries file: mirrors, and how to reach and log in to registries.
-// +kubebuilder:validation:XValidation:rule="has(self.content) != has(self.contentFrom)",message="set either content or contentFrom"
+// RegistriesSpec is the content of the K3s registries file, which configures mirrors, TLS and credentials.
+// +kubebuilder:validation:XValidation:rule="has(self.content) != has(self.contentFrom)",message="exactly one of content and contentFrom must be set"
 type RegistriesSpec struct {
-	// content in YAML. Whoever may read the KThreesConfig can read it: passwords belong in contentFrom.
+	// content is the registries file in YAML. Anyone who can read the KThreesConfig can read it, so use contentFrom for passwords.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=10240
 	Content string `json:"content,omitempty"`
 
-	// contentFrom names a source of the content.
+	// contentFrom references a Secret that holds the content.
 	// +optional
 	ContentFrom FileSource `json:"contentFrom,omitempty,omitzero"`
 }

@@ -17,21 +17,21 @@ const (
 	Ignition Format = "ignition"
 )
 
-// Compression is a way to compress bootstrap data as a whole.
+// Compression is an algorithm that compresses the whole bootstrap data.
 // +kubebuilder:validation:Enum=gzip
 type Compression string
 
-// CompressionGzip is understood by cloud-init, whatever the infrastructure.
+// CompressionGzip compresses the bootstrap data with gzip, which cloud-init detects and decompresses.
 const CompressionGzip Compression = "gzip"
 
-// Profile is a set of settings that belong together.
+// Profile is a predefined set of settings.
 // +kubebuilder:validation:Enum=cis
 type Profile string
 
-// ProfileCIS follows K3s' guide to the CIS benchmark.
+// ProfileCIS applies the K3s CIS hardening guide.
 const ProfileCIS Profile = "cis"
 
-// CommandFailurePolicy says what happens when one of the user's commands fails.
+// CommandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails.
 // +kubebuilder:validation:Enum=Fail;Ignore
 type CommandFailurePolicy string
 
@@ -39,11 +39,11 @@ const (
 	// FailOnCommandFailure stops the bootstrap; it is the default.
 	FailOnCommandFailure CommandFailurePolicy = "Fail"
 
-	// IgnoreCommandFailure only logs it.
+	// IgnoreCommandFailure logs the failure and continues the bootstrap.
 	IgnoreCommandFailure CommandFailurePolicy = "Ignore"
 )
 
-// CommandShell says whether the user's commands share a shell.
+// CommandShell specifies whether the commands in preK3sCommands and postK3sCommands share a shell.
 // +kubebuilder:validation:Enum=Separate;Shared
 type CommandShell string
 
@@ -55,30 +55,29 @@ const (
 	SharedCommandShell CommandShell = "Shared"
 )
 
-// Compatibility selects whose rules apply to files and commands.
+// Compatibility selects how files and commands are interpreted.
 // +kubebuilder:validation:Enum=None;ClusterAPIK3s
 type Compatibility string
 
 const (
-	// NoCompatibility applies this project's rules; it is the default.
+	// NoCompatibility interprets files and commands as their fields describe; it is the default.
 	NoCompatibility Compatibility = "None"
 
-	// ClusterAPIK3sCompatibility applies the rules of cluster-api-k3s.
+	// ClusterAPIK3sCompatibility interprets files and commands as cluster-api-k3s does.
 	ClusterAPIK3sCompatibility Compatibility = "ClusterAPIK3s"
 )
 
-// KThreesConfigSpec is what a user may say about a K3s node. The K3s version is not part of it: the Machine's
-// or MachinePool's version decides.
-// +kubebuilder:validation:XValidation:rule="!has(self.compression) || !has(self.format) || self.format == 'cloud-config'",message="compression is for the format cloud-config: remove it"
-// +kubebuilder:validation:XValidation:rule="!has(self.cloudConfig) || !has(self.format) || self.format == 'cloud-config'",message="cloudConfig is for the format cloud-config: remove it"
-// +kubebuilder:validation:XValidation:rule="!has(self.ignition) || has(self.format) && self.format == 'ignition'",message="ignition is for the format ignition: set format to it, or remove ignition"
+// KThreesConfigSpec is the configuration of a K3s node. The K3s version comes from the Machine or MachinePool.
+// +kubebuilder:validation:XValidation:rule="!has(self.compression) || !has(self.format) || self.format == 'cloud-config'",message="compression can only be set when format is cloud-config"
+// +kubebuilder:validation:XValidation:rule="!has(self.cloudConfig) || !has(self.format) || self.format == 'cloud-config'",message="cloudConfig can only be set when format is cloud-config"
+// +kubebuilder:validation:XValidation:rule="!has(self.ignition) || has(self.format) && self.format == 'ignition'",message="ignition can only be set when format is ignition"
 type KThreesConfigSpec struct {
 	// format of the bootstrap data. Defaults to cloud-config.
 	// +optional
 	Format Format `json:"format,omitempty"`
 
-	// compression of the bootstrap data as a whole, for clouds with a low limit. The infrastructure provider must
-	// pass bytes on as they are.
+	// compression compresses the whole bootstrap data, for clouds with a low size limit. The infrastructure provider must pass binary
+	// data through unchanged.
 	// +optional
 	Compression Compression `json:"compression,omitempty"`
 
@@ -90,22 +89,22 @@ type KThreesConfigSpec struct {
 	// +optional
 	Ignition IgnitionSpec `json:"ignition,omitempty,omitzero"`
 
-	// profile cis hardens the node as K3s' guide to the CIS benchmark says; docs/bootstrap.md lists what it sets. What
-	// the spec says itself takes precedence over the profile.
+	// profile selects predefined settings. The cis profile applies the K3s CIS hardening guide; docs/bootstrap.md lists its settings.
+	// Explicit settings in the spec take precedence.
 	// +optional
 	Profile Profile `json:"profile,omitempty"`
 
-	// install says where K3s comes from.
+	// install configures how K3s is downloaded and installed.
 	// +optional
 	Install InstallSpec `json:"install,omitempty,omitzero"`
 
-	// proxy names the machine's proxies.
+	// proxy configures the machine's HTTP proxies.
 	// +optional
 	Proxy ProxySpec `json:"proxy,omitempty,omitzero"`
 
-	// compatibility ClusterAPIK3s gives files and commands the meaning that they have under cluster-api-k3s: they are Jinja
-	// templates, text files end with a newline, and the commands are lines of one script. It is set for objects with files or
-	// commands that are written in the API versions v1beta1 and v1beta2. Changing it replaces no Machine. Defaults to None.
+	// compatibility selects how files and commands are interpreted. With ClusterAPIK3s, as in cluster-api-k3s, they are Jinja
+	// templates, text files end with a newline, and the commands are lines of one script. Conversion from v1beta1 and v1beta2 sets
+	// this value for objects with files or commands. Changing it replaces no Machine. Defaults to None.
 	// +optional
 	Compatibility Compatibility `json:"compatibility,omitempty"`
 
@@ -116,15 +115,15 @@ type KThreesConfigSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(file, self.exists_one(other, other.path == file.path))",message="no two files may have the same path"
 	Files []File `json:"files,omitempty"`
 
-	// commandFailurePolicy says what happens when a command of preK3sCommands or postK3sCommands fails. Fail, the
-	// default, stops the bootstrap. Ignore logs the failure and goes on; variables that a command sets then also persist
-	// without export. It is set for objects that are written in the API versions v1beta1 and v1beta2.
+	// commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default, stops
+	// the bootstrap. Ignore logs the failure and continues, and variables then persist between commands without export. Conversion
+	// from v1beta1 and v1beta2 sets Ignore.
 	// +optional
 	CommandFailurePolicy CommandFailurePolicy `json:"commandFailurePolicy,omitempty"`
 
-	// commandShell says whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
-	// get only the exported variables and the working directory of a command. With Shared they also get its functions, options
-	// and other variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+	// commandShell specifies whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
+	// inherit only exported variables and the working directory. With Shared, they also inherit functions, options and other
+	// variables, and set -e has no effect. The default in API version v1beta3 is Shared.
 	// +optional
 	CommandShell CommandShell `json:"commandShell,omitempty"`
 
@@ -136,7 +135,7 @@ type KThreesConfigSpec struct {
 	// +kubebuilder:validation:items:MaxLength=10240
 	PreK3sCommands []string `json:"preK3sCommands,omitempty"`
 
-	// postK3sCommands run in order once K3s runs; the machine counts as bootstrapped after they succeeded.
+	// postK3sCommands run in order after K3s has started. The bootstrap is complete when they have succeeded.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000
@@ -148,7 +147,7 @@ type KThreesConfigSpec struct {
 	// +optional
 	ServerConfig ServerConfig `json:"serverConfig,omitempty,omitzero"`
 
-	// agentConfig configures the node part of K3s, on servers and workers alike.
+	// agentConfig configures the K3s agent, which runs on servers and workers.
 	// +optional
 	AgentConfig AgentConfig `json:"agentConfig,omitempty,omitzero"`
 }
@@ -163,7 +162,7 @@ type KThreesConfigStatus struct {
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// initialization tells Cluster API about the first bootstrap.
+	// initialization reports the progress of the initial provisioning to Cluster API.
 	// +optional
 	Initialization KThreesConfigInitializationStatus `json:"initialization,omitempty,omitzero"`
 
@@ -173,13 +172,13 @@ type KThreesConfigStatus struct {
 	// +kubebuilder:validation:MaxLength=253
 	DataSecretName string `json:"dataSecretName,omitempty"`
 
-	// observedGeneration is the latest generation that was reconciled with success.
+	// observedGeneration is the latest generation that was reconciled successfully.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 }
 
-// KThreesConfigInitializationStatus is the part of the status that Cluster API's contract asks for.
+// KThreesConfigInitializationStatus holds the initialization status that the Cluster API contract requires.
 // +kubebuilder:validation:MinProperties=1
 type KThreesConfigInitializationStatus struct {
 	// dataSecretCreated is true once the bootstrap data exists.
@@ -195,7 +194,7 @@ type KThreesConfigInitializationStatus struct {
 // +kubebuilder:printcolumn:name="Cluster",type="string",JSONPath=".metadata.labels['cluster\\.x-k8s\\.io/cluster-name']",description="Cluster"
 // +kubebuilder:printcolumn:name="Ready",type="string",JSONPath=`.status.conditions[?(@.type=="Ready")].status`,description="Bootstrap data is ready"
 // +kubebuilder:printcolumn:name="Paused",type="string",JSONPath=`.status.conditions[?(@.type=="Paused")].status`,description="Reconciliation paused",priority=10
-// +kubebuilder:printcolumn:name="Data secret created",type="string",JSONPath=`.status.initialization.dataSecretCreated`,description="Bootstrap data Secret is created"
+// +kubebuilder:printcolumn:name="Data secret created",type="string",JSONPath=`.status.initialization.dataSecretCreated`,description="Bootstrap data Secret was created"
 // +kubebuilder:printcolumn:name="Age",type="date",JSONPath=".metadata.creationTimestamp",description="Time since creation"
 
 // KThreesConfig describes how a Machine becomes a K3s node.
@@ -241,19 +240,19 @@ type KThreesConfigList struct {
 
 // KThreesConfigTemplateSpec is the desired state of a KThreesConfigTemplate.
 type KThreesConfigTemplateSpec struct {
-	// template is the KThreesConfig to be made from this template.
+	// template describes the KThreesConfigs that are created from this template.
 	// +required
 	Template KThreesConfigTemplateResource `json:"template,omitempty,omitzero"`
 }
 
-// KThreesConfigTemplateResource is a KThreesConfig without a name.
-// +kubebuilder:validation:XValidation:rule="!has(self.spec) || !has(self.spec.agentConfig) || !has(self.spec.agentConfig.nodeName) || self.spec.agentConfig.nodeName.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="every machine needs a name of its own: leave nodeName out, or write an expression such as {{ ds.meta_data.local_hostname }}"
+// KThreesConfigTemplateResource describes the KThreesConfigs that are created from a template.
+// +kubebuilder:validation:XValidation:rule="!has(self.spec) || !has(self.spec.agentConfig) || !has(self.spec.agentConfig.nodeName) || self.spec.agentConfig.nodeName.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="nodeName must be unique per machine; omit it, or use an expression such as {{ ds.meta_data.local_hostname }}"
 type KThreesConfigTemplateResource struct {
-	// metadata is copied to the KThreesConfigs made from this template.
+	// metadata is copied to each KThreesConfig.
 	// +optional
 	ObjectMeta clusterv1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 
-	// spec is the spec of the KThreesConfigs made from this template.
+	// spec is the desired state of each KThreesConfig.
 	// +optional
 	Spec KThreesConfigSpec `json:"spec,omitempty,omitzero"`
 }

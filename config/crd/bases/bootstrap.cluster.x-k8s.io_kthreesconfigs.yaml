@@ -56,11 +56,12 @@ spec:
             description: spec is the desired state of the KThreesConfig.
             properties:
               agentConfig:
-                description: agentConfig configures the node part of K3s.
+                description: agentConfig configures the K3s agent, which runs on servers
+                  and workers.
                 properties:
                   airGapped:
-                    description: 'airGapped says that nothing is downloaded: install
-                      script and K3s are on the machine already.'
+                    description: airGapped disables downloads. The install script
+                      and the K3s binary must already be on the machine.
                     type: boolean
                   kubeProxyArgs:
                     description: kubeProxyArgs are flags of kube-proxy as name=value
@@ -103,10 +104,12 @@ spec:
                       description: content of the file.
                       type: string
                     contentFrom:
-                      description: contentFrom names a source of the content.
+                      description: contentFrom references a Secret that holds the
+                        content.
                       properties:
                         secret:
-                          description: secret whose value is the content.
+                          description: secret selects the Secret key that holds the
+                            content.
                           properties:
                             key:
                               description: key of the Secret's data.
@@ -142,14 +145,14 @@ spec:
                   type: object
                 type: array
               postK3sCommands:
-                description: postK3sCommands run once K3s was started. One that fails
-                  stops nothing.
+                description: postK3sCommands run after K3s has started. A failing
+                  command does not stop the bootstrap.
                 items:
                   type: string
                 type: array
               preK3sCommands:
-                description: preK3sCommands run before K3s is installed. One that
-                  fails stops nothing.
+                description: preK3sCommands run before K3s is installed. A failing
+                  command does not stop the bootstrap.
                 items:
                   type: string
                 type: array
@@ -186,8 +189,8 @@ spec:
                     type: array
                   disableExternalCloudProvider:
                     description: |-
-                      disableExternalCloudProvider lets K3s' own cloud controller run, in place of an external one. It has an effect in
-                      v1beta1 only.
+                      disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
+                      v1beta1.
                     type: boolean
                   httpsListenPort:
                     description: httpsListenPort is the port of the kube-apiserver
@@ -216,37 +219,39 @@ spec:
                       by commas (service-cidr).
                     type: string
                   tlsSan:
-                    description: tlsSan are further names and addresses of the server's
-                      certificate (tls-san).
+                    description: tlsSan lists additional host names and IP addresses
+                      for the server certificate (tls-san).
                     items:
                       type: string
                     type: array
                 type: object
               version:
-                description: 'version of K3s. The Machine''s version decides: this
-                  field has no effect.'
+                description: version has no effect. The K3s version comes from the
+                  Machine.
                 type: string
             type: object
           status:
             description: status is the observed state of the KThreesConfig.
             properties:
               bootstrapData:
-                description: bootstrapData was never in use.
+                description: bootstrapData is unused.
                 format: byte
                 type: string
               conditions:
                 description: conditions represent the observations of the KThreesConfig's
                   current state.
                 items:
-                  description: Condition is an observation, in the form that Cluster
-                    API had before v1beta2.
+                  description: Condition is a condition in the format that Cluster
+                    API used before v1beta2.
                   properties:
                     lastTransitionTime:
-                      description: lastTransitionTime is when the status changed last.
+                      description: lastTransitionTime is the time of the last status
+                        change.
                       format: date-time
                       type: string
                     message:
-                      description: message for the user.
+                      description: message is a human-readable description of the
+                        status.
                       type: string
                     reason:
                       description: reason for the status, in CamelCase.
@@ -271,10 +276,10 @@ spec:
                   bootstrap data.
                 type: string
               failureMessage:
-                description: 'failureMessage isn''t in use any more: see the conditions.'
+                description: failureMessage is no longer set. See conditions instead.
                 type: string
               failureReason:
-                description: 'failureReason isn''t in use any more: see the conditions.'
+                description: failureReason is no longer set. See conditions instead.
                 type: string
               observedGeneration:
                 description: observedGeneration is the latest generation that was
@@ -325,11 +330,12 @@ spec:
             description: spec is the desired state of the KThreesConfig.
             properties:
               agentConfig:
-                description: agentConfig configures the node part of K3s.
+                description: agentConfig configures the K3s agent, which runs on servers
+                  and workers.
                 properties:
                   airGapped:
-                    description: 'airGapped says that nothing is downloaded: install
-                      script and K3s are on the machine already.'
+                    description: airGapped disables downloads. The install script
+                      and the K3s binary must already be on the machine.
                     type: boolean
                   airGappedInstallScriptPath:
                     description: airGappedInstallScriptPath is the path of the install
@@ -376,10 +382,12 @@ spec:
                       description: content of the file.
                       type: string
                     contentFrom:
-                      description: contentFrom names a source of the content.
+                      description: contentFrom references a Secret that holds the
+                        content.
                       properties:
                         secret:
-                          description: secret whose value is the content.
+                          description: secret selects the Secret key that holds the
+                            content.
                           properties:
                             key:
                               description: key of the Secret's data.
@@ -415,14 +423,14 @@ spec:
                   type: object
                 type: array
               postK3sCommands:
-                description: postK3sCommands run once K3s was started. One that fails
-                  stops nothing.
+                description: postK3sCommands run after K3s has started. A failing
+                  command does not stop the bootstrap.
                 items:
                   type: string
                 type: array
               preK3sCommands:
-                description: preK3sCommands run before K3s is installed. One that
-                  fails stops nothing.
+                description: preK3sCommands run before K3s is installed. A failing
+                  command does not stop the bootstrap.
                 items:
                   type: string
                 type: array
@@ -441,8 +449,9 @@ spec:
                     description: bindAddress is the address K3s listens on (bind-address).
                     type: string
                   cloudProviderName:
-                    description: cloudProviderName is the cloud provider of the kubelet,
-                      on workers too. Defaults to external; an empty one is none.
+                    description: cloudProviderName is the kubelet's cloud provider
+                      on servers and workers. Defaults to external. An empty string
+                      means none.
                     type: string
                   clusterCidr:
                     description: clusterCidr are the CIDRs of pods, separated by commas
@@ -456,8 +465,8 @@ spec:
                     description: clusterDomain is the DNS domain of the cluster (cluster-domain).
                     type: string
                   disableCloudController:
-                    description: disableCloudController switches off K3s' own cloud
-                      controller (disable-cloud-controller). Defaults to true.
+                    description: disableCloudController disables the built-in cloud
+                      controller of K3s (disable-cloud-controller). Defaults to true.
                     type: boolean
                   disableComponents:
                     description: disableComponents are packaged components that are
@@ -467,12 +476,12 @@ spec:
                     type: array
                   disableExternalCloudProvider:
                     description: |-
-                      disableExternalCloudProvider lets K3s' own cloud controller run, in place of an external one. It has an effect in
-                      v1beta1 only.
+                      disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
+                      v1beta1.
                     type: boolean
                   etcdProxyImage:
-                    description: etcdProxyImage is the image of a proxy that isn't
-                      deployed any more.
+                    description: etcdProxyImage has no effect, because the etcd proxy
+                      is no longer deployed.
                     type: string
                   httpsListenPort:
                     description: httpsListenPort is the port of the kube-apiserver
@@ -505,37 +514,39 @@ spec:
                       images (system-default-registry).
                     type: string
                   tlsSan:
-                    description: tlsSan are further names and addresses of the server's
-                      certificate (tls-san).
+                    description: tlsSan lists additional host names and IP addresses
+                      for the server certificate (tls-san).
                     items:
                       type: string
                     type: array
                 type: object
               version:
-                description: 'version of K3s. The Machine''s version decides: this
-                  field has no effect.'
+                description: version has no effect. The K3s version comes from the
+                  Machine.
                 type: string
             type: object
           status:
             description: status is the observed state of the KThreesConfig.
             properties:
               bootstrapData:
-                description: bootstrapData was never in use.
+                description: bootstrapData is unused.
                 format: byte
                 type: string
               conditions:
                 description: conditions represent the observations of the KThreesConfig's
                   current state.
                 items:
-                  description: Condition is an observation, in the form that Cluster
-                    API had before v1beta2.
+                  description: Condition is a condition in the format that Cluster
+                    API used before v1beta2.
                   properties:
                     lastTransitionTime:
-                      description: lastTransitionTime is when the status changed last.
+                      description: lastTransitionTime is the time of the last status
+                        change.
                       format: date-time
                       type: string
                     message:
-                      description: message for the user.
+                      description: message is a human-readable description of the
+                        status.
                       type: string
                     reason:
                       description: reason for the status, in CamelCase.
@@ -560,10 +571,10 @@ spec:
                   bootstrap data.
                 type: string
               failureMessage:
-                description: 'failureMessage isn''t in use any more: see the conditions.'
+                description: failureMessage is no longer set. See conditions instead.
                 type: string
               failureReason:
-                description: 'failureReason isn''t in use any more: see the conditions.'
+                description: failureReason is no longer set. See conditions instead.
                 type: string
               observedGeneration:
                 description: observedGeneration is the latest generation that was
@@ -593,7 +604,7 @@ spec:
       name: Paused
       priority: 10
       type: string
-    - description: Bootstrap data Secret is created
+    - description: Bootstrap data Secret was created
       jsonPath: .status.initialization.dataSecretCreated
       name: Data secret created
       type: string
@@ -653,14 +664,15 @@ spec:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove advertise-address: an agent doesn''t start
-                            with it; for servers write serverConfig.advertiseAddress'
+                        - message: advertise-address is a server setting that keeps
+                            an agent from starting; use serverConfig.advertiseAddress
+                            instead
                           rule: "false"
                       advertise-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove advertise-port: an agent doesn''t start
-                            with it; for servers write serverConfig.advertisePort'
+                        - message: advertise-port is a server setting that keeps an
+                            agent from starting; use serverConfig.advertisePort instead
                           rule: "false"
                       agent-token:
                         maxLength: 4096
@@ -680,20 +692,20 @@ spec:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove apiserver-bind-address: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: apiserver-bind-address is a server setting that
+                            keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       apiserver-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove apiserver-port: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: apiserver-port is a server setting that keeps an
+                            agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       c:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove config: the operator decides it'
+                        - message: 'remove config: the operator manages this setting'
                           rule: "false"
                       cluster-cidr:
                         items:
@@ -702,8 +714,8 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove cluster-cidr: an agent doesn''t start with
-                            it; for servers write serverConfig.clusterCidr'
+                        - message: cluster-cidr is a server setting that keeps an
+                            agent from starting; use serverConfig.clusterCidr instead
                           rule: "false"
                       cluster-dns:
                         items:
@@ -712,15 +724,15 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove cluster-dns: an agent doesn''t start with
-                            it; for servers write serverConfig.clusterDNS'
+                        - message: cluster-dns is a server setting that keeps an agent
+                            from starting; use serverConfig.clusterDNS instead
                           rule: "false"
                       cluster-domain:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove cluster-domain: an agent doesn''t start
-                            with it; for servers write serverConfig.clusterDomain'
+                        - message: cluster-domain is a server setting that keeps an
+                            agent from starting; use serverConfig.clusterDomain instead
                           rule: "false"
                       cluster-init:
                         type: boolean
@@ -731,56 +743,60 @@ spec:
                       cluster-reset:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove cluster-reset: it would make a server forget
-                            the others'
+                        - message: 'remove cluster-reset: it would remove all other
+                            servers from etcd'
                           rule: "false"
                       cluster-reset-restore-path:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove cluster-reset-restore-path: it would make
-                            a server forget the others'
+                        - message: 'remove cluster-reset-restore-path: it would remove
+                            all other servers from etcd'
                           rule: "false"
                       config:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove config: the operator decides it'
+                        - message: 'remove config: the operator manages this setting'
                           rule: "false"
                       datastore-cafile:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-cafile: an agent doesn''t start
-                            with it; for servers write serverConfig.datastore.tlsSecret'
+                        - message: datastore-cafile is a server setting that keeps
+                            an agent from starting; use serverConfig.datastore.tlsSecret
+                            instead
                           rule: "false"
                       datastore-certfile:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-certfile: an agent doesn''t start
-                            with it; for servers write serverConfig.datastore.tlsSecret'
+                        - message: datastore-certfile is a server setting that keeps
+                            an agent from starting; use serverConfig.datastore.tlsSecret
+                            instead
                           rule: "false"
                       datastore-endpoint:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-endpoint: an agent doesn''t start
-                            with it; for servers write serverConfig.datastore.endpoint'
+                        - message: datastore-endpoint is a server setting that keeps
+                            an agent from starting; use serverConfig.datastore.endpoint
+                            instead
                           rule: "false"
                       datastore-keyfile:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-keyfile: an agent doesn''t start
-                            with it; for servers write serverConfig.datastore.tlsSecret'
+                        - message: datastore-keyfile is a server setting that keeps
+                            an agent from starting; use serverConfig.datastore.tlsSecret
+                            instead
                           rule: "false"
                       default-local-storage-path:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove default-local-storage-path: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: default-local-storage-path is a server setting
+                            that keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       disable:
                         items:
@@ -789,73 +805,81 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove disable: an agent doesn''t start with it;
-                            for servers write serverConfig.disableComponents'
+                        - message: disable is a server setting that keeps an agent
+                            from starting; use serverConfig.disableComponents instead
                           rule: "false"
                       disable-agent:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-agent: the operator decides it'
+                        - message: 'remove disable-agent: the operator manages this
+                            setting'
                           rule: "false"
                       disable-apiserver:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-apiserver: the operator decides
-                            it'
+                        - message: 'remove disable-apiserver: the operator manages
+                            this setting'
                           rule: "false"
                       disable-cloud-controller:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-cloud-controller: an agent doesn''t
-                            start with it; for servers write serverConfig.disableCloudController'
+                        - message: disable-cloud-controller is a server setting that
+                            keeps an agent from starting; use serverConfig.disableCloudController
+                            instead
                           rule: "false"
                       disable-controller-manager:
                         type: boolean
                         x-kubernetes-validations:
                         - message: 'remove disable-controller-manager: the operator
-                            decides it'
+                            manages this setting'
                           rule: "false"
                       disable-etcd:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-etcd: the operator decides it'
+                        - message: 'remove disable-etcd: the operator manages this
+                            setting'
                           rule: "false"
                       disable-helm-controller:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-helm-controller: an agent doesn''t
-                            start with it; for servers write serverConfig.disableHelmController'
+                        - message: disable-helm-controller is a server setting that
+                            keeps an agent from starting; use serverConfig.disableHelmController
+                            instead
                           rule: "false"
                       disable-kube-proxy:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-kube-proxy: an agent doesn''t start
-                            with it; for servers write serverConfig.disableKubeProxy'
+                        - message: disable-kube-proxy is a server setting that keeps
+                            an agent from starting; use serverConfig.disableKubeProxy
+                            instead
                           rule: "false"
                       disable-network-policy:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-network-policy: an agent doesn''t
-                            start with it; for servers write serverConfig.disableNetworkPolicy'
+                        - message: disable-network-policy is a server setting that
+                            keeps an agent from starting; use serverConfig.disableNetworkPolicy
+                            instead
                           rule: "false"
                       disable-scheduler:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-scheduler: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: disable-scheduler is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       egress-selector-mode:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove egress-selector-mode: an agent doesn''t
-                            start with it; for servers write serverConfig.egressSelectorMode'
+                        - message: egress-selector-mode is a server setting that keeps
+                            an agent from starting; use serverConfig.egressSelectorMode
+                            instead
                           rule: "false"
                       embedded-registry:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove embedded-registry: an agent doesn''t start
-                            with it; for servers write serverConfig.embeddedRegistry'
+                        - message: embedded-registry is a server setting that keeps
+                            an agent from starting; use serverConfig.embeddedRegistry
+                            instead
                           rule: "false"
                       etcd-arg:
                         items:
@@ -864,187 +888,210 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove etcd-arg: an agent doesn''t start with
-                            it; for servers write serverConfig.etcdArgs'
+                        - message: etcd-arg is a server setting that keeps an agent
+                            from starting; use serverConfig.etcdArgs instead
                           rule: "false"
                       etcd-disable-snapshots:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-disable-snapshots: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.disabled'
+                        - message: etcd-disable-snapshots is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.disabled
+                            instead
                           rule: "false"
                       etcd-expose-metrics:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-expose-metrics: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdExposeMetrics'
+                        - message: etcd-expose-metrics is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdExposeMetrics
+                            instead
                           rule: "false"
                       etcd-s3:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3: an agent doesn''t start with it;
-                            for servers write serverConfig.etcdSnapshots.s3'
+                        - message: etcd-s3 is a server setting that keeps an agent
+                            from starting; use serverConfig.etcdSnapshots.s3 instead
                           rule: "false"
                       etcd-s3-access-key:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-access-key: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                        - message: etcd-s3-access-key is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                            instead
                           rule: "false"
                       etcd-s3-bucket:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-bucket: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.bucket'
+                        - message: etcd-s3-bucket is a server setting that keeps an
+                            agent from starting; use serverConfig.etcdSnapshots.s3.bucket
+                            instead
                           rule: "false"
                       etcd-s3-bucket-lookup-type:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-bucket-lookup-type: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.s3.bucketLookupType'
+                        - message: etcd-s3-bucket-lookup-type is a server setting
+                            that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.bucketLookupType
+                            instead
                           rule: "false"
                       etcd-s3-config-secret:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-config-secret: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: etcd-s3-config-secret is a server setting that
+                            keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       etcd-s3-endpoint:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-endpoint: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.endpoint'
+                        - message: etcd-s3-endpoint is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.endpoint
+                            instead
                           rule: "false"
                       etcd-s3-endpoint-ca:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-endpoint-ca: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                        - message: etcd-s3-endpoint-ca is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                            instead
                           rule: "false"
                       etcd-s3-folder:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-folder: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.folder'
+                        - message: etcd-s3-folder is a server setting that keeps an
+                            agent from starting; use serverConfig.etcdSnapshots.s3.folder
+                            instead
                           rule: "false"
                       etcd-s3-insecure:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-insecure: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.insecure'
+                        - message: etcd-s3-insecure is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.insecure
+                            instead
                           rule: "false"
                       etcd-s3-proxy:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-proxy: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.proxy'
+                        - message: etcd-s3-proxy is a server setting that keeps an
+                            agent from starting; use serverConfig.etcdSnapshots.s3.proxy
+                            instead
                           rule: "false"
                       etcd-s3-region:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-region: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.region'
+                        - message: etcd-s3-region is a server setting that keeps an
+                            agent from starting; use serverConfig.etcdSnapshots.s3.region
+                            instead
                           rule: "false"
                       etcd-s3-retention:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-retention: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.retention'
+                        - message: etcd-s3-retention is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.retention
+                            instead
                           rule: "false"
                       etcd-s3-secret-key:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-secret-key: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                        - message: etcd-s3-secret-key is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                            instead
                           rule: "false"
                       etcd-s3-session-token:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-session-token: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                        - message: etcd-s3-session-token is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                            instead
                           rule: "false"
                       etcd-s3-skip-ssl-verify:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-skip-ssl-verify: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.s3.skipSSLVerify'
+                        - message: etcd-s3-skip-ssl-verify is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.s3.skipSSLVerify
+                            instead
                           rule: "false"
                       etcd-s3-timeout:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-timeout: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: etcd-s3-timeout is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       etcd-snapshot-compress:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-compress: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.compress'
+                        - message: etcd-snapshot-compress is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.compress
+                            instead
                           rule: "false"
                       etcd-snapshot-dir:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-dir: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.dir'
+                        - message: etcd-snapshot-dir is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.dir
+                            instead
                           rule: "false"
                       etcd-snapshot-name:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-name: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.name'
+                        - message: etcd-snapshot-name is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.name
+                            instead
                           rule: "false"
                       etcd-snapshot-reconcile-interval:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-reconcile-interval: an agent
-                            doesn''t start with it; for servers write it into serverConfig.extraConfig'
+                        - message: etcd-snapshot-reconcile-interval is a server setting
+                            that keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       etcd-snapshot-retention:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-retention: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.retention'
+                        - message: etcd-snapshot-retention is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.retention
+                            instead
                           rule: "false"
                       etcd-snapshot-schedule-cron:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-schedule-cron: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.schedule'
+                        - message: etcd-snapshot-schedule-cron is a server setting
+                            that keeps an agent from starting; use serverConfig.etcdSnapshots.schedule
+                            instead
                           rule: "false"
                       flannel-backend:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove flannel-backend: an agent doesn''t start
-                            with it; for servers write serverConfig.flannelBackend'
+                        - message: flannel-backend is a server setting that keeps
+                            an agent from starting; use serverConfig.flannelBackend
+                            instead
                           rule: "false"
                       flannel-external-ip:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove flannel-external-ip: an agent doesn''t
-                            start with it; for servers write serverConfig.flannelExternalIP'
+                        - message: flannel-external-ip is a server setting that keeps
+                            an agent from starting; use serverConfig.flannelExternalIP
+                            instead
                           rule: "false"
                       flannel-ipv6-masq:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove flannel-ipv6-masq: an agent doesn''t start
-                            with it; for servers write serverConfig.flannelIPv6Masq'
+                        - message: flannel-ipv6-masq is a server setting that keeps
+                            an agent from starting; use serverConfig.flannelIPv6Masq
+                            instead
                           rule: "false"
                       helm-controller-arg:
                         items:
@@ -1053,27 +1100,28 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove helm-controller-arg: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: helm-controller-arg is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       helm-job-image:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove helm-job-image: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: helm-job-image is a server setting that keeps an
+                            agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       https-listen-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove https-listen-port: an agent doesn''t start
-                            with it; for servers write serverConfig.httpsListenPort'
+                        - message: https-listen-port is a server setting that keeps
+                            an agent from starting; use serverConfig.httpsListenPort
+                            instead
                           rule: "false"
                       kine-tls:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove kine-tls: an agent doesn''t start with
-                            it; for servers write it into serverConfig.extraConfig'
+                        - message: kine-tls is a server setting that keeps an agent
+                            from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       kube-apiserver-arg:
                         items:
@@ -1082,8 +1130,9 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-apiserver-arg: an agent doesn''t start
-                            with it; for servers write serverConfig.kubeAPIServerArg'
+                        - message: kube-apiserver-arg is a server setting that keeps
+                            an agent from starting; use serverConfig.kubeAPIServerArg
+                            instead
                           rule: "false"
                       kube-cloud-controller-arg:
                         items:
@@ -1092,8 +1141,8 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-cloud-controller-arg: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: kube-cloud-controller-arg is a server setting that
+                            keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       kube-cloud-controller-manager-arg:
                         items:
@@ -1102,8 +1151,8 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-cloud-controller-manager-arg: an agent
-                            doesn''t start with it; for servers write it into serverConfig.extraConfig'
+                        - message: kube-cloud-controller-manager-arg is a server setting
+                            that keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       kube-controller-arg:
                         items:
@@ -1112,8 +1161,9 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-controller-arg: an agent doesn''t
-                            start with it; for servers write serverConfig.kubeControllerManagerArgs'
+                        - message: kube-controller-arg is a server setting that keeps
+                            an agent from starting; use serverConfig.kubeControllerManagerArgs
+                            instead
                           rule: "false"
                       kube-controller-manager-arg:
                         items:
@@ -1122,8 +1172,9 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-controller-manager-arg: an agent doesn''t
-                            start with it; for servers write serverConfig.kubeControllerManagerArgs'
+                        - message: kube-controller-manager-arg is a server setting
+                            that keeps an agent from starting; use serverConfig.kubeControllerManagerArgs
+                            instead
                           rule: "false"
                       kube-proxy-arg:
                         items:
@@ -1132,7 +1183,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.kubeProxyArgs instead of kube-proxy-arg
+                        - message: use agentConfig.kubeProxyArgs instead of kube-proxy-arg
                           rule: "false"
                       kube-scheduler-arg:
                         items:
@@ -1141,8 +1192,9 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-scheduler-arg: an agent doesn''t start
-                            with it; for servers write serverConfig.kubeSchedulerArgs'
+                        - message: kube-scheduler-arg is a server setting that keeps
+                            an agent from starting; use serverConfig.kubeSchedulerArgs
+                            instead
                           rule: "false"
                       kubelet-arg:
                         items:
@@ -1151,7 +1203,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.kubeletArgs instead of kubelet-arg
+                        - message: use agentConfig.kubeletArgs instead of kubelet-arg
                           rule: "false"
                       node-label:
                         items:
@@ -1160,13 +1212,13 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeLabels instead of node-label
+                        - message: use agentConfig.nodeLabels instead of node-label
                           rule: "false"
                       node-name:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeName instead of node-name
+                        - message: use agentConfig.nodeName instead of node-name
                           rule: "false"
                       node-taint:
                         items:
@@ -1175,25 +1227,25 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeTaints instead of node-taint
+                        - message: use agentConfig.nodeTaints instead of node-taint
                           rule: "false"
                       o:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove write-kubeconfig: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: write-kubeconfig is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       private-registry:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write agentConfig.privateRegistry instead of private-registry
+                        - message: use agentConfig.privateRegistry instead of private-registry
                           rule: "false"
                       rootless:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove rootless: the operator decides it'
+                        - message: 'remove rootless: the operator manages this setting'
                           rule: "false"
                       s:
                         maxLength: 4096
@@ -1205,15 +1257,17 @@ spec:
                       secrets-encryption:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove secrets-encryption: an agent doesn''t start
-                            with it; for servers write serverConfig.secretsEncryption'
+                        - message: secrets-encryption is a server setting that keeps
+                            an agent from starting; use serverConfig.secretsEncryption
+                            instead
                           rule: "false"
                       secrets-encryption-provider:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove secrets-encryption-provider: an agent doesn''t
-                            start with it; for servers write serverConfig.secretsEncryptionProvider'
+                        - message: secrets-encryption-provider is a server setting
+                            that keeps an agent from starting; use serverConfig.secretsEncryptionProvider
+                            instead
                           rule: "false"
                       server:
                         maxLength: 4096
@@ -1229,41 +1283,44 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove service-cidr: an agent doesn''t start with
-                            it; for servers write serverConfig.serviceCidr'
+                        - message: service-cidr is a server setting that keeps an
+                            agent from starting; use serverConfig.serviceCidr instead
                           rule: "false"
                       service-node-port-range:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove service-node-port-range: an agent doesn''t
-                            start with it; for servers write serverConfig.serviceNodePortRange'
+                        - message: service-node-port-range is a server setting that
+                            keeps an agent from starting; use serverConfig.serviceNodePortRange
+                            instead
                           rule: "false"
                       servicelb-namespace:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove servicelb-namespace: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: servicelb-namespace is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       supervisor-metrics:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove supervisor-metrics: an agent doesn''t start
-                            with it; for servers write serverConfig.supervisorMetrics'
+                        - message: supervisor-metrics is a server setting that keeps
+                            an agent from starting; use serverConfig.supervisorMetrics
+                            instead
                           rule: "false"
                       supervisor-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove supervisor-port: it is that of the kube-apiserver,
-                            serverConfig.httpsListenPort'
+                        - message: 'remove supervisor-port: the supervisor uses the
+                            port of kube-apiserver, serverConfig.httpsListenPort'
                           rule: "false"
                       system-default-registry:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove system-default-registry: an agent doesn''t
-                            start with it; for servers write serverConfig.systemDefaultRegistry'
+                        - message: system-default-registry is a server setting that
+                            keeps an agent from starting; use serverConfig.systemDefaultRegistry
+                            instead
                           rule: "false"
                       t:
                         maxLength: 4096
@@ -1279,14 +1336,14 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove tls-san: an agent doesn''t start with it;
-                            for servers write serverConfig.tlsSan'
+                        - message: tls-san is a server setting that keeps an agent
+                            from starting; use serverConfig.tlsSan instead
                           rule: "false"
                       tls-san-security:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove tls-san-security: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: tls-san-security is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       token:
                         maxLength: 4096
@@ -1306,22 +1363,23 @@ spec:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove write-kubeconfig: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: write-kubeconfig is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       write-kubeconfig-group:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove write-kubeconfig-group: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: write-kubeconfig-group is a server setting that
+                            keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       write-kubeconfig-mode:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove write-kubeconfig-mode: an agent doesn''t
-                            start with it; for servers write serverConfig.writeKubeconfigMode'
+                        - message: write-kubeconfig-mode is a server setting that
+                            keeps an agent from starting; use serverConfig.writeKubeconfigMode
+                            instead
                           rule: "false"
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
@@ -1380,15 +1438,14 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: each entry must be key=value, as Kubernetes writes
-                        labels; the value may be empty
+                    - message: each entry must be key=value in Kubernetes label syntax;
+                        the value may be empty
                       rule: self.all(l, l.contains('{{') || l.contains('{%') || l.contains('[[[')
                         || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
-                    - message: 'a kubelet doesn''t start with labels of kubernetes.io
-                        and k8s.io that aren''t its own: use a prefix of yours, or,
-                        for node-restriction.kubernetes.io, put the label on the Machine,
-                        in the metadata of the machine template, and Cluster API keeps
-                        it on the Node'
+                    - message: the kubelet cannot set this kubernetes.io or k8s.io
+                        label; use your own prefix, or put node-restriction.kubernetes.io
+                        labels in the metadata of the machine template, which Cluster
+                        API syncs to the Node
                       rule: '!self.exists(l, l.split(''='')[0].matches(''^([^/]*[.])?(kubernetes|k8s)[.]io/'')
                         && !l.startsWith(''node-role.kubernetes.io/'') && !l.split(''='')[0].matches(''^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/'')
                         && !(l.split(''='')[0] in [''kubernetes.io/hostname'', ''kubernetes.io/arch'',
@@ -1396,9 +1453,9 @@ spec:
                         ''beta.kubernetes.io/instance-type'', ''topology.kubernetes.io/zone'',
                         ''topology.kubernetes.io/region'', ''failure-domain.beta.kubernetes.io/zone'',
                         ''failure-domain.beta.kubernetes.io/region'']))'
-                    - message: 'a kubelet may not give itself a role: put the node-role.kubernetes.io
-                        label on the Machine, in the metadata of the machine template,
-                        and Cluster API keeps it on the Node'
+                    - message: the kubelet cannot set node-role.kubernetes.io labels;
+                        put them in the metadata of the machine template, which Cluster
+                        API syncs to the Node
                       rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
                   nodeName:
                     maxLength: 253
@@ -1453,7 +1510,7 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: set either content or contentFrom
+                    - message: exactly one of content and contentFrom must be set
                       rule: has(self.content) != has(self.contentFrom)
                   selinux:
                     type: boolean
@@ -1539,14 +1596,14 @@ spec:
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'path must be absolute: start it with a slash'
+                      - message: path must be absolute
                         rule: self.startsWith('/')
-                      - message: path must be that of a file, without //, /./, /../
-                          or a slash at the end
+                      - message: path must not contain //, /./ or /../, or end with
+                          a slash
                         rule: '!self.endsWith(''/'') && !self.contains(''//'') &&
                           !(self + ''/'').contains(''/./'') && !(self + ''/'').contains(''/../'')'
-                      - message: 'the operator writes this file: put settings into
-                          serverConfig, agentConfig or their extraConfig'
+                      - message: the operator writes this file; use serverConfig,
+                          agentConfig or their extraConfig instead
                         rule: self != '/etc/rancher/k3s/config.yaml'
                     permissions:
                       maxLength: 5
@@ -1557,10 +1614,10 @@ spec:
                   - path
                   type: object
                   x-kubernetes-validations:
-                  - message: set either content or contentFrom, not both
+                  - message: content and contentFrom are mutually exclusive
                     rule: '!(has(self.content) && has(self.contentFrom))'
-                  - message: inline content can't hold raw gzip bytes; use encoding
-                      gzip+base64
+                  - message: encoding gzip cannot be used with inline content; use
+                      encoding gzip+base64
                     rule: '!has(self.content) || !has(self.encoding) || self.encoding
                       != ''gzip'''
                 maxItems: 200
@@ -1592,8 +1649,8 @@ spec:
                     pattern: ^https?://[^\s]+$
                     type: string
                     x-kubernetes-validations:
-                    - message: 'must end with /download: older install scripts add
-                        that part themselves'
+                    - message: must end with /download, because older install scripts
+                        always append that suffix
                       rule: self.endsWith('/download')
                   caFile:
                     maxLength: 512
@@ -1608,14 +1665,13 @@ spec:
                     minProperties: 1
                     type: object
                     x-kubernetes-validations:
-                    - message: 'must be variables of the install script, INSTALL_K3S_...:
-                        K3s'' own settings belong in serverConfig and agentConfig'
+                    - message: keys must start with INSTALL_K3S_; configure K3s itself
+                        in serverConfig and agentConfig
                       rule: self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))
-                    - message: 'the operator decides version, command, name and start
-                        of K3s, and airGapped and artifactURL what is downloaded:
-                        remove INSTALL_K3S_VERSION, _CHANNEL, _COMMIT, _PR, _EXEC,
-                        _NAME, _TYPE, _SKIP_START, _SKIP_ENABLE, _SKIP_DOWNLOAD and
-                        _ARTIFACT_URL'
+                    - message: must not set INSTALL_K3S_VERSION, _CHANNEL, _COMMIT,
+                        _PR, _EXEC, _NAME, _TYPE, _SKIP_START, _SKIP_ENABLE, _SKIP_DOWNLOAD
+                        or _ARTIFACT_URL, which the operator manages; use airGapped
+                        and artifactURL to control downloads
                       rule: '!self.exists(k, k in [''INSTALL_K3S_VERSION'', ''INSTALL_K3S_CHANNEL'',
                         ''INSTALL_K3S_COMMIT'', ''INSTALL_K3S_PR'', ''INSTALL_K3S_EXEC'',
                         ''INSTALL_K3S_NAME'', ''INSTALL_K3S_TYPE'', ''INSTALL_K3S_SKIP_START'',
@@ -1638,10 +1694,10 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: set either scriptURL or scriptPath, not both
+                - message: scriptURL and scriptPath are mutually exclusive
                   rule: '!has(self.scriptURL) || !has(self.scriptPath)'
-                - message: 'airGapped downloads nothing: remove scriptURL and artifactURL,
-                    and name the script as scriptPath'
+                - message: scriptURL and artifactURL cannot be set when airGapped
+                    is true; use scriptPath for a local install script
                   rule: '!has(self.airGapped) || !self.airGapped || !(has(self.scriptURL)
                     || has(self.artifactURL))'
               postK3sCommands:
@@ -1727,8 +1783,7 @@ spec:
                     x-kubernetes-validations:
                     - message: each entry must be a CIDR, for example 10.42.0.0/16
                       rule: self.all(c, isCIDR(c))
-                    - message: 'two entries must be of different IP families: one
-                        of IPv4 and one of IPv6'
+                    - message: must contain at most one IPv4 CIDR and one IPv6 CIDR
                       rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
                         != cidr(self[1]).ip().family()
                   clusterDNS:
@@ -1782,7 +1837,7 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: set either endpoint or endpointFrom
+                    - message: exactly one of endpoint and endpointFrom must be set
                       rule: has(self.endpoint) != has(self.endpointFrom)
                   disableCloudController:
                     type: boolean
@@ -1906,13 +1961,12 @@ spec:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.advertiseAddress instead of
-                            advertise-address
+                        - message: use serverConfig.advertiseAddress instead of advertise-address
                           rule: "false"
                       advertise-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: write serverConfig.advertisePort instead of advertise-port
+                        - message: use serverConfig.advertisePort instead of advertise-port
                           rule: "false"
                       agent-token:
                         maxLength: 4096
@@ -1932,13 +1986,13 @@ spec:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.bindAddress instead of bind-address
+                        - message: use serverConfig.bindAddress instead of bind-address
                           rule: "false"
                       c:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove config: the operator decides it'
+                        - message: 'remove config: the operator manages this setting'
                           rule: "false"
                       cluster-cidr:
                         items:
@@ -1947,7 +2001,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.clusterCidr instead of cluster-cidr
+                        - message: use serverConfig.clusterCidr instead of cluster-cidr
                           rule: "false"
                       cluster-dns:
                         items:
@@ -1956,13 +2010,13 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.clusterDNS instead of cluster-dns
+                        - message: use serverConfig.clusterDNS instead of cluster-dns
                           rule: "false"
                       cluster-domain:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.clusterDomain instead of cluster-domain
+                        - message: use serverConfig.clusterDomain instead of cluster-domain
                           rule: "false"
                       cluster-init:
                         type: boolean
@@ -1973,29 +2027,28 @@ spec:
                       cluster-reset:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove cluster-reset: it would make a server forget
-                            the others'
+                        - message: 'remove cluster-reset: it would remove all other
+                            servers from etcd'
                           rule: "false"
                       cluster-reset-restore-path:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove cluster-reset-restore-path: it would make
-                            a server forget the others'
+                        - message: 'remove cluster-reset-restore-path: it would remove
+                            all other servers from etcd'
                           rule: "false"
                       config:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove config: the operator decides it'
+                        - message: 'remove config: the operator manages this setting'
                           rule: "false"
                       datastore-endpoint:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-endpoint, or name a datastore:
-                            an empty one is none, and the servers use the embedded
-                            etcd'
+                        - message: datastore-endpoint must not be empty; remove it
+                            to use the embedded etcd
                           rule: self != ''
                       disable:
                         items:
@@ -2004,73 +2057,72 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableComponents instead of
-                            disable
+                        - message: use serverConfig.disableComponents instead of disable
                           rule: "false"
                       disable-agent:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-agent: the operator decides it'
+                        - message: 'remove disable-agent: the operator manages this
+                            setting'
                           rule: "false"
                       disable-apiserver:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-apiserver: the operator decides
-                            it'
+                        - message: 'remove disable-apiserver: the operator manages
+                            this setting'
                           rule: "false"
                       disable-apiserver-lb:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'write disable-apiserver-lb into agentConfig.extraConfig:
-                            a server doesn''t know it'
+                        - message: disable-apiserver-lb is an agent setting; move
+                            it to agentConfig.extraConfig
                           rule: "false"
                       disable-cloud-controller:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableCloudController instead
+                        - message: use serverConfig.disableCloudController instead
                             of disable-cloud-controller
                           rule: "false"
                       disable-controller-manager:
                         type: boolean
                         x-kubernetes-validations:
                         - message: 'remove disable-controller-manager: the operator
-                            decides it'
+                            manages this setting'
                           rule: "false"
                       disable-etcd:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-etcd: the operator decides it'
+                        - message: 'remove disable-etcd: the operator manages this
+                            setting'
                           rule: "false"
                       disable-helm-controller:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableHelmController instead
+                        - message: use serverConfig.disableHelmController instead
                             of disable-helm-controller
                           rule: "false"
                       disable-kube-proxy:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableKubeProxy instead of
-                            disable-kube-proxy
+                        - message: use serverConfig.disableKubeProxy instead of disable-kube-proxy
                           rule: "false"
                       disable-network-policy:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableNetworkPolicy instead
-                            of disable-network-policy
+                        - message: use serverConfig.disableNetworkPolicy instead of
+                            disable-network-policy
                           rule: "false"
                       egress-selector-mode:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.egressSelectorMode instead of
+                        - message: use serverConfig.egressSelectorMode instead of
                             egress-selector-mode
                           rule: "false"
                       embedded-registry:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.embeddedRegistry instead of
-                            embedded-registry
+                        - message: use serverConfig.embeddedRegistry instead of embedded-registry
                           rule: "false"
                       etcd-arg:
                         items:
@@ -2079,29 +2131,28 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.etcdArgs instead of etcd-arg
+                        - message: use serverConfig.etcdArgs instead of etcd-arg
                           rule: "false"
                       flannel-backend:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.flannelBackend instead of flannel-backend
+                        - message: use serverConfig.flannelBackend instead of flannel-backend
                           rule: "false"
                       flannel-external-ip:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.flannelExternalIP instead of
-                            flannel-external-ip
+                        - message: use serverConfig.flannelExternalIP instead of flannel-external-ip
                           rule: "false"
                       flannel-ipv6-masq:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.flannelIPv6Masq instead of flannel-ipv6-masq
+                        - message: use serverConfig.flannelIPv6Masq instead of flannel-ipv6-masq
                           rule: "false"
                       https-listen-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: write serverConfig.httpsListenPort instead of https-listen-port
+                        - message: use serverConfig.httpsListenPort instead of https-listen-port
                           rule: "false"
                       kube-apiserver-arg:
                         items:
@@ -2110,8 +2161,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.kubeAPIServerArg instead of
-                            kube-apiserver-arg
+                        - message: use serverConfig.kubeAPIServerArg instead of kube-apiserver-arg
                           rule: "false"
                       kube-controller-arg:
                         items:
@@ -2120,7 +2170,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.kubeControllerManagerArgs instead
+                        - message: use serverConfig.kubeControllerManagerArgs instead
                             of kube-controller-arg
                           rule: "false"
                       kube-controller-manager-arg:
@@ -2130,7 +2180,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.kubeControllerManagerArgs instead
+                        - message: use serverConfig.kubeControllerManagerArgs instead
                             of kube-controller-manager-arg
                           rule: "false"
                       kube-proxy-arg:
@@ -2140,7 +2190,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.kubeProxyArgs instead of kube-proxy-arg
+                        - message: use agentConfig.kubeProxyArgs instead of kube-proxy-arg
                           rule: "false"
                       kube-scheduler-arg:
                         items:
@@ -2149,8 +2199,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.kubeSchedulerArgs instead of
-                            kube-scheduler-arg
+                        - message: use serverConfig.kubeSchedulerArgs instead of kube-scheduler-arg
                           rule: "false"
                       kubelet-arg:
                         items:
@@ -2159,7 +2208,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.kubeletArgs instead of kubelet-arg
+                        - message: use agentConfig.kubeletArgs instead of kubelet-arg
                           rule: "false"
                       node-label:
                         items:
@@ -2168,13 +2217,13 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeLabels instead of node-label
+                        - message: use agentConfig.nodeLabels instead of node-label
                           rule: "false"
                       node-name:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeName instead of node-name
+                        - message: use agentConfig.nodeName instead of node-name
                           rule: "false"
                       node-taint:
                         items:
@@ -2183,18 +2232,18 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeTaints instead of node-taint
+                        - message: use agentConfig.nodeTaints instead of node-taint
                           rule: "false"
                       private-registry:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write agentConfig.privateRegistry instead of private-registry
+                        - message: use agentConfig.privateRegistry instead of private-registry
                           rule: "false"
                       rootless:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove rootless: the operator decides it'
+                        - message: 'remove rootless: the operator manages this setting'
                           rule: "false"
                       s:
                         maxLength: 4096
@@ -2206,14 +2255,13 @@ spec:
                       secrets-encryption:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.secretsEncryption instead of
-                            secrets-encryption
+                        - message: use serverConfig.secretsEncryption instead of secrets-encryption
                           rule: "false"
                       secrets-encryption-provider:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.secretsEncryptionProvider instead
+                        - message: use serverConfig.secretsEncryptionProvider instead
                             of secrets-encryption-provider
                           rule: "false"
                       server:
@@ -2230,25 +2278,24 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.serviceCidr instead of service-cidr
+                        - message: use serverConfig.serviceCidr instead of service-cidr
                           rule: "false"
                       supervisor-metrics:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.supervisorMetrics instead of
-                            supervisor-metrics
+                        - message: use serverConfig.supervisorMetrics instead of supervisor-metrics
                           rule: "false"
                       supervisor-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove supervisor-port: it is that of the kube-apiserver,
-                            serverConfig.httpsListenPort'
+                        - message: 'remove supervisor-port: the supervisor uses the
+                            port of kube-apiserver, serverConfig.httpsListenPort'
                           rule: "false"
                       system-default-registry:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.systemDefaultRegistry instead
+                        - message: use serverConfig.systemDefaultRegistry instead
                             of system-default-registry
                           rule: "false"
                       t:
@@ -2265,7 +2312,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.tlsSan instead of tls-san
+                        - message: use serverConfig.tlsSan instead of tls-san
                           rule: "false"
                       token:
                         maxLength: 4096
@@ -2338,8 +2385,7 @@ spec:
                     x-kubernetes-validations:
                     - message: each entry must be a CIDR, for example 10.43.0.0/16
                       rule: self.all(c, isCIDR(c))
-                    - message: 'two entries must be of different IP families: one
-                        of IPv4 and one of IPv6'
+                    - message: must contain at most one IPv4 CIDR and one IPv6 CIDR
                       rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
                         != cidr(self[1]).ip().family()
                   serviceNodePortRange:
@@ -2370,8 +2416,8 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: 'clusterCidr and serviceCidr must have the same IP families
-                    in the same order: set both for dual-stack'
+                - message: clusterCidr and serviceCidr must have the same IP families
+                    in the same order
                   rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
                     isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c,
                     cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())'
@@ -2380,13 +2426,13 @@ spec:
                     isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p,
                     self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
                 - message: clusterDNS must be within serviceCidr, unless disableComponents
-                    has coredns
+                    includes coredns
                   rule: '!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a,
                     isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents)
                     && self.disableComponents.exists(d, d.contains(''coredns'')) ||
                     self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))'
-                - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics are about
-                    the embedded etcd: remove them, or datastore'
+                - message: etcdArgs, etcdSnapshots and etcdExposeMetrics apply only
+                    to the embedded etcd and cannot be set with datastore
                   rule: '!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots)
                     || has(self.etcdExposeMetrics))'
               version:
@@ -2398,14 +2444,13 @@ spec:
                   rule: "false"
             type: object
             x-kubernetes-validations:
-            - message: 'compression is for the format cloud-config: remove it'
+            - message: compression can only be set when format is cloud-config
               rule: '!has(self.compression) || !has(self.format) || self.format ==
                 ''cloud-config'''
-            - message: 'cloudConfig is for the format cloud-config: remove it'
+            - message: cloudConfig can only be set when format is cloud-config
               rule: '!has(self.cloudConfig) || !has(self.format) || self.format ==
                 ''cloud-config'''
-            - message: 'ignition is for the format ignition: set format to it, or
-                remove ignition'
+            - message: ignition can only be set when format is ignition
               rule: '!has(self.ignition) || has(self.format) && self.format == ''ignition'''
           status:
             minProperties: 1
@@ -2492,7 +2537,7 @@ spec:
       name: Paused
       priority: 10
       type: string
-    - description: Bootstrap data Secret is created
+    - description: Bootstrap data Secret was created
       jsonPath: .status.initialization.dataSecretCreated
       name: Data secret created
       type: string
@@ -2526,19 +2571,19 @@ spec:
             description: spec is the desired state of the KThreesConfig.
             properties:
               agentConfig:
-                description: agentConfig configures the node part of K3s, on servers
-                  and workers alike.
+                description: agentConfig configures the K3s agent, which runs on servers
+                  and workers.
                 properties:
                   cloudProvider:
                     description: |-
-                      cloudProvider is external if a cloud controller manager initializes the Nodes (cloud-provider of the kubelet):
-                      until it did, they are tainted node.cloudprovider.kubernetes.io/uninitialized. Leave it out if there is none.
+                      cloudProvider must be external if a cloud controller manager initializes the Nodes, and omitted otherwise (kubelet flag
+                      cloud-provider). With external, Nodes have the taint node.cloudprovider.kubernetes.io/uninitialized until they are initialized.
                     enum:
                     - external
                     type: string
                   dataDir:
-                    description: dataDir is the directory of K3s' state (data-dir).
-                      Defaults to /var/lib/rancher/k3s.
+                    description: dataDir is the directory in which K3s stores its
+                      state (data-dir). Defaults to /var/lib/rancher/k3s.
                     maxLength: 256
                     minLength: 2
                     type: string
@@ -2547,22 +2592,23 @@ spec:
                         dashes and underscores, without a slash at the end
                       rule: self.matches('^(/[A-Za-z0-9_.-]+)+$')
                   extraConfig:
-                    description: extraConfig holds any other setting that a K3s agent
-                      knows, keyed as in config.yaml.
+                    description: extraConfig holds any other setting of a K3s agent,
+                      keyed as in config.yaml.
                     maxProperties: 100
                     properties:
                       advertise-address:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove advertise-address: an agent doesn''t start
-                            with it; for servers write serverConfig.advertiseAddress'
+                        - message: advertise-address is a server setting that keeps
+                            an agent from starting; use serverConfig.advertiseAddress
+                            instead
                           rule: "false"
                       advertise-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove advertise-port: an agent doesn''t start
-                            with it; for servers write serverConfig.advertisePort'
+                        - message: advertise-port is a server setting that keeps an
+                            agent from starting; use serverConfig.advertisePort instead
                           rule: "false"
                       agent-token:
                         maxLength: 4096
@@ -2582,20 +2628,20 @@ spec:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove apiserver-bind-address: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: apiserver-bind-address is a server setting that
+                            keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       apiserver-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove apiserver-port: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: apiserver-port is a server setting that keeps an
+                            agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       c:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove config: the operator decides it'
+                        - message: 'remove config: the operator manages this setting'
                           rule: "false"
                       cluster-cidr:
                         items:
@@ -2604,8 +2650,8 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove cluster-cidr: an agent doesn''t start with
-                            it; for servers write serverConfig.clusterCidr'
+                        - message: cluster-cidr is a server setting that keeps an
+                            agent from starting; use serverConfig.clusterCidr instead
                           rule: "false"
                       cluster-dns:
                         items:
@@ -2614,15 +2660,15 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove cluster-dns: an agent doesn''t start with
-                            it; for servers write serverConfig.clusterDNS'
+                        - message: cluster-dns is a server setting that keeps an agent
+                            from starting; use serverConfig.clusterDNS instead
                           rule: "false"
                       cluster-domain:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove cluster-domain: an agent doesn''t start
-                            with it; for servers write serverConfig.clusterDomain'
+                        - message: cluster-domain is a server setting that keeps an
+                            agent from starting; use serverConfig.clusterDomain instead
                           rule: "false"
                       cluster-init:
                         type: boolean
@@ -2633,56 +2679,60 @@ spec:
                       cluster-reset:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove cluster-reset: it would make a server forget
-                            the others'
+                        - message: 'remove cluster-reset: it would remove all other
+                            servers from etcd'
                           rule: "false"
                       cluster-reset-restore-path:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove cluster-reset-restore-path: it would make
-                            a server forget the others'
+                        - message: 'remove cluster-reset-restore-path: it would remove
+                            all other servers from etcd'
                           rule: "false"
                       config:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove config: the operator decides it'
+                        - message: 'remove config: the operator manages this setting'
                           rule: "false"
                       datastore-cafile:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-cafile: an agent doesn''t start
-                            with it; for servers write serverConfig.datastore.tlsSecret'
+                        - message: datastore-cafile is a server setting that keeps
+                            an agent from starting; use serverConfig.datastore.tlsSecret
+                            instead
                           rule: "false"
                       datastore-certfile:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-certfile: an agent doesn''t start
-                            with it; for servers write serverConfig.datastore.tlsSecret'
+                        - message: datastore-certfile is a server setting that keeps
+                            an agent from starting; use serverConfig.datastore.tlsSecret
+                            instead
                           rule: "false"
                       datastore-endpoint:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-endpoint: an agent doesn''t start
-                            with it; for servers write serverConfig.datastore.endpoint'
+                        - message: datastore-endpoint is a server setting that keeps
+                            an agent from starting; use serverConfig.datastore.endpoint
+                            instead
                           rule: "false"
                       datastore-keyfile:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-keyfile: an agent doesn''t start
-                            with it; for servers write serverConfig.datastore.tlsSecret'
+                        - message: datastore-keyfile is a server setting that keeps
+                            an agent from starting; use serverConfig.datastore.tlsSecret
+                            instead
                           rule: "false"
                       default-local-storage-path:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove default-local-storage-path: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: default-local-storage-path is a server setting
+                            that keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       disable:
                         items:
@@ -2691,73 +2741,81 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove disable: an agent doesn''t start with it;
-                            for servers write serverConfig.disableComponents'
+                        - message: disable is a server setting that keeps an agent
+                            from starting; use serverConfig.disableComponents instead
                           rule: "false"
                       disable-agent:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-agent: the operator decides it'
+                        - message: 'remove disable-agent: the operator manages this
+                            setting'
                           rule: "false"
                       disable-apiserver:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-apiserver: the operator decides
-                            it'
+                        - message: 'remove disable-apiserver: the operator manages
+                            this setting'
                           rule: "false"
                       disable-cloud-controller:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-cloud-controller: an agent doesn''t
-                            start with it; for servers write serverConfig.disableCloudController'
+                        - message: disable-cloud-controller is a server setting that
+                            keeps an agent from starting; use serverConfig.disableCloudController
+                            instead
                           rule: "false"
                       disable-controller-manager:
                         type: boolean
                         x-kubernetes-validations:
                         - message: 'remove disable-controller-manager: the operator
-                            decides it'
+                            manages this setting'
                           rule: "false"
                       disable-etcd:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-etcd: the operator decides it'
+                        - message: 'remove disable-etcd: the operator manages this
+                            setting'
                           rule: "false"
                       disable-helm-controller:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-helm-controller: an agent doesn''t
-                            start with it; for servers write serverConfig.disableHelmController'
+                        - message: disable-helm-controller is a server setting that
+                            keeps an agent from starting; use serverConfig.disableHelmController
+                            instead
                           rule: "false"
                       disable-kube-proxy:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-kube-proxy: an agent doesn''t start
-                            with it; for servers write serverConfig.disableKubeProxy'
+                        - message: disable-kube-proxy is a server setting that keeps
+                            an agent from starting; use serverConfig.disableKubeProxy
+                            instead
                           rule: "false"
                       disable-network-policy:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-network-policy: an agent doesn''t
-                            start with it; for servers write serverConfig.disableNetworkPolicy'
+                        - message: disable-network-policy is a server setting that
+                            keeps an agent from starting; use serverConfig.disableNetworkPolicy
+                            instead
                           rule: "false"
                       disable-scheduler:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-scheduler: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: disable-scheduler is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       egress-selector-mode:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove egress-selector-mode: an agent doesn''t
-                            start with it; for servers write serverConfig.egressSelectorMode'
+                        - message: egress-selector-mode is a server setting that keeps
+                            an agent from starting; use serverConfig.egressSelectorMode
+                            instead
                           rule: "false"
                       embedded-registry:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove embedded-registry: an agent doesn''t start
-                            with it; for servers write serverConfig.embeddedRegistry'
+                        - message: embedded-registry is a server setting that keeps
+                            an agent from starting; use serverConfig.embeddedRegistry
+                            instead
                           rule: "false"
                       etcd-arg:
                         items:
@@ -2766,155 +2824,173 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove etcd-arg: an agent doesn''t start with
-                            it; for servers write serverConfig.etcdArgs'
+                        - message: etcd-arg is a server setting that keeps an agent
+                            from starting; use serverConfig.etcdArgs instead
                           rule: "false"
                       etcd-disable-snapshots:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-disable-snapshots: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.disabled'
+                        - message: etcd-disable-snapshots is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.disabled
+                            instead
                           rule: "false"
                       etcd-expose-metrics:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-expose-metrics: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdExposeMetrics'
+                        - message: etcd-expose-metrics is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdExposeMetrics
+                            instead
                           rule: "false"
                       etcd-s3:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3: an agent doesn''t start with it;
-                            for servers write serverConfig.etcdSnapshots.s3'
+                        - message: etcd-s3 is a server setting that keeps an agent
+                            from starting; use serverConfig.etcdSnapshots.s3 instead
                           rule: "false"
                       etcd-s3-access-key:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-access-key: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                        - message: etcd-s3-access-key is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                            instead
                           rule: "false"
                       etcd-s3-bucket:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-bucket: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.bucket'
+                        - message: etcd-s3-bucket is a server setting that keeps an
+                            agent from starting; use serverConfig.etcdSnapshots.s3.bucket
+                            instead
                           rule: "false"
                       etcd-s3-bucket-lookup-type:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-bucket-lookup-type: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.s3.bucketLookupType'
+                        - message: etcd-s3-bucket-lookup-type is a server setting
+                            that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.bucketLookupType
+                            instead
                           rule: "false"
                       etcd-s3-config-secret:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-config-secret: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: etcd-s3-config-secret is a server setting that
+                            keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       etcd-s3-endpoint:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-endpoint: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.endpoint'
+                        - message: etcd-s3-endpoint is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.endpoint
+                            instead
                           rule: "false"
                       etcd-s3-endpoint-ca:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-endpoint-ca: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                        - message: etcd-s3-endpoint-ca is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                            instead
                           rule: "false"
                       etcd-s3-folder:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-folder: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.folder'
+                        - message: etcd-s3-folder is a server setting that keeps an
+                            agent from starting; use serverConfig.etcdSnapshots.s3.folder
+                            instead
                           rule: "false"
                       etcd-s3-insecure:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-insecure: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.insecure'
+                        - message: etcd-s3-insecure is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.insecure
+                            instead
                           rule: "false"
                       etcd-s3-proxy:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-proxy: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.proxy'
+                        - message: etcd-s3-proxy is a server setting that keeps an
+                            agent from starting; use serverConfig.etcdSnapshots.s3.proxy
+                            instead
                           rule: "false"
                       etcd-s3-region:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-region: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.region'
+                        - message: etcd-s3-region is a server setting that keeps an
+                            agent from starting; use serverConfig.etcdSnapshots.s3.region
+                            instead
                           rule: "false"
                       etcd-s3-retention:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-retention: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.retention'
+                        - message: etcd-s3-retention is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.retention
+                            instead
                           rule: "false"
                       etcd-s3-secret-key:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-secret-key: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                        - message: etcd-s3-secret-key is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                            instead
                           rule: "false"
                       etcd-s3-session-token:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-session-token: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.s3.secret'
+                        - message: etcd-s3-session-token is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                            instead
                           rule: "false"
                       etcd-s3-skip-ssl-verify:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-skip-ssl-verify: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.s3.skipSSLVerify'
+                        - message: etcd-s3-skip-ssl-verify is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.s3.skipSSLVerify
+                            instead
                           rule: "false"
                       etcd-s3-timeout:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-s3-timeout: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: etcd-s3-timeout is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       etcd-snapshot-compress:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-compress: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.compress'
+                        - message: etcd-snapshot-compress is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.compress
+                            instead
                           rule: "false"
                       etcd-snapshot-dir:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-dir: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.dir'
+                        - message: etcd-snapshot-dir is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.dir
+                            instead
                           rule: "false"
                       etcd-snapshot-name:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-name: an agent doesn''t start
-                            with it; for servers write serverConfig.etcdSnapshots.name'
+                        - message: etcd-snapshot-name is a server setting that keeps
+                            an agent from starting; use serverConfig.etcdSnapshots.name
+                            instead
                           rule: "false"
                       etcd-snapshot-reconcile-interval:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-reconcile-interval: an agent
-                            doesn''t start with it; for servers write it into serverConfig.extraConfig'
+                        - message: etcd-snapshot-reconcile-interval is a server setting
+                            that keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       etcd-snapshot-restrictions:
                         items:
@@ -2923,40 +2999,45 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-restrictions: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: etcd-snapshot-restrictions is a server setting
+                            that keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       etcd-snapshot-retention:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-retention: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.retention'
+                        - message: etcd-snapshot-retention is a server setting that
+                            keeps an agent from starting; use serverConfig.etcdSnapshots.retention
+                            instead
                           rule: "false"
                       etcd-snapshot-schedule-cron:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove etcd-snapshot-schedule-cron: an agent doesn''t
-                            start with it; for servers write serverConfig.etcdSnapshots.schedule'
+                        - message: etcd-snapshot-schedule-cron is a server setting
+                            that keeps an agent from starting; use serverConfig.etcdSnapshots.schedule
+                            instead
                           rule: "false"
                       flannel-backend:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove flannel-backend: an agent doesn''t start
-                            with it; for servers write serverConfig.flannelBackend'
+                        - message: flannel-backend is a server setting that keeps
+                            an agent from starting; use serverConfig.flannelBackend
+                            instead
                           rule: "false"
                       flannel-external-ip:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove flannel-external-ip: an agent doesn''t
-                            start with it; for servers write serverConfig.flannelExternalIP'
+                        - message: flannel-external-ip is a server setting that keeps
+                            an agent from starting; use serverConfig.flannelExternalIP
+                            instead
                           rule: "false"
                       flannel-ipv6-masq:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove flannel-ipv6-masq: an agent doesn''t start
-                            with it; for servers write serverConfig.flannelIPv6Masq'
+                        - message: flannel-ipv6-masq is a server setting that keeps
+                            an agent from starting; use serverConfig.flannelIPv6Masq
+                            instead
                           rule: "false"
                       helm-controller-arg:
                         items:
@@ -2965,27 +3046,28 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove helm-controller-arg: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: helm-controller-arg is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       helm-job-image:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove helm-job-image: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: helm-job-image is a server setting that keeps an
+                            agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       https-listen-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove https-listen-port: an agent doesn''t start
-                            with it; for servers write serverConfig.httpsListenPort'
+                        - message: https-listen-port is a server setting that keeps
+                            an agent from starting; use serverConfig.httpsListenPort
+                            instead
                           rule: "false"
                       kine-tls:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove kine-tls: an agent doesn''t start with
-                            it; for servers write it into serverConfig.extraConfig'
+                        - message: kine-tls is a server setting that keeps an agent
+                            from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       kube-apiserver-arg:
                         items:
@@ -2994,8 +3076,9 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-apiserver-arg: an agent doesn''t start
-                            with it; for servers write serverConfig.kubeAPIServerArg'
+                        - message: kube-apiserver-arg is a server setting that keeps
+                            an agent from starting; use serverConfig.kubeAPIServerArg
+                            instead
                           rule: "false"
                       kube-cloud-controller-arg:
                         items:
@@ -3004,8 +3087,8 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-cloud-controller-arg: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: kube-cloud-controller-arg is a server setting that
+                            keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       kube-cloud-controller-manager-arg:
                         items:
@@ -3014,8 +3097,8 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-cloud-controller-manager-arg: an agent
-                            doesn''t start with it; for servers write it into serverConfig.extraConfig'
+                        - message: kube-cloud-controller-manager-arg is a server setting
+                            that keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       kube-controller-arg:
                         items:
@@ -3024,8 +3107,9 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-controller-arg: an agent doesn''t
-                            start with it; for servers write serverConfig.kubeControllerManagerArgs'
+                        - message: kube-controller-arg is a server setting that keeps
+                            an agent from starting; use serverConfig.kubeControllerManagerArgs
+                            instead
                           rule: "false"
                       kube-controller-manager-arg:
                         items:
@@ -3034,8 +3118,9 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-controller-manager-arg: an agent doesn''t
-                            start with it; for servers write serverConfig.kubeControllerManagerArgs'
+                        - message: kube-controller-manager-arg is a server setting
+                            that keeps an agent from starting; use serverConfig.kubeControllerManagerArgs
+                            instead
                           rule: "false"
                       kube-proxy-arg:
                         items:
@@ -3044,7 +3129,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.kubeProxyArgs instead of kube-proxy-arg
+                        - message: use agentConfig.kubeProxyArgs instead of kube-proxy-arg
                           rule: "false"
                       kube-scheduler-arg:
                         items:
@@ -3053,8 +3138,9 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove kube-scheduler-arg: an agent doesn''t start
-                            with it; for servers write serverConfig.kubeSchedulerArgs'
+                        - message: kube-scheduler-arg is a server setting that keeps
+                            an agent from starting; use serverConfig.kubeSchedulerArgs
+                            instead
                           rule: "false"
                       kubelet-arg:
                         items:
@@ -3063,7 +3149,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.kubeletArgs instead of kubelet-arg
+                        - message: use agentConfig.kubeletArgs instead of kubelet-arg
                           rule: "false"
                       node-label:
                         items:
@@ -3072,13 +3158,13 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeLabels instead of node-label
+                        - message: use agentConfig.nodeLabels instead of node-label
                           rule: "false"
                       node-name:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeName instead of node-name
+                        - message: use agentConfig.nodeName instead of node-name
                           rule: "false"
                       node-taint:
                         items:
@@ -3087,25 +3173,25 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeTaints instead of node-taint
+                        - message: use agentConfig.nodeTaints instead of node-taint
                           rule: "false"
                       o:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove write-kubeconfig: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: write-kubeconfig is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       private-registry:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write agentConfig.privateRegistry instead of private-registry
+                        - message: use agentConfig.privateRegistry instead of private-registry
                           rule: "false"
                       rootless:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove rootless: the operator decides it'
+                        - message: 'remove rootless: the operator manages this setting'
                           rule: "false"
                       s:
                         maxLength: 4096
@@ -3117,15 +3203,17 @@ spec:
                       secrets-encryption:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove secrets-encryption: an agent doesn''t start
-                            with it; for servers write serverConfig.secretsEncryption'
+                        - message: secrets-encryption is a server setting that keeps
+                            an agent from starting; use serverConfig.secretsEncryption
+                            instead
                           rule: "false"
                       secrets-encryption-provider:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove secrets-encryption-provider: an agent doesn''t
-                            start with it; for servers write serverConfig.secretsEncryptionProvider'
+                        - message: secrets-encryption-provider is a server setting
+                            that keeps an agent from starting; use serverConfig.secretsEncryptionProvider
+                            instead
                           rule: "false"
                       server:
                         maxLength: 4096
@@ -3141,41 +3229,44 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove service-cidr: an agent doesn''t start with
-                            it; for servers write serverConfig.serviceCidr'
+                        - message: service-cidr is a server setting that keeps an
+                            agent from starting; use serverConfig.serviceCidr instead
                           rule: "false"
                       service-node-port-range:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove service-node-port-range: an agent doesn''t
-                            start with it; for servers write serverConfig.serviceNodePortRange'
+                        - message: service-node-port-range is a server setting that
+                            keeps an agent from starting; use serverConfig.serviceNodePortRange
+                            instead
                           rule: "false"
                       servicelb-namespace:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove servicelb-namespace: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: servicelb-namespace is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       supervisor-metrics:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove supervisor-metrics: an agent doesn''t start
-                            with it; for servers write serverConfig.supervisorMetrics'
+                        - message: supervisor-metrics is a server setting that keeps
+                            an agent from starting; use serverConfig.supervisorMetrics
+                            instead
                           rule: "false"
                       supervisor-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove supervisor-port: it is that of the kube-apiserver,
-                            serverConfig.httpsListenPort'
+                        - message: 'remove supervisor-port: the supervisor uses the
+                            port of kube-apiserver, serverConfig.httpsListenPort'
                           rule: "false"
                       system-default-registry:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove system-default-registry: an agent doesn''t
-                            start with it; for servers write serverConfig.systemDefaultRegistry'
+                        - message: system-default-registry is a server setting that
+                            keeps an agent from starting; use serverConfig.systemDefaultRegistry
+                            instead
                           rule: "false"
                       t:
                         maxLength: 4096
@@ -3191,14 +3282,14 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: 'remove tls-san: an agent doesn''t start with it;
-                            for servers write serverConfig.tlsSan'
+                        - message: tls-san is a server setting that keeps an agent
+                            from starting; use serverConfig.tlsSan instead
                           rule: "false"
                       tls-san-security:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove tls-san-security: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: tls-san-security is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       token:
                         maxLength: 4096
@@ -3218,34 +3309,35 @@ spec:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove write-kubeconfig: an agent doesn''t start
-                            with it; for servers write it into serverConfig.extraConfig'
+                        - message: write-kubeconfig is a server setting that keeps
+                            an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       write-kubeconfig-group:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove write-kubeconfig-group: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: write-kubeconfig-group is a server setting that
+                            keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                       write-kubeconfig-mode:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove write-kubeconfig-mode: an agent doesn''t
-                            start with it; for servers write serverConfig.writeKubeconfigMode'
+                        - message: write-kubeconfig-mode is a server setting that
+                            keeps an agent from starting; use serverConfig.writeKubeconfigMode
+                            instead
                           rule: "false"
                       write-kubeconfig-name:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove write-kubeconfig-name: an agent doesn''t
-                            start with it; for servers write it into serverConfig.extraConfig'
+                        - message: write-kubeconfig-name is a server setting that
+                            keeps an agent from starting; move it to serverConfig.extraConfig
                           rule: "false"
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   flannelIface:
-                    description: flannelIface is the network interface of pod traffic
+                    description: flannelIface is the network interface for pod traffic
                       (flannel-iface).
                     maxLength: 63
                     minLength: 1
@@ -3293,8 +3385,8 @@ spec:
                       rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                   nodeIPs:
                     description: |-
-                      nodeIPs are the addresses of the Node, one per IP family (node-ip). An expression over the instance data, such
-                      as {{ ds.meta_data.local_ipv4 }}, is rendered on the machine. A dual-stack cluster without a cloud controller needs both.
+                      nodeIPs are the addresses of the Node, one per IP family (node-ip). Instance data expressions such as {{
+                      ds.meta_data.local_ipv4 }} are rendered on the machine. A dual-stack cluster without a cloud controller needs both addresses.
                     items:
                       maxLength: 253
                       type: string
@@ -3317,15 +3409,14 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: each entry must be key=value, as Kubernetes writes
-                        labels; the value may be empty
+                    - message: each entry must be key=value in Kubernetes label syntax;
+                        the value may be empty
                       rule: self.all(l, l.contains('{{') || l.contains('{%') || l.contains('[[[')
                         || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
-                    - message: 'a kubelet doesn''t start with labels of kubernetes.io
-                        and k8s.io that aren''t its own: use a prefix of yours, or,
-                        for node-restriction.kubernetes.io, put the label on the Machine,
-                        in the metadata of the machine template, and Cluster API keeps
-                        it on the Node'
+                    - message: the kubelet cannot set this kubernetes.io or k8s.io
+                        label; use your own prefix, or put node-restriction.kubernetes.io
+                        labels in the metadata of the machine template, which Cluster
+                        API syncs to the Node
                       rule: '!self.exists(l, l.split(''='')[0].matches(''^([^/]*[.])?(kubernetes|k8s)[.]io/'')
                         && !l.startsWith(''node-role.kubernetes.io/'') && !l.split(''='')[0].matches(''^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/'')
                         && !(l.split(''='')[0] in [''kubernetes.io/hostname'', ''kubernetes.io/arch'',
@@ -3333,15 +3424,14 @@ spec:
                         ''beta.kubernetes.io/instance-type'', ''topology.kubernetes.io/zone'',
                         ''topology.kubernetes.io/region'', ''failure-domain.beta.kubernetes.io/zone'',
                         ''failure-domain.beta.kubernetes.io/region'']))'
-                    - message: 'a kubelet may not give itself a role: put the node-role.kubernetes.io
-                        label on the Machine, in the metadata of the machine template,
-                        and Cluster API keeps it on the Node'
+                    - message: the kubelet cannot set node-role.kubernetes.io labels;
+                        put them in the metadata of the machine template, which Cluster
+                        API syncs to the Node
                       rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
                   nodeName:
                     description: |-
-                      nodeName is the name of the Node (node-name). Defaults to the host's name. Where several machines are made
-                      from it, it must contain an expression over the instance data, for example {{ ds.meta_data.local_hostname }}, or a
-                      placeholder of the infrastructure provider.
+                      nodeName is the name of the Node (node-name). Defaults to the host name. In a spec that several machines share, it must contain
+                      an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder of the infrastructure provider.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -3367,14 +3457,13 @@ spec:
                     minLength: 1
                     type: string
                   protectKernelDefaults:
-                    description: |-
-                      protectKernelDefaults lets the kubelet start only if the kernel's settings are those that it wants
-                      (protect-kernel-defaults).
+                    description: protectKernelDefaults makes the kubelet fail if kernel
+                      parameters differ from its expected values (protect-kernel-defaults).
                     type: boolean
                   providerID:
                     description: |-
-                      providerID is the Node's provider id (provider-id of the kubelet), where neither a cloud provider nor the
-                      infrastructure provider sets it: an expression such as aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}.
+                      providerID is the Node's provider ID (kubelet flag provider-id), for example aws:///{{ v1.availability_zone }}/{{
+                      v1.instance_id }}. Set it only if neither a cloud controller manager nor the infrastructure provider sets the ID.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -3382,16 +3471,19 @@ spec:
                     description: registries is the content of K3s' registries file.
                     properties:
                       content:
-                        description: 'content in YAML. Whoever may read the KThreesConfig
-                          can read it: passwords belong in contentFrom.'
+                        description: content is the registries file in YAML. Anyone
+                          who can read the KThreesConfig can read it, so use contentFrom
+                          for passwords.
                         maxLength: 10240
                         minLength: 1
                         type: string
                       contentFrom:
-                        description: contentFrom names a source of the content.
+                        description: contentFrom references a Secret that holds the
+                          content.
                         properties:
                           secret:
-                            description: secret whose value is the content.
+                            description: secret selects the Secret key that holds
+                              the content.
                             properties:
                               key:
                                 description: key of the Secret's data.
@@ -3399,8 +3491,9 @@ spec:
                                 minLength: 1
                                 type: string
                               name:
-                                description: name of the Secret. Tokens, CA keys,
-                                  kubeconfigs and bootstrap data of clusters are refused.
+                                description: name is the name of the Secret. A cluster's
+                                  token, CA keys, kubeconfig and bootstrap data cannot
+                                  be referenced.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -3413,15 +3506,15 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: set either content or contentFrom
+                    - message: exactly one of content and contentFrom must be set
                       rule: has(self.content) != has(self.contentFrom)
                   selinux:
-                    description: selinux labels containers (selinux). The machine
-                      must have K3s' policy.
+                    description: selinux enables SELinux in containerd (selinux).
+                      The K3s SELinux policy must be installed on the machine.
                     type: boolean
                   withNodeID:
-                    description: withNodeID adds an id of the machine to the Node's
-                      name (with-node-id), for hosts that may share a name.
+                    description: withNodeID appends a unique ID to the Node name (with-node-id).
+                      Use it if hosts may have the same name.
                     type: boolean
                 type: object
                 x-kubernetes-validations:
@@ -3439,52 +3532,51 @@ spec:
                 properties:
                   additionalConfig:
                     description: |-
-                      additionalConfig is a cloud-config, in YAML, whose keys are added to the operator's: users, ntp, disk_setup,
-                      fs_setup, mounts, bootcmd, packages. Instead of write_files and runcmd, write files, preK3sCommands and
-                      postK3sCommands.
+                      additionalConfig is a YAML cloud-config whose keys are added to the generated one, for example users, ntp, mounts or packages.
+                      It must not contain write_files or runcmd; use files, preK3sCommands and postK3sCommands instead.
                     maxLength: 65536
                     minLength: 1
                     type: string
                 type: object
               commandFailurePolicy:
                 description: |-
-                  commandFailurePolicy says what happens when a command of preK3sCommands or postK3sCommands fails. Fail, the
-                  default, stops the bootstrap. Ignore logs the failure and goes on; variables that a command sets then also persist
-                  without export. It is set for objects that are written in the API versions v1beta1 and v1beta2.
+                  commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default, stops
+                  the bootstrap. Ignore logs the failure and continues, and variables then persist between commands without export. Conversion
+                  from v1beta1 and v1beta2 sets Ignore.
                 enum:
                 - Fail
                 - Ignore
                 type: string
               commandShell:
                 description: |-
-                  commandShell says whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
-                  get only the exported variables and the working directory of a command. With Shared they also get its functions, options
-                  and other variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+                  commandShell specifies whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
+                  inherit only exported variables and the working directory. With Shared, they also inherit functions, options and other
+                  variables, and set -e has no effect. The default in API version v1beta3 is Shared.
                 enum:
                 - Separate
                 - Shared
                 type: string
               compatibility:
                 description: |-
-                  compatibility ClusterAPIK3s gives files and commands the meaning that they have under cluster-api-k3s: they are Jinja
-                  templates, text files end with a newline, and the commands are lines of one script. It is set for objects with files or
-                  commands that are written in the API versions v1beta1 and v1beta2. Changing it replaces no Machine. Defaults to None.
+                  compatibility selects how files and commands are interpreted. With ClusterAPIK3s, as in cluster-api-k3s, they are Jinja
+                  templates, text files end with a newline, and the commands are lines of one script. Conversion from v1beta1 and v1beta2 sets
+                  this value for objects with files or commands. Changing it replaces no Machine. Defaults to None.
                 enum:
                 - None
                 - ClusterAPIK3s
                 type: string
               compression:
                 description: |-
-                  compression of the bootstrap data as a whole, for clouds with a low limit. The infrastructure provider must
-                  pass bytes on as they are.
+                  compression compresses the whole bootstrap data, for clouds with a low size limit. The infrastructure provider must pass binary
+                  data through unchanged.
                 enum:
                 - gzip
                 type: string
               files:
                 description: files are written to the machine before K3s is installed.
                 items:
-                  description: File is a file that is written to the machine. Its
-                    content arrives byte for byte, unless compatibility is ClusterAPIK3s.
+                  description: File is a file to write to the machine. Its content
+                    is written byte for byte, unless compatibility is ClusterAPIK3s.
                   properties:
                     append:
                       description: append specifies whether the content is added to
@@ -3492,18 +3584,19 @@ spec:
                       type: boolean
                     content:
                       description: |-
-                        content of the file. Expressions over cloud-init's instance data, such as
-                        {{ ds.meta_data.hostname }}, are rendered on the machine unless encoding is set; every other brace
-                        arrives as typed.
+                        content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as {{
+                        ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
                       maxLength: 10240
                       minLength: 1
                       type: string
                     contentFrom:
-                      description: contentFrom names a source of the content. It is
-                        not rendered, unless compatibility is ClusterAPIK3s.
+                      description: contentFrom references a Secret that holds the
+                        content. Expressions are not rendered, unless compatibility
+                        is ClusterAPIK3s.
                       properties:
                         secret:
-                          description: secret whose value is the content.
+                          description: secret selects the Secret key that holds the
+                            content.
                           properties:
                             key:
                               description: key of the Secret's data.
@@ -3511,8 +3604,9 @@ spec:
                               minLength: 1
                               type: string
                             name:
-                              description: name of the Secret. Tokens, CA keys, kubeconfigs
-                                and bootstrap data of clusters are refused.
+                              description: name is the name of the Secret. A cluster's
+                                token, CA keys, kubeconfig and bootstrap data cannot
+                                be referenced.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -3524,34 +3618,35 @@ spec:
                       - secret
                       type: object
                     encoding:
-                      description: 'encoding of content, or of the value that contentFrom
-                        names. Omitted: the content is the file.'
+                      description: encoding is the encoding of content, or of the
+                        value that contentFrom references. If omitted, the content
+                        is not decoded.
                       enum:
                       - base64
                       - gzip
                       - gzip+base64
                       type: string
                     owner:
-                      description: owner of the file as user:group, each a name or
-                        a number, for example root:root, which is the default.
+                      description: owner is the owner of the file as user:group, each
+                        a name or a numeric ID. Defaults to root:root.
                       maxLength: 256
                       minLength: 1
                       type: string
                     path:
-                      description: path is the absolute path of the file; no two files
-                        have the same.
+                      description: path is the absolute path of the file. It must
+                        be unique among all files.
                       maxLength: 512
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: 'path must be absolute: start it with a slash'
+                      - message: path must be absolute
                         rule: self.startsWith('/')
-                      - message: path must be that of a file, without //, /./, /../
-                          or a slash at the end
+                      - message: path must not contain //, /./ or /../, or end with
+                          a slash
                         rule: '!self.endsWith(''/'') && !self.contains(''//'') &&
                           !(self + ''/'').contains(''/./'') && !(self + ''/'').contains(''/../'')'
-                      - message: 'the operator writes this file: put settings into
-                          serverConfig, agentConfig or their extraConfig'
+                      - message: the operator writes this file; use serverConfig,
+                          agentConfig or their extraConfig instead
                         rule: self != '/etc/rancher/k3s/config.yaml'
                     permissions:
                       description: |-
@@ -3565,10 +3660,10 @@ spec:
                   - path
                   type: object
                   x-kubernetes-validations:
-                  - message: set either content or contentFrom, not both
+                  - message: content and contentFrom are mutually exclusive
                     rule: '!(has(self.content) && has(self.contentFrom))'
-                  - message: inline content can't hold raw gzip bytes; use encoding
-                      gzip+base64
+                  - message: encoding gzip cannot be used with inline content; use
+                      encoding gzip+base64
                     rule: '!has(self.content) || !has(self.encoding) || self.encoding
                       != ''gzip'''
                 maxItems: 200
@@ -3589,38 +3684,38 @@ spec:
                 properties:
                   additionalConfig:
                     description: |-
-                      additionalConfig is an Ignition config, in JSON and of version 3.0.0 to 3.4.0, or a Butane config, of fcos up to
-                      1.5.0 or flatcar up to 1.1.0, that the operator's is merged into: disks, users, kernel arguments, further units.
-                      Files belong in files.
+                      additionalConfig is merged with the generated config, for example to add disks, users, kernel arguments or units. It is an
+                      Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). Use files to write
+                      files.
                     maxLength: 65536
                     minLength: 1
                     type: string
                 type: object
               install:
-                description: install says where K3s comes from.
+                description: install configures how K3s is downloaded and installed.
                 minProperties: 1
                 properties:
                   airGapped:
                     description: |-
-                      airGapped says that nothing is downloaded: the install script (scriptPath, by default /opt/install.sh) and a K3s
-                      binary of the Machine's version are on the machine already, in its image or by files.
+                      airGapped disables downloads. The machine image or files must provide the install script (scriptPath, by default
+                      /opt/install.sh) and a K3s binary of the Machine's version.
                     type: boolean
                   artifactURL:
                     description: |-
-                      artifactURL is that of a mirror of K3s' releases: the binary of a version is at artifactURL/VERSION/k3s.
-                      Defaults to https://github.com/k3s-io/k3s/releases/download.
+                      artifactURL is the URL of a mirror of the K3s releases. The binary is downloaded from artifactURL/VERSION/k3s. Defaults to
+                      https://github.com/k3s-io/k3s/releases/download.
                     maxLength: 2048
                     minLength: 8
                     pattern: ^https?://[^\s]+$
                     type: string
                     x-kubernetes-validations:
-                    - message: 'must end with /download: older install scripts add
-                        that part themselves'
+                    - message: must end with /download, because older install scripts
+                        always append that suffix
                       rule: self.endsWith('/download')
                   caFile:
                     description: |-
-                      caFile is the path of a file with the certificate authorities that downloads trust, in place of the system's. The
-                      machine needs curl for it, or GNU's wget: BusyBox's has no option for it.
+                      caFile is the path of a CA bundle that downloads trust instead of the system CAs. It requires curl or GNU wget on the machine;
+                      BusyBox wget does not support it.
                     maxLength: 512
                     minLength: 2
                     pattern: ^(/[A-Za-z0-9_.-]+)+$
@@ -3631,58 +3726,57 @@ spec:
                         variable.
                       maxLength: 512
                       type: string
-                    description: environment has further variables of the install
+                    description: environment sets additional variables for the install
                       script, for example INSTALL_K3S_SKIP_SELINUX_RPM.
                     maxProperties: 20
                     minProperties: 1
                     type: object
                     x-kubernetes-validations:
-                    - message: 'must be variables of the install script, INSTALL_K3S_...:
-                        K3s'' own settings belong in serverConfig and agentConfig'
+                    - message: keys must start with INSTALL_K3S_; configure K3s itself
+                        in serverConfig and agentConfig
                       rule: self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))
-                    - message: 'the operator decides version, command, name and start
-                        of K3s, and airGapped and artifactURL what is downloaded:
-                        remove INSTALL_K3S_VERSION, _CHANNEL, _COMMIT, _PR, _EXEC,
-                        _NAME, _TYPE, _SKIP_START, _SKIP_ENABLE, _SKIP_DOWNLOAD and
-                        _ARTIFACT_URL'
+                    - message: must not set INSTALL_K3S_VERSION, _CHANNEL, _COMMIT,
+                        _PR, _EXEC, _NAME, _TYPE, _SKIP_START, _SKIP_ENABLE, _SKIP_DOWNLOAD
+                        or _ARTIFACT_URL, which the operator manages; use airGapped
+                        and artifactURL to control downloads
                       rule: '!self.exists(k, k in [''INSTALL_K3S_VERSION'', ''INSTALL_K3S_CHANNEL'',
                         ''INSTALL_K3S_COMMIT'', ''INSTALL_K3S_PR'', ''INSTALL_K3S_EXEC'',
                         ''INSTALL_K3S_NAME'', ''INSTALL_K3S_TYPE'', ''INSTALL_K3S_SKIP_START'',
                         ''INSTALL_K3S_SKIP_ENABLE'', ''INSTALL_K3S_SKIP_DOWNLOAD'',
                         ''INSTALL_K3S_ARTIFACT_URL''])'
                   scriptPath:
-                    description: scriptPath is the path of an install script that
-                      is on the machine already, in its image or by files.
+                    description: scriptPath is the path of a local install script,
+                      provided by the machine image or by files.
                     maxLength: 512
                     minLength: 2
                     pattern: ^(/[A-Za-z0-9_.-]+)+$
                     type: string
                   scriptSHA256:
                     description: |-
-                      scriptSHA256 is the checksum of the install script, as 64 hexadecimal digits. A script with another one isn't
-                      run. The script itself checks the binary that it downloads.
+                      scriptSHA256 is the SHA-256 checksum of the install script in hexadecimal. A script with a different checksum is not run. The
+                      script itself verifies the binary that it downloads.
                     maxLength: 64
                     minLength: 64
                     pattern: ^[0-9a-f]{64}$
                     type: string
                   scriptURL:
-                    description: scriptURL is where the install script is downloaded
-                      from. Defaults to https://get.k3s.io, whose script changes.
+                    description: scriptURL is the URL of the install script. Defaults
+                      to https://get.k3s.io, whose content changes over time.
                     maxLength: 2048
                     minLength: 8
                     pattern: ^https?://[^\s]+$
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: set either scriptURL or scriptPath, not both
+                - message: scriptURL and scriptPath are mutually exclusive
                   rule: '!has(self.scriptURL) || !has(self.scriptPath)'
-                - message: 'airGapped downloads nothing: remove scriptURL and artifactURL,
-                    and name the script as scriptPath'
+                - message: scriptURL and artifactURL cannot be set when airGapped
+                    is true; use scriptPath for a local install script
                   rule: '!has(self.airGapped) || !self.airGapped || !(has(self.scriptURL)
                     || has(self.artifactURL))'
               postK3sCommands:
-                description: postK3sCommands run in order once K3s runs; the machine
-                  counts as bootstrapped after they succeeded.
+                description: postK3sCommands run in order after K3s has started. The
+                  bootstrap is complete when they have succeeded.
                 items:
                   maxLength: 10240
                   minLength: 1
@@ -3702,31 +3796,30 @@ spec:
                 x-kubernetes-list-type: atomic
               profile:
                 description: |-
-                  profile cis hardens the node as K3s' guide to the CIS benchmark says; docs/bootstrap.md lists what it sets. What
-                  the spec says itself takes precedence over the profile.
+                  profile selects predefined settings. The cis profile applies the K3s CIS hardening guide; docs/bootstrap.md lists its settings.
+                  Explicit settings in the spec take precedence.
                 enum:
                 - cis
                 type: string
               proxy:
-                description: proxy names the machine's proxies.
+                description: proxy configures the machine's HTTP proxies.
                 minProperties: 1
                 properties:
                   httpProxy:
-                    description: httpProxy is the proxy of http requests, as a URL.
+                    description: httpProxy is the URL of the proxy for HTTP requests.
                     maxLength: 2048
                     minLength: 1
                     type: string
                   httpsProxy:
-                    description: httpsProxy is the proxy of https requests, as a URL.
+                    description: httpsProxy is the URL of the proxy for HTTPS requests.
                     maxLength: 2048
                     minLength: 1
                     type: string
                   noProxy:
                     description: |-
-                      noProxy are the hosts, domains and CIDRs that are reached without a proxy. The control plane endpoint, the
-                      machine itself and the private ranges 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16 and fc00::/7 are always among
-                      them; K3s adds its pods and Services. List the network of the nodes if it is another one: a server that reaches
-                      the others' etcd through the proxy doesn't join them.
+                      noProxy lists the hosts, domains and CIDRs that bypass the proxy. It always includes the control plane endpoint, localhost,
+                      10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16 and fc00::/7, and K3s adds the pod and Service CIDRs. Add the node network if it is
+                      outside these ranges, because servers cannot join etcd through a proxy.
                     items:
                       maxLength: 253
                       minLength: 1
@@ -3782,8 +3875,7 @@ spec:
                     x-kubernetes-validations:
                     - message: each entry must be a CIDR, for example 10.42.0.0/16
                       rule: self.all(c, isCIDR(c))
-                    - message: 'two entries must be of different IP families: one
-                        of IPv4 and one of IPv6'
+                    - message: must contain at most one IPv4 CIDR and one IPv6 CIDR
                       rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
                         != cidr(self[1]).ip().family()
                   clusterDNS:
@@ -3809,9 +3901,8 @@ spec:
                     type: string
                   datastore:
                     description: |-
-                      datastore is one outside of the cluster, in place of the embedded etcd. A cluster can't change between the two.
-                      Its data can be used only with the cluster's token and certificate authorities, which are deleted with the
-                      Cluster: keep a copy of their Secrets.
+                      datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two. The
+                      data is usable only with the cluster's token and CAs, which are deleted with the Cluster, so back up their Secrets.
                     properties:
                       endpoint:
                         description: |-
@@ -3821,11 +3912,12 @@ spec:
                         minLength: 1
                         type: string
                       endpointFrom:
-                        description: endpointFrom names where the data source name
-                          is, if it has a password.
+                        description: endpointFrom references a Secret that holds the
+                          data source name. Use it if the name contains a password.
                         properties:
                           secret:
-                            description: secret whose value is the content.
+                            description: secret selects the Secret key that holds
+                              the content.
                             properties:
                               key:
                                 description: key of the Secret's data.
@@ -3833,8 +3925,9 @@ spec:
                                 minLength: 1
                                 type: string
                               name:
-                                description: name of the Secret. Tokens, CA keys,
-                                  kubeconfigs and bootstrap data of clusters are refused.
+                                description: name is the name of the Secret. A cluster's
+                                  token, CA keys, kubeconfig and bootstrap data cannot
+                                  be referenced.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -3847,8 +3940,8 @@ spec:
                         type: object
                       tlsSecret:
                         description: |-
-                          tlsSecret has the certificates for the connection: ca.crt (datastore-cafile), and tls.crt with tls.key
-                          (datastore-certfile, datastore-keyfile).
+                          tlsSecret references a Secret with the TLS files for the connection: ca.crt (datastore-cafile), tls.crt and tls.key
+                          (datastore-certfile, datastore-keyfile), or all three.
                         properties:
                           name:
                             description: name of the Secret.
@@ -3860,12 +3953,12 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: set either endpoint or endpointFrom
+                    - message: exactly one of endpoint and endpointFrom must be set
                       rule: has(self.endpoint) != has(self.endpointFrom)
                   disableCloudController:
                     description: |-
-                      disableCloudController switches off K3s' own cloud controller (disable-cloud-controller). Immutable.
-                      Defaults to true: K3s' controller sets a provider id that no infrastructure provider knows.
+                      disableCloudController disables the built-in cloud controller of K3s (disable-cloud-controller). Immutable. Defaults to true,
+                      because that controller sets provider IDs that no infrastructure provider recognizes.
                     type: boolean
                   disableComponents:
                     description: disableComponents are packaged components that are
@@ -3878,20 +3971,20 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   disableHelmController:
-                    description: disableHelmController switches off K3s' Helm controller
-                      (disable-helm-controller). Immutable.
+                    description: disableHelmController disables the built-in Helm
+                      controller (disable-helm-controller). Immutable.
                     type: boolean
                   disableKubeProxy:
-                    description: disableKubeProxy switches off kube-proxy (disable-kube-proxy).
+                    description: disableKubeProxy disables kube-proxy (disable-kube-proxy).
                     type: boolean
                   disableNetworkPolicy:
-                    description: disableNetworkPolicy switches off K3s' network policy
-                      controller (disable-network-policy). Immutable.
+                    description: disableNetworkPolicy disables the built-in network
+                      policy controller (disable-network-policy). Immutable.
                     type: boolean
                   egressSelectorMode:
-                    description: |-
-                      egressSelectorMode says how kube-apiserver reaches nodes and pods (egress-selector-mode). Immutable.
-                      Defaults to agent.
+                    description: egressSelectorMode selects how kube-apiserver reaches
+                      nodes and pods (egress-selector-mode). Immutable. Defaults to
+                      agent.
                     enum:
                     - agent
                     - cluster
@@ -3899,8 +3992,8 @@ spec:
                     - disabled
                     type: string
                   embeddedRegistry:
-                    description: embeddedRegistry serves images from node to node
-                      (embedded-registry). Immutable.
+                    description: embeddedRegistry enables the registry mirror that
+                      shares images between nodes (embedded-registry). Immutable.
                     type: boolean
                   etcdArgs:
                     description: etcdArgs are flags of the embedded etcd as name=value
@@ -3916,12 +4009,12 @@ spec:
                       machines (etcd-expose-metrics).
                     type: boolean
                   etcdSnapshots:
-                    description: etcdSnapshots says when snapshots are taken of the
-                      embedded etcd, and where they go.
+                    description: etcdSnapshots configures the schedule and storage
+                      of snapshots of the embedded etcd.
                     minProperties: 1
                     properties:
                       compress:
-                        description: compress compresses snapshots (etcd-snapshot-compress).
+                        description: compress enables compression of snapshots (etcd-snapshot-compress).
                         type: boolean
                       dir:
                         description: dir is the directory of the snapshots on the
@@ -3930,23 +4023,23 @@ spec:
                         minLength: 1
                         type: string
                       disabled:
-                        description: disabled switches scheduled snapshots off (etcd-disable-snapshots).
+                        description: disabled turns off scheduled snapshots (etcd-disable-snapshots).
                         type: boolean
                       name:
-                        description: name that those of the snapshots begin with (etcd-snapshot-name).
+                        description: name is the prefix of snapshot names (etcd-snapshot-name).
                           Defaults to etcd-snapshot.
                         maxLength: 128
                         minLength: 1
                         type: string
                       retention:
-                        description: retention is how many snapshots are kept (etcd-snapshot-retention).
-                          Defaults to 5.
+                        description: retention is the number of snapshots to keep
+                          (etcd-snapshot-retention). Defaults to 5.
                         format: int32
                         maximum: 10000
                         minimum: 1
                         type: integer
                       s3:
-                        description: s3 stores snapshots in a bucket as well (etcd-s3).
+                        description: s3 also uploads snapshots to an S3 bucket (etcd-s3).
                         properties:
                           bucket:
                             description: bucket is the name of the bucket (etcd-s3-bucket).
@@ -3954,15 +4047,16 @@ spec:
                             minLength: 1
                             type: string
                           bucketLookupType:
-                            description: bucketLookupType says how the bucket is addressed
-                              (etcd-s3-bucket-lookup-type). Defaults to auto.
+                            description: bucketLookupType selects how the bucket is
+                              addressed (etcd-s3-bucket-lookup-type). Defaults to
+                              auto.
                             enum:
                             - auto
                             - dns
                             - path
                             type: string
                           endpoint:
-                            description: endpoint of the service, as host or host:port
+                            description: endpoint is the S3 service, as host or host:port
                               (etcd-s3-endpoint). Defaults to s3.amazonaws.com.
                             maxLength: 512
                             minLength: 1
@@ -3973,11 +4067,12 @@ spec:
                             minLength: 1
                             type: string
                           insecure:
-                            description: insecure connects to the service over HTTP,
-                              without TLS (etcd-s3-insecure).
+                            description: insecure connects to S3 over HTTP, without
+                              TLS (etcd-s3-insecure).
                             type: boolean
                           proxy:
-                            description: proxy of the requests to the service (etcd-s3-proxy).
+                            description: proxy is the proxy server for S3 requests
+                              (etcd-s3-proxy).
                             maxLength: 2048
                             minLength: 1
                             type: string
@@ -3989,17 +4084,18 @@ spec:
                             type: string
                           retention:
                             description: |-
-                              retention is how many snapshots are kept in the bucket, those of all servers together (etcd-s3-retention). Defaults to
-                              etcdSnapshots.retention, but to 5 in the K3s releases from August 2025 to early March 2026. On those releases, setting
-                              it to the value of etcdSnapshots.retention starts no rollout: the condition SnapshotsUpToDate asks for a restart.
+                              retention is the total number of snapshots to keep in the bucket for all servers (etcd-s3-retention). Defaults to
+                              etcdSnapshots.retention, except in K3s releases from August 2025 to early March 2026, where it defaults to 5. On those
+                              releases, setting it equal to etcdSnapshots.retention triggers no rollout, and the SnapshotsUpToDate condition reports that K3s
+                              must be restarted.
                             format: int32
                             maximum: 10000
                             minimum: 1
                             type: integer
                           secret:
                             description: |-
-                              secret has what the service asks for, by the names of K3s' settings: etcd-s3-access-key, etcd-s3-secret-key,
-                              etcd-s3-session-token and etcd-s3-endpoint-ca, the last as PEM. Without it, K3s uses the machine's own rights.
+                              secret references a Secret with the S3 credentials. Its keys are etcd-s3-access-key, etcd-s3-secret-key, etcd-s3-session-token
+                              and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's own credentials.
                             properties:
                               name:
                                 description: name of the Secret.
@@ -4010,8 +4106,8 @@ spec:
                             - name
                             type: object
                           skipSSLVerify:
-                            description: skipSSLVerify trusts any certificate of the
-                              service (etcd-s3-skip-ssl-verify).
+                            description: skipSSLVerify disables verification of the
+                              S3 server certificate (etcd-s3-skip-ssl-verify).
                             type: boolean
                         required:
                         - bucket
@@ -4032,13 +4128,12 @@ spec:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.advertiseAddress instead of
-                            advertise-address
+                        - message: use serverConfig.advertiseAddress instead of advertise-address
                           rule: "false"
                       advertise-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: write serverConfig.advertisePort instead of advertise-port
+                        - message: use serverConfig.advertisePort instead of advertise-port
                           rule: "false"
                       agent-token:
                         maxLength: 4096
@@ -4058,13 +4153,13 @@ spec:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.bindAddress instead of bind-address
+                        - message: use serverConfig.bindAddress instead of bind-address
                           rule: "false"
                       c:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove config: the operator decides it'
+                        - message: 'remove config: the operator manages this setting'
                           rule: "false"
                       cluster-cidr:
                         items:
@@ -4073,7 +4168,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.clusterCidr instead of cluster-cidr
+                        - message: use serverConfig.clusterCidr instead of cluster-cidr
                           rule: "false"
                       cluster-dns:
                         items:
@@ -4082,13 +4177,13 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.clusterDNS instead of cluster-dns
+                        - message: use serverConfig.clusterDNS instead of cluster-dns
                           rule: "false"
                       cluster-domain:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.clusterDomain instead of cluster-domain
+                        - message: use serverConfig.clusterDomain instead of cluster-domain
                           rule: "false"
                       cluster-init:
                         type: boolean
@@ -4099,29 +4194,28 @@ spec:
                       cluster-reset:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove cluster-reset: it would make a server forget
-                            the others'
+                        - message: 'remove cluster-reset: it would remove all other
+                            servers from etcd'
                           rule: "false"
                       cluster-reset-restore-path:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove cluster-reset-restore-path: it would make
-                            a server forget the others'
+                        - message: 'remove cluster-reset-restore-path: it would remove
+                            all other servers from etcd'
                           rule: "false"
                       config:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove config: the operator decides it'
+                        - message: 'remove config: the operator manages this setting'
                           rule: "false"
                       datastore-endpoint:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: 'remove datastore-endpoint, or name a datastore:
-                            an empty one is none, and the servers use the embedded
-                            etcd'
+                        - message: datastore-endpoint must not be empty; remove it
+                            to use the embedded etcd
                           rule: self != ''
                       disable:
                         items:
@@ -4130,73 +4224,72 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableComponents instead of
-                            disable
+                        - message: use serverConfig.disableComponents instead of disable
                           rule: "false"
                       disable-agent:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-agent: the operator decides it'
+                        - message: 'remove disable-agent: the operator manages this
+                            setting'
                           rule: "false"
                       disable-apiserver:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-apiserver: the operator decides
-                            it'
+                        - message: 'remove disable-apiserver: the operator manages
+                            this setting'
                           rule: "false"
                       disable-apiserver-lb:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'write disable-apiserver-lb into agentConfig.extraConfig:
-                            a server doesn''t know it'
+                        - message: disable-apiserver-lb is an agent setting; move
+                            it to agentConfig.extraConfig
                           rule: "false"
                       disable-cloud-controller:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableCloudController instead
+                        - message: use serverConfig.disableCloudController instead
                             of disable-cloud-controller
                           rule: "false"
                       disable-controller-manager:
                         type: boolean
                         x-kubernetes-validations:
                         - message: 'remove disable-controller-manager: the operator
-                            decides it'
+                            manages this setting'
                           rule: "false"
                       disable-etcd:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove disable-etcd: the operator decides it'
+                        - message: 'remove disable-etcd: the operator manages this
+                            setting'
                           rule: "false"
                       disable-helm-controller:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableHelmController instead
+                        - message: use serverConfig.disableHelmController instead
                             of disable-helm-controller
                           rule: "false"
                       disable-kube-proxy:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableKubeProxy instead of
-                            disable-kube-proxy
+                        - message: use serverConfig.disableKubeProxy instead of disable-kube-proxy
                           rule: "false"
                       disable-network-policy:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.disableNetworkPolicy instead
-                            of disable-network-policy
+                        - message: use serverConfig.disableNetworkPolicy instead of
+                            disable-network-policy
                           rule: "false"
                       egress-selector-mode:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.egressSelectorMode instead of
+                        - message: use serverConfig.egressSelectorMode instead of
                             egress-selector-mode
                           rule: "false"
                       embedded-registry:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.embeddedRegistry instead of
-                            embedded-registry
+                        - message: use serverConfig.embeddedRegistry instead of embedded-registry
                           rule: "false"
                       etcd-arg:
                         items:
@@ -4205,29 +4298,28 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.etcdArgs instead of etcd-arg
+                        - message: use serverConfig.etcdArgs instead of etcd-arg
                           rule: "false"
                       flannel-backend:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.flannelBackend instead of flannel-backend
+                        - message: use serverConfig.flannelBackend instead of flannel-backend
                           rule: "false"
                       flannel-external-ip:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.flannelExternalIP instead of
-                            flannel-external-ip
+                        - message: use serverConfig.flannelExternalIP instead of flannel-external-ip
                           rule: "false"
                       flannel-ipv6-masq:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.flannelIPv6Masq instead of flannel-ipv6-masq
+                        - message: use serverConfig.flannelIPv6Masq instead of flannel-ipv6-masq
                           rule: "false"
                       https-listen-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: write serverConfig.httpsListenPort instead of https-listen-port
+                        - message: use serverConfig.httpsListenPort instead of https-listen-port
                           rule: "false"
                       kube-apiserver-arg:
                         items:
@@ -4236,8 +4328,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.kubeAPIServerArg instead of
-                            kube-apiserver-arg
+                        - message: use serverConfig.kubeAPIServerArg instead of kube-apiserver-arg
                           rule: "false"
                       kube-controller-arg:
                         items:
@@ -4246,7 +4337,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.kubeControllerManagerArgs instead
+                        - message: use serverConfig.kubeControllerManagerArgs instead
                             of kube-controller-arg
                           rule: "false"
                       kube-controller-manager-arg:
@@ -4256,7 +4347,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.kubeControllerManagerArgs instead
+                        - message: use serverConfig.kubeControllerManagerArgs instead
                             of kube-controller-manager-arg
                           rule: "false"
                       kube-proxy-arg:
@@ -4266,7 +4357,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.kubeProxyArgs instead of kube-proxy-arg
+                        - message: use agentConfig.kubeProxyArgs instead of kube-proxy-arg
                           rule: "false"
                       kube-scheduler-arg:
                         items:
@@ -4275,8 +4366,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.kubeSchedulerArgs instead of
-                            kube-scheduler-arg
+                        - message: use serverConfig.kubeSchedulerArgs instead of kube-scheduler-arg
                           rule: "false"
                       kubelet-arg:
                         items:
@@ -4285,7 +4375,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.kubeletArgs instead of kubelet-arg
+                        - message: use agentConfig.kubeletArgs instead of kubelet-arg
                           rule: "false"
                       node-label:
                         items:
@@ -4294,13 +4384,13 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeLabels instead of node-label
+                        - message: use agentConfig.nodeLabels instead of node-label
                           rule: "false"
                       node-name:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeName instead of node-name
+                        - message: use agentConfig.nodeName instead of node-name
                           rule: "false"
                       node-taint:
                         items:
@@ -4309,18 +4399,18 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write agentConfig.nodeTaints instead of node-taint
+                        - message: use agentConfig.nodeTaints instead of node-taint
                           rule: "false"
                       private-registry:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write agentConfig.privateRegistry instead of private-registry
+                        - message: use agentConfig.privateRegistry instead of private-registry
                           rule: "false"
                       rootless:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: 'remove rootless: the operator decides it'
+                        - message: 'remove rootless: the operator manages this setting'
                           rule: "false"
                       s:
                         maxLength: 4096
@@ -4332,14 +4422,13 @@ spec:
                       secrets-encryption:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.secretsEncryption instead of
-                            secrets-encryption
+                        - message: use serverConfig.secretsEncryption instead of secrets-encryption
                           rule: "false"
                       secrets-encryption-provider:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.secretsEncryptionProvider instead
+                        - message: use serverConfig.secretsEncryptionProvider instead
                             of secrets-encryption-provider
                           rule: "false"
                       server:
@@ -4356,25 +4445,24 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.serviceCidr instead of service-cidr
+                        - message: use serverConfig.serviceCidr instead of service-cidr
                           rule: "false"
                       supervisor-metrics:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: write serverConfig.supervisorMetrics instead of
-                            supervisor-metrics
+                        - message: use serverConfig.supervisorMetrics instead of supervisor-metrics
                           rule: "false"
                       supervisor-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove supervisor-port: it is that of the kube-apiserver,
-                            serverConfig.httpsListenPort'
+                        - message: 'remove supervisor-port: the supervisor uses the
+                            port of kube-apiserver, serverConfig.httpsListenPort'
                           rule: "false"
                       system-default-registry:
                         maxLength: 4096
                         type: string
                         x-kubernetes-validations:
-                        - message: write serverConfig.systemDefaultRegistry instead
+                        - message: use serverConfig.systemDefaultRegistry instead
                             of system-default-registry
                           rule: "false"
                       t:
@@ -4391,7 +4479,7 @@ spec:
                         maxItems: 256
                         type: array
                         x-kubernetes-validations:
-                        - message: write serverConfig.tlsSan instead of tls-san
+                        - message: use serverConfig.tlsSan instead of tls-san
                           rule: "false"
                       token:
                         maxLength: 4096
@@ -4486,14 +4574,13 @@ spec:
                     x-kubernetes-validations:
                     - message: each entry must be a CIDR, for example 10.43.0.0/16
                       rule: self.all(c, isCIDR(c))
-                    - message: 'two entries must be of different IP families: one
-                        of IPv4 and one of IPv6'
+                    - message: must contain at most one IPv4 CIDR and one IPv6 CIDR
                       rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
                         != cidr(self[1]).ip().family()
                   serviceNodePortRange:
                     description: |-
-                      serviceNodePortRange are the ports of Services of type NodePort (service-node-port-range), as FIRST-LAST, as
-                      FIRST+OFFSET or as one port. Defaults to 30000-32767.
+                      serviceNodePortRange is the port range for NodePort Services (service-node-port-range), as FIRST-LAST, FIRST+OFFSET or a single
+                      port. Defaults to 30000-32767.
                     maxLength: 11
                     minLength: 1
                     type: string
@@ -4501,8 +4588,8 @@ spec:
                     - message: must be a range of ports, for example 30000-32767
                       rule: self.matches('^[0-9]{1,5}([-+][0-9]{1,5})?$')
                   supervisorMetrics:
-                    description: supervisorMetrics serves K3s' own metrics (supervisor-metrics).
-                      Immutable.
+                    description: supervisorMetrics exposes the metrics of the K3s
+                      supervisor (supervisor-metrics). Immutable.
                     type: boolean
                   systemDefaultRegistry:
                     description: systemDefaultRegistry is the registry of all system
@@ -4512,8 +4599,8 @@ spec:
                     type: string
                   tlsSan:
                     description: |-
-                      tlsSan are further names and addresses of the server's certificate (tls-san). The control plane endpoint
-                      is always among them.
+                      tlsSan lists additional host names and IP addresses for the server certificate (tls-san). The control plane endpoint is always
+                      included.
                     items:
                       maxLength: 253
                       minLength: 1
@@ -4530,8 +4617,8 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: 'clusterCidr and serviceCidr must have the same IP families
-                    in the same order: set both for dual-stack'
+                - message: clusterCidr and serviceCidr must have the same IP families
+                    in the same order
                   rule: '!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c,
                     isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c,
                     cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())'
@@ -4540,25 +4627,24 @@ spec:
                     isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p,
                     self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
                 - message: clusterDNS must be within serviceCidr, unless disableComponents
-                    has coredns
+                    includes coredns
                   rule: '!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a,
                     isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents)
                     && self.disableComponents.exists(d, d.contains(''coredns'')) ||
                     self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))'
-                - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics are about
-                    the embedded etcd: remove them, or datastore'
+                - message: etcdArgs, etcdSnapshots and etcdExposeMetrics apply only
+                    to the embedded etcd and cannot be set with datastore
                   rule: '!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots)
                     || has(self.etcdExposeMetrics))'
             type: object
             x-kubernetes-validations:
-            - message: 'compression is for the format cloud-config: remove it'
+            - message: compression can only be set when format is cloud-config
               rule: '!has(self.compression) || !has(self.format) || self.format ==
                 ''cloud-config'''
-            - message: 'cloudConfig is for the format cloud-config: remove it'
+            - message: cloudConfig can only be set when format is cloud-config
               rule: '!has(self.cloudConfig) || !has(self.format) || self.format ==
                 ''cloud-config'''
-            - message: 'ignition is for the format ignition: set format to it, or
-                remove ignition'
+            - message: ignition can only be set when format is ignition
               rule: '!has(self.ignition) || has(self.format) && self.format == ''ignition'''
           status:
             description: status is the observed state of the KThreesConfig.
@@ -4633,7 +4719,8 @@ spec:
                 minLength: 1
                 type: string
               initialization:
-                description: initialization tells Cluster API about the first bootstrap.
+                description: initialization reports the progress of the initial provisioning
+                  to Cluster API.
                 minProperties: 1
                 properties:
                   dataSecretCreated:
@@ -4643,7 +4730,7 @@ spec:
                 type: object
               observedGeneration:
                 description: observedGeneration is the latest generation that was
-                  reconciled with success.
+                  reconciled successfully.
                 format: int64
                 minimum: 1
                 type: integer

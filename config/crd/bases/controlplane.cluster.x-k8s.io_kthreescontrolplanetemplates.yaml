@@ -53,26 +53,27 @@ spec:
             description: spec is the desired state of the KThreesControlPlaneTemplate.
             properties:
               template:
-                description: template is the KThreesControlPlane to be made from this
-                  template.
+                description: template describes the KThreesControlPlanes that are
+                  created from this template.
                 properties:
                   metadata:
-                    description: 'metadata was never in use: the API server drops
-                      what is in it.'
+                    description: metadata is unused. The API server prunes its content.
                     type: object
                   spec:
-                    description: spec of the KThreesControlPlanes made from this template.
+                    description: spec is the desired state of each KThreesControlPlane.
                     properties:
                       kthreesConfigSpec:
                         description: kthreesConfigSpec is the configuration of the
                           servers.
                         properties:
                           agentConfig:
-                            description: agentConfig configures the node part of K3s.
+                            description: agentConfig configures the K3s agent, which
+                              runs on servers and workers.
                             properties:
                               airGapped:
-                                description: 'airGapped says that nothing is downloaded:
-                                  install script and K3s are on the machine already.'
+                                description: airGapped disables downloads. The install
+                                  script and the K3s binary must already be on the
+                                  machine.
                                 type: boolean
                               airGappedInstallScriptPath:
                                 description: airGappedInstallScriptPath is the path
@@ -121,10 +122,12 @@ spec:
                                   description: content of the file.
                                   type: string
                                 contentFrom:
-                                  description: contentFrom names a source of the content.
+                                  description: contentFrom references a Secret that
+                                    holds the content.
                                   properties:
                                     secret:
-                                      description: secret whose value is the content.
+                                      description: secret selects the Secret key that
+                                        holds the content.
                                       properties:
                                         key:
                                           description: key of the Secret's data.
@@ -160,14 +163,14 @@ spec:
                               type: object
                             type: array
                           postK3sCommands:
-                            description: postK3sCommands run once K3s was started.
-                              One that fails stops nothing.
+                            description: postK3sCommands run after K3s has started.
+                              A failing command does not stop the bootstrap.
                             items:
                               type: string
                             type: array
                           preK3sCommands:
                             description: preK3sCommands run before K3s is installed.
-                              One that fails stops nothing.
+                              A failing command does not stop the bootstrap.
                             items:
                               type: string
                             type: array
@@ -187,9 +190,9 @@ spec:
                                   on (bind-address).
                                 type: string
                               cloudProviderName:
-                                description: cloudProviderName is the cloud provider
-                                  of the kubelet, on workers too. Defaults to external;
-                                  an empty one is none.
+                                description: cloudProviderName is the kubelet's cloud
+                                  provider on servers and workers. Defaults to external.
+                                  An empty string means none.
                                 type: string
                               clusterCidr:
                                 description: clusterCidr are the CIDRs of pods, separated
@@ -204,8 +207,8 @@ spec:
                                   cluster (cluster-domain).
                                 type: string
                               disableCloudController:
-                                description: disableCloudController switches off K3s'
-                                  own cloud controller (disable-cloud-controller).
+                                description: disableCloudController disables the built-in
+                                  cloud controller of K3s (disable-cloud-controller).
                                   Defaults to true.
                                 type: boolean
                               disableComponents:
@@ -216,12 +219,12 @@ spec:
                                 type: array
                               disableExternalCloudProvider:
                                 description: |-
-                                  disableExternalCloudProvider lets K3s' own cloud controller run, in place of an external one. It has an effect in
-                                  v1beta1 only.
+                                  disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
+                                  v1beta1.
                                 type: boolean
                               etcdProxyImage:
-                                description: etcdProxyImage is the image of a proxy
-                                  that isn't deployed any more.
+                                description: etcdProxyImage has no effect, because
+                                  the etcd proxy is no longer deployed.
                                 type: string
                               httpsListenPort:
                                 description: httpsListenPort is the port of the kube-apiserver
@@ -254,24 +257,23 @@ spec:
                                   of all system images (system-default-registry).
                                 type: string
                               tlsSan:
-                                description: tlsSan are further names and addresses
-                                  of the server's certificate (tls-san).
+                                description: tlsSan lists additional host names and
+                                  IP addresses for the server certificate (tls-san).
                                 items:
                                   type: string
                                 type: array
                             type: object
                           version:
-                            description: 'version of K3s. The Machine''s version decides:
-                              this field has no effect.'
+                            description: version has no effect. The K3s version comes
+                              from the Machine.
                             type: string
                         type: object
                       machineTemplate:
-                        description: machineTemplate says how the servers' Machines
-                          are made.
+                        description: machineTemplate describes the control plane Machines.
                         properties:
                           infrastructureRef:
-                            description: infrastructureRef names the template of the
-                              infrastructure machines.
+                            description: infrastructureRef references the infrastructure
+                              machine template.
                             properties:
                               apiVersion:
                                 description: API version of the referent.
@@ -314,56 +316,59 @@ spec:
                             type: object
                             x-kubernetes-map-type: atomic
                           metadata:
-                            description: metadata is kept on the Machines.
+                            description: metadata is propagated to the Machines.
                             properties:
                               annotations:
                                 additionalProperties:
                                   type: string
-                                description: annotations of the objects.
+                                description: annotations are added to the Machines.
                                 type: object
                               labels:
                                 additionalProperties:
                                   type: string
-                                description: labels of the objects.
+                                description: labels are added to the Machines.
                                 type: object
                             type: object
                           nodeDeletionTimeout:
-                            description: nodeDeletionTimeout is the time for deleting
-                              a Node, for example 10s.
+                            description: nodeDeletionTimeout is the maximum time to
+                              retry deleting a Node, for example 10s.
                             type: string
                           nodeDrainTimeout:
-                            description: nodeDrainTimeout is the time for draining
+                            description: nodeDrainTimeout is the maximum time to drain
                               a Node, for example 5m0s.
                             type: string
                           nodeVolumeDetachTimeout:
-                            description: nodeVolumeDetachTimeout is the time for detaching
-                              a Node's volumes, for example 5m0s.
+                            description: nodeVolumeDetachTimeout is the maximum time
+                              to wait for a Node's volumes to detach, for example
+                              5m0s.
                             type: string
                         required:
                         - infrastructureRef
                         type: object
                       remediationStrategy:
-                        description: remediationStrategy says how unhealthy Machines
+                        description: remediationStrategy controls how unhealthy Machines
                           are replaced.
                         properties:
                           maxRetry:
-                            description: maxRetry is how often the replacement of
-                              one Machine is tried again. Defaults to no limit.
+                            description: maxRetry is the maximum number of retries
+                              when a replacement Machine also fails. Defaults to no
+                              limit.
                             format: int32
                             type: integer
                           minHealthyPeriod:
-                            description: minHealthyPeriod is the time a replacement
-                              must be healthy before a new failure starts a new count.
-                              Defaults to 1h.
+                            description: minHealthyPeriod is how long a replacement
+                              must stay healthy before the retry count is reset. Defaults
+                              to 1h.
                             type: string
                           retryPeriod:
-                            description: retryPeriod is the time between two tries,
-                              for example 2m0s.
+                            description: retryPeriod is the minimum time between two
+                              retries, for example 2m0s.
                             type: string
                         type: object
                       rolloutAfter:
-                        description: rolloutAfter replaces the Machines that were
-                          created before this time, once it has come.
+                        description: rolloutAfter triggers a rollout at the given
+                          time, which replaces all Machines that were created before
+                          that time.
                         format: date-time
                         type: string
                     type: object
@@ -457,15 +462,16 @@ spec:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove advertise-address: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.advertiseAddress'
+                                    - message: advertise-address is a server setting
+                                        that keeps an agent from starting; use serverConfig.advertiseAddress
+                                        instead
                                       rule: "false"
                                   advertise-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove advertise-port: an agent doesn''t
-                                        start with it; for servers write serverConfig.advertisePort'
+                                    - message: advertise-port is a server setting
+                                        that keeps an agent from starting; use serverConfig.advertisePort
+                                        instead
                                       rule: "false"
                                   agent-token:
                                     maxLength: 4096
@@ -487,22 +493,23 @@ spec:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove apiserver-bind-address: an
-                                        agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: apiserver-bind-address is a server
+                                        setting that keeps an agent from starting;
+                                        move it to serverConfig.extraConfig
                                       rule: "false"
                                   apiserver-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove apiserver-port: an agent doesn''t
-                                        start with it; for servers write it into serverConfig.extraConfig'
+                                    - message: apiserver-port is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   c:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove config: the operator decides
-                                        it'
+                                    - message: 'remove config: the operator manages
+                                        this setting'
                                       rule: "false"
                                   cluster-cidr:
                                     items:
@@ -511,8 +518,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-cidr: an agent doesn''t
-                                        start with it; for servers write serverConfig.clusterCidr'
+                                    - message: cluster-cidr is a server setting that
+                                        keeps an agent from starting; use serverConfig.clusterCidr
+                                        instead
                                       rule: "false"
                                   cluster-dns:
                                     items:
@@ -521,15 +529,17 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-dns: an agent doesn''t
-                                        start with it; for servers write serverConfig.clusterDNS'
+                                    - message: cluster-dns is a server setting that
+                                        keeps an agent from starting; use serverConfig.clusterDNS
+                                        instead
                                       rule: "false"
                                   cluster-domain:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-domain: an agent doesn''t
-                                        start with it; for servers write serverConfig.clusterDomain'
+                                    - message: cluster-domain is a server setting
+                                        that keeps an agent from starting; use serverConfig.clusterDomain
+                                        instead
                                       rule: "false"
                                   cluster-init:
                                     type: boolean
@@ -540,62 +550,62 @@ spec:
                                   cluster-reset:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-reset: it would make
-                                        a server forget the others'
+                                    - message: 'remove cluster-reset: it would remove
+                                        all other servers from etcd'
                                       rule: "false"
                                   cluster-reset-restore-path:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
                                     - message: 'remove cluster-reset-restore-path:
-                                        it would make a server forget the others'
+                                        it would remove all other servers from etcd'
                                       rule: "false"
                                   config:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove config: the operator decides
-                                        it'
+                                    - message: 'remove config: the operator manages
+                                        this setting'
                                       rule: "false"
                                   datastore-cafile:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-cafile: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.datastore.tlsSecret'
+                                    - message: datastore-cafile is a server setting
+                                        that keeps an agent from starting; use serverConfig.datastore.tlsSecret
+                                        instead
                                       rule: "false"
                                   datastore-certfile:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-certfile: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.datastore.tlsSecret'
+                                    - message: datastore-certfile is a server setting
+                                        that keeps an agent from starting; use serverConfig.datastore.tlsSecret
+                                        instead
                                       rule: "false"
                                   datastore-endpoint:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-endpoint: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.datastore.endpoint'
+                                    - message: datastore-endpoint is a server setting
+                                        that keeps an agent from starting; use serverConfig.datastore.endpoint
+                                        instead
                                       rule: "false"
                                   datastore-keyfile:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-keyfile: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.datastore.tlsSecret'
+                                    - message: datastore-keyfile is a server setting
+                                        that keeps an agent from starting; use serverConfig.datastore.tlsSecret
+                                        instead
                                       rule: "false"
                                   default-local-storage-path:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove default-local-storage-path:
-                                        an agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: default-local-storage-path is a server
+                                        setting that keeps an agent from starting;
+                                        move it to serverConfig.extraConfig
                                       rule: "false"
                                   disable:
                                     items:
@@ -604,82 +614,83 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove disable: an agent doesn''t
-                                        start with it; for servers write serverConfig.disableComponents'
+                                    - message: disable is a server setting that keeps
+                                        an agent from starting; use serverConfig.disableComponents
+                                        instead
                                       rule: "false"
                                   disable-agent:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-agent: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-apiserver:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-apiserver: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-cloud-controller:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-cloud-controller: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.disableCloudController'
+                                    - message: disable-cloud-controller is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.disableCloudController instead
                                       rule: "false"
                                   disable-controller-manager:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-controller-manager:
-                                        the operator decides it'
+                                        the operator manages this setting'
                                       rule: "false"
                                   disable-etcd:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-etcd: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-helm-controller:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-helm-controller: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.disableHelmController'
+                                    - message: disable-helm-controller is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.disableHelmController instead
                                       rule: "false"
                                   disable-kube-proxy:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-kube-proxy: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.disableKubeProxy'
+                                    - message: disable-kube-proxy is a server setting
+                                        that keeps an agent from starting; use serverConfig.disableKubeProxy
+                                        instead
                                       rule: "false"
                                   disable-network-policy:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-network-policy: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.disableNetworkPolicy'
+                                    - message: disable-network-policy is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.disableNetworkPolicy instead
                                       rule: "false"
                                   disable-scheduler:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-scheduler: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: disable-scheduler is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   egress-selector-mode:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove egress-selector-mode: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.egressSelectorMode'
+                                    - message: egress-selector-mode is a server setting
+                                        that keeps an agent from starting; use serverConfig.egressSelectorMode
+                                        instead
                                       rule: "false"
                                   embedded-registry:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove embedded-registry: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.embeddedRegistry'
+                                    - message: embedded-registry is a server setting
+                                        that keeps an agent from starting; use serverConfig.embeddedRegistry
+                                        instead
                                       rule: "false"
                                   etcd-arg:
                                     items:
@@ -688,207 +699,217 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-arg: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdArgs'
+                                    - message: etcd-arg is a server setting that keeps
+                                        an agent from starting; use serverConfig.etcdArgs
+                                        instead
                                       rule: "false"
                                   etcd-disable-snapshots:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-disable-snapshots: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.disabled'
+                                    - message: etcd-disable-snapshots is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.disabled instead
                                       rule: "false"
                                   etcd-expose-metrics:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-expose-metrics: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdExposeMetrics'
+                                    - message: etcd-expose-metrics is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdExposeMetrics
+                                        instead
                                       rule: "false"
                                   etcd-s3:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3'
+                                    - message: etcd-s3 is a server setting that keeps
+                                        an agent from starting; use serverConfig.etcdSnapshots.s3
+                                        instead
                                       rule: "false"
                                   etcd-s3-access-key:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-access-key: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.secret'
+                                    - message: etcd-s3-access-key is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                                        instead
                                       rule: "false"
                                   etcd-s3-bucket:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-bucket: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3.bucket'
+                                    - message: etcd-s3-bucket is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.bucket
+                                        instead
                                       rule: "false"
                                   etcd-s3-bucket-lookup-type:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-bucket-lookup-type:
-                                        an agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.s3.bucketLookupType'
+                                    - message: etcd-s3-bucket-lookup-type is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.s3.bucketLookupType
+                                        instead
                                       rule: "false"
                                   etcd-s3-config-secret:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-config-secret: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: etcd-s3-config-secret is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   etcd-s3-endpoint:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-endpoint: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.endpoint'
+                                    - message: etcd-s3-endpoint is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.endpoint
+                                        instead
                                       rule: "false"
                                   etcd-s3-endpoint-ca:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-endpoint-ca: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.secret'
+                                    - message: etcd-s3-endpoint-ca is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                                        instead
                                       rule: "false"
                                   etcd-s3-folder:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-folder: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3.folder'
+                                    - message: etcd-s3-folder is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.folder
+                                        instead
                                       rule: "false"
                                   etcd-s3-insecure:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-insecure: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.insecure'
+                                    - message: etcd-s3-insecure is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.insecure
+                                        instead
                                       rule: "false"
                                   etcd-s3-proxy:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-proxy: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3.proxy'
+                                    - message: etcd-s3-proxy is a server setting that
+                                        keeps an agent from starting; use serverConfig.etcdSnapshots.s3.proxy
+                                        instead
                                       rule: "false"
                                   etcd-s3-region:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-region: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3.region'
+                                    - message: etcd-s3-region is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.region
+                                        instead
                                       rule: "false"
                                   etcd-s3-retention:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-retention: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.retention'
+                                    - message: etcd-s3-retention is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.retention
+                                        instead
                                       rule: "false"
                                   etcd-s3-secret-key:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-secret-key: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.secret'
+                                    - message: etcd-s3-secret-key is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                                        instead
                                       rule: "false"
                                   etcd-s3-session-token:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-session-token: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.secret'
+                                    - message: etcd-s3-session-token is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                                        instead
                                       rule: "false"
                                   etcd-s3-skip-ssl-verify:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-skip-ssl-verify: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.s3.skipSSLVerify'
+                                    - message: etcd-s3-skip-ssl-verify is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.s3.skipSSLVerify
+                                        instead
                                       rule: "false"
                                   etcd-s3-timeout:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-timeout: an agent doesn''t
-                                        start with it; for servers write it into serverConfig.extraConfig'
+                                    - message: etcd-s3-timeout is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   etcd-snapshot-compress:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-compress: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.compress'
+                                    - message: etcd-snapshot-compress is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.compress instead
                                       rule: "false"
                                   etcd-snapshot-dir:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-dir: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.dir'
+                                    - message: etcd-snapshot-dir is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.dir
+                                        instead
                                       rule: "false"
                                   etcd-snapshot-name:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-name: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.name'
+                                    - message: etcd-snapshot-name is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.name
+                                        instead
                                       rule: "false"
                                   etcd-snapshot-reconcile-interval:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-reconcile-interval:
-                                        an agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: etcd-snapshot-reconcile-interval is
+                                        a server setting that keeps an agent from
+                                        starting; move it to serverConfig.extraConfig
                                       rule: "false"
                                   etcd-snapshot-retention:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-retention: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.retention'
+                                    - message: etcd-snapshot-retention is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.retention instead
                                       rule: "false"
                                   etcd-snapshot-schedule-cron:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-schedule-cron:
-                                        an agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.schedule'
+                                    - message: etcd-snapshot-schedule-cron is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.schedule instead
                                       rule: "false"
                                   flannel-backend:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove flannel-backend: an agent doesn''t
-                                        start with it; for servers write serverConfig.flannelBackend'
+                                    - message: flannel-backend is a server setting
+                                        that keeps an agent from starting; use serverConfig.flannelBackend
+                                        instead
                                       rule: "false"
                                   flannel-external-ip:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove flannel-external-ip: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.flannelExternalIP'
+                                    - message: flannel-external-ip is a server setting
+                                        that keeps an agent from starting; use serverConfig.flannelExternalIP
+                                        instead
                                       rule: "false"
                                   flannel-ipv6-masq:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove flannel-ipv6-masq: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.flannelIPv6Masq'
+                                    - message: flannel-ipv6-masq is a server setting
+                                        that keeps an agent from starting; use serverConfig.flannelIPv6Masq
+                                        instead
                                       rule: "false"
                                   helm-controller-arg:
                                     items:
@@ -897,29 +918,30 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove helm-controller-arg: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: helm-controller-arg is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   helm-job-image:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove helm-job-image: an agent doesn''t
-                                        start with it; for servers write it into serverConfig.extraConfig'
+                                    - message: helm-job-image is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   https-listen-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove https-listen-port: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.httpsListenPort'
+                                    - message: https-listen-port is a server setting
+                                        that keeps an agent from starting; use serverConfig.httpsListenPort
+                                        instead
                                       rule: "false"
                                   kine-tls:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove kine-tls: an agent doesn''t
-                                        start with it; for servers write it into serverConfig.extraConfig'
+                                    - message: kine-tls is a server setting that keeps
+                                        an agent from starting; move it to serverConfig.extraConfig
                                       rule: "false"
                                   kube-apiserver-arg:
                                     items:
@@ -928,9 +950,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-apiserver-arg: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.kubeAPIServerArg'
+                                    - message: kube-apiserver-arg is a server setting
+                                        that keeps an agent from starting; use serverConfig.kubeAPIServerArg
+                                        instead
                                       rule: "false"
                                   kube-cloud-controller-arg:
                                     items:
@@ -939,9 +961,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-cloud-controller-arg:
-                                        an agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: kube-cloud-controller-arg is a server
+                                        setting that keeps an agent from starting;
+                                        move it to serverConfig.extraConfig
                                       rule: "false"
                                   kube-cloud-controller-manager-arg:
                                     items:
@@ -950,9 +972,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-cloud-controller-manager-arg:
-                                        an agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: kube-cloud-controller-manager-arg is
+                                        a server setting that keeps an agent from
+                                        starting; move it to serverConfig.extraConfig
                                       rule: "false"
                                   kube-controller-arg:
                                     items:
@@ -961,9 +983,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-controller-arg: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.kubeControllerManagerArgs'
+                                    - message: kube-controller-arg is a server setting
+                                        that keeps an agent from starting; use serverConfig.kubeControllerManagerArgs
+                                        instead
                                       rule: "false"
                                   kube-controller-manager-arg:
                                     items:
@@ -972,9 +994,10 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-controller-manager-arg:
-                                        an agent doesn''t start with it; for servers
-                                        write serverConfig.kubeControllerManagerArgs'
+                                    - message: kube-controller-manager-arg is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.kubeControllerManagerArgs
+                                        instead
                                       rule: "false"
                                   kube-proxy-arg:
                                     items:
@@ -983,7 +1006,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.kubeProxyArgs instead
+                                    - message: use agentConfig.kubeProxyArgs instead
                                         of kube-proxy-arg
                                       rule: "false"
                                   kube-scheduler-arg:
@@ -993,9 +1016,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-scheduler-arg: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.kubeSchedulerArgs'
+                                    - message: kube-scheduler-arg is a server setting
+                                        that keeps an agent from starting; use serverConfig.kubeSchedulerArgs
+                                        instead
                                       rule: "false"
                                   kubelet-arg:
                                     items:
@@ -1004,7 +1027,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.kubeletArgs instead
+                                    - message: use agentConfig.kubeletArgs instead
                                         of kubelet-arg
                                       rule: "false"
                                   node-label:
@@ -1014,15 +1037,15 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeLabels instead
+                                    - message: use agentConfig.nodeLabels instead
                                         of node-label
                                       rule: "false"
                                   node-name:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeName instead
-                                        of node-name
+                                    - message: use agentConfig.nodeName instead of
+                                        node-name
                                       rule: "false"
                                   node-taint:
                                     items:
@@ -1031,29 +1054,29 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeTaints instead
+                                    - message: use agentConfig.nodeTaints instead
                                         of node-taint
                                       rule: "false"
                                   o:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove write-kubeconfig: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: write-kubeconfig is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   private-registry:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.privateRegistry instead
+                                    - message: use agentConfig.privateRegistry instead
                                         of private-registry
                                       rule: "false"
                                   rootless:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove rootless: the operator decides
-                                        it'
+                                    - message: 'remove rootless: the operator manages
+                                        this setting'
                                       rule: "false"
                                   s:
                                     maxLength: 4096
@@ -1065,17 +1088,18 @@ spec:
                                   secrets-encryption:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove secrets-encryption: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.secretsEncryption'
+                                    - message: secrets-encryption is a server setting
+                                        that keeps an agent from starting; use serverConfig.secretsEncryption
+                                        instead
                                       rule: "false"
                                   secrets-encryption-provider:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove secrets-encryption-provider:
-                                        an agent doesn''t start with it; for servers
-                                        write serverConfig.secretsEncryptionProvider'
+                                    - message: secrets-encryption-provider is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.secretsEncryptionProvider
+                                        instead
                                       rule: "false"
                                   server:
                                     maxLength: 4096
@@ -1091,45 +1115,46 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove service-cidr: an agent doesn''t
-                                        start with it; for servers write serverConfig.serviceCidr'
+                                    - message: service-cidr is a server setting that
+                                        keeps an agent from starting; use serverConfig.serviceCidr
+                                        instead
                                       rule: "false"
                                   service-node-port-range:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove service-node-port-range: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.serviceNodePortRange'
+                                    - message: service-node-port-range is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.serviceNodePortRange instead
                                       rule: "false"
                                   servicelb-namespace:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove servicelb-namespace: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: servicelb-namespace is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   supervisor-metrics:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove supervisor-metrics: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.supervisorMetrics'
+                                    - message: supervisor-metrics is a server setting
+                                        that keeps an agent from starting; use serverConfig.supervisorMetrics
+                                        instead
                                       rule: "false"
                                   supervisor-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove supervisor-port: it is that
-                                        of the kube-apiserver, serverConfig.httpsListenPort'
+                                    - message: 'remove supervisor-port: the supervisor
+                                        uses the port of kube-apiserver, serverConfig.httpsListenPort'
                                       rule: "false"
                                   system-default-registry:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove system-default-registry: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.systemDefaultRegistry'
+                                    - message: system-default-registry is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.systemDefaultRegistry instead
                                       rule: "false"
                                   t:
                                     maxLength: 4096
@@ -1146,15 +1171,16 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove tls-san: an agent doesn''t
-                                        start with it; for servers write serverConfig.tlsSan'
+                                    - message: tls-san is a server setting that keeps
+                                        an agent from starting; use serverConfig.tlsSan
+                                        instead
                                       rule: "false"
                                   tls-san-security:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove tls-san-security: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: tls-san-security is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   token:
                                     maxLength: 4096
@@ -1176,25 +1202,25 @@ spec:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove write-kubeconfig: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: write-kubeconfig is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   write-kubeconfig-group:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove write-kubeconfig-group: an
-                                        agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: write-kubeconfig-group is a server
+                                        setting that keeps an agent from starting;
+                                        move it to serverConfig.extraConfig
                                       rule: "false"
                                   write-kubeconfig-mode:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove write-kubeconfig-mode: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.writeKubeconfigMode'
+                                    - message: write-kubeconfig-mode is a server setting
+                                        that keeps an agent from starting; use serverConfig.writeKubeconfigMode
+                                        instead
                                       rule: "false"
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
@@ -1253,16 +1279,14 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                                 x-kubernetes-validations:
-                                - message: each entry must be key=value, as Kubernetes
-                                    writes labels; the value may be empty
+                                - message: each entry must be key=value in Kubernetes
+                                    label syntax; the value may be empty
                                   rule: self.all(l, l.contains('{{') || l.contains('{%')
                                     || l.contains('[[[') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
-                                - message: 'a kubelet doesn''t start with labels of
-                                    kubernetes.io and k8s.io that aren''t its own:
-                                    use a prefix of yours, or, for node-restriction.kubernetes.io,
-                                    put the label on the Machine, in the metadata
-                                    of the machine template, and Cluster API keeps
-                                    it on the Node'
+                                - message: the kubelet cannot set this kubernetes.io
+                                    or k8s.io label; use your own prefix, or put node-restriction.kubernetes.io
+                                    labels in the metadata of the machine template,
+                                    which Cluster API syncs to the Node
                                   rule: '!self.exists(l, l.split(''='')[0].matches(''^([^/]*[.])?(kubernetes|k8s)[.]io/'')
                                     && !l.startsWith(''node-role.kubernetes.io/'')
                                     && !l.split(''='')[0].matches(''^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/'')
@@ -1272,10 +1296,9 @@ spec:
                                     ''beta.kubernetes.io/instance-type'', ''topology.kubernetes.io/zone'',
                                     ''topology.kubernetes.io/region'', ''failure-domain.beta.kubernetes.io/zone'',
                                     ''failure-domain.beta.kubernetes.io/region'']))'
-                                - message: 'a kubelet may not give itself a role:
-                                    put the node-role.kubernetes.io label on the Machine,
-                                    in the metadata of the machine template, and Cluster
-                                    API keeps it on the Node'
+                                - message: the kubelet cannot set node-role.kubernetes.io
+                                    labels; put them in the metadata of the machine
+                                    template, which Cluster API syncs to the Node
                                   rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
                               nodeName:
                                 maxLength: 253
@@ -1331,7 +1354,8 @@ spec:
                                     type: object
                                 type: object
                                 x-kubernetes-validations:
-                                - message: set either content or contentFrom
+                                - message: exactly one of content and contentFrom
+                                    must be set
                                   rule: has(self.content) != has(self.contentFrom)
                               selinux:
                                 type: boolean
@@ -1417,16 +1441,15 @@ spec:
                                   minLength: 1
                                   type: string
                                   x-kubernetes-validations:
-                                  - message: 'path must be absolute: start it with
-                                      a slash'
+                                  - message: path must be absolute
                                     rule: self.startsWith('/')
-                                  - message: path must be that of a file, without
-                                      //, /./, /../ or a slash at the end
+                                  - message: path must not contain //, /./ or /../,
+                                      or end with a slash
                                     rule: '!self.endsWith(''/'') && !self.contains(''//'')
                                       && !(self + ''/'').contains(''/./'') && !(self
                                       + ''/'').contains(''/../'')'
-                                  - message: 'the operator writes this file: put settings
-                                      into serverConfig, agentConfig or their extraConfig'
+                                  - message: the operator writes this file; use serverConfig,
+                                      agentConfig or their extraConfig instead
                                     rule: self != '/etc/rancher/k3s/config.yaml'
                                 permissions:
                                   maxLength: 5
@@ -1437,10 +1460,10 @@ spec:
                               - path
                               type: object
                               x-kubernetes-validations:
-                              - message: set either content or contentFrom, not both
+                              - message: content and contentFrom are mutually exclusive
                                 rule: '!(has(self.content) && has(self.contentFrom))'
-                              - message: inline content can't hold raw gzip bytes;
-                                  use encoding gzip+base64
+                              - message: encoding gzip cannot be used with inline
+                                  content; use encoding gzip+base64
                                 rule: '!has(self.content) || !has(self.encoding) ||
                                   self.encoding != ''gzip'''
                             maxItems: 200
@@ -1472,8 +1495,8 @@ spec:
                                 pattern: ^https?://[^\s]+$
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'must end with /download: older install
-                                    scripts add that part themselves'
+                                - message: must end with /download, because older
+                                    install scripts always append that suffix
                                   rule: self.endsWith('/download')
                               caFile:
                                 maxLength: 512
@@ -1488,15 +1511,14 @@ spec:
                                 minProperties: 1
                                 type: object
                                 x-kubernetes-validations:
-                                - message: 'must be variables of the install script,
-                                    INSTALL_K3S_...: K3s'' own settings belong in
-                                    serverConfig and agentConfig'
+                                - message: keys must start with INSTALL_K3S_; configure
+                                    K3s itself in serverConfig and agentConfig
                                   rule: self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))
-                                - message: 'the operator decides version, command,
-                                    name and start of K3s, and airGapped and artifactURL
-                                    what is downloaded: remove INSTALL_K3S_VERSION,
-                                    _CHANNEL, _COMMIT, _PR, _EXEC, _NAME, _TYPE, _SKIP_START,
-                                    _SKIP_ENABLE, _SKIP_DOWNLOAD and _ARTIFACT_URL'
+                                - message: must not set INSTALL_K3S_VERSION, _CHANNEL,
+                                    _COMMIT, _PR, _EXEC, _NAME, _TYPE, _SKIP_START,
+                                    _SKIP_ENABLE, _SKIP_DOWNLOAD or _ARTIFACT_URL,
+                                    which the operator manages; use airGapped and
+                                    artifactURL to control downloads
                                   rule: '!self.exists(k, k in [''INSTALL_K3S_VERSION'',
                                     ''INSTALL_K3S_CHANNEL'', ''INSTALL_K3S_COMMIT'',
                                     ''INSTALL_K3S_PR'', ''INSTALL_K3S_EXEC'', ''INSTALL_K3S_NAME'',
@@ -1520,10 +1542,11 @@ spec:
                                 type: string
                             type: object
                             x-kubernetes-validations:
-                            - message: set either scriptURL or scriptPath, not both
+                            - message: scriptURL and scriptPath are mutually exclusive
                               rule: '!has(self.scriptURL) || !has(self.scriptPath)'
-                            - message: 'airGapped downloads nothing: remove scriptURL
-                                and artifactURL, and name the script as scriptPath'
+                            - message: scriptURL and artifactURL cannot be set when
+                                airGapped is true; use scriptPath for a local install
+                                script
                               rule: '!has(self.airGapped) || !self.airGapped || !(has(self.scriptURL)
                                 || has(self.artifactURL))'
                           postK3sCommands:
@@ -1611,8 +1634,8 @@ spec:
                                 - message: each entry must be a CIDR, for example
                                     10.42.0.0/16
                                   rule: self.all(c, isCIDR(c))
-                                - message: 'two entries must be of different IP families:
-                                    one of IPv4 and one of IPv6'
+                                - message: must contain at most one IPv4 CIDR and
+                                    one IPv6 CIDR
                                   rule: self.size() < 2 || !self.all(c, isCIDR(c))
                                     || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
                               clusterDNS:
@@ -1667,7 +1690,8 @@ spec:
                                     type: object
                                 type: object
                                 x-kubernetes-validations:
-                                - message: set either endpoint or endpointFrom
+                                - message: exactly one of endpoint and endpointFrom
+                                    must be set
                                   rule: has(self.endpoint) != has(self.endpointFrom)
                               disableCloudController:
                                 type: boolean
@@ -1791,13 +1815,13 @@ spec:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.advertiseAddress
-                                        instead of advertise-address
+                                    - message: use serverConfig.advertiseAddress instead
+                                        of advertise-address
                                       rule: "false"
                                   advertise-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.advertisePort instead
+                                    - message: use serverConfig.advertisePort instead
                                         of advertise-port
                                       rule: "false"
                                   agent-token:
@@ -1820,15 +1844,15 @@ spec:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.bindAddress instead
+                                    - message: use serverConfig.bindAddress instead
                                         of bind-address
                                       rule: "false"
                                   c:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove config: the operator decides
-                                        it'
+                                    - message: 'remove config: the operator manages
+                                        this setting'
                                       rule: "false"
                                   cluster-cidr:
                                     items:
@@ -1837,7 +1861,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.clusterCidr instead
+                                    - message: use serverConfig.clusterCidr instead
                                         of cluster-cidr
                                       rule: "false"
                                   cluster-dns:
@@ -1847,14 +1871,14 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.clusterDNS instead
+                                    - message: use serverConfig.clusterDNS instead
                                         of cluster-dns
                                       rule: "false"
                                   cluster-domain:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.clusterDomain instead
+                                    - message: use serverConfig.clusterDomain instead
                                         of cluster-domain
                                       rule: "false"
                                   cluster-init:
@@ -1866,30 +1890,29 @@ spec:
                                   cluster-reset:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-reset: it would make
-                                        a server forget the others'
+                                    - message: 'remove cluster-reset: it would remove
+                                        all other servers from etcd'
                                       rule: "false"
                                   cluster-reset-restore-path:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
                                     - message: 'remove cluster-reset-restore-path:
-                                        it would make a server forget the others'
+                                        it would remove all other servers from etcd'
                                       rule: "false"
                                   config:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove config: the operator decides
-                                        it'
+                                    - message: 'remove config: the operator manages
+                                        this setting'
                                       rule: "false"
                                   datastore-endpoint:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-endpoint, or name
-                                        a datastore: an empty one is none, and the
-                                        servers use the embedded etcd'
+                                    - message: datastore-endpoint must not be empty;
+                                        remove it to use the embedded etcd
                                       rule: self != ''
                                   disable:
                                     items:
@@ -1898,75 +1921,75 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableComponents
+                                    - message: use serverConfig.disableComponents
                                         instead of disable
                                       rule: "false"
                                   disable-agent:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-agent: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-apiserver:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-apiserver: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-apiserver-lb:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'write disable-apiserver-lb into agentConfig.extraConfig:
-                                        a server doesn''t know it'
+                                    - message: disable-apiserver-lb is an agent setting;
+                                        move it to agentConfig.extraConfig
                                       rule: "false"
                                   disable-cloud-controller:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableCloudController
+                                    - message: use serverConfig.disableCloudController
                                         instead of disable-cloud-controller
                                       rule: "false"
                                   disable-controller-manager:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-controller-manager:
-                                        the operator decides it'
+                                        the operator manages this setting'
                                       rule: "false"
                                   disable-etcd:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-etcd: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-helm-controller:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableHelmController
+                                    - message: use serverConfig.disableHelmController
                                         instead of disable-helm-controller
                                       rule: "false"
                                   disable-kube-proxy:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableKubeProxy
-                                        instead of disable-kube-proxy
+                                    - message: use serverConfig.disableKubeProxy instead
+                                        of disable-kube-proxy
                                       rule: "false"
                                   disable-network-policy:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableNetworkPolicy
+                                    - message: use serverConfig.disableNetworkPolicy
                                         instead of disable-network-policy
                                       rule: "false"
                                   egress-selector-mode:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.egressSelectorMode
+                                    - message: use serverConfig.egressSelectorMode
                                         instead of egress-selector-mode
                                       rule: "false"
                                   embedded-registry:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.embeddedRegistry
-                                        instead of embedded-registry
+                                    - message: use serverConfig.embeddedRegistry instead
+                                        of embedded-registry
                                       rule: "false"
                                   etcd-arg:
                                     items:
@@ -1975,33 +1998,33 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.etcdArgs instead
-                                        of etcd-arg
+                                    - message: use serverConfig.etcdArgs instead of
+                                        etcd-arg
                                       rule: "false"
                                   flannel-backend:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.flannelBackend instead
+                                    - message: use serverConfig.flannelBackend instead
                                         of flannel-backend
                                       rule: "false"
                                   flannel-external-ip:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.flannelExternalIP
+                                    - message: use serverConfig.flannelExternalIP
                                         instead of flannel-external-ip
                                       rule: "false"
                                   flannel-ipv6-masq:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.flannelIPv6Masq
-                                        instead of flannel-ipv6-masq
+                                    - message: use serverConfig.flannelIPv6Masq instead
+                                        of flannel-ipv6-masq
                                       rule: "false"
                                   https-listen-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.httpsListenPort
-                                        instead of https-listen-port
+                                    - message: use serverConfig.httpsListenPort instead
+                                        of https-listen-port
                                       rule: "false"
                                   kube-apiserver-arg:
                                     items:
@@ -2010,8 +2033,8 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.kubeAPIServerArg
-                                        instead of kube-apiserver-arg
+                                    - message: use serverConfig.kubeAPIServerArg instead
+                                        of kube-apiserver-arg
                                       rule: "false"
                                   kube-controller-arg:
                                     items:
@@ -2020,7 +2043,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.kubeControllerManagerArgs
+                                    - message: use serverConfig.kubeControllerManagerArgs
                                         instead of kube-controller-arg
                                       rule: "false"
                                   kube-controller-manager-arg:
@@ -2030,7 +2053,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.kubeControllerManagerArgs
+                                    - message: use serverConfig.kubeControllerManagerArgs
                                         instead of kube-controller-manager-arg
                                       rule: "false"
                                   kube-proxy-arg:
@@ -2040,7 +2063,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.kubeProxyArgs instead
+                                    - message: use agentConfig.kubeProxyArgs instead
                                         of kube-proxy-arg
                                       rule: "false"
                                   kube-scheduler-arg:
@@ -2050,7 +2073,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.kubeSchedulerArgs
+                                    - message: use serverConfig.kubeSchedulerArgs
                                         instead of kube-scheduler-arg
                                       rule: "false"
                                   kubelet-arg:
@@ -2060,7 +2083,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.kubeletArgs instead
+                                    - message: use agentConfig.kubeletArgs instead
                                         of kubelet-arg
                                       rule: "false"
                                   node-label:
@@ -2070,15 +2093,15 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeLabels instead
+                                    - message: use agentConfig.nodeLabels instead
                                         of node-label
                                       rule: "false"
                                   node-name:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeName instead
-                                        of node-name
+                                    - message: use agentConfig.nodeName instead of
+                                        node-name
                                       rule: "false"
                                   node-taint:
                                     items:
@@ -2087,21 +2110,21 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeTaints instead
+                                    - message: use agentConfig.nodeTaints instead
                                         of node-taint
                                       rule: "false"
                                   private-registry:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.privateRegistry instead
+                                    - message: use agentConfig.privateRegistry instead
                                         of private-registry
                                       rule: "false"
                                   rootless:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove rootless: the operator decides
-                                        it'
+                                    - message: 'remove rootless: the operator manages
+                                        this setting'
                                       rule: "false"
                                   s:
                                     maxLength: 4096
@@ -2113,14 +2136,14 @@ spec:
                                   secrets-encryption:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.secretsEncryption
+                                    - message: use serverConfig.secretsEncryption
                                         instead of secrets-encryption
                                       rule: "false"
                                   secrets-encryption-provider:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.secretsEncryptionProvider
+                                    - message: use serverConfig.secretsEncryptionProvider
                                         instead of secrets-encryption-provider
                                       rule: "false"
                                   server:
@@ -2137,26 +2160,26 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.serviceCidr instead
+                                    - message: use serverConfig.serviceCidr instead
                                         of service-cidr
                                       rule: "false"
                                   supervisor-metrics:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.supervisorMetrics
+                                    - message: use serverConfig.supervisorMetrics
                                         instead of supervisor-metrics
                                       rule: "false"
                                   supervisor-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove supervisor-port: it is that
-                                        of the kube-apiserver, serverConfig.httpsListenPort'
+                                    - message: 'remove supervisor-port: the supervisor
+                                        uses the port of kube-apiserver, serverConfig.httpsListenPort'
                                       rule: "false"
                                   system-default-registry:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.systemDefaultRegistry
+                                    - message: use serverConfig.systemDefaultRegistry
                                         instead of system-default-registry
                                       rule: "false"
                                   t:
@@ -2174,7 +2197,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.tlsSan instead of
+                                    - message: use serverConfig.tlsSan instead of
                                         tls-san
                                       rule: "false"
                                   token:
@@ -2251,8 +2274,8 @@ spec:
                                 - message: each entry must be a CIDR, for example
                                     10.43.0.0/16
                                   rule: self.all(c, isCIDR(c))
-                                - message: 'two entries must be of different IP families:
-                                    one of IPv4 and one of IPv6'
+                                - message: must contain at most one IPv4 CIDR and
+                                    one IPv6 CIDR
                                   rule: self.size() < 2 || !self.all(c, isCIDR(c))
                                     || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
                               serviceNodePortRange:
@@ -2283,8 +2306,8 @@ spec:
                                 type: string
                             type: object
                             x-kubernetes-validations:
-                            - message: 'clusterCidr and serviceCidr must have the
-                                same IP families in the same order: set both for dual-stack'
+                            - message: clusterCidr and serviceCidr must have the same
+                                IP families in the same order
                               rule: '!has(self.clusterCidr) || !has(self.serviceCidr)
                                 || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c,
                                 isCIDR(c)) || self.clusterCidr.map(c, cidr(c).ip().family())
@@ -2295,14 +2318,15 @@ spec:
                                 isCIDR(c)) || !self.clusterCidr.exists(p, self.serviceCidr.exists(s,
                                 cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
                             - message: clusterDNS must be within serviceCidr, unless
-                                disableComponents has coredns
+                                disableComponents includes coredns
                               rule: '!has(self.clusterDNS) || !has(self.serviceCidr)
                                 || !self.clusterDNS.all(a, isIP(a)) || !self.serviceCidr.all(c,
                                 isCIDR(c)) || has(self.disableComponents) && self.disableComponents.exists(d,
                                 d.contains(''coredns'')) || self.clusterDNS.all(a,
                                 self.serviceCidr.exists(c, cidr(c).containsIP(a)))'
-                            - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics
-                                are about the embedded etcd: remove them, or datastore'
+                            - message: etcdArgs, etcdSnapshots and etcdExposeMetrics
+                                apply only to the embedded etcd and cannot be set
+                                with datastore
                               rule: '!has(self.datastore) || !(has(self.etcdArgs)
                                 || has(self.etcdSnapshots) || has(self.etcdExposeMetrics))'
                           version:
@@ -2314,16 +2338,13 @@ spec:
                               rule: "false"
                         type: object
                         x-kubernetes-validations:
-                        - message: 'compression is for the format cloud-config: remove
-                            it'
+                        - message: compression can only be set when format is cloud-config
                           rule: '!has(self.compression) || !has(self.format) || self.format
                             == ''cloud-config'''
-                        - message: 'cloudConfig is for the format cloud-config: remove
-                            it'
+                        - message: cloudConfig can only be set when format is cloud-config
                           rule: '!has(self.cloudConfig) || !has(self.format) || self.format
                             == ''cloud-config'''
-                        - message: 'ignition is for the format ignition: set format
-                            to it, or remove ignition'
+                        - message: ignition can only be set when format is ignition
                           rule: '!has(self.ignition) || has(self.format) && self.format
                             == ''ignition'''
                       machineNaming:
@@ -2333,8 +2354,8 @@ spec:
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: must contain {{ .random }}, or two Machines
-                                would get one name
+                            - message: must contain {{ .random }}, so that Machine
+                                names are unique
                               rule: self.matches('\\{\\{-?\\s*\\.random\\s*-?\\}\\}')
                           validation:
                             enum:
@@ -2509,9 +2530,8 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: 'every machine needs a name of its own: leave nodeName
-                        out, or write an expression such as {{ ds.meta_data.local_hostname
-                        }}'
+                    - message: nodeName must be unique per machine; omit it, or use
+                        an expression such as {{ ds.meta_data.local_hostname }}
                       rule: '!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig)
                         || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches(''[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'')'
                 type: object
@@ -2558,12 +2578,11 @@ spec:
             description: spec is the desired state of the KThreesControlPlaneTemplate.
             properties:
               template:
-                description: template is the KThreesControlPlane to be made from this
-                  template.
+                description: template describes the KThreesControlPlanes that are
+                  created from this template.
                 properties:
                   metadata:
-                    description: metadata is copied to the KThreesControlPlanes made
-                      from this template.
+                    description: metadata is copied to each KThreesControlPlane.
                     minProperties: 1
                     properties:
                       annotations:
@@ -2586,27 +2605,26 @@ spec:
                         type: object
                     type: object
                   spec:
-                    description: spec is the spec of the KThreesControlPlanes made
-                      from this template.
+                    description: spec is the desired state of each KThreesControlPlane.
                     properties:
                       kthreesConfigSpec:
                         description: kthreesConfigSpec is the configuration of the
                           servers.
                         properties:
                           agentConfig:
-                            description: agentConfig configures the node part of K3s,
-                              on servers and workers alike.
+                            description: agentConfig configures the K3s agent, which
+                              runs on servers and workers.
                             properties:
                               cloudProvider:
                                 description: |-
-                                  cloudProvider is external if a cloud controller manager initializes the Nodes (cloud-provider of the kubelet):
-                                  until it did, they are tainted node.cloudprovider.kubernetes.io/uninitialized. Leave it out if there is none.
+                                  cloudProvider must be external if a cloud controller manager initializes the Nodes, and omitted otherwise (kubelet flag
+                                  cloud-provider). With external, Nodes have the taint node.cloudprovider.kubernetes.io/uninitialized until they are initialized.
                                 enum:
                                 - external
                                 type: string
                               dataDir:
-                                description: dataDir is the directory of K3s' state
-                                  (data-dir). Defaults to /var/lib/rancher/k3s.
+                                description: dataDir is the directory in which K3s
+                                  stores its state (data-dir). Defaults to /var/lib/rancher/k3s.
                                 maxLength: 256
                                 minLength: 2
                                 type: string
@@ -2616,23 +2634,24 @@ spec:
                                     at the end
                                   rule: self.matches('^(/[A-Za-z0-9_.-]+)+$')
                               extraConfig:
-                                description: extraConfig holds any other setting that
-                                  a K3s agent knows, keyed as in config.yaml.
+                                description: extraConfig holds any other setting of
+                                  a K3s agent, keyed as in config.yaml.
                                 maxProperties: 100
                                 properties:
                                   advertise-address:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove advertise-address: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.advertiseAddress'
+                                    - message: advertise-address is a server setting
+                                        that keeps an agent from starting; use serverConfig.advertiseAddress
+                                        instead
                                       rule: "false"
                                   advertise-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove advertise-port: an agent doesn''t
-                                        start with it; for servers write serverConfig.advertisePort'
+                                    - message: advertise-port is a server setting
+                                        that keeps an agent from starting; use serverConfig.advertisePort
+                                        instead
                                       rule: "false"
                                   agent-token:
                                     maxLength: 4096
@@ -2654,22 +2673,23 @@ spec:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove apiserver-bind-address: an
-                                        agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: apiserver-bind-address is a server
+                                        setting that keeps an agent from starting;
+                                        move it to serverConfig.extraConfig
                                       rule: "false"
                                   apiserver-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove apiserver-port: an agent doesn''t
-                                        start with it; for servers write it into serverConfig.extraConfig'
+                                    - message: apiserver-port is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   c:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove config: the operator decides
-                                        it'
+                                    - message: 'remove config: the operator manages
+                                        this setting'
                                       rule: "false"
                                   cluster-cidr:
                                     items:
@@ -2678,8 +2698,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-cidr: an agent doesn''t
-                                        start with it; for servers write serverConfig.clusterCidr'
+                                    - message: cluster-cidr is a server setting that
+                                        keeps an agent from starting; use serverConfig.clusterCidr
+                                        instead
                                       rule: "false"
                                   cluster-dns:
                                     items:
@@ -2688,15 +2709,17 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-dns: an agent doesn''t
-                                        start with it; for servers write serverConfig.clusterDNS'
+                                    - message: cluster-dns is a server setting that
+                                        keeps an agent from starting; use serverConfig.clusterDNS
+                                        instead
                                       rule: "false"
                                   cluster-domain:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-domain: an agent doesn''t
-                                        start with it; for servers write serverConfig.clusterDomain'
+                                    - message: cluster-domain is a server setting
+                                        that keeps an agent from starting; use serverConfig.clusterDomain
+                                        instead
                                       rule: "false"
                                   cluster-init:
                                     type: boolean
@@ -2707,62 +2730,62 @@ spec:
                                   cluster-reset:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-reset: it would make
-                                        a server forget the others'
+                                    - message: 'remove cluster-reset: it would remove
+                                        all other servers from etcd'
                                       rule: "false"
                                   cluster-reset-restore-path:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
                                     - message: 'remove cluster-reset-restore-path:
-                                        it would make a server forget the others'
+                                        it would remove all other servers from etcd'
                                       rule: "false"
                                   config:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove config: the operator decides
-                                        it'
+                                    - message: 'remove config: the operator manages
+                                        this setting'
                                       rule: "false"
                                   datastore-cafile:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-cafile: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.datastore.tlsSecret'
+                                    - message: datastore-cafile is a server setting
+                                        that keeps an agent from starting; use serverConfig.datastore.tlsSecret
+                                        instead
                                       rule: "false"
                                   datastore-certfile:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-certfile: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.datastore.tlsSecret'
+                                    - message: datastore-certfile is a server setting
+                                        that keeps an agent from starting; use serverConfig.datastore.tlsSecret
+                                        instead
                                       rule: "false"
                                   datastore-endpoint:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-endpoint: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.datastore.endpoint'
+                                    - message: datastore-endpoint is a server setting
+                                        that keeps an agent from starting; use serverConfig.datastore.endpoint
+                                        instead
                                       rule: "false"
                                   datastore-keyfile:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-keyfile: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.datastore.tlsSecret'
+                                    - message: datastore-keyfile is a server setting
+                                        that keeps an agent from starting; use serverConfig.datastore.tlsSecret
+                                        instead
                                       rule: "false"
                                   default-local-storage-path:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove default-local-storage-path:
-                                        an agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: default-local-storage-path is a server
+                                        setting that keeps an agent from starting;
+                                        move it to serverConfig.extraConfig
                                       rule: "false"
                                   disable:
                                     items:
@@ -2771,82 +2794,83 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove disable: an agent doesn''t
-                                        start with it; for servers write serverConfig.disableComponents'
+                                    - message: disable is a server setting that keeps
+                                        an agent from starting; use serverConfig.disableComponents
+                                        instead
                                       rule: "false"
                                   disable-agent:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-agent: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-apiserver:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-apiserver: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-cloud-controller:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-cloud-controller: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.disableCloudController'
+                                    - message: disable-cloud-controller is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.disableCloudController instead
                                       rule: "false"
                                   disable-controller-manager:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-controller-manager:
-                                        the operator decides it'
+                                        the operator manages this setting'
                                       rule: "false"
                                   disable-etcd:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-etcd: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-helm-controller:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-helm-controller: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.disableHelmController'
+                                    - message: disable-helm-controller is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.disableHelmController instead
                                       rule: "false"
                                   disable-kube-proxy:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-kube-proxy: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.disableKubeProxy'
+                                    - message: disable-kube-proxy is a server setting
+                                        that keeps an agent from starting; use serverConfig.disableKubeProxy
+                                        instead
                                       rule: "false"
                                   disable-network-policy:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-network-policy: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.disableNetworkPolicy'
+                                    - message: disable-network-policy is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.disableNetworkPolicy instead
                                       rule: "false"
                                   disable-scheduler:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove disable-scheduler: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: disable-scheduler is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   egress-selector-mode:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove egress-selector-mode: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.egressSelectorMode'
+                                    - message: egress-selector-mode is a server setting
+                                        that keeps an agent from starting; use serverConfig.egressSelectorMode
+                                        instead
                                       rule: "false"
                                   embedded-registry:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove embedded-registry: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.embeddedRegistry'
+                                    - message: embedded-registry is a server setting
+                                        that keeps an agent from starting; use serverConfig.embeddedRegistry
+                                        instead
                                       rule: "false"
                                   etcd-arg:
                                     items:
@@ -2855,171 +2879,180 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-arg: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdArgs'
+                                    - message: etcd-arg is a server setting that keeps
+                                        an agent from starting; use serverConfig.etcdArgs
+                                        instead
                                       rule: "false"
                                   etcd-disable-snapshots:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-disable-snapshots: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.disabled'
+                                    - message: etcd-disable-snapshots is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.disabled instead
                                       rule: "false"
                                   etcd-expose-metrics:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-expose-metrics: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdExposeMetrics'
+                                    - message: etcd-expose-metrics is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdExposeMetrics
+                                        instead
                                       rule: "false"
                                   etcd-s3:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3'
+                                    - message: etcd-s3 is a server setting that keeps
+                                        an agent from starting; use serverConfig.etcdSnapshots.s3
+                                        instead
                                       rule: "false"
                                   etcd-s3-access-key:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-access-key: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.secret'
+                                    - message: etcd-s3-access-key is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                                        instead
                                       rule: "false"
                                   etcd-s3-bucket:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-bucket: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3.bucket'
+                                    - message: etcd-s3-bucket is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.bucket
+                                        instead
                                       rule: "false"
                                   etcd-s3-bucket-lookup-type:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-bucket-lookup-type:
-                                        an agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.s3.bucketLookupType'
+                                    - message: etcd-s3-bucket-lookup-type is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.s3.bucketLookupType
+                                        instead
                                       rule: "false"
                                   etcd-s3-config-secret:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-config-secret: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: etcd-s3-config-secret is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   etcd-s3-endpoint:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-endpoint: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.endpoint'
+                                    - message: etcd-s3-endpoint is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.endpoint
+                                        instead
                                       rule: "false"
                                   etcd-s3-endpoint-ca:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-endpoint-ca: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.secret'
+                                    - message: etcd-s3-endpoint-ca is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                                        instead
                                       rule: "false"
                                   etcd-s3-folder:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-folder: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3.folder'
+                                    - message: etcd-s3-folder is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.folder
+                                        instead
                                       rule: "false"
                                   etcd-s3-insecure:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-insecure: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.insecure'
+                                    - message: etcd-s3-insecure is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.insecure
+                                        instead
                                       rule: "false"
                                   etcd-s3-proxy:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-proxy: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3.proxy'
+                                    - message: etcd-s3-proxy is a server setting that
+                                        keeps an agent from starting; use serverConfig.etcdSnapshots.s3.proxy
+                                        instead
                                       rule: "false"
                                   etcd-s3-region:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-region: an agent doesn''t
-                                        start with it; for servers write serverConfig.etcdSnapshots.s3.region'
+                                    - message: etcd-s3-region is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.region
+                                        instead
                                       rule: "false"
                                   etcd-s3-retention:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-retention: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.retention'
+                                    - message: etcd-s3-retention is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.retention
+                                        instead
                                       rule: "false"
                                   etcd-s3-secret-key:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-secret-key: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.secret'
+                                    - message: etcd-s3-secret-key is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                                        instead
                                       rule: "false"
                                   etcd-s3-session-token:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-session-token: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.s3.secret'
+                                    - message: etcd-s3-session-token is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.s3.secret
+                                        instead
                                       rule: "false"
                                   etcd-s3-skip-ssl-verify:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-skip-ssl-verify: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.s3.skipSSLVerify'
+                                    - message: etcd-s3-skip-ssl-verify is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.s3.skipSSLVerify
+                                        instead
                                       rule: "false"
                                   etcd-s3-timeout:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-s3-timeout: an agent doesn''t
-                                        start with it; for servers write it into serverConfig.extraConfig'
+                                    - message: etcd-s3-timeout is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   etcd-snapshot-compress:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-compress: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.compress'
+                                    - message: etcd-snapshot-compress is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.compress instead
                                       rule: "false"
                                   etcd-snapshot-dir:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-dir: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.dir'
+                                    - message: etcd-snapshot-dir is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.dir
+                                        instead
                                       rule: "false"
                                   etcd-snapshot-name:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-name: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.etcdSnapshots.name'
+                                    - message: etcd-snapshot-name is a server setting
+                                        that keeps an agent from starting; use serverConfig.etcdSnapshots.name
+                                        instead
                                       rule: "false"
                                   etcd-snapshot-reconcile-interval:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-reconcile-interval:
-                                        an agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: etcd-snapshot-reconcile-interval is
+                                        a server setting that keeps an agent from
+                                        starting; move it to serverConfig.extraConfig
                                       rule: "false"
                                   etcd-snapshot-restrictions:
                                     items:
@@ -3028,45 +3061,46 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-restrictions:
-                                        an agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: etcd-snapshot-restrictions is a server
+                                        setting that keeps an agent from starting;
+                                        move it to serverConfig.extraConfig
                                       rule: "false"
                                   etcd-snapshot-retention:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-retention: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.retention'
+                                    - message: etcd-snapshot-retention is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.retention instead
                                       rule: "false"
                                   etcd-snapshot-schedule-cron:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove etcd-snapshot-schedule-cron:
-                                        an agent doesn''t start with it; for servers
-                                        write serverConfig.etcdSnapshots.schedule'
+                                    - message: etcd-snapshot-schedule-cron is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.etcdSnapshots.schedule instead
                                       rule: "false"
                                   flannel-backend:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove flannel-backend: an agent doesn''t
-                                        start with it; for servers write serverConfig.flannelBackend'
+                                    - message: flannel-backend is a server setting
+                                        that keeps an agent from starting; use serverConfig.flannelBackend
+                                        instead
                                       rule: "false"
                                   flannel-external-ip:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove flannel-external-ip: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.flannelExternalIP'
+                                    - message: flannel-external-ip is a server setting
+                                        that keeps an agent from starting; use serverConfig.flannelExternalIP
+                                        instead
                                       rule: "false"
                                   flannel-ipv6-masq:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove flannel-ipv6-masq: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.flannelIPv6Masq'
+                                    - message: flannel-ipv6-masq is a server setting
+                                        that keeps an agent from starting; use serverConfig.flannelIPv6Masq
+                                        instead
                                       rule: "false"
                                   helm-controller-arg:
                                     items:
@@ -3075,29 +3109,30 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove helm-controller-arg: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: helm-controller-arg is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   helm-job-image:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove helm-job-image: an agent doesn''t
-                                        start with it; for servers write it into serverConfig.extraConfig'
+                                    - message: helm-job-image is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   https-listen-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove https-listen-port: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.httpsListenPort'
+                                    - message: https-listen-port is a server setting
+                                        that keeps an agent from starting; use serverConfig.httpsListenPort
+                                        instead
                                       rule: "false"
                                   kine-tls:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove kine-tls: an agent doesn''t
-                                        start with it; for servers write it into serverConfig.extraConfig'
+                                    - message: kine-tls is a server setting that keeps
+                                        an agent from starting; move it to serverConfig.extraConfig
                                       rule: "false"
                                   kube-apiserver-arg:
                                     items:
@@ -3106,9 +3141,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-apiserver-arg: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.kubeAPIServerArg'
+                                    - message: kube-apiserver-arg is a server setting
+                                        that keeps an agent from starting; use serverConfig.kubeAPIServerArg
+                                        instead
                                       rule: "false"
                                   kube-cloud-controller-arg:
                                     items:
@@ -3117,9 +3152,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-cloud-controller-arg:
-                                        an agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: kube-cloud-controller-arg is a server
+                                        setting that keeps an agent from starting;
+                                        move it to serverConfig.extraConfig
                                       rule: "false"
                                   kube-cloud-controller-manager-arg:
                                     items:
@@ -3128,9 +3163,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-cloud-controller-manager-arg:
-                                        an agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: kube-cloud-controller-manager-arg is
+                                        a server setting that keeps an agent from
+                                        starting; move it to serverConfig.extraConfig
                                       rule: "false"
                                   kube-controller-arg:
                                     items:
@@ -3139,9 +3174,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-controller-arg: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.kubeControllerManagerArgs'
+                                    - message: kube-controller-arg is a server setting
+                                        that keeps an agent from starting; use serverConfig.kubeControllerManagerArgs
+                                        instead
                                       rule: "false"
                                   kube-controller-manager-arg:
                                     items:
@@ -3150,9 +3185,10 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-controller-manager-arg:
-                                        an agent doesn''t start with it; for servers
-                                        write serverConfig.kubeControllerManagerArgs'
+                                    - message: kube-controller-manager-arg is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.kubeControllerManagerArgs
+                                        instead
                                       rule: "false"
                                   kube-proxy-arg:
                                     items:
@@ -3161,7 +3197,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.kubeProxyArgs instead
+                                    - message: use agentConfig.kubeProxyArgs instead
                                         of kube-proxy-arg
                                       rule: "false"
                                   kube-scheduler-arg:
@@ -3171,9 +3207,9 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove kube-scheduler-arg: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.kubeSchedulerArgs'
+                                    - message: kube-scheduler-arg is a server setting
+                                        that keeps an agent from starting; use serverConfig.kubeSchedulerArgs
+                                        instead
                                       rule: "false"
                                   kubelet-arg:
                                     items:
@@ -3182,7 +3218,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.kubeletArgs instead
+                                    - message: use agentConfig.kubeletArgs instead
                                         of kubelet-arg
                                       rule: "false"
                                   node-label:
@@ -3192,15 +3228,15 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeLabels instead
+                                    - message: use agentConfig.nodeLabels instead
                                         of node-label
                                       rule: "false"
                                   node-name:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeName instead
-                                        of node-name
+                                    - message: use agentConfig.nodeName instead of
+                                        node-name
                                       rule: "false"
                                   node-taint:
                                     items:
@@ -3209,29 +3245,29 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeTaints instead
+                                    - message: use agentConfig.nodeTaints instead
                                         of node-taint
                                       rule: "false"
                                   o:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove write-kubeconfig: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: write-kubeconfig is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   private-registry:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.privateRegistry instead
+                                    - message: use agentConfig.privateRegistry instead
                                         of private-registry
                                       rule: "false"
                                   rootless:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove rootless: the operator decides
-                                        it'
+                                    - message: 'remove rootless: the operator manages
+                                        this setting'
                                       rule: "false"
                                   s:
                                     maxLength: 4096
@@ -3243,17 +3279,18 @@ spec:
                                   secrets-encryption:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove secrets-encryption: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.secretsEncryption'
+                                    - message: secrets-encryption is a server setting
+                                        that keeps an agent from starting; use serverConfig.secretsEncryption
+                                        instead
                                       rule: "false"
                                   secrets-encryption-provider:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove secrets-encryption-provider:
-                                        an agent doesn''t start with it; for servers
-                                        write serverConfig.secretsEncryptionProvider'
+                                    - message: secrets-encryption-provider is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.secretsEncryptionProvider
+                                        instead
                                       rule: "false"
                                   server:
                                     maxLength: 4096
@@ -3269,45 +3306,46 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove service-cidr: an agent doesn''t
-                                        start with it; for servers write serverConfig.serviceCidr'
+                                    - message: service-cidr is a server setting that
+                                        keeps an agent from starting; use serverConfig.serviceCidr
+                                        instead
                                       rule: "false"
                                   service-node-port-range:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove service-node-port-range: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.serviceNodePortRange'
+                                    - message: service-node-port-range is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.serviceNodePortRange instead
                                       rule: "false"
                                   servicelb-namespace:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove servicelb-namespace: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: servicelb-namespace is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   supervisor-metrics:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove supervisor-metrics: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.supervisorMetrics'
+                                    - message: supervisor-metrics is a server setting
+                                        that keeps an agent from starting; use serverConfig.supervisorMetrics
+                                        instead
                                       rule: "false"
                                   supervisor-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove supervisor-port: it is that
-                                        of the kube-apiserver, serverConfig.httpsListenPort'
+                                    - message: 'remove supervisor-port: the supervisor
+                                        uses the port of kube-apiserver, serverConfig.httpsListenPort'
                                       rule: "false"
                                   system-default-registry:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove system-default-registry: an
-                                        agent doesn''t start with it; for servers
-                                        write serverConfig.systemDefaultRegistry'
+                                    - message: system-default-registry is a server
+                                        setting that keeps an agent from starting;
+                                        use serverConfig.systemDefaultRegistry instead
                                       rule: "false"
                                   t:
                                     maxLength: 4096
@@ -3324,15 +3362,16 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: 'remove tls-san: an agent doesn''t
-                                        start with it; for servers write serverConfig.tlsSan'
+                                    - message: tls-san is a server setting that keeps
+                                        an agent from starting; use serverConfig.tlsSan
+                                        instead
                                       rule: "false"
                                   tls-san-security:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove tls-san-security: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: tls-san-security is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   token:
                                     maxLength: 4096
@@ -3354,39 +3393,39 @@ spec:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove write-kubeconfig: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: write-kubeconfig is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                   write-kubeconfig-group:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove write-kubeconfig-group: an
-                                        agent doesn''t start with it; for servers
-                                        write it into serverConfig.extraConfig'
+                                    - message: write-kubeconfig-group is a server
+                                        setting that keeps an agent from starting;
+                                        move it to serverConfig.extraConfig
                                       rule: "false"
                                   write-kubeconfig-mode:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove write-kubeconfig-mode: an agent
-                                        doesn''t start with it; for servers write
-                                        serverConfig.writeKubeconfigMode'
+                                    - message: write-kubeconfig-mode is a server setting
+                                        that keeps an agent from starting; use serverConfig.writeKubeconfigMode
+                                        instead
                                       rule: "false"
                                   write-kubeconfig-name:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove write-kubeconfig-name: an agent
-                                        doesn''t start with it; for servers write
-                                        it into serverConfig.extraConfig'
+                                    - message: write-kubeconfig-name is a server setting
+                                        that keeps an agent from starting; move it
+                                        to serverConfig.extraConfig
                                       rule: "false"
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               flannelIface:
                                 description: flannelIface is the network interface
-                                  of pod traffic (flannel-iface).
+                                  for pod traffic (flannel-iface).
                                 maxLength: 63
                                 minLength: 1
                                 type: string
@@ -3433,8 +3472,8 @@ spec:
                                   rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                               nodeIPs:
                                 description: |-
-                                  nodeIPs are the addresses of the Node, one per IP family (node-ip). An expression over the instance data, such
-                                  as {{ ds.meta_data.local_ipv4 }}, is rendered on the machine. A dual-stack cluster without a cloud controller needs both.
+                                  nodeIPs are the addresses of the Node, one per IP family (node-ip). Instance data expressions such as {{
+                                  ds.meta_data.local_ipv4 }} are rendered on the machine. A dual-stack cluster without a cloud controller needs both addresses.
                                 items:
                                   maxLength: 253
                                   type: string
@@ -3457,16 +3496,14 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                                 x-kubernetes-validations:
-                                - message: each entry must be key=value, as Kubernetes
-                                    writes labels; the value may be empty
+                                - message: each entry must be key=value in Kubernetes
+                                    label syntax; the value may be empty
                                   rule: self.all(l, l.contains('{{') || l.contains('{%')
                                     || l.contains('[[[') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
-                                - message: 'a kubelet doesn''t start with labels of
-                                    kubernetes.io and k8s.io that aren''t its own:
-                                    use a prefix of yours, or, for node-restriction.kubernetes.io,
-                                    put the label on the Machine, in the metadata
-                                    of the machine template, and Cluster API keeps
-                                    it on the Node'
+                                - message: the kubelet cannot set this kubernetes.io
+                                    or k8s.io label; use your own prefix, or put node-restriction.kubernetes.io
+                                    labels in the metadata of the machine template,
+                                    which Cluster API syncs to the Node
                                   rule: '!self.exists(l, l.split(''='')[0].matches(''^([^/]*[.])?(kubernetes|k8s)[.]io/'')
                                     && !l.startsWith(''node-role.kubernetes.io/'')
                                     && !l.split(''='')[0].matches(''^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/'')
@@ -3476,16 +3513,14 @@ spec:
                                     ''beta.kubernetes.io/instance-type'', ''topology.kubernetes.io/zone'',
                                     ''topology.kubernetes.io/region'', ''failure-domain.beta.kubernetes.io/zone'',
                                     ''failure-domain.beta.kubernetes.io/region'']))'
-                                - message: 'a kubelet may not give itself a role:
-                                    put the node-role.kubernetes.io label on the Machine,
-                                    in the metadata of the machine template, and Cluster
-                                    API keeps it on the Node'
+                                - message: the kubelet cannot set node-role.kubernetes.io
+                                    labels; put them in the metadata of the machine
+                                    template, which Cluster API syncs to the Node
                                   rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
                               nodeName:
                                 description: |-
-                                  nodeName is the name of the Node (node-name). Defaults to the host's name. Where several machines are made
-                                  from it, it must contain an expression over the instance data, for example {{ ds.meta_data.local_hostname }}, or a
-                                  placeholder of the infrastructure provider.
+                                  nodeName is the name of the Node (node-name). Defaults to the host name. In a spec that several machines share, it must contain
+                                  an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder of the infrastructure provider.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -3512,14 +3547,14 @@ spec:
                                 minLength: 1
                                 type: string
                               protectKernelDefaults:
-                                description: |-
-                                  protectKernelDefaults lets the kubelet start only if the kernel's settings are those that it wants
-                                  (protect-kernel-defaults).
+                                description: protectKernelDefaults makes the kubelet
+                                  fail if kernel parameters differ from its expected
+                                  values (protect-kernel-defaults).
                                 type: boolean
                               providerID:
                                 description: |-
-                                  providerID is the Node's provider id (provider-id of the kubelet), where neither a cloud provider nor the
-                                  infrastructure provider sets it: an expression such as aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}.
+                                  providerID is the Node's provider ID (kubelet flag provider-id), for example aws:///{{ v1.availability_zone }}/{{
+                                  v1.instance_id }}. Set it only if neither a cloud controller manager nor the infrastructure provider sets the ID.
                                 maxLength: 512
                                 minLength: 1
                                 type: string
@@ -3528,18 +3563,19 @@ spec:
                                   file.
                                 properties:
                                   content:
-                                    description: 'content in YAML. Whoever may read
-                                      the KThreesConfig can read it: passwords belong
-                                      in contentFrom.'
+                                    description: content is the registries file in
+                                      YAML. Anyone who can read the KThreesConfig
+                                      can read it, so use contentFrom for passwords.
                                     maxLength: 10240
                                     minLength: 1
                                     type: string
                                   contentFrom:
-                                    description: contentFrom names a source of the
-                                      content.
+                                    description: contentFrom references a Secret that
+                                      holds the content.
                                     properties:
                                       secret:
-                                        description: secret whose value is the content.
+                                        description: secret selects the Secret key
+                                          that holds the content.
                                         properties:
                                           key:
                                             description: key of the Secret's data.
@@ -3547,9 +3583,9 @@ spec:
                                             minLength: 1
                                             type: string
                                           name:
-                                            description: name of the Secret. Tokens,
-                                              CA keys, kubeconfigs and bootstrap data
-                                              of clusters are refused.
+                                            description: name is the name of the Secret.
+                                              A cluster's token, CA keys, kubeconfig
+                                              and bootstrap data cannot be referenced.
                                             maxLength: 253
                                             minLength: 1
                                             type: string
@@ -3562,16 +3598,18 @@ spec:
                                     type: object
                                 type: object
                                 x-kubernetes-validations:
-                                - message: set either content or contentFrom
+                                - message: exactly one of content and contentFrom
+                                    must be set
                                   rule: has(self.content) != has(self.contentFrom)
                               selinux:
-                                description: selinux labels containers (selinux).
-                                  The machine must have K3s' policy.
+                                description: selinux enables SELinux in containerd
+                                  (selinux). The K3s SELinux policy must be installed
+                                  on the machine.
                                 type: boolean
                               withNodeID:
-                                description: withNodeID adds an id of the machine
-                                  to the Node's name (with-node-id), for hosts that
-                                  may share a name.
+                                description: withNodeID appends a unique ID to the
+                                  Node name (with-node-id). Use it if hosts may have
+                                  the same name.
                                 type: boolean
                             type: object
                             x-kubernetes-validations:
@@ -3590,44 +3628,43 @@ spec:
                             properties:
                               additionalConfig:
                                 description: |-
-                                  additionalConfig is a cloud-config, in YAML, whose keys are added to the operator's: users, ntp, disk_setup,
-                                  fs_setup, mounts, bootcmd, packages. Instead of write_files and runcmd, write files, preK3sCommands and
-                                  postK3sCommands.
+                                  additionalConfig is a YAML cloud-config whose keys are added to the generated one, for example users, ntp, mounts or packages.
+                                  It must not contain write_files or runcmd; use files, preK3sCommands and postK3sCommands instead.
                                 maxLength: 65536
                                 minLength: 1
                                 type: string
                             type: object
                           commandFailurePolicy:
                             description: |-
-                              commandFailurePolicy says what happens when a command of preK3sCommands or postK3sCommands fails. Fail, the
-                              default, stops the bootstrap. Ignore logs the failure and goes on; variables that a command sets then also persist
-                              without export. It is set for objects that are written in the API versions v1beta1 and v1beta2.
+                              commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default, stops
+                              the bootstrap. Ignore logs the failure and continues, and variables then persist between commands without export. Conversion
+                              from v1beta1 and v1beta2 sets Ignore.
                             enum:
                             - Fail
                             - Ignore
                             type: string
                           commandShell:
                             description: |-
-                              commandShell says whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
-                              get only the exported variables and the working directory of a command. With Shared they also get its functions, options
-                              and other variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+                              commandShell specifies whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
+                              inherit only exported variables and the working directory. With Shared, they also inherit functions, options and other
+                              variables, and set -e has no effect. The default in API version v1beta3 is Shared.
                             enum:
                             - Separate
                             - Shared
                             type: string
                           compatibility:
                             description: |-
-                              compatibility ClusterAPIK3s gives files and commands the meaning that they have under cluster-api-k3s: they are Jinja
-                              templates, text files end with a newline, and the commands are lines of one script. It is set for objects with files or
-                              commands that are written in the API versions v1beta1 and v1beta2. Changing it replaces no Machine. Defaults to None.
+                              compatibility selects how files and commands are interpreted. With ClusterAPIK3s, as in cluster-api-k3s, they are Jinja
+                              templates, text files end with a newline, and the commands are lines of one script. Conversion from v1beta1 and v1beta2 sets
+                              this value for objects with files or commands. Changing it replaces no Machine. Defaults to None.
                             enum:
                             - None
                             - ClusterAPIK3s
                             type: string
                           compression:
                             description: |-
-                              compression of the bootstrap data as a whole, for clouds with a low limit. The infrastructure provider must
-                              pass bytes on as they are.
+                              compression compresses the whole bootstrap data, for clouds with a low size limit. The infrastructure provider must pass binary
+                              data through unchanged.
                             enum:
                             - gzip
                             type: string
@@ -3635,8 +3672,8 @@ spec:
                             description: files are written to the machine before K3s
                               is installed.
                             items:
-                              description: File is a file that is written to the machine.
-                                Its content arrives byte for byte, unless compatibility
+                              description: File is a file to write to the machine.
+                                Its content is written byte for byte, unless compatibility
                                 is ClusterAPIK3s.
                               properties:
                                 append:
@@ -3646,18 +3683,19 @@ spec:
                                   type: boolean
                                 content:
                                   description: |-
-                                    content of the file. Expressions over cloud-init's instance data, such as
-                                    {{ ds.meta_data.hostname }}, are rendered on the machine unless encoding is set; every other brace
-                                    arrives as typed.
+                                    content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as {{
+                                    ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
                                   maxLength: 10240
                                   minLength: 1
                                   type: string
                                 contentFrom:
-                                  description: contentFrom names a source of the content.
-                                    It is not rendered, unless compatibility is ClusterAPIK3s.
+                                  description: contentFrom references a Secret that
+                                    holds the content. Expressions are not rendered,
+                                    unless compatibility is ClusterAPIK3s.
                                   properties:
                                     secret:
-                                      description: secret whose value is the content.
+                                      description: secret selects the Secret key that
+                                        holds the content.
                                       properties:
                                         key:
                                           description: key of the Secret's data.
@@ -3665,9 +3703,9 @@ spec:
                                           minLength: 1
                                           type: string
                                         name:
-                                          description: name of the Secret. Tokens,
-                                            CA keys, kubeconfigs and bootstrap data
-                                            of clusters are refused.
+                                          description: name is the name of the Secret.
+                                            A cluster's token, CA keys, kubeconfig
+                                            and bootstrap data cannot be referenced.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
@@ -3679,38 +3717,36 @@ spec:
                                   - secret
                                   type: object
                                 encoding:
-                                  description: 'encoding of content, or of the value
-                                    that contentFrom names. Omitted: the content is
-                                    the file.'
+                                  description: encoding is the encoding of content,
+                                    or of the value that contentFrom references. If
+                                    omitted, the content is not decoded.
                                   enum:
                                   - base64
                                   - gzip
                                   - gzip+base64
                                   type: string
                                 owner:
-                                  description: owner of the file as user:group, each
-                                    a name or a number, for example root:root, which
-                                    is the default.
+                                  description: owner is the owner of the file as user:group,
+                                    each a name or a numeric ID. Defaults to root:root.
                                   maxLength: 256
                                   minLength: 1
                                   type: string
                                 path:
-                                  description: path is the absolute path of the file;
-                                    no two files have the same.
+                                  description: path is the absolute path of the file.
+                                    It must be unique among all files.
                                   maxLength: 512
                                   minLength: 1
                                   type: string
                                   x-kubernetes-validations:
-                                  - message: 'path must be absolute: start it with
-                                      a slash'
+                                  - message: path must be absolute
                                     rule: self.startsWith('/')
-                                  - message: path must be that of a file, without
-                                      //, /./, /../ or a slash at the end
+                                  - message: path must not contain //, /./ or /../,
+                                      or end with a slash
                                     rule: '!self.endsWith(''/'') && !self.contains(''//'')
                                       && !(self + ''/'').contains(''/./'') && !(self
                                       + ''/'').contains(''/../'')'
-                                  - message: 'the operator writes this file: put settings
-                                      into serverConfig, agentConfig or their extraConfig'
+                                  - message: the operator writes this file; use serverConfig,
+                                      agentConfig or their extraConfig instead
                                     rule: self != '/etc/rancher/k3s/config.yaml'
                                 permissions:
                                   description: |-
@@ -3724,10 +3760,10 @@ spec:
                               - path
                               type: object
                               x-kubernetes-validations:
-                              - message: set either content or contentFrom, not both
+                              - message: content and contentFrom are mutually exclusive
                                 rule: '!(has(self.content) && has(self.contentFrom))'
-                              - message: inline content can't hold raw gzip bytes;
-                                  use encoding gzip+base64
+                              - message: encoding gzip cannot be used with inline
+                                  content; use encoding gzip+base64
                                 rule: '!has(self.content) || !has(self.encoding) ||
                                   self.encoding != ''gzip'''
                             maxItems: 200
@@ -3750,38 +3786,39 @@ spec:
                             properties:
                               additionalConfig:
                                 description: |-
-                                  additionalConfig is an Ignition config, in JSON and of version 3.0.0 to 3.4.0, or a Butane config, of fcos up to
-                                  1.5.0 or flatcar up to 1.1.0, that the operator's is merged into: disks, users, kernel arguments, further units.
-                                  Files belong in files.
+                                  additionalConfig is merged with the generated config, for example to add disks, users, kernel arguments or units. It is an
+                                  Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). Use files to write
+                                  files.
                                 maxLength: 65536
                                 minLength: 1
                                 type: string
                             type: object
                           install:
-                            description: install says where K3s comes from.
+                            description: install configures how K3s is downloaded
+                              and installed.
                             minProperties: 1
                             properties:
                               airGapped:
                                 description: |-
-                                  airGapped says that nothing is downloaded: the install script (scriptPath, by default /opt/install.sh) and a K3s
-                                  binary of the Machine's version are on the machine already, in its image or by files.
+                                  airGapped disables downloads. The machine image or files must provide the install script (scriptPath, by default
+                                  /opt/install.sh) and a K3s binary of the Machine's version.
                                 type: boolean
                               artifactURL:
                                 description: |-
-                                  artifactURL is that of a mirror of K3s' releases: the binary of a version is at artifactURL/VERSION/k3s.
-                                  Defaults to https://github.com/k3s-io/k3s/releases/download.
+                                  artifactURL is the URL of a mirror of the K3s releases. The binary is downloaded from artifactURL/VERSION/k3s. Defaults to
+                                  https://github.com/k3s-io/k3s/releases/download.
                                 maxLength: 2048
                                 minLength: 8
                                 pattern: ^https?://[^\s]+$
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'must end with /download: older install
-                                    scripts add that part themselves'
+                                - message: must end with /download, because older
+                                    install scripts always append that suffix
                                   rule: self.endsWith('/download')
                               caFile:
                                 description: |-
-                                  caFile is the path of a file with the certificate authorities that downloads trust, in place of the system's. The
-                                  machine needs curl for it, or GNU's wget: BusyBox's has no option for it.
+                                  caFile is the path of a CA bundle that downloads trust instead of the system CAs. It requires curl or GNU wget on the machine;
+                                  BusyBox wget does not support it.
                                 maxLength: 512
                                 minLength: 2
                                 pattern: ^(/[A-Za-z0-9_.-]+)+$
@@ -3792,21 +3829,20 @@ spec:
                                     environment variable.
                                   maxLength: 512
                                   type: string
-                                description: environment has further variables of
-                                  the install script, for example INSTALL_K3S_SKIP_SELINUX_RPM.
+                                description: environment sets additional variables
+                                  for the install script, for example INSTALL_K3S_SKIP_SELINUX_RPM.
                                 maxProperties: 20
                                 minProperties: 1
                                 type: object
                                 x-kubernetes-validations:
-                                - message: 'must be variables of the install script,
-                                    INSTALL_K3S_...: K3s'' own settings belong in
-                                    serverConfig and agentConfig'
+                                - message: keys must start with INSTALL_K3S_; configure
+                                    K3s itself in serverConfig and agentConfig
                                   rule: self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))
-                                - message: 'the operator decides version, command,
-                                    name and start of K3s, and airGapped and artifactURL
-                                    what is downloaded: remove INSTALL_K3S_VERSION,
-                                    _CHANNEL, _COMMIT, _PR, _EXEC, _NAME, _TYPE, _SKIP_START,
-                                    _SKIP_ENABLE, _SKIP_DOWNLOAD and _ARTIFACT_URL'
+                                - message: must not set INSTALL_K3S_VERSION, _CHANNEL,
+                                    _COMMIT, _PR, _EXEC, _NAME, _TYPE, _SKIP_START,
+                                    _SKIP_ENABLE, _SKIP_DOWNLOAD or _ARTIFACT_URL,
+                                    which the operator manages; use airGapped and
+                                    artifactURL to control downloads
                                   rule: '!self.exists(k, k in [''INSTALL_K3S_VERSION'',
                                     ''INSTALL_K3S_CHANNEL'', ''INSTALL_K3S_COMMIT'',
                                     ''INSTALL_K3S_PR'', ''INSTALL_K3S_EXEC'', ''INSTALL_K3S_NAME'',
@@ -3814,40 +3850,40 @@ spec:
                                     ''INSTALL_K3S_SKIP_ENABLE'', ''INSTALL_K3S_SKIP_DOWNLOAD'',
                                     ''INSTALL_K3S_ARTIFACT_URL''])'
                               scriptPath:
-                                description: scriptPath is the path of an install
-                                  script that is on the machine already, in its image
-                                  or by files.
+                                description: scriptPath is the path of a local install
+                                  script, provided by the machine image or by files.
                                 maxLength: 512
                                 minLength: 2
                                 pattern: ^(/[A-Za-z0-9_.-]+)+$
                                 type: string
                               scriptSHA256:
                                 description: |-
-                                  scriptSHA256 is the checksum of the install script, as 64 hexadecimal digits. A script with another one isn't
-                                  run. The script itself checks the binary that it downloads.
+                                  scriptSHA256 is the SHA-256 checksum of the install script in hexadecimal. A script with a different checksum is not run. The
+                                  script itself verifies the binary that it downloads.
                                 maxLength: 64
                                 minLength: 64
                                 pattern: ^[0-9a-f]{64}$
                                 type: string
                               scriptURL:
-                                description: scriptURL is where the install script
-                                  is downloaded from. Defaults to https://get.k3s.io,
-                                  whose script changes.
+                                description: scriptURL is the URL of the install script.
+                                  Defaults to https://get.k3s.io, whose content changes
+                                  over time.
                                 maxLength: 2048
                                 minLength: 8
                                 pattern: ^https?://[^\s]+$
                                 type: string
                             type: object
                             x-kubernetes-validations:
-                            - message: set either scriptURL or scriptPath, not both
+                            - message: scriptURL and scriptPath are mutually exclusive
                               rule: '!has(self.scriptURL) || !has(self.scriptPath)'
-                            - message: 'airGapped downloads nothing: remove scriptURL
-                                and artifactURL, and name the script as scriptPath'
+                            - message: scriptURL and artifactURL cannot be set when
+                                airGapped is true; use scriptPath for a local install
+                                script
                               rule: '!has(self.airGapped) || !self.airGapped || !(has(self.scriptURL)
                                 || has(self.artifactURL))'
                           postK3sCommands:
-                            description: postK3sCommands run in order once K3s runs;
-                              the machine counts as bootstrapped after they succeeded.
+                            description: postK3sCommands run in order after K3s has
+                              started. The bootstrap is complete when they have succeeded.
                             items:
                               maxLength: 10240
                               minLength: 1
@@ -3867,33 +3903,32 @@ spec:
                             x-kubernetes-list-type: atomic
                           profile:
                             description: |-
-                              profile cis hardens the node as K3s' guide to the CIS benchmark says; docs/bootstrap.md lists what it sets. What
-                              the spec says itself takes precedence over the profile.
+                              profile selects predefined settings. The cis profile applies the K3s CIS hardening guide; docs/bootstrap.md lists its settings.
+                              Explicit settings in the spec take precedence.
                             enum:
                             - cis
                             type: string
                           proxy:
-                            description: proxy names the machine's proxies.
+                            description: proxy configures the machine's HTTP proxies.
                             minProperties: 1
                             properties:
                               httpProxy:
-                                description: httpProxy is the proxy of http requests,
-                                  as a URL.
+                                description: httpProxy is the URL of the proxy for
+                                  HTTP requests.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
                               httpsProxy:
-                                description: httpsProxy is the proxy of https requests,
-                                  as a URL.
+                                description: httpsProxy is the URL of the proxy for
+                                  HTTPS requests.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
                               noProxy:
                                 description: |-
-                                  noProxy are the hosts, domains and CIDRs that are reached without a proxy. The control plane endpoint, the
-                                  machine itself and the private ranges 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16 and fc00::/7 are always among
-                                  them; K3s adds its pods and Services. List the network of the nodes if it is another one: a server that reaches
-                                  the others' etcd through the proxy doesn't join them.
+                                  noProxy lists the hosts, domains and CIDRs that bypass the proxy. It always includes the control plane endpoint, localhost,
+                                  10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16 and fc00::/7, and K3s adds the pod and Service CIDRs. Add the node network if it is
+                                  outside these ranges, because servers cannot join etcd through a proxy.
                                 items:
                                   maxLength: 253
                                   minLength: 1
@@ -3951,8 +3986,8 @@ spec:
                                 - message: each entry must be a CIDR, for example
                                     10.42.0.0/16
                                   rule: self.all(c, isCIDR(c))
-                                - message: 'two entries must be of different IP families:
-                                    one of IPv4 and one of IPv6'
+                                - message: must contain at most one IPv4 CIDR and
+                                    one IPv6 CIDR
                                   rule: self.size() < 2 || !self.all(c, isCIDR(c))
                                     || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
                               clusterDNS:
@@ -3979,9 +4014,8 @@ spec:
                                 type: string
                               datastore:
                                 description: |-
-                                  datastore is one outside of the cluster, in place of the embedded etcd. A cluster can't change between the two.
-                                  Its data can be used only with the cluster's token and certificate authorities, which are deleted with the
-                                  Cluster: keep a copy of their Secrets.
+                                  datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two. The
+                                  data is usable only with the cluster's token and CAs, which are deleted with the Cluster, so back up their Secrets.
                                 properties:
                                   endpoint:
                                     description: |-
@@ -3991,11 +4025,13 @@ spec:
                                     minLength: 1
                                     type: string
                                   endpointFrom:
-                                    description: endpointFrom names where the data
-                                      source name is, if it has a password.
+                                    description: endpointFrom references a Secret
+                                      that holds the data source name. Use it if the
+                                      name contains a password.
                                     properties:
                                       secret:
-                                        description: secret whose value is the content.
+                                        description: secret selects the Secret key
+                                          that holds the content.
                                         properties:
                                           key:
                                             description: key of the Secret's data.
@@ -4003,9 +4039,9 @@ spec:
                                             minLength: 1
                                             type: string
                                           name:
-                                            description: name of the Secret. Tokens,
-                                              CA keys, kubeconfigs and bootstrap data
-                                              of clusters are refused.
+                                            description: name is the name of the Secret.
+                                              A cluster's token, CA keys, kubeconfig
+                                              and bootstrap data cannot be referenced.
                                             maxLength: 253
                                             minLength: 1
                                             type: string
@@ -4018,8 +4054,8 @@ spec:
                                     type: object
                                   tlsSecret:
                                     description: |-
-                                      tlsSecret has the certificates for the connection: ca.crt (datastore-cafile), and tls.crt with tls.key
-                                      (datastore-certfile, datastore-keyfile).
+                                      tlsSecret references a Secret with the TLS files for the connection: ca.crt (datastore-cafile), tls.crt and tls.key
+                                      (datastore-certfile, datastore-keyfile), or all three.
                                     properties:
                                       name:
                                         description: name of the Secret.
@@ -4031,12 +4067,13 @@ spec:
                                     type: object
                                 type: object
                                 x-kubernetes-validations:
-                                - message: set either endpoint or endpointFrom
+                                - message: exactly one of endpoint and endpointFrom
+                                    must be set
                                   rule: has(self.endpoint) != has(self.endpointFrom)
                               disableCloudController:
                                 description: |-
-                                  disableCloudController switches off K3s' own cloud controller (disable-cloud-controller). Immutable.
-                                  Defaults to true: K3s' controller sets a provider id that no infrastructure provider knows.
+                                  disableCloudController disables the built-in cloud controller of K3s (disable-cloud-controller). Immutable. Defaults to true,
+                                  because that controller sets provider IDs that no infrastructure provider recognizes.
                                 type: boolean
                               disableComponents:
                                 description: disableComponents are packaged components
@@ -4049,21 +4086,21 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               disableHelmController:
-                                description: disableHelmController switches off K3s'
+                                description: disableHelmController disables the built-in
                                   Helm controller (disable-helm-controller). Immutable.
                                 type: boolean
                               disableKubeProxy:
-                                description: disableKubeProxy switches off kube-proxy
+                                description: disableKubeProxy disables kube-proxy
                                   (disable-kube-proxy).
                                 type: boolean
                               disableNetworkPolicy:
-                                description: disableNetworkPolicy switches off K3s'
+                                description: disableNetworkPolicy disables the built-in
                                   network policy controller (disable-network-policy).
                                   Immutable.
                                 type: boolean
                               egressSelectorMode:
-                                description: |-
-                                  egressSelectorMode says how kube-apiserver reaches nodes and pods (egress-selector-mode). Immutable.
+                                description: egressSelectorMode selects how kube-apiserver
+                                  reaches nodes and pods (egress-selector-mode). Immutable.
                                   Defaults to agent.
                                 enum:
                                 - agent
@@ -4072,8 +4109,9 @@ spec:
                                 - disabled
                                 type: string
                               embeddedRegistry:
-                                description: embeddedRegistry serves images from node
-                                  to node (embedded-registry). Immutable.
+                                description: embeddedRegistry enables the registry
+                                  mirror that shares images between nodes (embedded-registry).
+                                  Immutable.
                                 type: boolean
                               etcdArgs:
                                 description: etcdArgs are flags of the embedded etcd
@@ -4089,12 +4127,13 @@ spec:
                                   to other machines (etcd-expose-metrics).
                                 type: boolean
                               etcdSnapshots:
-                                description: etcdSnapshots says when snapshots are
-                                  taken of the embedded etcd, and where they go.
+                                description: etcdSnapshots configures the schedule
+                                  and storage of snapshots of the embedded etcd.
                                 minProperties: 1
                                 properties:
                                   compress:
-                                    description: compress compresses snapshots (etcd-snapshot-compress).
+                                    description: compress enables compression of snapshots
+                                      (etcd-snapshot-compress).
                                     type: boolean
                                   dir:
                                     description: dir is the directory of the snapshots
@@ -4103,27 +4142,26 @@ spec:
                                     minLength: 1
                                     type: string
                                   disabled:
-                                    description: disabled switches scheduled snapshots
-                                      off (etcd-disable-snapshots).
+                                    description: disabled turns off scheduled snapshots
+                                      (etcd-disable-snapshots).
                                     type: boolean
                                   name:
-                                    description: name that those of the snapshots
-                                      begin with (etcd-snapshot-name). Defaults to
-                                      etcd-snapshot.
+                                    description: name is the prefix of snapshot names
+                                      (etcd-snapshot-name). Defaults to etcd-snapshot.
                                     maxLength: 128
                                     minLength: 1
                                     type: string
                                   retention:
-                                    description: retention is how many snapshots are
-                                      kept (etcd-snapshot-retention). Defaults to
-                                      5.
+                                    description: retention is the number of snapshots
+                                      to keep (etcd-snapshot-retention). Defaults
+                                      to 5.
                                     format: int32
                                     maximum: 10000
                                     minimum: 1
                                     type: integer
                                   s3:
-                                    description: s3 stores snapshots in a bucket as
-                                      well (etcd-s3).
+                                    description: s3 also uploads snapshots to an S3
+                                      bucket (etcd-s3).
                                     properties:
                                       bucket:
                                         description: bucket is the name of the bucket
@@ -4132,8 +4170,8 @@ spec:
                                         minLength: 1
                                         type: string
                                       bucketLookupType:
-                                        description: bucketLookupType says how the
-                                          bucket is addressed (etcd-s3-bucket-lookup-type).
+                                        description: bucketLookupType selects how
+                                          the bucket is addressed (etcd-s3-bucket-lookup-type).
                                           Defaults to auto.
                                         enum:
                                         - auto
@@ -4141,8 +4179,8 @@ spec:
                                         - path
                                         type: string
                                       endpoint:
-                                        description: endpoint of the service, as host
-                                          or host:port (etcd-s3-endpoint). Defaults
+                                        description: endpoint is the S3 service, as
+                                          host or host:port (etcd-s3-endpoint). Defaults
                                           to s3.amazonaws.com.
                                         maxLength: 512
                                         minLength: 1
@@ -4153,12 +4191,12 @@ spec:
                                         minLength: 1
                                         type: string
                                       insecure:
-                                        description: insecure connects to the service
-                                          over HTTP, without TLS (etcd-s3-insecure).
+                                        description: insecure connects to S3 over
+                                          HTTP, without TLS (etcd-s3-insecure).
                                         type: boolean
                                       proxy:
-                                        description: proxy of the requests to the
-                                          service (etcd-s3-proxy).
+                                        description: proxy is the proxy server for
+                                          S3 requests (etcd-s3-proxy).
                                         maxLength: 2048
                                         minLength: 1
                                         type: string
@@ -4170,17 +4208,18 @@ spec:
                                         type: string
                                       retention:
                                         description: |-
-                                          retention is how many snapshots are kept in the bucket, those of all servers together (etcd-s3-retention). Defaults to
-                                          etcdSnapshots.retention, but to 5 in the K3s releases from August 2025 to early March 2026. On those releases, setting
-                                          it to the value of etcdSnapshots.retention starts no rollout: the condition SnapshotsUpToDate asks for a restart.
+                                          retention is the total number of snapshots to keep in the bucket for all servers (etcd-s3-retention). Defaults to
+                                          etcdSnapshots.retention, except in K3s releases from August 2025 to early March 2026, where it defaults to 5. On those
+                                          releases, setting it equal to etcdSnapshots.retention triggers no rollout, and the SnapshotsUpToDate condition reports that K3s
+                                          must be restarted.
                                         format: int32
                                         maximum: 10000
                                         minimum: 1
                                         type: integer
                                       secret:
                                         description: |-
-                                          secret has what the service asks for, by the names of K3s' settings: etcd-s3-access-key, etcd-s3-secret-key,
-                                          etcd-s3-session-token and etcd-s3-endpoint-ca, the last as PEM. Without it, K3s uses the machine's own rights.
+                                          secret references a Secret with the S3 credentials. Its keys are etcd-s3-access-key, etcd-s3-secret-key, etcd-s3-session-token
+                                          and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's own credentials.
                                         properties:
                                           name:
                                             description: name of the Secret.
@@ -4191,8 +4230,8 @@ spec:
                                         - name
                                         type: object
                                       skipSSLVerify:
-                                        description: skipSSLVerify trusts any certificate
-                                          of the service (etcd-s3-skip-ssl-verify).
+                                        description: skipSSLVerify disables verification
+                                          of the S3 server certificate (etcd-s3-skip-ssl-verify).
                                         type: boolean
                                     required:
                                     - bucket
@@ -4214,13 +4253,13 @@ spec:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.advertiseAddress
-                                        instead of advertise-address
+                                    - message: use serverConfig.advertiseAddress instead
+                                        of advertise-address
                                       rule: "false"
                                   advertise-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.advertisePort instead
+                                    - message: use serverConfig.advertisePort instead
                                         of advertise-port
                                       rule: "false"
                                   agent-token:
@@ -4243,15 +4282,15 @@ spec:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.bindAddress instead
+                                    - message: use serverConfig.bindAddress instead
                                         of bind-address
                                       rule: "false"
                                   c:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove config: the operator decides
-                                        it'
+                                    - message: 'remove config: the operator manages
+                                        this setting'
                                       rule: "false"
                                   cluster-cidr:
                                     items:
@@ -4260,7 +4299,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.clusterCidr instead
+                                    - message: use serverConfig.clusterCidr instead
                                         of cluster-cidr
                                       rule: "false"
                                   cluster-dns:
@@ -4270,14 +4309,14 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.clusterDNS instead
+                                    - message: use serverConfig.clusterDNS instead
                                         of cluster-dns
                                       rule: "false"
                                   cluster-domain:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.clusterDomain instead
+                                    - message: use serverConfig.clusterDomain instead
                                         of cluster-domain
                                       rule: "false"
                                   cluster-init:
@@ -4289,30 +4328,29 @@ spec:
                                   cluster-reset:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove cluster-reset: it would make
-                                        a server forget the others'
+                                    - message: 'remove cluster-reset: it would remove
+                                        all other servers from etcd'
                                       rule: "false"
                                   cluster-reset-restore-path:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
                                     - message: 'remove cluster-reset-restore-path:
-                                        it would make a server forget the others'
+                                        it would remove all other servers from etcd'
                                       rule: "false"
                                   config:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove config: the operator decides
-                                        it'
+                                    - message: 'remove config: the operator manages
+                                        this setting'
                                       rule: "false"
                                   datastore-endpoint:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: 'remove datastore-endpoint, or name
-                                        a datastore: an empty one is none, and the
-                                        servers use the embedded etcd'
+                                    - message: datastore-endpoint must not be empty;
+                                        remove it to use the embedded etcd
                                       rule: self != ''
                                   disable:
                                     items:
@@ -4321,75 +4359,75 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableComponents
+                                    - message: use serverConfig.disableComponents
                                         instead of disable
                                       rule: "false"
                                   disable-agent:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-agent: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-apiserver:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-apiserver: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-apiserver-lb:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'write disable-apiserver-lb into agentConfig.extraConfig:
-                                        a server doesn''t know it'
+                                    - message: disable-apiserver-lb is an agent setting;
+                                        move it to agentConfig.extraConfig
                                       rule: "false"
                                   disable-cloud-controller:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableCloudController
+                                    - message: use serverConfig.disableCloudController
                                         instead of disable-cloud-controller
                                       rule: "false"
                                   disable-controller-manager:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-controller-manager:
-                                        the operator decides it'
+                                        the operator manages this setting'
                                       rule: "false"
                                   disable-etcd:
                                     type: boolean
                                     x-kubernetes-validations:
                                     - message: 'remove disable-etcd: the operator
-                                        decides it'
+                                        manages this setting'
                                       rule: "false"
                                   disable-helm-controller:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableHelmController
+                                    - message: use serverConfig.disableHelmController
                                         instead of disable-helm-controller
                                       rule: "false"
                                   disable-kube-proxy:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableKubeProxy
-                                        instead of disable-kube-proxy
+                                    - message: use serverConfig.disableKubeProxy instead
+                                        of disable-kube-proxy
                                       rule: "false"
                                   disable-network-policy:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.disableNetworkPolicy
+                                    - message: use serverConfig.disableNetworkPolicy
                                         instead of disable-network-policy
                                       rule: "false"
                                   egress-selector-mode:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.egressSelectorMode
+                                    - message: use serverConfig.egressSelectorMode
                                         instead of egress-selector-mode
                                       rule: "false"
                                   embedded-registry:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.embeddedRegistry
-                                        instead of embedded-registry
+                                    - message: use serverConfig.embeddedRegistry instead
+                                        of embedded-registry
                                       rule: "false"
                                   etcd-arg:
                                     items:
@@ -4398,33 +4436,33 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.etcdArgs instead
-                                        of etcd-arg
+                                    - message: use serverConfig.etcdArgs instead of
+                                        etcd-arg
                                       rule: "false"
                                   flannel-backend:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.flannelBackend instead
+                                    - message: use serverConfig.flannelBackend instead
                                         of flannel-backend
                                       rule: "false"
                                   flannel-external-ip:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.flannelExternalIP
+                                    - message: use serverConfig.flannelExternalIP
                                         instead of flannel-external-ip
                                       rule: "false"
                                   flannel-ipv6-masq:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.flannelIPv6Masq
-                                        instead of flannel-ipv6-masq
+                                    - message: use serverConfig.flannelIPv6Masq instead
+                                        of flannel-ipv6-masq
                                       rule: "false"
                                   https-listen-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.httpsListenPort
-                                        instead of https-listen-port
+                                    - message: use serverConfig.httpsListenPort instead
+                                        of https-listen-port
                                       rule: "false"
                                   kube-apiserver-arg:
                                     items:
@@ -4433,8 +4471,8 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.kubeAPIServerArg
-                                        instead of kube-apiserver-arg
+                                    - message: use serverConfig.kubeAPIServerArg instead
+                                        of kube-apiserver-arg
                                       rule: "false"
                                   kube-controller-arg:
                                     items:
@@ -4443,7 +4481,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.kubeControllerManagerArgs
+                                    - message: use serverConfig.kubeControllerManagerArgs
                                         instead of kube-controller-arg
                                       rule: "false"
                                   kube-controller-manager-arg:
@@ -4453,7 +4491,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.kubeControllerManagerArgs
+                                    - message: use serverConfig.kubeControllerManagerArgs
                                         instead of kube-controller-manager-arg
                                       rule: "false"
                                   kube-proxy-arg:
@@ -4463,7 +4501,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.kubeProxyArgs instead
+                                    - message: use agentConfig.kubeProxyArgs instead
                                         of kube-proxy-arg
                                       rule: "false"
                                   kube-scheduler-arg:
@@ -4473,7 +4511,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.kubeSchedulerArgs
+                                    - message: use serverConfig.kubeSchedulerArgs
                                         instead of kube-scheduler-arg
                                       rule: "false"
                                   kubelet-arg:
@@ -4483,7 +4521,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.kubeletArgs instead
+                                    - message: use agentConfig.kubeletArgs instead
                                         of kubelet-arg
                                       rule: "false"
                                   node-label:
@@ -4493,15 +4531,15 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeLabels instead
+                                    - message: use agentConfig.nodeLabels instead
                                         of node-label
                                       rule: "false"
                                   node-name:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeName instead
-                                        of node-name
+                                    - message: use agentConfig.nodeName instead of
+                                        node-name
                                       rule: "false"
                                   node-taint:
                                     items:
@@ -4510,21 +4548,21 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.nodeTaints instead
+                                    - message: use agentConfig.nodeTaints instead
                                         of node-taint
                                       rule: "false"
                                   private-registry:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write agentConfig.privateRegistry instead
+                                    - message: use agentConfig.privateRegistry instead
                                         of private-registry
                                       rule: "false"
                                   rootless:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: 'remove rootless: the operator decides
-                                        it'
+                                    - message: 'remove rootless: the operator manages
+                                        this setting'
                                       rule: "false"
                                   s:
                                     maxLength: 4096
@@ -4536,14 +4574,14 @@ spec:
                                   secrets-encryption:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.secretsEncryption
+                                    - message: use serverConfig.secretsEncryption
                                         instead of secrets-encryption
                                       rule: "false"
                                   secrets-encryption-provider:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.secretsEncryptionProvider
+                                    - message: use serverConfig.secretsEncryptionProvider
                                         instead of secrets-encryption-provider
                                       rule: "false"
                                   server:
@@ -4560,26 +4598,26 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.serviceCidr instead
+                                    - message: use serverConfig.serviceCidr instead
                                         of service-cidr
                                       rule: "false"
                                   supervisor-metrics:
                                     type: boolean
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.supervisorMetrics
+                                    - message: use serverConfig.supervisorMetrics
                                         instead of supervisor-metrics
                                       rule: "false"
                                   supervisor-port:
                                     type: integer
                                     x-kubernetes-validations:
-                                    - message: 'remove supervisor-port: it is that
-                                        of the kube-apiserver, serverConfig.httpsListenPort'
+                                    - message: 'remove supervisor-port: the supervisor
+                                        uses the port of kube-apiserver, serverConfig.httpsListenPort'
                                       rule: "false"
                                   system-default-registry:
                                     maxLength: 4096
                                     type: string
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.systemDefaultRegistry
+                                    - message: use serverConfig.systemDefaultRegistry
                                         instead of system-default-registry
                                       rule: "false"
                                   t:
@@ -4597,7 +4635,7 @@ spec:
                                     maxItems: 256
                                     type: array
                                     x-kubernetes-validations:
-                                    - message: write serverConfig.tlsSan instead of
+                                    - message: use serverConfig.tlsSan instead of
                                         tls-san
                                       rule: "false"
                                   token:
@@ -4699,14 +4737,14 @@ spec:
                                 - message: each entry must be a CIDR, for example
                                     10.43.0.0/16
                                   rule: self.all(c, isCIDR(c))
-                                - message: 'two entries must be of different IP families:
-                                    one of IPv4 and one of IPv6'
+                                - message: must contain at most one IPv4 CIDR and
+                                    one IPv6 CIDR
                                   rule: self.size() < 2 || !self.all(c, isCIDR(c))
                                     || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
                               serviceNodePortRange:
                                 description: |-
-                                  serviceNodePortRange are the ports of Services of type NodePort (service-node-port-range), as FIRST-LAST, as
-                                  FIRST+OFFSET or as one port. Defaults to 30000-32767.
+                                  serviceNodePortRange is the port range for NodePort Services (service-node-port-range), as FIRST-LAST, FIRST+OFFSET or a single
+                                  port. Defaults to 30000-32767.
                                 maxLength: 11
                                 minLength: 1
                                 type: string
@@ -4714,8 +4752,8 @@ spec:
                                 - message: must be a range of ports, for example 30000-32767
                                   rule: self.matches('^[0-9]{1,5}([-+][0-9]{1,5})?$')
                               supervisorMetrics:
-                                description: supervisorMetrics serves K3s' own metrics
-                                  (supervisor-metrics). Immutable.
+                                description: supervisorMetrics exposes the metrics
+                                  of the K3s supervisor (supervisor-metrics). Immutable.
                                 type: boolean
                               systemDefaultRegistry:
                                 description: systemDefaultRegistry is the registry
@@ -4725,8 +4763,8 @@ spec:
                                 type: string
                               tlsSan:
                                 description: |-
-                                  tlsSan are further names and addresses of the server's certificate (tls-san). The control plane endpoint
-                                  is always among them.
+                                  tlsSan lists additional host names and IP addresses for the server certificate (tls-san). The control plane endpoint is always
+                                  included.
                                 items:
                                   maxLength: 253
                                   minLength: 1
@@ -4744,8 +4782,8 @@ spec:
                                 type: string
                             type: object
                             x-kubernetes-validations:
-                            - message: 'clusterCidr and serviceCidr must have the
-                                same IP families in the same order: set both for dual-stack'
+                            - message: clusterCidr and serviceCidr must have the same
+                                IP families in the same order
                               rule: '!has(self.clusterCidr) || !has(self.serviceCidr)
                                 || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c,
                                 isCIDR(c)) || self.clusterCidr.map(c, cidr(c).ip().family())
@@ -4756,49 +4794,46 @@ spec:
                                 isCIDR(c)) || !self.clusterCidr.exists(p, self.serviceCidr.exists(s,
                                 cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))'
                             - message: clusterDNS must be within serviceCidr, unless
-                                disableComponents has coredns
+                                disableComponents includes coredns
                               rule: '!has(self.clusterDNS) || !has(self.serviceCidr)
                                 || !self.clusterDNS.all(a, isIP(a)) || !self.serviceCidr.all(c,
                                 isCIDR(c)) || has(self.disableComponents) && self.disableComponents.exists(d,
                                 d.contains(''coredns'')) || self.clusterDNS.all(a,
                                 self.serviceCidr.exists(c, cidr(c).containsIP(a)))'
-                            - message: 'etcdArgs, etcdSnapshots and etcdExposeMetrics
-                                are about the embedded etcd: remove them, or datastore'
+                            - message: etcdArgs, etcdSnapshots and etcdExposeMetrics
+                                apply only to the embedded etcd and cannot be set
+                                with datastore
                               rule: '!has(self.datastore) || !(has(self.etcdArgs)
                                 || has(self.etcdSnapshots) || has(self.etcdExposeMetrics))'
                         type: object
                         x-kubernetes-validations:
-                        - message: 'compression is for the format cloud-config: remove
-                            it'
+                        - message: compression can only be set when format is cloud-config
                           rule: '!has(self.compression) || !has(self.format) || self.format
                             == ''cloud-config'''
-                        - message: 'cloudConfig is for the format cloud-config: remove
-                            it'
+                        - message: cloudConfig can only be set when format is cloud-config
                           rule: '!has(self.cloudConfig) || !has(self.format) || self.format
                             == ''cloud-config'''
-                        - message: 'ignition is for the format ignition: set format
-                            to it, or remove ignition'
+                        - message: ignition can only be set when format is ignition
                           rule: '!has(self.ignition) || has(self.format) && self.format
                             == ''ignition'''
                       machineNaming:
-                        description: machineNaming says how Machines are named.
+                        description: machineNaming controls how Machines are named.
                         properties:
                           template:
                             description: |-
-                              template of the names, in which {{ .cluster.name }}, {{ .kthreesControlPlane.name }} and {{ .random }} are
-                              replaced. It must contain {{ .random }}. Defaults to {{ .kthreesControlPlane.name }}-{{ .random }}. Names are
-                              cut to 63 characters.
+                              template is the template for Machine names. It can use {{ .cluster.name }} and {{ .kthreesControlPlane.name }}, and must
+                              contain {{ .random }}. Defaults to {{ .kthreesControlPlane.name }}-{{ .random }}. Names are truncated to 63 characters.
                             maxLength: 512
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: must contain {{ .random }}, or two Machines
-                                would get one name
+                            - message: must contain {{ .random }}, so that Machine
+                                names are unique
                               rule: self.matches('\\{\\{-?\\s*\\.random\\s*-?\\}\\}')
                           validation:
                             description: |-
-                              validation Relaxed allows a Go template with any action except range, template and block. The condition SpecValid
-                              reports a template that fails. It is set for objects of API version v1beta3 that need it.
+                              validation allows any Go template action except range, template and block if set to Relaxed. The SpecValid condition reports a
+                              template that fails. Conversion from v1beta3 sets Relaxed where needed.
                             enum:
                             - Strict
                             - Relaxed
@@ -4806,22 +4841,20 @@ spec:
                         type: object
                         x-kubernetes-validations:
                         - fieldPath: .template
-                          message: 'must make host names: write lower-case letters,
-                            digits, dots and dashes, besides the variables {{ .cluster.name
-                            }}, {{ .kthreesControlPlane.name }} and {{ .random }},
-                            with no dot or dash at the beginning, at the end, or beside
-                            a dot'
+                          message: 'must produce valid host names: use only lower-case
+                            letters, digits, dots, dashes, {{ .cluster.name }}, {{
+                            .kthreesControlPlane.name }} and {{ .random }}, with no
+                            dot or dash at the start, at the end or next to a dot'
                           rule: '!has(self.template) || has(self.validation) && self.validation
                             == ''Relaxed'' || self.template.matches(''^([a-z0-9.-]|[{]{2}
                             ?[.](cluster[.]name|kthreesControlPlane[.]name|random)
                             ?[}]{2})+$'') && !self.template.matches(''^[.-]|[.-]$|[.][.-]|-[.]'')'
                       machineTemplate:
-                        description: machineTemplate says how the servers' Machines
-                          are made.
+                        description: machineTemplate describes the control plane Machines.
                         properties:
                           metadata:
-                            description: metadata is kept on the Machines and on their
-                              bootstrap and infrastructure objects.
+                            description: metadata is propagated to the Machines and
+                              to their bootstrap and infrastructure objects.
                             minProperties: 1
                             properties:
                               annotations:
@@ -4844,34 +4877,36 @@ spec:
                                 type: object
                             type: object
                           spec:
-                            description: spec is used for the Machines.
+                            description: spec is the desired state of the Machines.
                             properties:
                               deletion:
-                                description: deletion says how long the steps of a
-                                  Machine's deletion may take.
+                                description: deletion sets the timeouts for deleting
+                                  a Machine.
                                 properties:
                                   nodeDeletionTimeoutSeconds:
                                     description: nodeDeletionTimeoutSeconds is the
-                                      time for deleting the Node.
+                                      maximum time to retry deleting the Node. 0 means
+                                      no limit.
                                     format: int32
                                     minimum: 0
                                     type: integer
                                   nodeDrainTimeoutSeconds:
-                                    description: nodeDrainTimeoutSeconds is the time
-                                      for draining the Node.
+                                    description: nodeDrainTimeoutSeconds is the maximum
+                                      time to drain the Node. 0 means no limit.
                                     format: int32
                                     minimum: 0
                                     type: integer
                                   nodeVolumeDetachTimeoutSeconds:
                                     description: nodeVolumeDetachTimeoutSeconds is
-                                      the time for detaching the Node's volumes.
+                                      the maximum time to wait for the Node's volumes
+                                      to detach. 0 means no limit.
                                     format: int32
                                     minimum: 0
                                     type: integer
                                 type: object
                               readinessGates:
-                                description: readinessGates are further conditions
-                                  that a Machine must have to be ready.
+                                description: readinessGates lists additional conditions
+                                  that must be true for a Machine to be ready.
                                 items:
                                   description: MachineReadinessGate contains the type
                                     of a Machine condition to be used as a readiness
@@ -4906,8 +4941,9 @@ spec:
                                 - conditionType
                                 x-kubernetes-list-type: map
                               taints:
-                                description: taints are kept on the Nodes by Cluster
-                                  API; they need its feature gate MachineTaintPropagation.
+                                description: taints are propagated to the Nodes by
+                                  Cluster API. They require the Cluster API feature
+                                  gate MachineTaintPropagation.
                                 items:
                                   description: MachineTaint defines a taint equivalent
                                     to corev1.Taint, but additionally having a propagation
@@ -4964,50 +5000,54 @@ spec:
                             type: object
                         type: object
                       remediation:
-                        description: remediation says how unhealthy Machines are replaced.
+                        description: remediation controls how unhealthy Machines are
+                          replaced.
                         properties:
                           maxRetry:
-                            description: maxRetry is how often the replacement of
-                              one Machine is tried again. Defaults to no limit.
+                            description: maxRetry is the maximum number of retries
+                              when a replacement Machine also fails. Defaults to no
+                              limit.
                             format: int32
                             minimum: 0
                             type: integer
                           minHealthyPeriodSeconds:
-                            description: |-
-                              minHealthyPeriodSeconds is the time a replacement must be healthy before a new failure starts a new
-                              count. Defaults to one hour.
+                            description: minHealthyPeriodSeconds is how long a replacement
+                              must stay healthy before the retry count is reset. Defaults
+                              to one hour.
                             format: int32
                             minimum: 0
                             type: integer
                           retryPeriodSeconds:
-                            description: retryPeriodSeconds is the time between two
-                              tries. Defaults to 0.
+                            description: retryPeriodSeconds is the minimum time between
+                              two retries. Defaults to 0.
                             format: int32
                             minimum: 0
                             type: integer
                         type: object
                       rollout:
-                        description: rollout says when and how Machines are replaced.
+                        description: rollout controls when and how Machines are replaced.
                         properties:
                           after:
-                            description: after replaces the Machines that were created
-                              before this time, once it has come.
+                            description: after triggers a rollout at the given time,
+                              which replaces all Machines that were created before
+                              that time.
                             format: date-time
                             type: string
                           before:
-                            description: before asks for replacement ahead of an event.
+                            description: before triggers a rollout before the Machines'
+                              certificates expire.
                             properties:
                               certificatesExpiryDays:
                                 description: |-
-                                  certificatesExpiryDays replaces a Machine this many days before its certificates expire, a year after it was
-                                  created. K3s renews them only when it starts. At most 300, unless validation is Relaxed.
+                                  certificatesExpiryDays replaces a Machine this many days before its certificates expire. They expire one year after the Machine
+                                  was created, and K3s renews them only at startup. The maximum is 300, unless validation is Relaxed.
                                 format: int32
                                 minimum: 7
                                 type: integer
                               validation:
                                 description: |-
-                                  validation Relaxed allows certificatesExpiryDays above 300. From 365 on, 300 is used instead, because every new Machine
-                                  would be due at once. It is set for objects of API version v1beta3 that need it.
+                                  validation allows certificatesExpiryDays above 300 if set to Relaxed. Values of 365 or more are treated as 300, because every
+                                  new Machine would be replaced immediately. Conversion from v1beta3 sets Relaxed where needed.
                                 enum:
                                 - Strict
                                 - Relaxed
@@ -5022,21 +5062,21 @@ spec:
                                 == ''Relaxed'''
                           rotateCAsAfter:
                             description: |-
-                              rotateCAsAfter replaces the certificate authorities that were created before this time, once it has come, and then
-                              all servers, one at a time. The join token stays valid, and so do joined machines. CAs that share a root are separated.
+                              rotateCAsAfter triggers a rotation at the given time, which replaces all CAs that were created before that time, and then the
+                              servers one by one. The join token and joined nodes keep working. CAs that share a root get separate roots.
                             format: date-time
                             type: string
                           snapshotPolicy:
                             description: |-
-                              snapshotPolicy says before which rollouts a snapshot of the embedded etcd is taken: MinorUpgrade, the default, for
-                              those that change the minor version of K3s or of etcd, Always, or Never. A rollout waits until the snapshot was saved.
+                              snapshotPolicy selects the rollouts that wait for a snapshot of the embedded etcd: MinorUpgrade, Always or Never. MinorUpgrade,
+                              the default, applies to rollouts that change the minor version of K3s or etcd.
                             enum:
                             - MinorUpgrade
                             - Always
                             - Never
                             type: string
                           strategy:
-                            description: strategy says how Machines are replaced.
+                            description: strategy controls how Machines are replaced.
                             properties:
                               rollingUpdate:
                                 description: rollingUpdate is the configuration of
@@ -5047,8 +5087,8 @@ spec:
                                     - type: integer
                                     - type: string
                                     description: |-
-                                      maxSurge is how many Machines there may be above replicas: 1, the default, or 0. With 0 a Machine is
-                                      deleted before its replacement is created, which needs three or more replicas.
+                                      maxSurge is the number of Machines that can exist above replicas during a rollout: 1, the default, or 0. With 0, a Machine is
+                                      deleted before its replacement is created, which requires at least three replicas.
                                     x-kubernetes-int-or-string: true
                                     x-kubernetes-validations:
                                     - message: maxSurge must be the number 0 or 1
@@ -5063,9 +5103,8 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: 'every machine needs a name of its own: leave nodeName
-                        out, or write an expression such as {{ ds.meta_data.local_hostname
-                        }}'
+                    - message: nodeName must be unique per machine; omit it, or use
+                        an expression such as {{ ds.meta_data.local_hostname }}
                       rule: '!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig)
                         || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches(''[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'')'
                 type: object

@@ -16,60 +16,60 @@ type KThreesControlPlaneSpec struct {
 	// version is the K3s version of the servers.
 	Version string `json:"version"`
 
-	// infrastructureTemplate names the template of the infrastructure machines.
+	// infrastructureTemplate references the infrastructure machine template.
 	InfrastructureTemplate corev1.ObjectReference `json:"infrastructureTemplate"`
 
 	// kthreesConfigSpec is the configuration of the servers.
 	// +optional
 	KThreesConfigSpec bootstrapv1beta1.KThreesConfigSpec `json:"kthreesConfigSpec,omitempty,omitzero"`
 
-	// upgradeAfter replaces the Machines that were created before this time, once it has come.
+	// upgradeAfter triggers a rollout at the given time, which replaces all Machines that were created before that time.
 	// +optional
 	// +kubebuilder:validation:Format=date-time
 	UpgradeAfter string `json:"upgradeAfter,omitempty"`
 
-	// nodeDrainTimeout is the time for draining a Node, for example 5m0s.
+	// nodeDrainTimeout is the maximum time to drain a Node, for example 5m0s.
 	// +optional
 	NodeDrainTimeout string `json:"nodeDrainTimeout,omitempty"`
 
-	// machineTemplate says how the servers' Machines are made.
+	// machineTemplate describes the control plane Machines.
 	// +optional
 	MachineTemplate MachineTemplate `json:"machineTemplate,omitempty,omitzero"`
 
-	// remediationStrategy says how unhealthy Machines are replaced.
+	// remediationStrategy controls how unhealthy Machines are replaced.
 	// +optional
 	RemediationStrategy *RemediationStrategy `json:"remediationStrategy,omitempty"`
 }
 
-// MachineTemplate says how the servers' Machines are made.
+// MachineTemplate describes the control plane Machines.
 type MachineTemplate struct {
-	// metadata is kept on the Machines.
+	// metadata is propagated to the Machines.
 	// +optional
 	ObjectMeta ObjectMeta `json:"metadata,omitempty,omitzero"`
 }
 
 // ObjectMeta has labels and annotations.
 type ObjectMeta struct {
-	// labels of the objects.
+	// labels are added to the Machines.
 	// +optional
 	Labels map[string]string `json:"labels,omitempty"`
 
-	// annotations of the objects.
+	// annotations are added to the Machines.
 	// +optional
 	Annotations map[string]string `json:"annotations,omitempty"`
 }
 
-// RemediationStrategy says how unhealthy Machines are replaced.
+// RemediationStrategy controls how unhealthy Machines are replaced.
 type RemediationStrategy struct {
-	// maxRetry is how often the replacement of one Machine is tried again. Defaults to no limit.
+	// maxRetry is the maximum number of retries when a replacement Machine also fails. Defaults to no limit.
 	// +optional
 	MaxRetry *int32 `json:"maxRetry,omitempty"`
 
-	// retryPeriod is the time between two tries, for example 2m0s.
+	// retryPeriod is the minimum time between two retries, for example 2m0s.
 	// +optional
 	RetryPeriod string `json:"retryPeriod,omitempty"`
 
-	// minHealthyPeriod is the time a replacement must be healthy before a new failure starts a new count. Defaults to 1h.
+	// minHealthyPeriod is how long a replacement must stay healthy before the retry count is reset. Defaults to 1h.
 	// +optional
 	MinHealthyPeriod string `json:"minHealthyPeriod,omitempty"`
 }
@@ -96,7 +96,7 @@ type KThreesControlPlaneStatus struct {
 	// +optional
 	UnavailableReplicas *int32 `json:"unavailableReplicas,omitempty"`
 
-	// initialized is true once the control plane accepted requests.
+	// initialized is true once the control plane has accepted requests.
 	// +optional
 	Initialized bool `json:"initialized,omitempty"`
 
@@ -104,11 +104,11 @@ type KThreesControlPlaneStatus struct {
 	// +optional
 	Ready bool `json:"ready,omitempty"`
 
-	// failureReason isn't in use any more: see the conditions.
+	// failureReason is no longer set. See conditions instead.
 	// +optional
 	FailureReason string `json:"failureReason,omitempty"`
 
-	// failureMessage isn't in use any more: see the conditions.
+	// failureMessage is no longer set. See conditions instead.
 	// +optional
 	FailureMessage string `json:"failureMessage,omitempty"`
 
@@ -133,7 +133,7 @@ type LastRemediation struct {
 	// timestamp of the replacement.
 	Timestamp metav1.Time `json:"timestamp"`
 
-	// retryCount is the number of tries since the last healthy period.
+	// retryCount is the number of retries since the last healthy period.
 	RetryCount int32 `json:"retryCount"`
 }
 

@@ -1,6 +1,5 @@
-// Package v1beta2 has the version of the control plane provider's API that clusters of cluster-api-k3s are stored in. It
-// is served for their manifests; pkg/conversion converts it, and no other code uses it. What didn't change since v1beta1
-// is defined there.
+// Package v1beta2 contains the control plane API version that cluster-api-k3s stores. It is served so that existing manifests keep
+// working. Only pkg/conversion uses it. Unchanged types are defined in v1beta1.
 //
 // +groupName=controlplane.cluster.x-k8s.io
 package v1beta2

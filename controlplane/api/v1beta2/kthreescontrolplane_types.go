@@ -20,44 +20,44 @@ type KThreesControlPlaneSpec struct {
 	ServersSpec `json:",inline"`
 }
 
-// ServersSpec is what a KThreesControlPlane and a KThreesControlPlaneTemplate have in common.
+// ServersSpec holds the fields that KThreesControlPlane and KThreesControlPlaneTemplate share.
 type ServersSpec struct {
 	// kthreesConfigSpec is the configuration of the servers.
 	// +optional
 	KThreesConfigSpec bootstrapv1beta2.KThreesConfigSpec `json:"kthreesConfigSpec,omitempty,omitzero"`
 
-	// rolloutAfter replaces the Machines that were created before this time, once it has come.
+	// rolloutAfter triggers a rollout at the given time, which replaces all Machines that were created before that time.
 	// +optional
 	// +kubebuilder:validation:Format=date-time
 	RolloutAfter string `json:"rolloutAfter,omitempty"`
 
-	// machineTemplate says how the servers' Machines are made.
+	// machineTemplate describes the control plane Machines.
 	// +optional
 	MachineTemplate MachineTemplate `json:"machineTemplate,omitempty,omitzero"`
 
-	// remediationStrategy says how unhealthy Machines are replaced.
+	// remediationStrategy controls how unhealthy Machines are replaced.
 	// +optional
 	RemediationStrategy *v1beta1.RemediationStrategy `json:"remediationStrategy,omitempty"`
 }
 
-// MachineTemplate says how the servers' Machines are made.
+// MachineTemplate describes the control plane Machines.
 type MachineTemplate struct {
-	// metadata is kept on the Machines.
+	// metadata is propagated to the Machines.
 	// +optional
 	ObjectMeta v1beta1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 
-	// infrastructureRef names the template of the infrastructure machines.
+	// infrastructureRef references the infrastructure machine template.
 	InfrastructureRef corev1.ObjectReference `json:"infrastructureRef"`
 
-	// nodeDrainTimeout is the time for draining a Node, for example 5m0s.
+	// nodeDrainTimeout is the maximum time to drain a Node, for example 5m0s.
 	// +optional
 	NodeDrainTimeout string `json:"nodeDrainTimeout,omitempty"`
 
-	// nodeVolumeDetachTimeout is the time for detaching a Node's volumes, for example 5m0s.
+	// nodeVolumeDetachTimeout is the maximum time to wait for a Node's volumes to detach, for example 5m0s.
 	// +optional
 	NodeVolumeDetachTimeout string `json:"nodeVolumeDetachTimeout,omitempty"`
 
-	// nodeDeletionTimeout is the time for deleting a Node, for example 10s.
+	// nodeDeletionTimeout is the maximum time to retry deleting a Node, for example 10s.
 	// +optional
 	NodeDeletionTimeout string `json:"nodeDeletionTimeout,omitempty"`
 }
@@ -96,17 +96,17 @@ type KThreesControlPlane struct {
 
 // KThreesControlPlaneTemplateSpec is the desired state of a KThreesControlPlaneTemplate.
 type KThreesControlPlaneTemplateSpec struct {
-	// template is the KThreesControlPlane to be made from this template.
+	// template describes the KThreesControlPlanes that are created from this template.
 	Template KThreesControlPlaneTemplateResource `json:"template"`
 }
 
-// KThreesControlPlaneTemplateResource is a KThreesControlPlane without a name.
+// KThreesControlPlaneTemplateResource describes the KThreesControlPlanes that are created from a template.
 type KThreesControlPlaneTemplateResource struct {
-	// metadata was never in use: the API server drops what is in it.
+	// metadata is unused. The API server prunes its content.
 	// +optional
 	ObjectMeta metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 
-	// spec of the KThreesControlPlanes made from this template.
+	// spec is the desired state of each KThreesControlPlane.
 	Spec ServersSpec `json:"spec"`
 }
 

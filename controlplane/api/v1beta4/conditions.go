@@ -4,26 +4,26 @@ import clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 // Conditions of a KThreesControlPlane.
 const (
-	// AvailableCondition is true when the cluster's API can be used and etcd has its quorum.
+	// AvailableCondition is true when the API server is reachable, etcd has quorum, and the token and CAs are usable.
 	AvailableCondition = clusterv1.AvailableCondition
 
-	// InitializedCondition is true once the control plane accepted requests for the first time.
+	// InitializedCondition is true once the control plane has accepted requests for the first time.
 	InitializedCondition = "Initialized"
 
-	// TokenAvailableCondition is true when the join token exists and is the one that the servers accept.
+	// TokenAvailableCondition is true when the join token exists and the servers accept it.
 	TokenAvailableCondition = "TokenAvailable"
 
-	// CertificatesAvailableCondition is true when all certificate authorities exist and the kubeconfig can be kept.
+	// CertificatesAvailableCondition is true when all CAs exist and the kubeconfig is valid.
 	CertificatesAvailableCondition = "CertificatesAvailable"
 
-	// CertificatesIsolatedCondition is true when no certificate authority accepts client certificates of a different one. It
-	// is a warning: nothing waits for it.
+	// CertificatesIsolatedCondition is true when no CA accepts client certificates that a different CA issued. The condition is
+	// informational and blocks no operation.
 	CertificatesIsolatedCondition = "CertificatesIsolated"
 
 	// EtcdClusterHealthyCondition is true when every etcd member is a healthy voter with a Machine.
 	EtcdClusterHealthyCondition = "EtcdClusterHealthy"
 
-	// SnapshotsUpToDateCondition is true when the last snapshot of the embedded etcd is as new as the schedule promises.
+	// SnapshotsUpToDateCondition is true when the embedded etcd has missed no scheduled snapshot.
 	SnapshotsUpToDateCondition = "SnapshotsUpToDate"
 
 	// MachinesReadyCondition aggregates the Ready conditions of the Machines.
@@ -38,18 +38,17 @@ const (
 	// ScalingUpCondition is true while there are fewer Machines than replicas.
 	ScalingUpCondition = clusterv1.ScalingUpCondition
 
-	// ScalingDownCondition is true while there are more Machines than replicas.
+	// ScalingDownCondition is true while there are more Machines than replicas, or a Machine is being deleted.
 	ScalingDownCondition = clusterv1.ScalingDownCondition
 
 	// RemediatingCondition is true while an unhealthy Machine is being replaced.
 	RemediatingCondition = clusterv1.RemediatingCondition
 
-	// SpecValidCondition is false while the spec holds what must be corrected: the API versions of cluster-api-k3s take more than
-	// ours, and K3s ignores settings that it doesn't know.
+	// SpecValidCondition is false while the spec needs a correction that the CRD does not enforce, such as an invalid value accepted
+	// through a cluster-api-k3s API version, or a setting that K3s would ignore.
 	SpecValidCondition = "SpecValid"
 
-	// RestoredCondition is true once the restore that spec.restore asks for is complete. Without such a request there is
-	// no condition.
+	// RestoredCondition is true once the restore that spec.restore requests is complete. It is absent if no restore was requested.
 	RestoredCondition = "Restored"
 
 	// DeletingCondition is true while the control plane is being deleted.
@@ -65,78 +64,79 @@ const (
 	MachineEtcdMemberHealthyCondition = "EtcdMemberHealthy"
 )
 
-// Reasons that only this provider uses. The others are those of Cluster API.
+// These reasons are specific to this provider. All other reasons come from Cluster API.
 const (
-	// TokenLostReason says that the token is gone and where to find it.
+	// TokenLostReason means that the token Secret is missing and could not be recovered. The message says where to find the token.
 	TokenLostReason = "TokenLost"
 
-	// TokenDriftedReason says that the servers refuse the token in the Secret.
+	// TokenDriftedReason means that the servers reject the token in the Secret.
 	TokenDriftedReason = "TokenDrifted"
 
-	// TokenUnverifiedReason says that no server accepted the token in the Secret yet, because none could be asked.
+	// TokenUnverifiedReason means that the token in the Secret is not verified yet, because no server was reachable.
 	TokenUnverifiedReason = "TokenUnverified"
 
-	// TokenContestedReason says that another controller keeps taking the Secret.
+	// TokenContestedReason means that a different controller repeatedly takes ownership of the token Secret.
 	TokenContestedReason = "TokenContested"
 
-	// TokenInvalidReason says that the Secret has no token or one that K3s refuses.
+	// TokenInvalidReason means that the token Secret is empty or holds a token that K3s rejects.
 	TokenInvalidReason = "TokenInvalid"
 
-	// ForeignClusterReason says that the Cluster names another control plane.
+	// ForeignClusterReason means that the Cluster references a different control plane.
 	ForeignClusterReason = "ForeignCluster"
 
-	// ForeignMachinesReason says that another controller has control plane Machines of the Cluster.
+	// ForeignMachinesReason means that a different controller owns control plane Machines of the Cluster.
 	ForeignMachinesReason = "ForeignMachines"
 
-	// AdoptionFailedReason says that a control plane Machine without a controller can't be adopted.
+	// AdoptionFailedReason means that a control plane Machine without a controller cannot be adopted.
 	AdoptionFailedReason = "AdoptionFailed"
 
-	// CertificatesIsolatedReason says that each certificate authority is its own trust domain.
+	// CertificatesIsolatedReason means that each certificate authority is its own trust domain.
 	CertificatesIsolatedReason = "Isolated"
 
-	// CertificatesShareRootReason says that certificate authorities accept each other's client certificates.
+	// CertificatesShareRootReason means that certificate authorities accept each other's client certificates.
 	CertificatesShareRootReason = "CertificatesShareRoot"
 
-	// CertificatesLostReason says that certificate authorities of an initialized cluster are gone.
+	// CertificatesLostReason means that CA Secrets of an initialized cluster are missing.
 	CertificatesLostReason = "CertificatesLost"
 
-	// CertificatesIncompleteReason says that some certificate authorities exist and others don't.
+	// CertificatesIncompleteReason means that some certificate authorities exist and others don't.
 	CertificatesIncompleteReason = "CertificatesIncomplete"
 
-	// CertificatesInvalidReason says that a Secret holds no usable certificate authority.
+	// CertificatesInvalidReason means that a Secret holds no usable certificate authority.
 	CertificatesInvalidReason = "CertificatesInvalid"
 
-	// CertificatesMismatchReason says that the servers use different keys, or a different server CA hash, than the Secrets.
+	// CertificatesMismatchReason means that the servers use different keys, or a different server CA hash, than the Secrets.
 	CertificatesMismatchReason = "CertificatesMismatch"
 
-	// CertificatesUnverifiedReason says that the keys in the Secrets have changed and no server could be asked.
+	// CertificatesUnverifiedReason means that the keys in the CA Secrets have changed, and no server was reachable to verify them.
 	CertificatesUnverifiedReason = "CertificatesUnverified"
 
-	// CertificatesExpireSoonReason says that a certificate authority, or a kubeconfig that can't be renewed, expires
-	// within 90 days.
+	// CertificatesExpireSoonReason means that a CA, or a kubeconfig that cannot be renewed, expires within 90 days.
 	CertificatesExpireSoonReason = "CertificatesExpireSoon"
 
-	// CertificatesRotatingReason says how far the rotation of the certificate authorities is. All of them can be used.
+	// CertificatesRotatingReason means that a CA rotation is in progress. All CAs remain usable.
 	CertificatesRotatingReason = "CertificatesRotating"
 
-	// CertificatesRotationRefusedReason says why this operator can't rotate the certificate authorities. All of them can be used.
+	// CertificatesRotationRefusedReason means that the operator cannot perform the requested CA rotation. All CAs remain usable.
 	CertificatesRotationRefusedReason = "CertificatesRotationRefused"
 
-	// EndpointNotInCertificatesReason says that the servers' certificates lack the control plane endpoint, so no server can join.
+	// EndpointNotInCertificatesReason means that the servers' certificates lack the control plane endpoint, so no server can join.
 	EndpointNotInCertificatesReason = "EndpointNotInCertificates"
 
-	// KubeconfigInvalidReason says that the user's kubeconfig names files or programs.
+	// KubeconfigInvalidReason means that a user-provided kubeconfig references files or binaries, or that a new endpoint for the
+	// kubeconfig is unreachable.
 	KubeconfigInvalidReason = "KubeconfigInvalid"
 
-	// ForeignSecretReason says that a Secret of another owner has the name of one of ours.
+	// ForeignSecretReason means that a Secret that the control plane needs belongs to a different owner.
 	ForeignSecretReason = "ForeignSecret"
 
-	// SpecValidReason, SpecInvalidReason, ReplicasInvalidReason and SettingsIgnoredReason are the reasons of the SpecValid
-	// condition: all is well, no server can be made of the spec, the number of replicas is to be corrected, or K3s ignores
-	// settings because their names are wrong.
-	SpecValidReason       = "Valid"
-	SpecInvalidReason     = "Invalid"
+	// SpecValidReason means that the spec has no known problem.
+	SpecValidReason = "Valid"
+	// SpecInvalidReason means that no server can be created from the spec.
+	SpecInvalidReason = "Invalid"
+	// ReplicasInvalidReason means that the number of replicas must be corrected.
 	ReplicasInvalidReason = "ReplicasInvalid"
+	// SettingsIgnoredReason means that some settings lack the intended effect, for example because of a misspelled name.
 	SettingsIgnoredReason = "SettingsIgnored"
 
 	// InitializedReason and NotInitializedReason are the reasons of the Initialized condition.
@@ -148,22 +148,22 @@ const (
 	EtcdNotHealthyReason = "NotHealthy"
 	EtcdUnknownReason    = "HealthUnknown"
 
-	// SnapshotPendingReason says that K3s has taken no snapshot yet, and needn't have.
+	// SnapshotPendingReason means that K3s has taken no snapshot yet, and none is overdue.
 	SnapshotPendingReason = "SnapshotPending"
 
-	// SnapshotOverdueReason says that K3s has missed scheduled snapshots, or couldn't send them to the bucket.
+	// SnapshotOverdueReason means that K3s has missed scheduled snapshots, or failed to upload them to the bucket.
 	SnapshotOverdueReason = "SnapshotOverdue"
 
-	// SnapshotSettingsInvalidReason says that K3s cannot save or upload snapshots with the settings in the spec.
+	// SnapshotSettingsInvalidReason means that K3s cannot save or upload snapshots with the settings in the spec.
 	SnapshotSettingsInvalidReason = "SnapshotSettingsInvalid"
 
-	// SnapshotRetentionDiffersReason says that servers keep a different number of snapshots in the bucket than the spec asks for.
+	// SnapshotRetentionDiffersReason means that the servers keep a different number of snapshots in the bucket than the spec sets.
 	SnapshotRetentionDiffersReason = "SnapshotRetentionDiffers"
 
-	// SnapshotsOnServersReason says that the snapshots are only on the disks of the servers.
+	// SnapshotsOnServersReason means that the snapshots are only on the disks of the servers.
 	SnapshotsOnServersReason = "SnapshotsOnServers"
 
-	// ConnectionDownReason says that the workload cluster can't be reached.
+	// ConnectionDownReason means that the workload cluster cannot be reached.
 	ConnectionDownReason = "ConnectionDown"
 
 	// RestoredReason, RestoringReason and RestoreRefusedReason are the reasons of the Restored condition.
@@ -175,15 +175,15 @@ const (
 	WaitingForWorkersDeletionReason  = "WaitingForWorkersDeletion"
 	WaitingForMachinesDeletionReason = "WaitingForMachineDeletion"
 
-	// DeletionCompletedReason says that nothing is left to delete.
+	// DeletionCompletedReason means that nothing is left to delete.
 	DeletionCompletedReason = "DeletionCompleted"
 
-	// CannotBeRemediatedReason says why the user must look after an unhealthy Machine.
+	// CannotBeRemediatedReason means that an unhealthy Machine cannot be replaced automatically and needs manual intervention.
 	CannotBeRemediatedReason = "CannotBeRemediated"
 
-	// RemediationDeferredReason says what the replacement of an unhealthy Machine waits for.
+	// RemediationDeferredReason means that the replacement of an unhealthy Machine is postponed. The message gives the cause.
 	RemediationDeferredReason = "RemediationDeferred"
 
-	// MachineDeletingReason says that an unhealthy Machine is being deleted, to be replaced.
+	// MachineDeletingReason means that an unhealthy Machine is being deleted so that it can be replaced.
 	MachineDeletingReason = "MachineDeleting"
 )

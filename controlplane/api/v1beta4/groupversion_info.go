@@ -7,7 +7,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// KThreesControlPlaneKind is the kind of a KThreesControlPlane; typed objects come without it.
+// KThreesControlPlaneKind is the kind name of KThreesControlPlane. Typed clients leave an object's Kind field empty.
 const KThreesControlPlaneKind = "KThreesControlPlane"
 
 var (

@@ -10,29 +10,29 @@ import (
 
 // KThreesControlPlaneSpec is the desired state of a K3s control plane.
 //
-// Further rules are generated: the settings that K3s compares on join are immutable. What a rule refuses may be there
-// already, since the older API versions take it: then it stays, and other fields can be changed.
-// +kubebuilder:validation:XValidation:rule="!has(self.replicas) || self.replicas % 2 == 1 || self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue() || oldSelf.?replicas.orValue(1) == self.replicas || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))",message="replicas must be odd with the embedded etcd, where an even number tolerates no more failures than one server less: write 1, 3 or 5, or name an external datastore in kthreesConfigSpec.serverConfig.datastore",fieldPath=".replicas",optionalOldSelf=true
-// +kubebuilder:validation:XValidation:rule="(self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()) == (oldSelf.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || oldSelf.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()) || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint'))) || has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.files) && oldSelf.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))",message="a control plane can't move between the embedded etcd and an external datastore: create a new cluster and move the workload there"
-// +kubebuilder:validation:XValidation:rule="!has(self.restore) || !(self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())",message="restore is for snapshots of the embedded etcd: restore an external datastore with its own tools",fieldPath=".restore"
-// +kubebuilder:validation:XValidation:rule="self.?rollout.?strategy.?rollingUpdate.?maxSurge.orValue(1) != 0 || self.?replicas.orValue(1) >= 3",message="maxSurge 0 takes a server away before its replacement is there, which needs 3 or more replicas: set rollout.strategy.rollingUpdate.maxSurge to 1 first"
-// +kubebuilder:validation:XValidation:rule="!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig) || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]') || oldSelf.?kthreesConfigSpec.?agentConfig.?nodeName.orValue(\"\") == self.kthreesConfigSpec.agentConfig.nodeName",message="every machine needs a name of its own: leave nodeName out, or write an expression such as {{ ds.meta_data.local_hostname }}",optionalOldSelf=true
+// Settings that K3s requires to match on all servers are immutable. An invalid value that was stored through an older API version
+// can stay, and does not block changes to other fields.
+// +kubebuilder:validation:XValidation:rule="!has(self.replicas) || self.replicas % 2 == 1 || self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue() || oldSelf.?replicas.orValue(1) == self.replicas || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))",message="replicas must be odd with the embedded etcd, because an even number adds no fault tolerance; use 1, 3 or 5, or set kthreesConfigSpec.serverConfig.datastore",fieldPath=".replicas",optionalOldSelf=true
+// +kubebuilder:validation:XValidation:rule="(self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()) == (oldSelf.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || oldSelf.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()) || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint'))) || has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.files) && oldSelf.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))",message="a control plane cannot switch between the embedded etcd and an external datastore; create a new cluster and migrate the workloads"
+// +kubebuilder:validation:XValidation:rule="!has(self.restore) || !(self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())",message="restore is supported only with the embedded etcd; restore an external datastore with its own tools",fieldPath=".restore"
+// +kubebuilder:validation:XValidation:rule="self.?rollout.?strategy.?rollingUpdate.?maxSurge.orValue(1) != 0 || self.?replicas.orValue(1) >= 3",message="maxSurge 0 requires at least 3 replicas, because a server is deleted before its replacement exists; set rollout.strategy.rollingUpdate.maxSurge to 1 first"
+// +kubebuilder:validation:XValidation:rule="!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig) || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]') || oldSelf.?kthreesConfigSpec.?agentConfig.?nodeName.orValue(\"\") == self.kthreesConfigSpec.agentConfig.nodeName",message="nodeName must be unique per machine; omit it, or use an expression such as {{ ds.meta_data.local_hostname }}",optionalOldSelf=true
 type KThreesControlPlaneSpec struct {
 	// replicas is the number of servers. With the embedded etcd it must be odd. Defaults to 1.
 	// +optional
 	// +kubebuilder:default=1
-	// +kubebuilder:validation:XValidation:rule="self >= 1",message="replicas must be 1 or more: to get rid of the servers, delete the Cluster"
+	// +kubebuilder:validation:XValidation:rule="self >= 1",message="replicas must be 1 or more; to remove all servers, delete the Cluster, which also deletes its data"
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// version is the K3s version of the servers, for example v1.36.3+k3s1. It may go up by one minor version at a
-	// time, counted from the oldest server, and never below what the servers run.
+	// version is the K3s version of the servers, for example v1.36.3+k3s1. It can be at most one minor version above the oldest
+	// server, and cannot be lower than the version that the servers run.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self.matches('^v(0|[1-9][0-9]{0,2})([.](0|[1-9][0-9]{0,2})){2}(-rc[0-9]{1,2})?[+]k3s[1-9][0-9]{0,2}$')",message="version must be that of a K3s release, with a leading v and the +k3s suffix, for example v1.36.3+k3s1"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^v(0|[1-9][0-9]{0,2})([.](0|[1-9][0-9]{0,2})){2}(-rc[0-9]{1,2})?[+]k3s[1-9][0-9]{0,2}$')",message="version must be a K3s release with a leading v and the +k3s suffix, for example v1.36.3+k3s1"
 	Version string `json:"version,omitempty"`
 
-	// machineTemplate says how the servers' Machines are made.
+	// machineTemplate describes the control plane Machines.
 	// +required
 	MachineTemplate KThreesControlPlaneMachineTemplate `json:"machineTemplate,omitempty,omitzero"`
 
@@ -40,57 +40,57 @@ type KThreesControlPlaneSpec struct {
 	// +optional
 	KThreesConfigSpec bootstrapv1.KThreesConfigSpec `json:"kthreesConfigSpec,omitempty,omitzero"`
 
-	// rollout says when and how Machines are replaced.
+	// rollout controls when and how Machines are replaced.
 	// +optional
 	Rollout RolloutSpec `json:"rollout,omitempty,omitzero"`
 
-	// remediation says how unhealthy Machines are replaced.
+	// remediation controls how unhealthy Machines are replaced.
 	// +optional
 	Remediation RemediationSpec `json:"remediation,omitempty,omitzero"`
 
-	// machineNaming says how Machines are named.
+	// machineNaming controls how Machines are named.
 	// +optional
 	MachineNaming MachineNamingSpec `json:"machineNaming,omitempty,omitzero"`
 
-	// restore asks for the cluster's data to be restored from a snapshot, once. The servers are replaced by new ones.
+	// restore requests a one-time restore of the cluster's data from an etcd snapshot. All servers are replaced.
 	// +optional
 	Restore RestoreSpec `json:"restore,omitempty,omitzero"`
 }
 
-// KThreesControlPlaneMachineTemplate says how the servers' Machines are made.
+// KThreesControlPlaneMachineTemplate describes the control plane Machines.
 type KThreesControlPlaneMachineTemplate struct {
-	// metadata is kept on the Machines and on their bootstrap and infrastructure objects.
+	// metadata is propagated to the Machines and to their bootstrap and infrastructure objects.
 	// +optional
 	ObjectMeta clusterv1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 
-	// spec is used for the Machines.
+	// spec is the desired state of the Machines.
 	// +required
 	Spec KThreesControlPlaneMachineTemplateSpec `json:"spec,omitempty,omitzero"`
 }
 
-// KThreesControlPlaneMachineTemplateSpec is used for the servers' Machines.
+// KThreesControlPlaneMachineTemplateSpec is the desired state of the control plane Machines.
 type KThreesControlPlaneMachineTemplateSpec struct {
-	// infrastructureRef names the template of the infrastructure machines.
+	// infrastructureRef references the infrastructure machine template.
 	// +required
 	InfrastructureRef clusterv1.ContractVersionedObjectReference `json:"infrastructureRef,omitempty,omitzero"`
 
 	MachineSettings `json:",inline"`
 }
 
-// MachineSettings are the settings of Machines that change without a rollout.
+// MachineSettings holds the Machine fields that are updated in place, without a rollout.
 type MachineSettings struct {
-	// readinessGates are further conditions that a Machine must have to be ready.
+	// readinessGates lists additional conditions that must be true for a Machine to be ready.
 	// +optional
 	// +listType=map
 	// +listMapKey=conditionType
 	// +kubebuilder:validation:MaxItems=32
 	ReadinessGates []clusterv1.MachineReadinessGate `json:"readinessGates,omitempty"`
 
-	// deletion says how long the steps of a Machine's deletion may take.
+	// deletion sets the timeouts for deleting a Machine.
 	// +optional
 	Deletion MachineDeletionSpec `json:"deletion,omitempty,omitzero"`
 
-	// taints are kept on the Nodes by Cluster API; they need its feature gate MachineTaintPropagation.
+	// taints are propagated to the Nodes by Cluster API. They require the Cluster API feature gate MachineTaintPropagation.
 	// +optional
 	// +listType=map
 	// +listMapKey=key
@@ -99,50 +99,50 @@ type MachineSettings struct {
 	Taints []clusterv1.MachineTaint `json:"taints,omitempty"`
 }
 
-// MachineDeletionSpec says how long the steps of a Machine's deletion may take, in seconds; 0 waits forever.
+// MachineDeletionSpec holds the timeouts for deleting a Machine, in seconds. 0 means no limit.
 type MachineDeletionSpec struct {
-	// nodeDrainTimeoutSeconds is the time for draining the Node.
+	// nodeDrainTimeoutSeconds is the maximum time to drain the Node. 0 means no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	NodeDrainTimeoutSeconds *int32 `json:"nodeDrainTimeoutSeconds,omitempty"`
 
-	// nodeVolumeDetachTimeoutSeconds is the time for detaching the Node's volumes.
+	// nodeVolumeDetachTimeoutSeconds is the maximum time to wait for the Node's volumes to detach. 0 means no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	NodeVolumeDetachTimeoutSeconds *int32 `json:"nodeVolumeDetachTimeoutSeconds,omitempty"`
 
-	// nodeDeletionTimeoutSeconds is the time for deleting the Node.
+	// nodeDeletionTimeoutSeconds is the maximum time to retry deleting the Node. 0 means no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	NodeDeletionTimeoutSeconds *int32 `json:"nodeDeletionTimeoutSeconds,omitempty"`
 }
 
-// RolloutSpec says when and how Machines are replaced.
+// RolloutSpec controls when and how Machines are replaced.
 type RolloutSpec struct {
-	// before asks for replacement ahead of an event.
+	// before triggers a rollout before the Machines' certificates expire.
 	// +optional
 	Before RolloutBeforeSpec `json:"before,omitempty,omitzero"`
 
-	// after replaces the Machines that were created before this time, once it has come.
+	// after triggers a rollout at the given time, which replaces all Machines that were created before that time.
 	// +optional
 	After metav1.Time `json:"after,omitempty,omitzero"`
 
-	// rotateCAsAfter replaces the certificate authorities that were created before this time, once it has come, and then
-	// all servers, one at a time. The join token stays valid, and so do joined machines. CAs that share a root are separated.
+	// rotateCAsAfter triggers a rotation at the given time, which replaces all CAs that were created before that time, and then the
+	// servers one by one. The join token and joined nodes keep working. CAs that share a root get separate roots.
 	// +optional
 	RotateCAsAfter metav1.Time `json:"rotateCAsAfter,omitempty,omitzero"`
 
-	// snapshotPolicy says before which rollouts a snapshot of the embedded etcd is taken: MinorUpgrade, the default, for
-	// those that change the minor version of K3s or of etcd, Always, or Never. A rollout waits until the snapshot was saved.
+	// snapshotPolicy selects the rollouts that wait for a snapshot of the embedded etcd: MinorUpgrade, Always or Never. MinorUpgrade,
+	// the default, applies to rollouts that change the minor version of K3s or etcd.
 	// +optional
 	SnapshotPolicy SnapshotPolicy `json:"snapshotPolicy,omitempty"`
 
-	// strategy says how Machines are replaced.
+	// strategy controls how Machines are replaced.
 	// +optional
 	Strategy RolloutStrategy `json:"strategy,omitempty,omitzero"`
 }
 
-// SnapshotPolicy says before which rollouts a snapshot is taken.
+// SnapshotPolicy selects the rollouts before which an etcd snapshot is taken.
 // +kubebuilder:validation:Enum=MinorUpgrade;Always;Never
 type SnapshotPolicy string
 
@@ -153,21 +153,21 @@ const (
 	// SnapshotAlways takes a snapshot before every rollout.
 	SnapshotAlways SnapshotPolicy = "Always"
 
-	// SnapshotNever takes none, and lets a rollout go on for which none could be taken.
+	// SnapshotNever takes no snapshot. It also unblocks a rollout whose snapshot keeps failing.
 	SnapshotNever SnapshotPolicy = "Never"
 )
 
-// RolloutBeforeSpec asks for replacement ahead of an event.
+// RolloutBeforeSpec triggers a rollout before the Machines' certificates expire.
 // +kubebuilder:validation:XValidation:rule="!has(self.certificatesExpiryDays) || self.certificatesExpiryDays <= 300 || has(self.validation) && self.validation == 'Relaxed'",message="must be less than or equal to 300, or servers would be replaced too often",fieldPath=".certificatesExpiryDays"
 type RolloutBeforeSpec struct {
-	// certificatesExpiryDays replaces a Machine this many days before its certificates expire, a year after it was
-	// created. K3s renews them only when it starts. At most 300, unless validation is Relaxed.
+	// certificatesExpiryDays replaces a Machine this many days before its certificates expire. They expire one year after the Machine
+	// was created, and K3s renews them only at startup. The maximum is 300, unless validation is Relaxed.
 	// +optional
 	// +kubebuilder:validation:Minimum=7
 	CertificatesExpiryDays int32 `json:"certificatesExpiryDays,omitempty"`
 
-	// validation Relaxed allows certificatesExpiryDays above 300. From 365 on, 300 is used instead, because every new Machine
-	// would be due at once. It is set for objects of API version v1beta3 that need it.
+	// validation allows certificatesExpiryDays above 300 if set to Relaxed. Values of 365 or more are treated as 300, because every
+	// new Machine would be replaced immediately. Conversion from v1beta3 sets Relaxed where needed.
 	// +optional
 	Validation ValidationMode `json:"validation,omitempty"`
 }
@@ -179,7 +179,7 @@ type RolloutStrategyType string
 // RollingUpdate replaces Machines one at a time.
 const RollingUpdate RolloutStrategyType = "RollingUpdate"
 
-// RolloutStrategy says how Machines are replaced.
+// RolloutStrategy controls how Machines are replaced.
 type RolloutStrategy struct {
 	// type of the rollout. Defaults to RollingUpdate.
 	// +optional
@@ -192,27 +192,26 @@ type RolloutStrategy struct {
 
 // RollingUpdateSpec is the configuration of RollingUpdate.
 type RollingUpdateSpec struct {
-	// maxSurge is how many Machines there may be above replicas: 1, the default, or 0. With 0 a Machine is
-	// deleted before its replacement is created, which needs three or more replicas.
+	// maxSurge is the number of Machines that can exist above replicas during a rollout: 1, the default, or 0. With 0, a Machine is
+	// deleted before its replacement is created, which requires at least three replicas.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self == 0 || self == 1",message="maxSurge must be the number 0 or 1"
 	MaxSurge *intstr.IntOrString `json:"maxSurge,omitempty"`
 }
 
-// RemediationSpec says how unhealthy Machines are replaced.
+// RemediationSpec controls how unhealthy Machines are replaced.
 type RemediationSpec struct {
-	// maxRetry is how often the replacement of one Machine is tried again. Defaults to no limit.
+	// maxRetry is the maximum number of retries when a replacement Machine also fails. Defaults to no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	MaxRetry *int32 `json:"maxRetry,omitempty"`
 
-	// retryPeriodSeconds is the time between two tries. Defaults to 0.
+	// retryPeriodSeconds is the minimum time between two retries. Defaults to 0.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	RetryPeriodSeconds *int32 `json:"retryPeriodSeconds,omitempty"`
 
-	// minHealthyPeriodSeconds is the time a replacement must be healthy before a new failure starts a new
-	// count. Defaults to one hour.
+	// minHealthyPeriodSeconds is how long a replacement must stay healthy before the retry count is reset. Defaults to one hour.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	MinHealthyPeriodSeconds *int32 `json:"minHealthyPeriodSeconds,omitempty"`
@@ -228,7 +227,7 @@ type KThreesControlPlaneStatus struct {
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// initialization tells Cluster API about the first start.
+	// initialization reports the progress of the initial provisioning to Cluster API.
 	// +optional
 	Initialization InitializationStatus `json:"initialization,omitempty,omitzero"`
 
@@ -268,7 +267,7 @@ type KThreesControlPlaneStatus struct {
 	// +kubebuilder:validation:MaxLength=256
 	Version string `json:"version,omitempty"`
 
-	// observedGeneration is the latest generation that was reconciled with success.
+	// observedGeneration is the latest generation that was reconciled successfully.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -277,16 +276,16 @@ type KThreesControlPlaneStatus struct {
 	// +optional
 	LastRemediation LastRemediationStatus `json:"lastRemediation,omitempty,omitzero"`
 
-	// inheritedNetwork has the values that the Cluster's spec.clusterNetwork had when the cluster was created. They apply where
-	// kthreesConfigSpec sets none. It is empty for clusters that were created by v0.6.0 or earlier, or taken over.
+	// inheritedNetwork holds the values of the Cluster's spec.clusterNetwork at the time of its creation. They apply where
+	// kthreesConfigSpec sets none. It is empty for clusters that were created by v0.6.0 or earlier, or by cluster-api-k3s.
 	// +optional
 	InheritedNetwork InheritedNetwork `json:"inheritedNetwork,omitempty,omitzero"`
 }
 
-// InitializationStatus is the part of the status that Cluster API's contract asks for.
+// InitializationStatus holds the initialization status that the Cluster API contract requires.
 // +kubebuilder:validation:MinProperties=1
 type InitializationStatus struct {
-	// controlPlaneInitialized is true once the control plane accepted requests. It never goes back.
+	// controlPlaneInitialized is true once the control plane has accepted requests. It is never reset.
 	// +optional
 	ControlPlaneInitialized *bool `json:"controlPlaneInitialized,omitempty"`
 }
@@ -304,7 +303,7 @@ type LastRemediationStatus struct {
 	// +required
 	Time metav1.Time `json:"time,omitempty,omitzero"`
 
-	// retryCount is the number of tries since the last healthy period.
+	// retryCount is the number of retries since the last healthy period.
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	RetryCount *int32 `json:"retryCount,omitempty"`
@@ -317,7 +316,7 @@ type LastRemediationStatus struct {
 // +kubebuilder:subresource:scale:specpath=.spec.replicas,statuspath=.status.replicas,selectorpath=.status.selector
 // +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1beta3_v1beta4"
 // +kubebuilder:printcolumn:name="Cluster",type="string",JSONPath=".metadata.labels['cluster\\.x-k8s\\.io/cluster-name']",description="Cluster"
-// +kubebuilder:printcolumn:name="Available",type="string",JSONPath=`.status.conditions[?(@.type=="Available")].status`,description="The cluster's API can be used"
+// +kubebuilder:printcolumn:name="Available",type="string",JSONPath=`.status.conditions[?(@.type=="Available")].status`,description="The control plane is available"
 // +kubebuilder:printcolumn:name="Desired",type="integer",JSONPath=".spec.replicas",description="Desired number of Machines"
 // +kubebuilder:printcolumn:name="Current",type="integer",JSONPath=".status.replicas",description="Number of Machines"
 // +kubebuilder:printcolumn:name="Ready",type="integer",JSONPath=".status.readyReplicas",description="Number of ready Machines"

@@ -9,27 +9,27 @@ import (
 
 // KThreesControlPlaneTemplateSpec is the desired state of a KThreesControlPlaneTemplate.
 type KThreesControlPlaneTemplateSpec struct {
-	// template is the KThreesControlPlane to be made from this template.
+	// template describes the KThreesControlPlanes that are created from this template.
 	// +required
 	Template KThreesControlPlaneTemplateResource `json:"template,omitempty,omitzero"`
 }
 
-// KThreesControlPlaneTemplateResource is a KThreesControlPlane without a name.
+// KThreesControlPlaneTemplateResource describes the KThreesControlPlanes that are created from a template.
 type KThreesControlPlaneTemplateResource struct {
-	// metadata is copied to the KThreesControlPlanes made from this template.
+	// metadata is copied to each KThreesControlPlane.
 	// +optional
 	ObjectMeta clusterv1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 
-	// spec is the spec of the KThreesControlPlanes made from this template.
+	// spec is the desired state of each KThreesControlPlane.
 	// +optional
 	Spec KThreesControlPlaneTemplateResourceSpec `json:"spec,omitempty,omitzero"`
 }
 
-// KThreesControlPlaneTemplateResourceSpec is a KThreesControlPlaneSpec without what Cluster API's topology
-// controller sets: replicas, version and the infrastructure template.
-// +kubebuilder:validation:XValidation:rule="!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig) || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="every machine needs a name of its own: leave nodeName out, or write an expression such as {{ ds.meta_data.local_hostname }}"
+// KThreesControlPlaneTemplateResourceSpec is a KThreesControlPlaneSpec without the fields that Cluster API's topology controller
+// sets: replicas, version and the infrastructure template.
+// +kubebuilder:validation:XValidation:rule="!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig) || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="nodeName must be unique per machine; omit it, or use an expression such as {{ ds.meta_data.local_hostname }}"
 type KThreesControlPlaneTemplateResourceSpec struct {
-	// machineTemplate says how the servers' Machines are made.
+	// machineTemplate describes the control plane Machines.
 	// +optional
 	MachineTemplate KThreesControlPlaneTemplateMachineTemplate `json:"machineTemplate,omitempty,omitzero"`
 
@@ -37,26 +37,26 @@ type KThreesControlPlaneTemplateResourceSpec struct {
 	// +optional
 	KThreesConfigSpec bootstrapv1.KThreesConfigSpec `json:"kthreesConfigSpec,omitempty,omitzero"`
 
-	// rollout says when and how Machines are replaced.
+	// rollout controls when and how Machines are replaced.
 	// +optional
 	Rollout RolloutSpec `json:"rollout,omitempty,omitzero"`
 
-	// remediation says how unhealthy Machines are replaced.
+	// remediation controls how unhealthy Machines are replaced.
 	// +optional
 	Remediation RemediationSpec `json:"remediation,omitempty,omitzero"`
 
-	// machineNaming says how Machines are named.
+	// machineNaming controls how Machines are named.
 	// +optional
 	MachineNaming MachineNamingSpec `json:"machineNaming,omitempty,omitzero"`
 }
 
-// KThreesControlPlaneTemplateMachineTemplate says how the servers' Machines are made.
+// KThreesControlPlaneTemplateMachineTemplate describes the control plane Machines.
 type KThreesControlPlaneTemplateMachineTemplate struct {
-	// metadata is kept on the Machines and on their bootstrap and infrastructure objects.
+	// metadata is propagated to the Machines and to their bootstrap and infrastructure objects.
 	// +optional
 	ObjectMeta clusterv1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 
-	// spec is used for the Machines.
+	// spec is the desired state of the Machines.
 	// +optional
 	Spec MachineSettings `json:"spec,omitempty,omitzero"`
 }

@@ -1,6 +1,6 @@
 package v1beta4
 
-// InheritedNetwork has the values of a Cluster's spec.clusterNetwork, by the names of the fields in serverConfig.
+// InheritedNetwork holds the values of a Cluster's spec.clusterNetwork, under the field names of serverConfig.
 // +kubebuilder:validation:MinProperties=1
 type InheritedNetwork struct {
 	// clusterCidr are the CIDRs of pods, from pods.cidrBlocks.

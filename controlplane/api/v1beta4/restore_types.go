@@ -2,26 +2,26 @@ package v1beta4
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// LatestSnapshot in place of a name stands for the newest known snapshot.
+// LatestSnapshot is the value of spec.restore.snapshot that selects the newest recorded snapshot.
 const LatestSnapshot = "latest"
 
-// RestoreSpec asks for the cluster's data to be restored from a snapshot of the embedded etcd, once.
+// RestoreSpec requests a one-time restore of the cluster's data from a snapshot of the embedded etcd.
 type RestoreSpec struct {
-	// snapshot is the name of a snapshot in the bucket of kthreesConfigSpec.serverConfig.etcdSnapshots.s3, or latest
-	// for the newest one there that the operator knows of, or the absolute path of a file on the new server.
+	// snapshot is the name of a snapshot in the bucket of kthreesConfigSpec.serverConfig.etcdSnapshots.s3, "latest" for the newest
+	// recorded snapshot in that bucket, or the absolute path of a file on the new server.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.startsWith('/') || !self.contains('/')",message="write the name of the snapshot without the folder, which is in etcdSnapshots.s3.folder, or the absolute path of a file on the new server"
+	// +kubebuilder:validation:XValidation:rule="self.startsWith('/') || !self.contains('/')",message="must be a snapshot name without the folder (set that in etcdSnapshots.s3.folder), or the absolute path of a file on the new server"
 	Snapshot string `json:"snapshot,omitempty"`
 
-	// requestedAt is the time of this request. Each request is carried out once, or refused once, so that the field may
-	// stay as it is. To ask again, write a later time.
+	// requestedAt identifies this request by its time. Each request is performed or rejected only once, so the field can stay in the
+	// spec. Set a later time to request a new restore.
 	// +required
 	RequestedAt metav1.Time `json:"requestedAt,omitempty,omitzero"`
 
-	// discardCurrentData allows a control plane to be replaced that still answers: its servers are deleted before the
-	// restore, with everything that was written since the snapshot. Without it, such a request is refused.
+	// discardCurrentData allows a restore while the control plane is still reachable. Its servers are deleted first, and all data
+	// written since the snapshot is lost. Without this field, such a request is rejected.
 	// +optional
 	DiscardCurrentData *bool `json:"discardCurrentData,omitempty"`
 

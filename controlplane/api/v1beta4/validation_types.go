@@ -1,6 +1,6 @@
 package v1beta4
 
-// ValidationMode selects the rules for the fields beside it.
+// ValidationMode selects how strictly the sibling fields are validated.
 // +kubebuilder:validation:Enum=Strict;Relaxed
 type ValidationMode string
 
@@ -8,7 +8,7 @@ const (
 	// StrictValidation applies the current rules; it is the default.
 	StrictValidation ValidationMode = "Strict"
 
-	// RelaxedValidation applies the rules of API version v1beta3, so that its objects can be moved and restored.
+	// RelaxedValidation applies the rules of API version v1beta3, so that objects created in that version can be moved and restored.
 	RelaxedValidation ValidationMode = "Relaxed"
 )
 
