@@ -7,8 +7,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// BenchmarkUserDataBytes reports the bytes of user data of each role and format with an empty spec; the time means
-// nothing.
+// BenchmarkUserDataBytes reports the size of the user data for each role and format with an empty spec. It does not measure time.
 func BenchmarkUserDataBytes(b *testing.B) {
 	for _, limit := range sizeLimits {
 		fmt.Printf("limit of user data: %d bytes, %s\n", limit.bytes, limit.cloud)

@@ -20,7 +20,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// withSpec makes a config whose spec says what change adds to it.
+// withSpec returns a fixture option that applies change to the config's spec.
 func withSpec(change func(*bootstrapv1.KThreesConfigSpec)) func(*clusterv1.Machine, *bootstrapv1.KThreesConfig) {
 	return func(_ *clusterv1.Machine, c *bootstrapv1.KThreesConfig) { change(&c.Spec) }
 }
@@ -29,7 +29,7 @@ func sourceOf(secret, key string) bootstrapv1.FileSource {
 	return bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: secret, Key: key}}
 }
 
-// everySecret names a Secret wherever a spec can.
+// everySecret references Secrets for the registries file and the datastore.
 func everySecret(spec *bootstrapv1.KThreesConfigSpec) {
 	spec.AgentConfig.Registries.ContentFrom = sourceOf("registries", "yaml")
 	spec.ServerConfig.Datastore = bootstrapv1.DatastoreSpec{
@@ -86,7 +86,7 @@ func TestReconcile_SnapshotsWithCredentials(t *testing.T) {
 	require.Equal(t, "S3CA", data.files[data.config["etcd-s3-endpoint-ca"].(string)])
 }
 
-// Each Secret is waited for, by its name and the field that names it.
+// The waiting message names the Secret and the field that references it.
 func TestReconcile_WaitsForEachSecret(t *testing.T) {
 	t.Parallel()
 	withS3 := func(s *bootstrapv1.KThreesConfigSpec) {
@@ -129,7 +129,7 @@ func TestReconcile_WaitsForEachSecret(t *testing.T) {
 	}
 }
 
-func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
+func TestReconcile_RejectsInvalidContent(t *testing.T) {
 	t.Parallel()
 	tests := map[string]struct {
 		change func(*bootstrapv1.KThreesConfigSpec)
@@ -137,7 +137,7 @@ func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
 	}{
 		"registries": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.AgentConfig.Registries.Content = "mirrors:\n  a: hunter2\n"
-		}, "spec.agentConfig.registries: line 2 isn't what K3s expects"},
+		}, "spec.agentConfig.registries: line 2 is not valid in a K3s registries file"},
 		"kubelet configuration": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.AgentConfig.KubeletConfiguration = apiextensionsv1.JSON{Raw: []byte(`{"kind":"Kubelet"}`)}
 		}, "spec.agentConfig.kubeletConfiguration.kind must be KubeletConfiguration"},
@@ -149,7 +149,7 @@ func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
 		}, "spec.serverConfig.datastore.endpointFrom: key lines of Secret odd must be a single line"},
 		"registries from a Secret": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.AgentConfig.Registries.ContentFrom = sourceOf("odd", "yaml")
-		}, "spec.agentConfig.registries: line 1 isn't what K3s expects"},
+		}, "spec.agentConfig.registries: line 1 is not valid in a K3s registries file"},
 		"registries at a relative path": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.AgentConfig.Registries.Content, s.AgentConfig.PrivateRegistry = "mirrors: {}", "registries.yaml"
 		}, "spec.agentConfig.privateRegistry must be an absolute path"},
@@ -165,19 +165,19 @@ func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
 		"file of the operator": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.Files = []bootstrapv1.File{{Path: "/a", Content: "a"}, {Path: "/etc/rancher/k3s/registries.yaml", Content: "a"}}
 			s.AgentConfig.Registries.Content = "mirrors: {}"
-		}, "spec.files[1].path: /etc/rancher/k3s/registries.yaml is written by the operator: remove it"},
+		}, "spec.files[1].path: /etc/rancher/k3s/registries.yaml is written by the operator. Remove this entry"},
 		"file in the place of a directory": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.Files = []bootstrapv1.File{{Path: "/opt/a", Content: "a"}, {Path: "/opt/a/b", Content: "a"}}
-		}, "spec.files[0].path: /opt/a is the directory of /opt/a/b"},
+		}, "spec.files[0].path: /opt/a is a parent directory of /opt/a/b"},
 		"file beside the commands": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.Files = []bootstrapv1.File{{Path: "/etc/cluster-api/k3s/preK3sCommands/999", Content: "reboot"}}
-		}, "spec.files[0].path: /etc/cluster-api/k3s/preK3sCommands/999 is in a directory of the operator"},
+		}, "spec.files[0].path: /etc/cluster-api/k3s/preK3sCommands/999 is in a directory that is reserved for the operator"},
 		"volatile file in Ignition": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.Format, s.Files = bootstrapv1.Ignition, []bootstrapv1.File{{Path: "/run/a", Content: "a"}}
-		}, "spec.files[0].path: Ignition writes /run/a before the machine has its /run/"},
+		}, "spec.files[0].path: /run/a would be lost, because Ignition writes it before /run/ is mounted"},
 		"more than a Secret holds": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.Files = []bootstrapv1.File{{Path: "/a", ContentFrom: sourceOf("large", "a")}, {Path: "/b", ContentFrom: sourceOf("large", "a")}}
-		}, "spec.files: the bootstrap data have "},
+		}, "spec.files: the bootstrap data is "},
 		"more than is read": {func(s *bootstrapv1.KThreesConfigSpec) {
 			for i := range 40 {
 				s.Files = append(s.Files, bootstrapv1.File{Path: fmt.Sprintf("/%d", i), ContentFrom: sourceOf("large", "a")})
@@ -185,13 +185,13 @@ func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
 		}, "spec.files: the total size exceeds 16 MiB"},
 		"expression in Ignition": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.Format, s.AgentConfig.NodeName = bootstrapv1.Ignition, "{{ ds.meta_data.hostname }}"
-		}, "spec.agentConfig.nodeName holds an expression over cloud-init's instance data"},
+		}, "spec.agentConfig.nodeName contains a cloud-init instance data expression"},
 		"cloud-config": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.CloudConfig.AdditionalConfig = "hunter2"
-		}, "spec.cloudConfig.additionalConfig: line 1 can't be used"},
+		}, "spec.cloudConfig.additionalConfig: line 1 is invalid"},
 		"config for Ignition": {func(s *bootstrapv1.KThreesConfigSpec) {
 			s.Format, s.Ignition.AdditionalConfig = bootstrapv1.Ignition, "hunter2"
-		}, "spec.ignition.additionalConfig isn't a config that Ignition takes"},
+		}, "spec.ignition.additionalConfig must be a valid Ignition config"},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -212,15 +212,15 @@ func TestReconcile_RefusesContentThatCantBeUsed(t *testing.T) {
 	}
 }
 
-// incompressible returns bytes of which compression saves none.
+// incompressible returns random bytes that do not compress.
 func incompressible(size int) string {
 	out := make([]byte, size)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(out) // never fails
 	return string(out)
 }
 
-// Whoever corrects one field is told of the next.
-func TestReconcile_EachThingThatIsWrongHasAnEvent(t *testing.T) {
+// After the user corrects one field, an event reports the next invalid field.
+func TestReconcile_RecordsOneEventPerProblem(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete()
 	config := f.machine("m", bootstrapv1.RoleInit, withSpec(func(s *bootstrapv1.KThreesConfigSpec) {
@@ -229,16 +229,16 @@ func TestReconcile_EachThingThatIsWrongHasAnEvent(t *testing.T) {
 		}
 	}))
 	f.mustReconcile(config)
-	require.Contains(t, strings.Join(f.events(), "\n"), "Warning InvalidConfig spec.files[0]: the content of file /a isn't base64")
+	require.Contains(t, strings.Join(f.events(), "\n"), "Warning InvalidConfig spec.files[0]: the content of file /a is not valid base64")
 	f.mustReconcile(config)
 	require.Empty(t, f.events(), "once is enough")
 	f.update(config, func() { config.Spec.Files[0].Content = "YQ==" })
 	f.mustReconcile(config)
-	require.Contains(t, strings.Join(f.events(), "\n"), "Warning InvalidConfig spec.files[1]: the content of file /b isn't base64")
+	require.Contains(t, strings.Join(f.events(), "\n"), "Warning InvalidConfig spec.files[1]: the content of file /b is not valid base64")
 	require.False(t, f.lockIsHeld())
 }
 
-func TestReconcile_IgnitionIsNamedInTheSecret(t *testing.T) {
+func TestReconcile_SetsFormatKeyForIgnition(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete()
 	config := f.machine("m", bootstrapv1.RoleInit, withSpec(func(s *bootstrapv1.KThreesConfigSpec) { s.Format = bootstrapv1.Ignition }))
@@ -268,7 +268,7 @@ func TestReconcile_CompressedCloudConfig(t *testing.T) {
 	require.Equal(t, true, parseUserData(t, plain).config["cluster-init"])
 }
 
-func TestReconcile_WarnsOfDataThatAreTooBig(t *testing.T) {
+func TestReconcile_WarnsAboutLargeData(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", "worker", withSpec(func(s *bootstrapv1.KThreesConfigSpec) {
@@ -277,7 +277,7 @@ func TestReconcile_WarnsOfDataThatAreTooBig(t *testing.T) {
 	env.Create(t, envtest.Secret(f.cluster, "big", map[string]string{"key": incompressible(20 << 10)}, opaque))
 	f.mustReconcile(config)
 	f.requireData(config)
-	const warning = "The bootstrap data have "
+	const warning = "The bootstrap data is "
 	require.Contains(t, strings.Join(f.events(), "\n"), "Warning LargeBootstrapData "+warning)
 	for range 2 { // it is said as long as it is true
 		require.Contains(t, conditions.GetMessage(config, bootstrapv1.DataSecretAvailableCondition), warning)
@@ -303,6 +303,6 @@ func TestReconcile_DoesNotWarnOfSizeOnDocker(t *testing.T) {
 
 func TestSizeWarning(t *testing.T) {
 	require.Empty(t, sizeWarning(16384))
-	require.Contains(t, sizeWarning(16385), "have 16385 bytes, more than these take as user data: Amazon EC2 (16384). Make spec.files smaller")
+	require.Contains(t, sizeWarning(16385), "is 16385 bytes, which exceeds the user data limit of Amazon EC2 (16384). Reduce the size of spec.files")
 	require.Contains(t, sizeWarning(40000), "Amazon EC2 (16384), Hetzner Cloud (32768). ")
 }

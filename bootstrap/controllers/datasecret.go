@@ -26,12 +26,12 @@ const (
 	formatKey = "format"
 )
 
-// kind of the controller of a Secret with bootstrap data.
+// kind is the GroupVersionKind of a KThreesConfig, which controls its bootstrap data Secret.
 var kind = bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind)
 
-// isOurs reports whether the Secret holds bootstrap data of the config: after a restore its owner reference may have the
-// UID of the former config, or be gone.
-func isOurs(secret *corev1.Secret, config *bootstrapv1.KThreesConfig, cluster string) bool {
+// isDataSecretOf reports whether the Secret holds the config's bootstrap data. After a restore, the owner reference may be missing or have
+// the UID of the previous config.
+func isDataSecretOf(secret *corev1.Secret, config *bootstrapv1.KThreesConfig, cluster string) bool {
 	if secret.Type != clusterv1.ClusterSecretType || secret.Labels[clusterv1.ClusterNameLabel] != cluster {
 		return false
 	}
@@ -39,27 +39,27 @@ func isOurs(secret *corev1.Secret, config *bootstrapv1.KThreesConfig, cluster st
 	return util.IsControlledBy(secret, config, kind.GroupKind()) || marked && metav1.GetControllerOf(secret) == nil
 }
 
-func foreign(secret *corev1.Secret) *refusal.Error {
-	holder := "nobody"
+func foreignSecretRefusal(secret *corev1.Secret) *refusal.Error {
+	holder := "it has no controller"
 	if controller := metav1.GetControllerOf(secret); controller != nil {
-		holder = controller.Kind + " " + controller.Name
+		holder = "it is controlled by " + controller.Kind + " " + controller.Name
 	}
-	return refusal.New(bootstrapv1.ForeignSecretReason, "Secret %s isn't bootstrap data of this config (it is controlled by %s) and is left as it is: "+
-		"use a different name for the KThreesConfig. Do not delete the Secret: it may hold a cluster's only copy of a key", secret.Name, holder)
+	return refusal.New(bootstrapv1.ForeignSecretReason, "Secret %s already exists and is not this KThreesConfig's bootstrap data (%s). "+
+		"Use a different name for the KThreesConfig. Do not delete the Secret: it may hold a cluster's only copy of a key", secret.Name, holder)
 }
 
-// owned returns the Secret with what ties it to the config put right.
-func owned(secret *corev1.Secret, config *bootstrapv1.KThreesConfig) *corev1.Secret {
+// withOwner returns a copy of the Secret with a controller reference to the config and with the bootstrap data label.
+func withOwner(secret *corev1.Secret, config *bootstrapv1.KThreesConfig) *corev1.Secret {
 	wanted := secret.DeepCopy()
 	wanted.OwnerReferences = util.EnsureOwnerRef(wanted.OwnerReferences, *metav1.NewControllerRef(config, kind))
 	metav1.SetMetaDataLabel(&wanted.ObjectMeta, bootstrapv1.DataSecretLabel, "")
 	return wanted
 }
 
-// writeDataSecret creates the Secret with the bootstrap data, or brings one up to date that no machine has used.
+// writeDataSecret creates the bootstrap data Secret, or updates it if it exists.
 func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, node *nodeconfig.Node, content map[string][]byte) error {
 	if s.secret != nil {
-		wanted := owned(s.secret, s.config)
+		wanted := withOwner(s.secret, s.config)
 		wanted.Data = content
 		annotatePoolData(s, node, wanted)
 		if err := r.patchSecret(ctx, s, wanted); err != nil {
@@ -68,7 +68,7 @@ func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, node *nodeco
 		s.secret = wanted
 		return nil
 	}
-	secret := owned(&corev1.Secret{
+	secret := withOwner(&corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: s.config.Namespace, Name: s.config.Name, Labels: map[string]string{clusterv1.ClusterNameLabel: s.cluster.Name},
 		},
@@ -83,14 +83,14 @@ func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, node *nodeco
 	return nil
 }
 
-// denial is what the API server itself says of an object that it denies. The words of a webhook or a policy come after that, and may
-// quote the object.
+// denial matches the API server's own part of an admission error. The rest comes from a webhook or a policy, and may quote the
+// Secret's data.
 var denial = regexp.MustCompile(`exceeded quota: .*|(admission webhook|ValidatingAdmissionPolicy) .*? denied (the )?request`)
 
-// writeError tells the user of a denial, which somebody has to end. Any other error goes into the log.
+// writeError converts an admission denial to a refusal, because a user must resolve it. Other errors are only wrapped.
 func writeError(name string, err error) error {
 	if denied := denial.FindString(err.Error()); denied != "" {
-		return refusal.New(bootstrapv1.InternalErrorReason, "Secret %s with the bootstrap data can't be written: %s", name, denied).
+		return refusal.New(bootstrapv1.InternalErrorReason, "Cannot write the bootstrap data Secret %s: %s", name, denied).
 			RetryIn(30 * time.Second)
 	}
 	return fmt.Errorf("writing Secret %s: %w", name, err)
@@ -98,7 +98,7 @@ func writeError(name string, err error) error {
 
 func (r *Reconciler) patchSecret(ctx context.Context, s *scope, wanted *corev1.Secret) error {
 	current := s.secret
-	// Not as a whole: that would compare the data by reflection, each byte by itself.
+	// The data is compared separately, because DeepEqual would use reflection for every byte.
 	if equality.Semantic.DeepEqual(current.ObjectMeta, wanted.ObjectMeta) && maps.EqualFunc(current.Data, wanted.Data, bytes.Equal) {
 		return nil
 	}
@@ -106,7 +106,8 @@ func (r *Reconciler) patchSecret(ctx context.Context, s *scope, wanted *corev1.S
 	if err := r.Client.Patch(ctx, wanted, patch); err != nil {
 		err = writeError(wanted.Name, err)
 		if denied := refusal.In(err); denied != nil && s.config.Status.DataSecretName != "" {
-			// There are data all the same, and no running machine is unready for it, not even after a restore has lost the status.
+			// The existing data is still usable. A denied update must not make a running Machine unready, even if a restore lost the
+			// status.
 			setAvailable(s)
 			return errors.New(denied.Message)
 		}

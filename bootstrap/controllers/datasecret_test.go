@@ -17,8 +17,8 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// A webhook or a policy may quote the Secret in its own words, which therefore don't appear.
-func TestReconcile_SaysWhoDeniesTheDataSecret(t *testing.T) {
+// A webhook or a policy may quote the Secret in its message, so that message must not be reported.
+func TestReconcile_ReportsAdmissionDenialOfDataSecret(t *testing.T) {
 	env.Require(t)
 	for name, tt := range map[string]struct {
 		deny func(*fixture)
@@ -47,7 +47,7 @@ func TestReconcile_SaysWhoDeniesTheDataSecret(t *testing.T) {
 			result := f.mustReconcile(config)
 			require.Equal(t, 30*time.Second, result.RequeueAfter)
 			f.requireWaiting(config, bootstrapv1.InternalErrorReason, "")
-			want := "Secret m with the bootstrap data can't be written: " + tt.want
+			want := "Cannot write the bootstrap data Secret m: " + tt.want
 			require.Equal(t, want, conditions.GetMessage(config, bootstrapv1.DataSecretAvailableCondition))
 			require.Equal(t, []string{"Warning InternalError " + want}, f.events())
 		})
@@ -55,7 +55,7 @@ func TestReconcile_SaysWhoDeniesTheDataSecret(t *testing.T) {
 }
 
 // After a restore the Secret has lost its owner and the config its status, and a policy may keep the Secret as it is.
-func TestReconcile_ARunningMachineStaysReadyWhenItsDataSecretCantBeChanged(t *testing.T) {
+func TestReconcile_RunningMachineStaysReadyWhenSecretPatchIsDenied(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.used("m", "worker")
@@ -66,11 +66,11 @@ func TestReconcile_ARunningMachineStaysReadyWhenItsDataSecretCantBeChanged(t *te
 	require.NoError(t, env.Client.Status().Update(t.Context(), config))
 	f.r.Client = envtest.FailOn(env.Client, envtest.Patch, 1, apierrors.NewBadRequest(`admission webhook "w" denied the request: cloud-config`))
 	_, err := f.reconcile(config)
-	require.EqualError(t, err, `Secret m with the bootstrap data can't be written: admission webhook "w" denied the request`)
+	require.EqualError(t, err, `Cannot write the bootstrap data Secret m: admission webhook "w" denied the request`)
 	require.True(t, conditions.IsTrue(config, bootstrapv1.DataSecretAvailableCondition))
 }
 
-// allowNoSecrets creates a quota as the controller manager leaves it.
+// allowNoSecrets creates a quota of zero Secrets, with the status that the controller manager would set.
 func (f *fixture) allowNoSecrets() {
 	f.t.Helper()
 	none := corev1.ResourceList{corev1.ResourceSecrets: resource.MustParse("0")}
@@ -82,7 +82,7 @@ func (f *fixture) allowNoSecrets() {
 	f.awaitDenial()
 }
 
-// denySecretsByPolicy has the API server deny Secrets in this namespace, in words that quote them.
+// denySecretsByPolicy creates a policy that denies Secrets in this namespace with a message that quotes them.
 func (f *fixture) denySecretsByPolicy() {
 	f.t.Helper()
 	policy := &admissionv1.ValidatingAdmissionPolicy{
@@ -114,7 +114,7 @@ func (f *fixture) denySecretsByPolicy() {
 	f.awaitDenial()
 }
 
-// awaitDenial waits until the API server has noticed what it must deny.
+// awaitDenial waits until the API server enforces the denial.
 func (f *fixture) awaitDenial() {
 	f.t.Helper()
 	require.Eventually(f.t, func() bool {

@@ -1,3 +1,3 @@
-// Package controllers holds the bootstrap provider: it turns a KThreesConfig into the Secret with a machine's
-// bootstrap data. It reads the cluster's token and certificate authorities and can create or change neither.
+// Package controllers implements the bootstrap provider, which renders a KThreesConfig into a bootstrap data Secret. It reads the
+// cluster's token and CAs, but never creates or changes them.
 package controllers

@@ -46,6 +46,6 @@ func TestReconcile_WarnsAboutAWorkersSettingsAndRendersThem(t *testing.T) {
 	events := strings.Join(f.events(), "\n")
 	require.Contains(t, events, "Warning SettingsIgnored spec.files[0]: /etc/rancher/k3s/config.yaml.d/20-mine.yaml replaces the list kubelet-arg")
 	require.Contains(t, events, "spec.agentConfig.registries: line 1 has an unknown or repeated key")
-	require.Contains(t, events, "spec.agentConfig.nodeLabels[0] has braces that K3s gets as text")
+	require.Contains(t, events, "spec.agentConfig.nodeLabels[0] contains braces that are not a valid instance data expression")
 	require.NotContains(t, events, "hunter2")
 }

@@ -54,7 +54,7 @@ type fixture struct {
 	counter  *envtest.Counter
 	recorder *events.FakeRecorder
 
-	// root and serverCA are the control plane's from the beginning; see createCAs.
+	// root and serverCA are generated with the fixture. createCAs stores them in Secrets.
 	root, serverCA *testCA
 }
 
@@ -115,7 +115,7 @@ func (f *fixture) update(object client.Object, change func()) {
 	require.NoError(f.t, env.Client.Patch(ctx, object, client.MergeFrom(base)))
 }
 
-// opaque makes a Secret one of a user's.
+// opaque gives a Secret the type Opaque, like a Secret that a user created.
 func opaque(secret *corev1.Secret) { secret.Type = corev1.SecretTypeOpaque }
 
 func (f *fixture) createToken() {
@@ -123,7 +123,7 @@ func (f *fixture) createToken() {
 	env.Create(f.t, envtest.Secret(f.cluster, "c-token", map[string]string{"value": serverToken, "agent-token": agentToken}, f.verify))
 }
 
-// verify says on the token's Secret that the servers accept it, as the control plane does.
+// verify annotates the token Secret as verified, as the control plane controller does.
 func (f *fixture) verify(secret *corev1.Secret) {
 	verified := token.Token{Server: string(secret.Data["value"]), Agent: string(secret.Data["agent-token"])}
 	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, controlplanev1.TokenVerifiedAnnotation,
@@ -162,7 +162,7 @@ func (f *fixture) machine(name string, order string, change ...func(*clusterv1.M
 	return made
 }
 
-// reconcile goes on until the Paused condition is written, and returns what the last pass did.
+// reconcile reconciles until the Paused condition is written, and returns the result of the last pass.
 func (f *fixture) reconcile(config *bootstrapv1.KThreesConfig) (ctrl.Result, error) {
 	f.t.Helper()
 	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(config)}
@@ -193,7 +193,7 @@ func (f *fixture) secret(config *bootstrapv1.KThreesConfig) *corev1.Secret {
 	return secret
 }
 
-// requireWaiting says that there are no bootstrap data, and that the config says why.
+// requireWaiting asserts that no bootstrap data exists, and that the config reports the reason and message.
 func (f *fixture) requireWaiting(config *bootstrapv1.KThreesConfig, reason, message string) {
 	f.t.Helper()
 	require.Equal(f.t, reason, conditions.GetReason(config, bootstrapv1.DataSecretAvailableCondition),
@@ -227,7 +227,7 @@ func (f *fixture) events() []string {
 	}
 }
 
-// userData are bootstrap data as cloud-init takes them.
+// userData is parsed cloud-config bootstrap data.
 type userData struct {
 	raw    string
 	run    []string

@@ -49,7 +49,7 @@ func TestReconcile_OnlyOneServerInitializesTheCluster(t *testing.T) {
 }
 
 // Thousands of configs are reconciled again every ten minutes.
-func TestReconcile_FirstServerLooksForItsLockOnlyOnce(t *testing.T) {
+func TestReconcile_ReleasesInitLockOnlyOnce(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete()
 	first := f.machine("first", bootstrapv1.RoleInit)
@@ -75,14 +75,14 @@ func TestReconcile_FirstServerLooksForItsLockOnlyOnce(t *testing.T) {
 }
 
 // The lock is gone, the cluster's status too, but another Machine has bootstrap data.
-func TestReconcile_NeverASecondInitAfterARestore(t *testing.T) {
+func TestReconcile_DoesNotInitializeAgainAfterRestore(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete()
 	first := f.used("first", bootstrapv1.RoleInit)
 	require.NoError(t, env.Client.DeleteAllOf(ctx, &corev1.ConfigMap{}, client.InNamespace(f.cluster.Namespace)))
 	late := f.machine("late", bootstrapv1.RoleInit)
 	result := f.mustReconcile(late)
-	f.requireWaiting(late, bootstrapv1.WaitingForControlPlaneReason, "Machine first may have initialized Cluster c")
+	f.requireWaiting(late, bootstrapv1.WaitingForControlPlaneReason, "Machine first may already have started it")
 	require.Equal(t, lockRetry, result.RequeueAfter)
 	require.False(t, f.lockIsHeld())
 
@@ -90,7 +90,7 @@ func TestReconcile_NeverASecondInitAfterARestore(t *testing.T) {
 	require.Contains(t, f.requireData(first).config, "cluster-init", "the first server's data stay as they are")
 }
 
-func TestReconcile_FirstServersLockPassesOnWhenItsMachineIsGone(t *testing.T) {
+func TestReconcile_TakesOverInitLockOfDeletedMachine(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete()
 	first := f.machine("first", bootstrapv1.RoleInit)
@@ -104,8 +104,8 @@ func TestReconcile_FirstServersLockPassesOnWhenItsMachineIsGone(t *testing.T) {
 	require.Equal(t, true, f.requireData(second).config["cluster-init"])
 }
 
-// A config that was restored before it had data: the cluster lives, so it joins.
-func TestReconcile_DataOfAnUnusedInitBecomeAJoinOnceTheClusterLives(t *testing.T) {
+// A config that was restored before it had data must join, because the cluster is already initialized.
+func TestReconcile_UnusedInitDataBecomesJoinDataOnceInitialized(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete()
 	config := f.machine("m", bootstrapv1.RoleInit)
@@ -121,9 +121,8 @@ func TestReconcile_DataOfAnUnusedInitBecomeAJoinOnceTheClusterLives(t *testing.T
 	require.NotContains(t, data.all(), "PRIVATE KEY")
 }
 
-// All servers were lost for good, and the user let the cluster be initialized again. That Cluster API remembers the old
-// one is no obstacle.
-func TestReconcile_InitializesAgainWhenAHumanAllowedIt(t *testing.T) {
+// All servers were lost, and the user allowed a new initialization. The Cluster's status still says that it is initialized.
+func TestReconcile_ReinitRoleInitializesAgain(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
 	config := f.machine("m", bootstrapv1.RoleReinit)

@@ -32,13 +32,13 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 		return nil, setUnavailable(s.config, err, bootstrapv1.CertificatesAvailableCondition, bootstrapv1.WaitingForCertificatesReason,
 			"Waiting for the certificate authorities of Cluster "+s.cluster.Name)
 	}
-	setFound(s.config, bootstrapv1.CertificatesAvailableCondition)
+	setAvailableCondition(s.config, bootstrapv1.CertificatesAvailableCondition)
 	serverCA, _ := node.Certs.Pair(certs.ServerCA)
 	if node.Token, err = token.Lookup(ctx, r.Client, key, serverCA); err != nil {
 		return nil, setUnavailable(s.config, err, bootstrapv1.TokenAvailableCondition, bootstrapv1.WaitingForTokenReason,
 			"Waiting for the token of Cluster "+s.cluster.Name)
 	}
-	setFound(s.config, bootstrapv1.TokenAvailableCondition)
+	setAvailableCondition(s.config, bootstrapv1.TokenAvailableCondition)
 	if role == bootdata.JoiningServer {
 		if node.Peers, err = r.readPeers(ctx, s); err != nil {
 			return nil, err

@@ -88,7 +88,7 @@ func TestReconcile_StatusIsRebuiltAfterAMove(t *testing.T) {
 	require.Equal(t, before.ResourceVersion, f.secret(config).ResourceVersion)
 }
 
-// A restore in which the cluster's status is gone as well must not keep the config from having its status back.
+// The config's status must be restored even if the Cluster's status was lost too.
 func TestReconcile_StatusIsRebuiltBeforeAnythingElseIsThere(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
@@ -227,7 +227,7 @@ func TestReconcile_LostDataThatNobodyTookAreMadeAgain(t *testing.T) {
 	f.requireData(config)
 }
 
-// The cache may not know yet that the Machine took its data.
+// The cached Machine may not show yet that it uses its bootstrap data.
 func TestReconcile_AsksTheServerBeforeItWrites(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
@@ -244,7 +244,7 @@ type changingReader struct {
 	change func()
 }
 
-// Get changes the fixture first, if a Machine is asked for.
+// Get changes the fixture before it reads a Machine.
 func (s changingReader) Get(c context.Context, key client.ObjectKey, object client.Object, opts ...client.GetOption) error {
 	if _, ok := object.(*clusterv1.Machine); ok {
 		s.change()

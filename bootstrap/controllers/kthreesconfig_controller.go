@@ -29,13 +29,13 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// lockRetry is how soon a server that must not initialize the cluster yet looks again. The lock is a ConfigMap, which
-// isn't watched, and is contended only while a first server comes up.
+// lockRetry is the requeue interval while a server waits to initialize the cluster. The init lock is a ConfigMap that is not
+// watched, and it is contended only while the first server starts.
 const lockRetry = 10 * time.Second
 
-// Reconciler makes the bootstrap data of KThreesConfigs.
+// Reconciler generates the bootstrap data of KThreesConfigs.
 type Reconciler struct {
-	// Client reads from a cache that holds Secrets with a cluster's label only.
+	// Client reads from a cache that holds only Secrets with the cluster name label.
 	Client client.Client
 
 	// APIReader reads without a cache.
@@ -44,12 +44,11 @@ type Reconciler struct {
 	// Recorder writes events.
 	Recorder events.EventRecorder
 
-	// WatchFilterValue is the value of the label cluster.x-k8s.io/watch-filter of the objects that are reconciled.
-	// Empty: all objects.
+	// WatchFilterValue limits reconciliation to objects whose cluster.x-k8s.io/watch-filter label has this value. If it is empty, all
+	// objects are reconciled.
 	WatchFilterValue string
 
-	// initLocksReleased has, by name, the UIDs of the KThreesConfigs whose machine has released the lock to initialize its
-	// cluster.
+	// initLocksReleased maps the key of a KThreesConfig to its UID once the config has released its cluster's init lock.
 	initLocksReleased sync.Map
 
 	unlabelled unlabelledSecrets
@@ -61,15 +60,15 @@ type Reconciler struct {
 // +kubebuilder:rbac:groups=bootstrap.cluster.x-k8s.io,resources=kthreesconfigtemplates,verbs=get;list;patch
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=list;watch
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines;machinepools,verbs=get;list;watch
-// Changing the owners of a Secret takes the right to delete it where OwnerReferencesPermissionEnforcement is on.
+// The OwnerReferencesPermissionEnforcement admission plugin requires the delete permission to change a Secret's owners.
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups="",resources=configmaps,verbs=get;create;delete
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,verbs=get;list;watch
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions;customresourcedefinitions/status,verbs=patch,resourceNames=kthreesconfigs.bootstrap.cluster.x-k8s.io;kthreesconfigtemplates.bootstrap.cluster.x-k8s.io
 
-// Reconcile makes the bootstrap data of one KThreesConfig as soon as everything that they need is there. Those of a
-// Machine are made once; those of a MachinePool, whose next machine may boot at any time, are rendered again when their inputs change.
+// Reconcile generates the bootstrap data of a KThreesConfig as soon as all inputs exist. A Machine's data is generated once. A
+// MachinePool's data is rendered again when the inputs change, because the pool can start a machine at any time.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	s, err := r.read(ctx, req.NamespacedName)
 	if err != nil || s == nil {
@@ -83,8 +82,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return r.report(ctx, s, original, err)
 }
 
-// read returns nil while the config isn't part of a cluster, when it is being deleted, and when another instance of the
-// operator is responsible for it: events of other objects don't tell.
+// read returns the scope of a reconcile. It returns nil if the config has no owner or Cluster, is being deleted, or does not match
+// the watch filter. The filter is checked here because events of related objects bypass the predicate.
 func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, error) {
 	config := &bootstrapv1.KThreesConfig{}
 	if err := r.Client.Get(ctx, key, config); err != nil {
@@ -111,53 +110,53 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, er
 	return &scope{config: config, owner: owner, cluster: cluster}, nil
 }
 
-// reconcile returns a [*refusal.Error] while there are no bootstrap data.
+// reconcile keeps or generates the bootstrap data. It returns a [*refusal.Error] if the data is not available.
 func (r *Reconciler) reconcile(ctx context.Context, s *scope) error {
 	name := cmp.Or(s.owner.dataSecretName, s.config.Name)
-	// The cache knows only Secrets with a cluster's label.
+	// The API reader is a fallback, because the cache holds only Secrets with the cluster name label.
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: s.config.Namespace, Name: name}, r.Client, r.APIReader)
 	if client.IgnoreNotFound(err) != nil {
 		return err
 	}
 	s.secret = secret
-	if s.settled() {
-		return r.keep(ctx, s, name)
+	if s.dataIsFinal() {
+		return r.keepData(ctx, s, name)
 	}
-	if secret != nil && !isOurs(secret, s.config, s.cluster.Name) {
-		return foreign(secret)
+	if secret != nil && !isDataSecretOf(secret, s.config, s.cluster.Name) {
+		return foreignSecretRefusal(secret)
 	}
 	if secret != nil && s.owner.kind == machinePoolKind {
-		// The pool goes on with these as long as there are no newer ones.
+		// A MachinePool keeps using its existing data until new data can be rendered.
 		setDataSecret(s.config, name)
 	}
-	if err := mayRender(s); err != nil {
+	if err := checkPreconditions(s); err != nil {
 		return err
 	}
-	return r.provide(ctx, s)
+	return r.generateData(ctx, s)
 }
 
-// keep leaves bootstrap data as they are, tells the status of them, which a move or a restore loses, and repairs who
-// owns them.
-func (r *Reconciler) keep(ctx context.Context, s *scope, name string) error {
+// keepData handles a Machine whose bootstrap data must not change. It restores the status, which a move or a restore loses, and
+// repairs the Secret's owner reference.
+func (r *Reconciler) keepData(ctx context.Context, s *scope, name string) error {
 	setDataSecret(s.config, name)
 	if err := r.releaseInitLock(ctx, s); err != nil {
 		return err
 	}
 	if s.secret == nil && !s.owner.joined {
-		return refusal.New(bootstrapv1.DataSecretLostReason, "Secret %s with the bootstrap data is gone, and bootstrap data of a Machine are "+
-			"made only once. Delete the Machine, so that a new one takes its place", name)
+		return refusal.New(bootstrapv1.DataSecretLostReason, "The bootstrap data Secret %s was deleted, and a Machine's bootstrap data "+
+			"is generated only once. Delete the Machine so that it is replaced", name)
 	}
 	if s.secret == nil || name != s.config.Name {
 		return nil
 	}
-	if !isOurs(s.secret, s.config, s.cluster.Name) {
-		return foreign(s.secret)
+	if !isDataSecretOf(s.secret, s.config, s.cluster.Name) {
+		return foreignSecretRefusal(s.secret)
 	}
-	return r.patchSecret(ctx, s, owned(s.secret, s.config))
+	return r.patchSecret(ctx, s, withOwner(s.secret, s.config))
 }
 
-// provide makes the bootstrap data.
-func (r *Reconciler) provide(ctx context.Context, s *scope) error {
+// generateData renders the bootstrap data and writes it to the Secret.
+func (r *Reconciler) generateData(ctx context.Context, s *scope) error {
 	role, err := chooseRole(s)
 	if err != nil {
 		return err
@@ -184,9 +183,9 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 	if err := r.annotateExpiry(ctx, s); err != nil {
 		return err
 	}
-	written := "DataSecretCreated"
+	reason, verb := "DataSecretCreated", "Created"
 	if s.secret != nil {
-		written = "DataSecretUpdated"
+		reason, verb = "DataSecretUpdated", "Updated"
 	}
 	if err := r.writeDataSecret(ctx, s, node, content); err != nil {
 		return err
@@ -197,13 +196,12 @@ func (r *Reconciler) provide(ctx context.Context, s *scope) error {
 	if warning := sizeWarning(size); warning != "" && !s.owner.onDocker() {
 		r.event(s.config, corev1.EventTypeWarning, "LargeBootstrapData", "%s", warning)
 	}
-	r.event(s.config, corev1.EventTypeNormal, written, "Secret %s holds the bootstrap data of a %s, %d bytes",
-		s.config.Name, role, size)
+	r.event(s.config, corev1.EventTypeNormal, reason, "%s Secret %s with the bootstrap data of a %s (%d bytes)", verb, s.config.Name, role, size)
 	return nil
 }
 
-// secretData returns the content of the Secret with the bootstrap data of a machine of that role: the data, their
-// format, and, for a server, a copy of the token it joins with. The same inputs give the same bytes.
+// secretData returns the content of the bootstrap data Secret: the data, its format and, for a server, a copy of the token. The
+// same inputs give the same bytes.
 func secretData(s *scope, node *nodeconfig.Node) (map[string][]byte, error) {
 	machine, err := assemble(s, node)
 	if err != nil {
@@ -217,25 +215,24 @@ func secretData(s *scope, node *nodeconfig.Node) (map[string][]byte, error) {
 	if node.Role != bootdata.Worker {
 		maps.Copy(content, node.Token.Copy())
 	}
-	return content, fitsSecret(content)
+	return content, checkFitsSecret(content)
 }
 
-// confirmUnused asks the API server whether the owner uses bootstrap data that the cache doesn't know of yet.
+// confirmUnused reads the owner without the cache, and returns errStaleOwner if the owner already uses bootstrap data.
 func (r *Reconciler) confirmUnused(ctx context.Context, s *scope) error {
 	live, err := readOwner(ctx, r.APIReader, s.owner.kind, client.ObjectKeyFromObject(s.owner), s.config.Name)
 	if err != nil {
 		return err
 	}
 	if live == nil || live.dataSecretName != "" {
-		return errStale
+		return errStaleOwner
 	}
 	return nil
 }
 
-var errStale = errors.New("the owner has changed in the meantime")
+var errStaleOwner = errors.New("the cached Machine or MachinePool is stale")
 
-// takeInitLock guards the initialization of a cluster once more; the role to initialize it was assigned to one machine
-// only.
+// takeInitLock acquires the cluster's init lock. The lock is a second safeguard: only one Machine is assigned the init role.
 func (r *Reconciler) takeInitLock(ctx context.Context, s *scope) error {
 	servers := &clusterv1.MachineList{}
 	err := r.Client.List(ctx, servers, client.InNamespace(s.config.Namespace),
@@ -249,12 +246,12 @@ func (r *Reconciler) takeInitLock(ctx context.Context, s *scope) error {
 	if locking.NewControlPlaneInitMutex(r.Client).Lock(ctx, s.cluster, s.owner.machine()) {
 		return nil
 	}
-	return refusal.Wait(bootstrapv1.WaitingForInitLockReason, "Another machine holds the lock to initialize Cluster %s: ConfigMap %s-lock",
+	return refusal.Wait(bootstrapv1.WaitingForInitLockReason, "Waiting for the init lock of Cluster %s (ConfigMap %s-lock), which a different Machine holds",
 		s.cluster.Name, s.cluster.Name).RetryIn(lockRetry)
 }
 
-// releaseInitLock is for the machine that initialized the cluster, once the cluster is there. A server without a role was
-// made by cluster-api-k3s, which may leave its lock. ConfigMaps aren't cached, so the API server is asked only once.
+// releaseInitLock releases the init lock once the control plane is initialized. It also runs for servers without a role, because
+// cluster-api-k3s may have left its lock. ConfigMaps are not cached, so the lock is released only once per config.
 func (r *Reconciler) releaseInitLock(ctx context.Context, s *scope) error {
 	if !s.owner.controlPlane || legacy.BootstrapRole(s.config) == bootstrapv1.RoleJoin ||
 		!conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition) {
@@ -265,7 +262,7 @@ func (r *Reconciler) releaseInitLock(ctx context.Context, s *scope) error {
 		return nil
 	}
 	if !locking.NewControlPlaneInitMutex(r.Client).Unlock(ctx, s.cluster) {
-		return fmt.Errorf("releasing the lock to initialize Cluster %s", s.cluster.Name)
+		return fmt.Errorf("releasing the init lock of Cluster %s", s.cluster.Name)
 	}
 	r.initLocksReleased.Store(key, s.config.UID)
 	return nil

@@ -71,7 +71,7 @@ func TestReconcile_MachinePoolJoinsWithItsVersion(t *testing.T) {
 	require.Equal(t, "v1.35.1+k3s2", f.requireData(config).run[3])
 }
 
-// A pool has new machines for as long as it lives: each joins with what is true by then.
+// A MachinePool can add machines at any time, so its data must follow changes to the inputs.
 func TestReconcile_NextMachinesOfAPoolGetWhatIsNew(t *testing.T) {
 	t.Parallel()
 	spec := bootstrapv1.KThreesConfigSpec{Files: []bootstrapv1.File{
@@ -163,7 +163,7 @@ func TestReconcile_APoolWithNothingNewIsLeftAlone(t *testing.T) {
 	}
 }
 
-// What can't be made anew doesn't take away what is there.
+// A pool keeps its existing data when new data cannot be rendered.
 func TestReconcile_APoolKeepsItsDataUntilThereAreNewOnes(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()

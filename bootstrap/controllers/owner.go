@@ -22,7 +22,7 @@ const (
 	machinePoolKind = "MachinePool"
 )
 
-// owner is what a config needs to know of the Machine or MachinePool that it was made for.
+// owner holds the fields that the controller needs from the Machine or MachinePool that owns a config.
 type owner struct {
 	// Object is a *clusterv1.Machine or a *clusterv1.MachinePool.
 	client.Object
@@ -31,16 +31,16 @@ type owner struct {
 	cluster string
 	version string
 
-	// dataSecretName is the name of the bootstrap data that a Machine uses already; empty if it has none yet, and for
-	// a MachinePool, which takes the newest at any time.
+	// dataSecretName is the bootstrap data Secret that a Machine already uses, or empty if it has none. It is always empty for a
+	// MachinePool, whose data can be replaced at any time.
 	dataSecretName string
 
 	controlPlane bool
 
-	// infrastructure is the kind of its infrastructure machine or pool.
+	// infrastructure is the kind of the owner's infrastructure machine or pool.
 	infrastructure string
 
-	// joined reports whether the machine became a node, and so needs its bootstrap data no more.
+	// joined is true if the Machine has a Node, and therefore no longer needs its bootstrap data.
 	joined bool
 }
 
@@ -50,9 +50,8 @@ func (o *owner) machine() *clusterv1.Machine {
 	return machine
 }
 
-// findOwner returns the Machine or MachinePool that the config was made for, or nil as long as there is none. The
-// reference's UID doesn't matter, since it is stale after a restore until Cluster API repairs it; what counts is that
-// the owner, in turn, names the config.
+// findOwner returns the Machine or MachinePool that owns and references the config, or nil if there is none. It ignores the UID of
+// the owner reference, which is stale after a restore until Cluster API repairs it.
 func findOwner(ctx context.Context, reader client.Reader, config *bootstrapv1.KThreesConfig) (*owner, error) {
 	for _, ref := range config.OwnerReferences {
 		group, err := schema.ParseGroupVersion(ref.APIVersion)
@@ -70,12 +69,12 @@ func findOwner(ctx context.Context, reader client.Reader, config *bootstrapv1.KT
 	return nil, nil
 }
 
-// isOfMachinePool says so of a config whose bootstrap data are for more than one machine.
-func isOfMachinePool(config *bootstrapv1.KThreesConfig) bool {
+// isOwnedByMachinePool reports whether a MachinePool owns the config.
+func isOwnedByMachinePool(config *bootstrapv1.KThreesConfig) bool {
 	return slices.ContainsFunc(config.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == machinePoolKind })
 }
 
-// readOwner returns nil for an object of another kind and for one that doesn't name the config.
+// readOwner reads a Machine or MachinePool. It returns nil for other kinds, and if the object does not reference the config.
 func readOwner(ctx context.Context, reader client.Reader, kind string, key client.ObjectKey, config string) (*owner, error) {
 	switch kind {
 	case machineKind:
@@ -95,7 +94,7 @@ func readOwner(ctx context.Context, reader client.Reader, kind string, key clien
 }
 
 func ownerFromMachine(machine *clusterv1.Machine, config string) *owner {
-	if configOf(machine.Spec.Bootstrap) != config {
+	if configNameOf(machine.Spec.Bootstrap) != config {
 		return nil
 	}
 	return &owner{
@@ -112,7 +111,7 @@ func ownerFromMachine(machine *clusterv1.Machine, config string) *owner {
 
 func ownerFromMachinePool(pool *clusterv1.MachinePool, config string) *owner {
 	template := pool.Spec.Template.Spec
-	if configOf(template.Bootstrap) != config {
+	if configNameOf(template.Bootstrap) != config {
 		return nil
 	}
 	return &owner{
@@ -120,8 +119,8 @@ func ownerFromMachinePool(pool *clusterv1.MachinePool, config string) *owner {
 	}
 }
 
-// configOf returns the name of the KThreesConfig that a machine is made from; empty if it is made from anything else.
-func configOf(bootstrap clusterv1.Bootstrap) string {
+// configNameOf returns the name of the referenced KThreesConfig, or "" if the reference is to a different kind.
+func configNameOf(bootstrap clusterv1.Bootstrap) string {
 	ref := bootstrap.ConfigRef
 	if ref.APIGroup != bootstrapv1.GroupVersion.Group || ref.Kind != bootstrapv1.KThreesConfigKind {
 		return ""
@@ -132,8 +131,8 @@ func configOf(bootstrap clusterv1.Bootstrap) string {
 // dockerKinds are the infrastructure machines and pools of Cluster API's docker provider.
 var dockerKinds = []string{"DockerMachine", "DockerMachinePool", "DevMachine", "DevMachinePool"}
 
-// onDocker reports whether the docker provider runs the bootstrap data. It does so without cloud-init, does not unpack
-// compressed files, and has no size limit.
+// onDocker reports whether the Docker provider runs the bootstrap data. That provider does not use cloud-init, does not decompress
+// files, and has no size limit.
 func (o *owner) onDocker() bool {
 	return slices.Contains(dockerKinds, o.infrastructure)
 }
@@ -141,7 +140,8 @@ func (o *owner) onDocker() bool {
 // limitedClouds are the prefixes of the infrastructure kinds for the clouds in sizeLimits.
 var limitedClouds = []string{"AWS", "HCloud", "OpenStack", "Azure", "GCP"}
 
-// onLimitedCloud reports whether the cloud limits the size of the bootstrap data. Its provider replaces no placeholders.
+// onLimitedCloud reports whether the owner runs on a cloud that limits the size of user data. The infrastructure providers for
+// these clouds do not replace placeholders in the data.
 func (o *owner) onLimitedCloud() bool {
 	return slices.ContainsFunc(limitedClouds, func(prefix string) bool { return strings.HasPrefix(o.infrastructure, prefix) })
 }

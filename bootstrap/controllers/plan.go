@@ -17,13 +17,13 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// invalid is for an error that begins with the path of a field below the spec.
+// invalid returns an InvalidConfig refusal for an error that begins with a field path relative to the spec.
 func invalid(err error) *refusal.Error {
 	return refusal.New(bootstrapv1.InvalidConfigReason, "spec.%v", err)
 }
 
-// mayRender asks everything that can be said from the objects of Cluster API alone.
-func mayRender(s *scope) error {
+// checkPreconditions runs the precondition checks that need only the config, its owner and the Cluster.
+func checkPreconditions(s *scope) error {
 	for _, check := range []func(*scope) *refusal.Error{nameIsFree, infrastructureIsProvisioned, versionIsKnown, endpointIsKnown} {
 		if r := check(s); r != nil {
 			return r
@@ -65,7 +65,7 @@ func versionIsKnown(s *scope) *refusal.Error {
 		return refusal.Wait(bootstrapv1.WaitingForVersionReason, "Waiting for %s of %s %s", field, s.owner.kind, s.owner.GetName())
 	}
 	if _, err := k3s.ParseVersion(s.owner.version); err != nil {
-		return refusal.New(bootstrapv1.InvalidConfigReason, "%s of %s %s: %v", field, s.owner.kind, s.owner.GetName(), err)
+		return refusal.New(bootstrapv1.InvalidConfigReason, "Invalid %s of %s %s: %v", field, s.owner.kind, s.owner.GetName(), err)
 	}
 	return nil
 }
@@ -77,9 +77,8 @@ func endpointIsKnown(s *scope) *refusal.Error {
 	return refusal.Wait(bootstrapv1.WaitingForEndpointReason, "Waiting for spec.controlPlaneEndpoint of Cluster %s", s.cluster.Name)
 }
 
-// chooseRole says what the machine becomes. A server initializes the cluster only if it was assigned that role, and never one
-// that was initialized already: a role that comes too late, after a restore for example, is to join. Only the one to
-// initialize it again, or to restore it, which needs the user, holds all the same.
+// chooseRole returns the role of the machine. A server with the init role joins instead if the cluster is already initialized, for
+// example after a restore. The reinit and restore roles always apply, because the user requested them.
 func chooseRole(s *scope) (bootdata.Role, error) {
 	initialized := conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition)
 	assigned := legacy.BootstrapRole(s.config)
@@ -98,8 +97,8 @@ func chooseRole(s *scope) (bootdata.Role, error) {
 	return "", refusal.Wait(bootstrapv1.WaitingForControlPlaneReason, "Waiting for the control plane of Cluster %s to be initialized", s.cluster.Name)
 }
 
-// noOtherFirstServer refuses to initialize a cluster that another Machine may have initialized, whether anybody
-// remembers or not.
+// noOtherFirstServer blocks initialization if a different server has bootstrap data or a Node. That server may have initialized
+// the cluster, even if no status records it.
 func noOtherFirstServer(s *scope, servers []clusterv1.Machine) *refusal.Error {
 	for i := range servers {
 		other := &servers[i]
@@ -107,10 +106,10 @@ func noOtherFirstServer(s *scope, servers []clusterv1.Machine) *refusal.Error {
 			continue
 		}
 		if other.Spec.Bootstrap.DataSecretName != nil || other.Status.NodeRef.IsDefined() {
-			// The other Machine isn't watched for this config.
+			// Changes to the other Machine do not trigger a reconcile of this config, so the wait needs a retry.
 			return refusal.Wait(bootstrapv1.WaitingForControlPlaneReason,
-				"Machine %s may have initialized Cluster %s: waiting for its control plane to be initialized, to join it",
-				other.Name, s.cluster.Name).RetryIn(lockRetry)
+				"Waiting for the control plane of Cluster %s to be initialized: Machine %s may already have started it",
+				s.cluster.Name, other.Name).RetryIn(lockRetry)
 		}
 	}
 	return nil

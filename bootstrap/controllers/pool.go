@@ -37,12 +37,12 @@ func poolIsCurrent(s *scope, node *nodeconfig.Node, rendered map[string][]byte) 
 	if digest, recorded := s.secret.Annotations[inputsAnnotation]; recorded {
 		return digest == poolDigest(s, node, stored)
 	}
-	return bytes.Equal(stored[formatKey], rendered[formatKey]) && legacy.SameWorker(stored[valueKey], asReleased(s, node))
+	return bytes.Equal(stored[formatKey], rendered[formatKey]) && legacy.SameWorker(stored[valueKey], renderAsEarlierRelease(s, node))
 }
 
-// asReleased returns a worker's bootstrap data with the config.yaml of the releases without digests, and without
-// spec.compatibility, which they lacked. It returns nil if the data cannot be rendered.
-func asReleased(s *scope, node *nodeconfig.Node) []byte {
+// renderAsEarlierRelease renders a worker's bootstrap data for comparison with data from releases that stored no digest. It uses their
+// config.yaml and ignores spec.compatibility, which they lacked. It returns nil if the data cannot be rendered.
+func renderAsEarlierRelease(s *scope, node *nodeconfig.Node) []byte {
 	machine, err := assemble(s, node)
 	if err != nil {
 		return nil
@@ -56,7 +56,7 @@ func asReleased(s *scope, node *nodeconfig.Node) []byte {
 	return data
 }
 
-// annotatePoolData records that the data in the Secret matches the inputs. It does nothing for a Machine.
+// annotatePoolData sets [inputsAnnotation] on a MachinePool's bootstrap data Secret. It does nothing for a Machine.
 func annotatePoolData(s *scope, node *nodeconfig.Node, secret *corev1.Secret) {
 	if s.owner.kind == machinePoolKind {
 		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, inputsAnnotation, poolDigest(s, node, secret.Data))
@@ -94,7 +94,7 @@ func poolDigest(s *scope, node *nodeconfig.Node, data map[string][]byte) string 
 // workerSpec returns the part of a spec that workers use, as JSON with sorted keys.
 func workerSpec(spec bootstrapv1.KThreesConfigSpec) []byte {
 	spec.ServerConfig = bootstrapv1.ServerConfig{}
-	// The conversion may add this field when an unchanged manifest is applied again.
+	// API version conversion may add this field when an unchanged manifest is applied again.
 	spec.Compatibility = ""
 	// Neither call can fail for a spec that was decoded from JSON.
 	fields, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)

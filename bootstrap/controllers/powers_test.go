@@ -19,7 +19,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// restrict gives the reconciler the rights of the provider's role and no other.
+// restrict limits the reconciler to the permissions of the provider's role.
 func (f *fixture) restrict() *fixture {
 	f.t.Helper()
 	config := rest.CopyConfig(env.Config)
@@ -62,12 +62,11 @@ func (f *fixture) secrets() map[string]corev1.Secret {
 	return secrets
 }
 
-// hostile is what a tenant may do who can't write Secrets. It returns the config to reconcile.
+// hostile is an action of a tenant who cannot write Secrets. It returns the config to reconcile.
 type hostile func(f *fixture) *bootstrapv1.KThreesConfig
 
-// Whatever KThreesConfig there is, the bootstrap provider writes no Secret of a control plane, not even one that
-// doesn't exist yet.
-func TestReconcile_NoConfigMakesItTouchATokenOrACA(t *testing.T) {
+// No KThreesConfig can make the bootstrap provider create or change a control plane Secret.
+func TestReconcile_NeverModifiesTokenOrCASecrets(t *testing.T) {
 	tests := map[string]hostile{
 		"that uses a token as its bootstrap data": func(f *fixture) *bootstrapv1.KThreesConfig {
 			config := f.machine("c-token", "worker", func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) {
@@ -117,7 +116,7 @@ func TestReconcile_NoConfigMakesItTouchATokenOrACA(t *testing.T) {
 	}
 }
 
-// fileFrom are files with the content of the keys of a Secret.
+// fileFrom returns files whose content comes from the keys of a Secret.
 func fileFrom(secret string, keys ...string) []bootstrapv1.File {
 	var files []bootstrapv1.File
 	for _, key := range keys {
@@ -128,7 +127,7 @@ func fileFrom(secret string, keys ...string) []bootstrapv1.File {
 }
 
 // The owner references of a Secret may have been lost in a restore.
-func TestReconcile_SecretsOfAControlPlaneAreItsOwnWithoutReferencesToo(t *testing.T) {
+func TestReconcile_ProtectsControlPlaneSecretsWithoutOwnerReferences(t *testing.T) {
 	f := newFixture(t).complete().initialize().restrict()
 	config := f.machine("c-token", "worker")
 	before := f.readSecret("c-token")
@@ -137,7 +136,7 @@ func TestReconcile_SecretsOfAControlPlaneAreItsOwnWithoutReferencesToo(t *testin
 	require.Equal(t, before.ResourceVersion, f.readSecret("c-token").ResourceVersion)
 }
 
-func TestReconcile_NoFileHoldsAKey(t *testing.T) {
+func TestReconcile_RejectsFilesFromClusterCredentials(t *testing.T) {
 	ofAnother := func(s *corev1.Secret) { opaque(s); s.Labels[clusterv1.ClusterNameLabel] = "d" }
 	for name, tt := range map[string]struct {
 		secret, key string
@@ -166,8 +165,8 @@ func TestReconcile_NoFileHoldsAKey(t *testing.T) {
 	}
 }
 
-// Not only files: no field that names a Secret gets a key of a cluster.
-func TestReconcile_NoSettingHoldsAKey(t *testing.T) {
+// Like files, the other fields that reference Secrets must reject cluster credentials.
+func TestReconcile_RejectsSettingsFromClusterCredentials(t *testing.T) {
 	token := bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "d-token", Key: "value"}}
 	for field, set := range map[string]func(*bootstrapv1.KThreesConfigSpec){
 		"agentConfig.registries.contentFrom":  func(s *bootstrapv1.KThreesConfigSpec) { s.AgentConfig.Registries.ContentFrom = token },
@@ -190,8 +189,8 @@ func TestReconcile_NoSettingHoldsAKey(t *testing.T) {
 	}
 }
 
-// What a config names is looked for in its own namespace, however it is written.
-func TestReconcile_ReadsNothingOfAnotherNamespace(t *testing.T) {
+// A Secret reference is always resolved in the config's own namespace.
+func TestReconcile_DoesNotReadOtherNamespaces(t *testing.T) {
 	other := newFixture(t).complete().initialize()
 	foreign := other.machine("m", "worker")
 	env.Create(t, envtest.Secret(other.cluster, "content", map[string]string{"key": "theirs"}, opaque))
@@ -218,7 +217,7 @@ func TestReconcile_ReadsNothingOfAnotherNamespace(t *testing.T) {
 	})
 }
 
-// The API server refuses the provider what only a mistake could make it do.
+// The provider's role must deny operations that the provider never needs.
 func TestRole_AllowsNothingButBootstrapData(t *testing.T) {
 	f := newFixture(t)
 	user := f.grantRole()

@@ -14,7 +14,7 @@ func formatOf(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1.Format {
 	return cmp.Or(spec.Format, bootstrapv1.CloudConfig)
 }
 
-// sizeLimits are how many bytes of user data clouds take. Some infrastructure providers have ways around them.
+// sizeLimits lists the maximum size of user data for each cloud. Some infrastructure providers work around these limits.
 var sizeLimits = []struct {
 	cloud string
 	bytes int
@@ -26,8 +26,8 @@ var sizeLimits = []struct {
 	{"Google Cloud", 256 << 10},
 }
 
-// fitsSecret refuses bootstrap data that no Secret can hold, before anything is written for their sake.
-func fitsSecret(content map[string][]byte) error {
+// checkFitsSecret rejects bootstrap data that is too large for a Secret, before any lock or annotation is written.
+func checkFitsSecret(content map[string][]byte) error {
 	size, limit := len(content[valueKey]), corev1.MaxSecretSize
 	for key, value := range content {
 		if key != valueKey {
@@ -37,11 +37,11 @@ func fitsSecret(content map[string][]byte) error {
 	if size <= limit {
 		return nil
 	}
-	return invalid(fmt.Errorf("files: the bootstrap data have %d bytes, more than the %d that a Secret holds: make the files smaller, or let "+
-		"a command download what is big", size, limit))
+	return invalid(fmt.Errorf("files: the bootstrap data is %d bytes, but a Secret can hold only %d. Download large files "+
+		"with a command instead", size, limit))
 }
 
-// sizeWarning says which clouds may refuse bootstrap data of that size; it is empty if none does.
+// sizeWarning returns a warning that lists the clouds whose user data limit is below size, or "" if there are none.
 func sizeWarning(size int) string {
 	var clouds []string
 	for _, limit := range sizeLimits {
@@ -52,6 +52,6 @@ func sizeWarning(size int) string {
 	if len(clouds) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("The bootstrap data have %d bytes, more than these take as user data: %s. Make spec.files smaller, or let a command "+
-		"download what is big", size, strings.Join(clouds, ", "))
+	return fmt.Sprintf("The bootstrap data is %d bytes, which exceeds the user data limit of %s. Reduce the size of spec.files, or "+
+		"download large files with a command", size, strings.Join(clouds, ", "))
 }

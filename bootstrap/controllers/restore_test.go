@@ -10,7 +10,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// restores makes a config one of a server that starts from a snapshot.
+// restores configures a server to restore from a snapshot.
 func restores(snapshot string) func(*clusterv1.Machine, *bootstrapv1.KThreesConfig) {
 	return func(_ *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
 		config.Annotations = map[string]string{

@@ -87,7 +87,7 @@ func TestReconcile_WorkersJoinWithoutTheServersSecrets(t *testing.T) {
 	require.Contains(t, config.Annotations, clusterv1.MachineCertificatesExpiryDateAnnotation)
 }
 
-// The control plane reads it there when everything else is lost.
+// The control plane recovers a lost token from this copy.
 func TestReconcile_AServersDataSecretHoldsACopyOfTheToken(t *testing.T) {
 	t.Parallel()
 	for _, format := range []bootstrapv1.Format{bootstrapv1.CloudConfig, bootstrapv1.Ignition} {

@@ -8,18 +8,18 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// scope is what a reconcile is about, as it was read at the start.
+// scope holds the objects of one reconcile.
 type scope struct {
 	config  *bootstrapv1.KThreesConfig
 	owner   *owner
 	cluster *clusterv1.Cluster
 
-	// secret has the name of the config's bootstrap data; nil if there is none.
+	// secret is the Secret with the name of the config's bootstrap data, or nil if it does not exist.
 	secret *corev1.Secret
 }
 
-// settled reports whether a Machine has, or is about to take, its bootstrap data: they are never made again.
-func (s *scope) settled() bool {
+// dataIsFinal reports whether a Machine uses, or is about to use, its bootstrap data. Such data is never generated again.
+func (s *scope) dataIsFinal() bool {
 	return s.owner.kind == machineKind &&
 		(s.owner.dataSecretName != "" || (s.config.Status.DataSecretName != "" && s.secret != nil))
 }

@@ -20,7 +20,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// report writes what a reconcile came to into the status, in one patch, if anything changed.
+// report writes the result of a reconcile to the status. It sends at most one patch.
 func (r *Reconciler) report(ctx context.Context, s *scope, original *bootstrapv1.KThreesConfig, err error) (ctrl.Result, error) {
 	result := ctrl.Result{}
 	switch refused := refusal.In(err); {
@@ -30,12 +30,12 @@ func (r *Reconciler) report(ctx context.Context, s *scope, original *bootstrapv1
 		result.RequeueAfter = refused.RetryAfter
 		r.setRefused(s.config, refused)
 		err = nil
-	case errors.Is(err, errStale):
-		// The change comes through a watch.
+	case errors.Is(err, errStaleOwner):
+		// The watch on the owner triggers a new reconcile when the cache catches up.
 		return ctrl.Result{}, nil
 	case !conditions.IsTrue(s.config, bootstrapv1.DataSecretAvailableCondition):
 		setCondition(s.config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionFalse, bootstrapv1.InternalErrorReason,
-			"An error occurred, which is in the controller's log; it is tried again")
+			"Reconciliation failed and will be retried. Check the controller logs for the error")
 	}
 	if summaryErr := setReady(s.config); summaryErr != nil {
 		return ctrl.Result{}, errors.Join(err, summaryErr)
@@ -49,11 +49,11 @@ func (r *Reconciler) report(ctx context.Context, s *scope, original *bootstrapv1
 	return result, err
 }
 
-// setAvailable also says that the token and the certificate authorities were there: without them there would be no
-// bootstrap data.
+// setAvailable sets DataSecretAvailable to True. It also sets the token and CA conditions, because the data could not have been
+// generated without them.
 func setAvailable(s *scope) {
-	setFound(s.config, bootstrapv1.CertificatesAvailableCondition)
-	setFound(s.config, bootstrapv1.TokenAvailableCondition)
+	setAvailableCondition(s.config, bootstrapv1.CertificatesAvailableCondition)
+	setAvailableCondition(s.config, bootstrapv1.TokenAvailableCondition)
 	message := ""
 	if s.secret != nil && !s.owner.onDocker() {
 		message = sizeWarning(len(s.secret.Data[valueKey]))
@@ -61,8 +61,7 @@ func setAvailable(s *scope) {
 	setCondition(s.config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionTrue, bootstrapv1.AvailableReason, message)
 }
 
-// setRefused writes an event when the reason is a new one, or the same of something else: the next field that is wrong,
-// or the next Secret that is missing.
+// setRefused sets DataSecretAvailable to False, and records an event if the reason or the message changed.
 func (r *Reconciler) setRefused(config *bootstrapv1.KThreesConfig, refused *refusal.Error) {
 	if conditions.GetReason(config, bootstrapv1.DataSecretAvailableCondition) != refused.Reason ||
 		conditions.GetMessage(config, bootstrapv1.DataSecretAvailableCondition) != refused.Message {
@@ -75,8 +74,8 @@ func (r *Reconciler) setRefused(config *bootstrapv1.KThreesConfig, refused *refu
 	setCondition(config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionFalse, refused.Reason, refused.Message)
 }
 
-// setFound says that what the condition speaks of is there.
-func setFound(config *bootstrapv1.KThreesConfig, conditionType string) {
+// setAvailableCondition sets a condition to True with the reason Available.
+func setAvailableCondition(config *bootstrapv1.KThreesConfig, conditionType string) {
 	setCondition(config, conditionType, metav1.ConditionTrue, bootstrapv1.AvailableReason, "")
 }
 
@@ -84,8 +83,8 @@ func setCondition(config *bootstrapv1.KThreesConfig, conditionType string, statu
 	conditions.Set(config, metav1.Condition{Type: conditionType, Status: status, Reason: reason, Message: message})
 }
 
-// setReady makes Ready say what DataSecretAvailable says, in the words of Cluster API's summaries: whatever else is
-// missing keeps the data from being made.
+// setReady sets Ready to a summary of DataSecretAvailable. The other conditions are left out, because a missing token or CA also
+// makes DataSecretAvailable false.
 func setReady(config *bootstrapv1.KThreesConfig) error {
 	err := conditions.SetSummaryCondition(config, config, bootstrapv1.ReadyCondition,
 		conditions.ForConditionTypes{bootstrapv1.DataSecretAvailableCondition})
@@ -104,7 +103,7 @@ func (r *Reconciler) patchStatus(ctx context.Context, config, original *bootstra
 	if equality.Semantic.DeepEqual(config.Status, original.Status) {
 		return nil
 	}
-	// Only the status is sent: metadata that was patched meanwhile is the same in both.
+	// The base copies the current metadata, so that the patch contains only the status.
 	base := config.DeepCopy()
 	base.Status = original.Status
 	if err := r.Client.Status().Patch(ctx, config, client.MergeFrom(base)); client.IgnoreNotFound(err) != nil {
@@ -113,8 +112,8 @@ func (r *Reconciler) patchStatus(ctx context.Context, config, original *bootstra
 	return nil
 }
 
-// annotateExpiry tells when the certificates of a machine expire, before the data can be used. Of a server, Cluster API reads
-// it; there is an alert for it, too. The machines of a pool start at different times.
+// annotateExpiry records on the config when the machine's certificates expire, before the data can be used. Cluster API and an
+// alert read the annotation. MachinePools are skipped, because their machines start at different times.
 func (r *Reconciler) annotateExpiry(ctx context.Context, s *scope) error {
 	if s.owner.kind == machinePoolKind {
 		return nil

@@ -19,25 +19,26 @@ import (
 )
 
 const (
-	// watchTime is how long a Secret is watched until somebody asks for it again. Configs may be gone by then.
-	watchTime = 10 * time.Minute
+	// watchTimeout is the maximum duration of a watch on a Secret, so that watches for deleted configs end.
+	watchTimeout = 10 * time.Minute
 
-	// watchRetry is the wait after a watch that failed.
+	// watchRetry is the delay before configs are reconciled after a watch failed.
 	watchRetry = 10 * time.Second
 
-	// changePause is the wait after a change: a watch may begin with something older than what the config has read.
-	changePause = time.Second
+	// changeDelay is the delay before configs are reconciled after a change. It prevents a busy loop when a watch starts with an
+	// older version than the config read.
+	changeDelay = time.Second
 )
 
-// unlabelledSecrets has configs reconciled again when a Secret changes that their spec names and that has no label of a
-// cluster. The cache holds none of those: thousands of foreign Secrets would cost memory, and each of their events time.
-// Here one request watches one Secret, and only for some time after a config has read it.
+// unlabelledSecrets triggers a reconcile when a referenced Secret without the cluster name label changes. The cache omits such
+// Secrets, because thousands of unrelated Secrets would cost memory and CPU. Instead, each referenced Secret gets its own watch
+// for a limited time after a config reads it.
 type unlabelledSecrets struct {
 	client client.WithWatch
 
 	mu sync.Mutex
 
-	// running and queue are the controller's. It has neither before it starts.
+	// running and queue are the controller's context and work queue. Both are nil until the controller starts.
 	running context.Context
 	queue   workqueue.TypedRateLimitingInterface[reconcile.Request]
 
@@ -45,7 +46,7 @@ type unlabelledSecrets struct {
 }
 
 type watchedSecret struct {
-	// version is the resourceVersion that the configs know; empty if they found no Secret.
+	// version is the resourceVersion that the configs read, or empty if the Secret did not exist.
 	version string
 	configs sets.Set[reconcile.Request]
 	stop    context.CancelFunc
@@ -59,7 +60,7 @@ func (u *unlabelledSecrets) start(ctx context.Context, queue workqueue.TypedRate
 	return nil
 }
 
-// await has the config reconciled as soon as the Secret has another version than the one that it knows.
+// await enqueues the config as soon as the Secret's resourceVersion differs from version.
 func (u *unlabelledSecrets) await(secret client.ObjectKey, version string, config client.ObjectKey) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -68,23 +69,23 @@ func (u *unlabelledSecrets) await(secret client.ObjectKey, version string, confi
 	}
 	w := u.watched[secret]
 	if w == nil {
-		ctx, stop := context.WithTimeout(u.running, watchTime)
+		ctx, stop := context.WithTimeout(u.running, watchTimeout)
 		w = &watchedSecret{version: version, configs: sets.New[reconcile.Request](), stop: stop}
 		u.watched[secret] = w
 		go u.watch(ctx, secret, w)
 	}
 	w.configs.Insert(reconcile.Request{NamespacedName: config})
 	if w.version != version {
-		w.stop() // One of the configs knows an old version, so all of them look again.
+		w.stop() // One of the configs read a stale version, so all of them are reconciled.
 	}
 }
 
-// watch ends with the first change.
+// watch waits for the first change to the Secret, an error or a timeout, and then enqueues the configs that read the Secret.
 func (u *unlabelledSecrets) watch(ctx context.Context, secret client.ObjectKey, w *watchedSecret) {
 	defer w.stop()
-	wait := changePause
+	wait := changeDelay
 	if err := u.awaitChange(ctx, secret, w.version); err != nil && ctx.Err() == nil {
-		ctrl.LoggerFrom(ctx).Info("A Secret can't be watched", "secret", secret, "cause", err.Error())
+		ctrl.LoggerFrom(ctx).Info("Failed to watch Secret", "secret", secret, "cause", err.Error())
 		wait = watchRetry
 	}
 	u.mu.Lock()
@@ -95,7 +96,7 @@ func (u *unlabelledSecrets) watch(ctx context.Context, secret client.ObjectKey, 
 	}
 }
 
-// awaitChange returns nil when the Secret has another version. A watch begins with the version that there is.
+// awaitChange returns nil when the Secret's resourceVersion differs from version. The first event has the current version.
 func (u *unlabelledSecrets) awaitChange(ctx context.Context, secret client.ObjectKey, version string) error {
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("SecretList"))

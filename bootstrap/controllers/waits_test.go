@@ -19,7 +19,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-func TestReconcile_WaitsAndSaysForWhat(t *testing.T) {
+func TestReconcile_ReportsEachMissingInput(t *testing.T) {
 	t.Parallel()
 	fromSecret := bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "content", Key: "key"}}
 	tests := map[string]struct {
@@ -140,7 +140,7 @@ func TestReconcile_WaitsAndSaysForWhat(t *testing.T) {
 	}
 }
 
-func TestReconcile_RefusesWhatCantBecomeBootstrapData(t *testing.T) {
+func TestReconcile_RejectsSpecThatCannotBeRendered(t *testing.T) {
 	t.Parallel()
 	tests := map[string]struct {
 		change  func(*clusterv1.Machine, *bootstrapv1.KThreesConfig)
@@ -154,7 +154,7 @@ func TestReconcile_RefusesWhatCantBecomeBootstrapData(t *testing.T) {
 			func(_ *clusterv1.Machine, c *bootstrapv1.KThreesConfig) {
 				c.Spec.Files = []bootstrapv1.File{{Path: "/f", Content: "!", Encoding: bootstrapv1.Base64}}
 			},
-			"spec.files[0]: the content of file /f isn't base64, as its encoding says",
+			"spec.files[0]: the content of file /f is not valid base64",
 		},
 		"owner": {
 			func(_ *clusterv1.Machine, c *bootstrapv1.KThreesConfig) {
@@ -186,7 +186,7 @@ func TestReconcile_RefusesWhatCantBecomeBootstrapData(t *testing.T) {
 	}
 }
 
-func TestReconcile_UnusableTokenIsSaidAndNotShown(t *testing.T) {
+func TestReconcile_ReportsInvalidTokenWithoutLeakingIt(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).initialize()
 	f.createCAs()
@@ -198,7 +198,7 @@ func TestReconcile_UnusableTokenIsSaidAndNotShown(t *testing.T) {
 	require.True(t, conditions.IsFalse(config, bootstrapv1.TokenAvailableCondition))
 }
 
-// An error is never read as absence.
+// A read error must never be treated as NotFound.
 func TestReconcile_ErrorsAreReturned(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
@@ -296,7 +296,7 @@ func TestReconcile_WithoutOwnerOrClusterWaitsQuietly(t *testing.T) {
 	require.True(t, apierrors.IsNotFound(env.Client.Get(ctx, client.ObjectKeyFromObject(gone), gone)))
 }
 
-func TestReconcile_AConfigThatIsDeletedMeanwhileIsNoError(t *testing.T) {
+func TestReconcile_IgnoresConfigDeletedDuringReconcile(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	config := f.machine("m", "worker")

@@ -12,18 +12,18 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// settingsIgnoredEvent warns that a setting of the KThreesConfig lacks the intended effect.
+// settingsIgnoredEvent is the reason of the event that warns about settings without the intended effect.
 const settingsIgnoredEvent = "SettingsIgnored"
 
-// warnAboutSettings records one event with the problems of a machine's effective configuration. None of them withholds the
-// bootstrap data: earlier releases accepted these specs, and this controller cannot tell whether workers run with them.
+// warnAboutSettings records one event that lists the problems in a machine's effective configuration. These problems do not block
+// the bootstrap data, because earlier releases accepted such specs and workers may be running with them.
 func (r *Reconciler) warnAboutSettings(s *scope, node *nodeconfig.Node) {
 	spec := node.EffectiveSpec()
 	var warnings []string
 	if node.Role == bootdata.Worker {
 		warnings = speccheck.Worker(spec, s.owner.version)
 	} else {
-		// SpecValid has most of these, but a server need not belong to a KThreesControlPlane.
+		// The SpecValid condition reports most of these problems, but a server may not belong to a KThreesControlPlane.
 		for _, problem := range k3s.CheckServer(spec, k3s.EndpointOf(s.cluster), s.owner.version) {
 			warnings = append(warnings, problem.Message)
 		}

@@ -25,7 +25,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 )
 
-// SetupWithManager adds the controller to a manager, whose cache should hold only Secrets with a cluster's label.
+// SetupWithManager adds the controller to a manager. The manager should cache only Secrets with the cluster name label.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", "kthreesconfig")
 	if err := mgr.GetFieldIndexer().IndexField(ctx, &bootstrapv1.KThreesConfig{}, secretIndex, secretKeys); err != nil {
@@ -33,7 +33,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	}
 	var err error
 	if r.unlabelled.client, err = client.NewWithWatch(mgr.GetConfig(), client.Options{HTTPClient: mgr.GetHTTPClient(), Mapper: mgr.GetRESTMapper()}); err != nil {
-		return fmt.Errorf("making the client that watches Secrets: %w", err)
+		return fmt.Errorf("creating the client that watches Secrets: %w", err)
 	}
 	b := ctrl.NewControllerManagedBy(mgr).
 		For(&bootstrapv1.KThreesConfig{},
@@ -49,17 +49,17 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		b = b.Watches(&clusterv1.MachinePool{}, handler.EnqueueRequestsFromMapFunc(machinePoolToConfig))
 	}
 	if err := b.Complete(r); err != nil {
-		return fmt.Errorf("setting up the controller of KThreesConfigs: %w", err)
+		return fmt.Errorf("setting up the KThreesConfig controller: %w", err)
 	}
 	return nil
 }
 
 func machineToConfig(_ context.Context, object client.Object) []reconcile.Request {
-	return requestFor(object.GetNamespace(), configOf(object.(*clusterv1.Machine).Spec.Bootstrap))
+	return requestFor(object.GetNamespace(), configNameOf(object.(*clusterv1.Machine).Spec.Bootstrap))
 }
 
 func machinePoolToConfig(_ context.Context, object client.Object) []reconcile.Request {
-	return requestFor(object.GetNamespace(), configOf(object.(*clusterv1.MachinePool).Spec.Template.Spec.Bootstrap))
+	return requestFor(object.GetNamespace(), configNameOf(object.(*clusterv1.MachinePool).Spec.Template.Spec.Bootstrap))
 }
 
 func requestFor(namespace, name string) []reconcile.Request {
@@ -69,7 +69,7 @@ func requestFor(namespace, name string) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}}}
 }
 
-// clusterPredicate lets through what a config may wait for.
+// clusterPredicate passes Cluster updates only if they change a field that a config may be waiting for.
 func clusterPredicate() predicate.Predicate {
 	type waitedFor struct {
 		paused, provisioned, initialized bool
@@ -94,22 +94,22 @@ func (r *Reconciler) clusterToConfigs(ctx context.Context, object client.Object)
 	return r.requests(ctx, object.GetNamespace(), client.MatchingLabels{clusterv1.ClusterNameLabel: object.GetName()})
 }
 
-// secretIndex leads from a Secret to the configs that it matters to.
+// secretIndex is the name of the index that maps a Secret to the configs that depend on it.
 const secretIndex = "secrets"
 
-// ofCluster is the key for the token and the certificate authorities of a cluster. It is the name of no Secret.
-func ofCluster(cluster string) string { return "cluster/" + cluster }
+// clusterIndexKey returns the index key for a cluster's token and CAs. The slash prevents a collision with a Secret name.
+func clusterIndexKey(cluster string) string { return "cluster/" + cluster }
 
-// secretKeys are the names of the Secrets that matter to a config: the one with its bootstrap data and, as long as data are
-// made, those that they are made from.
+// secretKeys returns a config's index keys: its bootstrap data Secret and, while the data can still be rendered, the input
+// Secrets.
 func secretKeys(object client.Object) []string {
 	config := object.(*bootstrapv1.KThreesConfig)
 	keys := []string{config.Name}
-	if conditions.IsTrue(config, bootstrapv1.DataSecretAvailableCondition) && !isOfMachinePool(config) {
+	if conditions.IsTrue(config, bootstrapv1.DataSecretAvailableCondition) && !isOwnedByMachinePool(config) {
 		return keys
 	}
 	if cluster := config.Labels[clusterv1.ClusterNameLabel]; cluster != "" {
-		keys = append(keys, ofCluster(cluster))
+		keys = append(keys, clusterIndexKey(cluster))
 	}
 	for _, source := range bootdata.SecretsOf(&config.Spec) {
 		if source.Name != "" {
@@ -119,20 +119,20 @@ func secretKeys(object client.Object) []string {
 	return keys
 }
 
-// secretToConfigs costs next to nothing for a Secret that matters to no config: there may be thousands.
+// secretToConfigs maps a Secret to the configs that depend on it. It uses an index, because there may be thousands of Secrets.
 func (r *Reconciler) secretToConfigs(ctx context.Context, object client.Object) []reconcile.Request {
 	requests := r.requests(ctx, object.GetNamespace(), client.MatchingFields{secretIndex: object.GetName()})
 	if cluster := object.GetLabels()[clusterv1.ClusterNameLabel]; cluster != "" {
-		requests = append(requests, r.requests(ctx, object.GetNamespace(), client.MatchingFields{secretIndex: ofCluster(cluster)})...)
+		requests = append(requests, r.requests(ctx, object.GetNamespace(), client.MatchingFields{secretIndex: clusterIndexKey(cluster)})...)
 	}
 	return requests
 }
 
 func (r *Reconciler) requests(ctx context.Context, namespace string, matching client.ListOption) []reconcile.Request {
 	configs := &bootstrapv1.KThreesConfigList{}
-	// Copies of hundreds of configs would cost more than all else.
+	// Deep copies of hundreds of configs would dominate the cost of this function.
 	if err := r.Client.List(ctx, configs, client.InNamespace(namespace), matching, client.UnsafeDisableDeepCopy); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Listing KThreesConfigs failed")
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list KThreesConfigs")
 		return nil
 	}
 	var requests []reconcile.Request

@@ -30,10 +30,10 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// soon is how long a change may take to have its effect. It is less than any timer of the controller.
+// soon is the time in which a change must take effect. It is shorter than every timer of the controller.
 const soon = 9 * time.Second
 
-// startManager runs the controller in a manager with the rights of the provider's role and no other.
+// startManager runs the controller in a manager that has only the permissions of the provider's role.
 func (f *fixture) startManager() {
 	f.t.Helper()
 	config := rest.CopyConfig(env.Config)
@@ -63,8 +63,8 @@ func (f *fixture) startManager() {
 	require.True(f.t, mgr.GetCache().WaitForCacheSync(running))
 }
 
-// grantRole binds the generated role to a user and returns the user's name once that is in force. Who may list and
-// watch may also get: these tests mostly read without the manager's cache.
+// grantRole binds the generated role to a user, and returns the user's name once the binding is effective. It adds get wherever
+// the role has list and watch, because these tests mostly bypass the manager's cache.
 func (f *fixture) grantRole() string {
 	f.t.Helper()
 	content, err := os.ReadFile("../../config/rbac/bootstrap/role.yaml")
@@ -109,7 +109,7 @@ func (f *fixture) eventually(config *bootstrapv1.KThreesConfig, within time.Dura
 	}, within, 20*time.Millisecond, "%s, not %s", conditions.GetReason(config, bootstrapv1.DataSecretAvailableCondition), reason)
 }
 
-// Each thing that a config can wait for is there within two seconds after it came, without a timer.
+// Each awaited input must trigger a reconcile through a watch within two seconds.
 func TestManager_ChangesTakeEffectAtOnce(t *testing.T) {
 	f := newFixture(t)
 	f.updateStatus(f.cluster, func() { f.cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(false) })
@@ -178,8 +178,8 @@ func TestManager_FirstServer(t *testing.T) {
 	}, 10*time.Second, 50*time.Millisecond)
 }
 
-// A Secret without a cluster's label isn't in the cache. A config hears all the same that it comes, that it has the right key
-// and, when it is that of a pool, that it has another value.
+// A Secret without the cluster name label is not cached. A config must still be reconciled when the Secret is created, when it
+// gets the referenced key and, for a pool, when its value changes.
 func TestManager_SecretsWithoutALabelTakeEffectAtOnce(t *testing.T) {
 	f := newFixture(t).complete().initialize()
 	f.startManager()

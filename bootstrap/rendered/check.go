@@ -45,7 +45,7 @@ func checkEncoding(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) erro
 	}
 	data, err := userdata.Render(spec, m)
 	if len(data) > corev1.MaxSecretSize {
-		return fmt.Errorf("files: %d bytes of bootstrap data do not fit into a Secret. Let a command download large files", len(data))
+		return fmt.Errorf("files: %d bytes of bootstrap data do not fit into a Secret. Download large files with a command instead", len(data))
 	}
 	return err
 }

@@ -1,4 +1,4 @@
-// Package rendered compares KThreesConfigSpecs by what machines get from them.
+// Package rendered checks and compares KThreesConfigSpecs by the configuration that they produce on a machine.
 package rendered
 
 import (
@@ -14,14 +14,14 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Equal reports whether a server with that version of K3s gets the same from both specs. It makes no difference whether a
-// field is absent, null, empty, or written out with its default, or whether a setting is in a field, in extraConfig or in an
-// inline drop-in file. Values from elsewhere, such as the token or the content of a Secret, are assumed to be the same.
+// Equal reports whether both specs produce the same configuration on a server with the given K3s version. It makes no difference
+// whether a field is absent, null, empty or set to its default, or whether a setting is in a field, in extraConfig or in an inline
+// drop-in file. External values, such as the token and the content of Secrets, are assumed to be the same.
 func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 	if equality.Semantic.DeepEqual(a, b) {
 		return true
 	}
-	// A spec that can't be rendered is like no other, so that its correction reaches the machines.
+	// A spec that cannot be rendered differs from every other spec, so that correcting it triggers a rollout.
 	first, err := render(a, version)
 	if err != nil {
 		return false
@@ -39,25 +39,26 @@ func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 	return reflect.DeepEqual(first, second)
 }
 
-// server is what a server that joins a cluster gets from a spec. The first one gets nothing else from it.
+// server is the comparable configuration of a joining server. The first server uses no additional part of the spec.
 type server struct {
 	plan    bootdata.Plan
 	secrets []bootstrapv1.SecretFileSource
 
-	// settings are what K3s reads, without its defaults and the keys that it ignores.
+	// settings are the effective K3s settings, without default values and keys that K3s ignores.
 	settings k3s.Config
 
-	// settingsFiles are the files that settings come from, by path. The plan does not have them.
+	// settingsFiles are config.yaml and the merged drop-in files, by path. They are removed from plan.
 	settingsFiles map[string]bootdata.File
 
-	// How the plan is brought to the machine. Compression counts, since without it the machine may get nothing at all.
+	// These fields select the encoding of the plan. Compression is compared too, because uncompressed data may exceed a cloud's
+	// limit.
 	ignition         bool
 	additionalConfig string
 	cloudConfig      bootstrapv1.CloudConfigSpec
 	compression      bootstrapv1.Compression
 }
 
-// joiningServer returns the machine that joins a cluster with the spec, without the values from the cluster and from Secrets.
+// joiningServer assembles a joining server from the spec alone, without values from the cluster or from Secrets.
 func joiningServer(spec *bootstrapv1.KThreesConfigSpec, version string) (bootdata.Machine, error) {
 	content, err := nodeconfig.InlineContent(spec)
 	if err != nil {
@@ -108,14 +109,14 @@ func withoutSettingsFiles(plan *bootdata.Plan, dropIns []string) map[string]boot
 	return removed
 }
 
-// secretsOf returns the spec's references to Secrets, regardless of how many inline files it has.
+// secretsOf returns the spec's Secret references. It skips inline files, so that their number does not affect a comparison.
 func secretsOf(spec bootstrapv1.KThreesConfigSpec) []bootstrapv1.SecretFileSource {
 	spec.Files = slices.DeleteFunc(slices.Clone(spec.Files), func(file bootstrapv1.File) bool { return file.ContentFrom.Secret.Name == "" })
 	return bootdata.SecretsOf(&spec)
 }
 
-// dropDefaults drops what the install script, cloud-init and Ignition do anyway. Bootstrap data keeps it, because it may mean
-// something to a different script.
+// dropDefaults clears values that equal the defaults of the install script, cloud-init and Ignition. The bootstrap data keeps
+// these values, because a custom install script may have different defaults.
 func dropDefaults(m *bootdata.Machine) {
 	// Objects that v0.6.0 converted lack spec.compatibility, and an unchanged manifest must replace no Machine.
 	m.ClusterAPIK3s = false
@@ -125,7 +126,7 @@ func dropDefaults(m *bootdata.Machine) {
 		m.Kubelet = nil
 	}
 	for i := range m.Files {
-		// What is appended to keeps its owner and permissions.
+		// Appending keeps the file's existing owner and permissions, so explicit values are not defaults there.
 		if file := &m.Files[i]; !file.Append {
 			dropDefault(&file.Owner, "root:root")
 			dropDefault(&file.Permissions, "0644")

@@ -84,14 +84,14 @@ func TestEqual_ComparesWhatMachinesGet(t *testing.T) {
 	}
 }
 
-func TestCheck_FindsACloudConfigThatCantBeAdded(t *testing.T) {
+func TestCheck_RejectsInvalidAdditionalConfig(t *testing.T) {
 	_, err := Check(decode(t, `{"cloudConfig":{"additionalConfig":"runcmd: []"}}`), version)
 	require.ErrorContains(t, err, "runcmd is written by the operator")
 }
 
-func TestCheck_FindsWhatOnlyTheEncoderRefuses(t *testing.T) {
+func TestCheck_ReportsEncoderErrors(t *testing.T) {
 	_, err := Check(decode(t, `{"format":"ignition","agentConfig":{"nodeName":"{{ v1.local_hostname }}"}}`), version)
-	require.ErrorContains(t, err, "holds an expression over cloud-init's instance data")
+	require.ErrorContains(t, err, "contains a cloud-init instance data expression")
 	_, err = Check(decode(t, strings.Replace(withSecrets(``), "{", `{"format":"ignition",`, 1)), version)
 	require.NoError(t, err)
 
@@ -115,7 +115,7 @@ func withDropIn(content, more string) string {
 	return `{"files":[{"path":"/etc/rancher/k3s/config.yaml.d/20.yaml","content":"` + content + `"` + more + `}]}`
 }
 
-// withSecrets returns a spec that takes from Secrets what can be taken from there, with more fields of serverConfig.
+// withSecrets returns a spec that references Secrets wherever possible, with additional serverConfig fields.
 func withSecrets(more string) string {
 	return `{
 		"files": [{"path": "/a", "encoding": "gzip", "contentFrom": {"secret": {"name": "s", "key": "a"}}}],

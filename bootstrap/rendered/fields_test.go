@@ -117,8 +117,7 @@ func TestEqual_NoticesAChangeOfAnyField(t *testing.T) {
 	assert.Empty(t, slices.Sorted(maps.Keys(untested)), "fields without a value here")
 }
 
-// defaults are what the fields' comments call the default, where everything else is as above. Other switches are off
-// by default.
+// defaults lists the documented default of each field, given the other values in everything. Other booleans default to false.
 var defaults = map[string]any{
 	"format":                                         "cloud-config",
 	"install.scriptURL":                              "https://get.k3s.io",

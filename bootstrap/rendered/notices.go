@@ -5,8 +5,8 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
 )
 
-// Notices returns warnings about fields that will probably not have the effect that their author meant, such as Jinja that is
-// not rendered. Each starts with the path of the field below the spec, and never quotes its value. Machines can still be created.
+// Notices returns warnings about fields that probably lack the intended effect, such as Jinja that is not rendered. Each warning
+// starts with a field path relative to the spec, and never quotes the value. Warnings do not block Machine creation.
 func Notices(spec *bootstrapv1.KThreesConfigSpec) []string {
 	return cloudconfig.Notices(spec)
 }

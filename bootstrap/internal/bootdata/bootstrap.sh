@@ -1,6 +1,6 @@
 #!/bin/sh
-# Makes a K3s node of this machine: bootstrap.sh server|agent VERSION DATA-DIR
-# What the user's commands export lasts in this shell; that is why all names here
+# Turns this machine into a K3s node: bootstrap.sh server|agent VERSION DATA-DIR
+# Variables that the user's commands export persist in this shell, so all names here
 # start with boot_.
 boot_role=$1
 boot_version=$2
@@ -18,12 +18,12 @@ boot_script=
 boot_script_sum=
 boot_ca_file=
 boot_missing=boot_fail
-# Where K3s comes from and the proxies, as the spec has them.
+# The environment file holds the install and proxy settings from the spec.
 [ ! -e "$boot_dir/environment" ] || . "$boot_dir/environment"
 [ "${INSTALL_K3S_SKIP_DOWNLOAD:-}" != true ] || boot_tries=1
-# OpenRC starts cloud-init without the directories that K3s may be in.
+# Under OpenRC, cloud-init's PATH lacks the directories that K3s may be installed in.
 PATH=$PATH:/usr/local/bin:/opt/bin
-# A download that stands still would last for ever.
+# Without a timeout, a stalled download would never end.
 ! command -v timeout >/dev/null || boot_limit="timeout 900"
 
 boot_say() {
@@ -36,7 +36,7 @@ boot_fail() {
 	exit 1
 }
 
-# Whatever ends the script early, a user's exit included, is a failure.
+# Any early exit is a failure, including an exit in one of the user's commands.
 boot_end() {
 	boot_status=$?
 	case $boot_state in
@@ -48,19 +48,19 @@ boot_end() {
 }
 trap boot_end EXIT
 
-# boot_own PATH OWNER MODE: either of the last two may be empty.
+# boot_own PATH OWNER MODE sets a file's owner and mode. OWNER and MODE may be empty.
 boot_own() {
 	[ -z "$2" ] || chown -- "$2" "$1" || boot_fail "the file $1 can't be given to $2"
 	[ -z "$3" ] || chmod -- "$3" "$1" || boot_fail "the file $1 can't have the mode $3"
 }
 
-# boot_append PATH CONTENT: what is there already keeps its owner and mode. Content is added once, whatever reboots.
+# boot_append PATH SOURCE appends to a file and keeps its owner and mode. SOURCE is removed, so a reboot cannot append it twice.
 boot_append() {
 	[ -e "$2" ] || return 0
 	mkdir -p "${1%/*}/" && cat "$2" >>"$1" && rm "$2" || boot_fail "nothing can be added to the file $1"
 }
 
-# cloud-init writes the mark in the place of instance data that the machine doesn't have; a filter may change its case.
+# cloud-init renders missing instance data as a marker. The search ignores case, because a Jinja filter may change it.
 boot_check_rendered() {
 	for boot_file in /etc/rancher/k3s/config.yaml "$boot_dir"/*K3sCommands/*; do
 		! grep -qis CI_MISSING_JINJA_VAR/ "$boot_file" ||
@@ -70,8 +70,8 @@ boot_check_rendered() {
 	done
 }
 
-# Each command has a shell of its own, whose settings end with it: only what it exports and where it goes lasts.
-# shared.sh exists if the commands share this shell instead.
+# Each command runs in its own shell. Only its exported variables and its working directory carry over to later commands.
+# If shared.sh exists, the commands run in this shell instead.
 boot_commands() {
 	for boot_file in "$boot_dir/$1"/*; do
 		[ -e "$boot_file" ] || continue
@@ -83,7 +83,7 @@ boot_commands() {
 		fi
 		rm -f "$boot_dir/exports"
 		(
-			# Without a trap, bash replaces this shell by the last program that the file runs.
+			# Without a trap, bash would exec the last command of the file and replace this shell.
 			trap : USR1
 			. "$boot_file"
 			boot_status=$?
@@ -95,7 +95,7 @@ boot_commands() {
 		)
 		boot_status=$?
 		[ $boot_status -eq 0 ] || boot_fail "$boot_command ended with status $boot_status"
-		# A command that exits doesn't come that far.
+		# A command that calls exit skips the step that saves its state.
 		[ -e "$boot_dir/exports" ] || exit 0
 		. "$boot_dir/exports"
 		cd "$PWD" || cd /
@@ -106,12 +106,12 @@ boot_download() {
 	if command -v curl >/dev/null; then
 		curl -sSfL --connect-timeout 15 --max-time 120 "$boot_script_url"
 	else
-		# By itself GNU's tries 20 times; with -T, some of BusyBox crash.
+		# GNU wget tries 20 times by default. Some builds of BusyBox wget crash on -T.
 		${boot_limit:+timeout 120} wget -q -t 1 -O - "$boot_script_url"
 	fi
 }
 
-# The script is run only once it is complete: an empty one would do nothing, with success.
+# The install script is downloaded completely before it runs, because an empty script would succeed without installing K3s.
 boot_fetch() {
 	[ -z "$boot_script" ] || return 0
 	boot_download >"$boot_dir/install.sh" && [ -s "$boot_dir/install.sh" ] || {
@@ -138,7 +138,7 @@ boot_install() {
 		INSTALL_K3S_VERSION=$boot_version INSTALL_K3S_SKIP_START=true $boot_limit sh "${boot_script:-$boot_dir/install.sh}" "$boot_role"
 }
 
-# Nothing is downloaded, so the K3s that is here may be another one.
+# An air-gapped installation downloads nothing, so the installed K3s may have the wrong version.
 boot_check_version() {
 	[ "${INSTALL_K3S_SKIP_DOWNLOAD:-}" = true ] || return 0
 	boot_found=$(boot_k3s --version) || boot_fail "there is no k3s on this machine that can be run"
@@ -156,7 +156,7 @@ boot_has_systemd() {
 	command -v systemctl >/dev/null
 }
 
-# Doesn't wait, since systemd would give up on the first attempt that fails while K3s tries again.
+# The start does not block, because systemctl would fail on the first failed attempt although K3s keeps retrying.
 boot_start() {
 	if boot_has_systemd; then
 		systemctl start --no-block "$boot_service"
@@ -184,20 +184,20 @@ boot_show_log() {
 	fi
 }
 
-# wget has no variable for it.
+# wget has no environment variable for the CA file, so it gets a configuration file.
 if [ -n "$boot_ca_file" ]; then
 	export WGETRC="$boot_dir/wgetrc"
 	echo "ca_certificate=$boot_ca_file" >"$WGETRC"
 fi
 
-# cloud-init starts this script only once, even if a reboot ends it; it runs what is in this directory at each boot.
+# cloud-init runs this script only once, even if a reboot interrupts it. A per-boot script resumes the bootstrap.
 if [ -d "${boot_again%/*}" ]; then
 	printf '#!/bin/sh\nexec sh %s\n' "$0 $boot_role $boot_version $boot_data" >"$boot_again" && chmod 700 "$boot_again"
 	sync
 fi
 
-# Whether a server answers at the endpoint that 90-join.yaml names. A load balancer may lead to this machine itself, or to a dead
-# one, so that it is asked several times.
+# Checks whether a server responds at the endpoint in 90-join.yaml. The check is repeated, because a load balancer may route
+# a request to this machine or to a dead server.
 boot_cluster_runs() {
 	boot_url=$(sed -n 's/^server: "\(.*\)"$/\1/p' "$boot_dir/90-join.yaml")/ping
 	for boot_try in 1 2 3 4 5; do
@@ -211,19 +211,19 @@ boot_cluster_runs() {
 
 boot_prepare() {
 	boot_check_rendered
-	# OpenRC runs nothing before a service that could keep K3s from starting with an empty datastore.
+	# OpenRC has no pre-start hook that could keep K3s from starting with an empty datastore.
 	[ ! -e "$boot_dir/restore.sh" ] || boot_has_systemd || boot_fail "a snapshot can be restored only on a machine with systemd"
-	# It calls boot_own and boot_append.
+	# The generated file calls boot_own and boot_append.
 	[ ! -e "$boot_dir/files" ] || . "$boot_dir/files"
-	# The machine's image may start a K3s of its own. Later it is ours, which may have joined the others before a reboot.
+	# The image may start its own K3s. After the installation, a running K3s is ours, and may have joined before a reboot.
 	if [ ! -e "$boot_dir/disabled" ]; then
 		for boot_unit in k3s k3s-agent; do
 			! boot_has_systemd || systemctl disable --now "$boot_unit" 2>/dev/null
 		done
 		: >"$boot_dir/disabled"
 	fi
-	# Some infrastructure providers make a lost machine anew from the same data. After a power failure it may be the first that is up
-	# again, so that it has to remember the answer.
+	# Some infrastructure providers recreate a lost machine from the same data, so the cluster may already exist. The result is
+	# saved, because after a power failure this machine may boot before the other servers.
 	if [ -e "$boot_dir/90-join.yaml" ] && [ ! -e "$boot_data/server/db/etcd/name" ] && { [ -e "$boot_dir/refused" ] || boot_cluster_runs; }; then
 		: >"$boot_dir/refused"
 		boot_fail "the cluster runs already, and this machine would begin another one with its keys: delete the Machine"
@@ -235,11 +235,11 @@ boot_prepare() {
 		[ "$boot_role" = agent ] || mkdir -p -m 700 "$boot_data/server/logs"
 	fi
 
-	# BusyBox's wget reads no WGETRC.
+	# BusyBox wget ignores WGETRC, so it cannot use the CA file.
 	[ -z "$boot_ca_file" ] || [ "${INSTALL_K3S_SKIP_DOWNLOAD:-}" = true ] || command -v curl >/dev/null ||
 		wget --version 2>&1 | grep -q '^GNU Wget ' || boot_fail "install.caFile needs curl, which this machine doesn't have: install it"
 
-	# Before the installation, after which K3s starts whenever the machine boots.
+	# This step must precede the installation, after which K3s starts at every boot.
 	boot_check_version
 	boot_try=1
 	until boot_install; do
@@ -248,13 +248,13 @@ boot_prepare() {
 		boot_try=$((boot_try + 1))
 		sleep 15
 	done
-	# With this variable, the install script leaves K3s with the label of the temporary directory, which systemd may not run.
+	# If this variable is set, the K3s binary keeps the SELinux label of the temporary directory, and systemd cannot run it.
 	[ "${INSTALL_K3S_SKIP_SELINUX_RPM:-}" != true ] || ! command -v restorecon >/dev/null ||
 		restorecon "$(command -v "${INSTALL_K3S_BIN_DIR:+$INSTALL_K3S_BIN_DIR/}k3s")" || true
 }
 
-# Nothing of that is repeated after a reboot once K3s was started: a server has data then. What was installed has to be on the
-# disk by then, even if the power fails.
+# The installation is not repeated after a reboot once K3s has started, because a server then has data. The installed files
+# are synced first, so that they survive a power failure.
 if [ ! -e "$boot_dir/started" ]; then
 	boot_prepare
 	sync
@@ -267,7 +267,7 @@ until boot_is_up; do
 	[ "$boot_try" -lt 300 ] || {
 		boot_show_log >&2
 		[ "$boot_role" = agent ] || boot_fail "$boot_service didn't come up within 15 minutes; it goes on trying"
-		# It may just not reach the cluster, and would be a Node one day that lacks the postK3sCommands.
+		# A worker keeps waiting. It may only be unable to reach the cluster, and would later join without running postK3sCommands.
 		boot_say "$boot_service didn't come up within 15 minutes" >&2
 		boot_try=0
 	}
@@ -276,10 +276,10 @@ until boot_is_up; do
 	sleep 3
 done
 boot_say "$boot_service is up"
-# Should this machine lose its disk one day, it joins the others.
+# If this machine later loses its data disk, it must join the existing servers.
 rm -f "$boot_dir/restore.sh" /etc/rancher/k3s/config.yaml.d/80-peer.yaml
 
-# From now on the server that initialized the cluster is one that joins it: with an empty disk it would initialize another.
+# The first server now switches to joining. Otherwise it would initialize a second cluster if its disk were empty.
 if [ -e "$boot_dir/90-join.yaml" ]; then
 	mkdir -p /etc/rancher/k3s/config.yaml.d && cp "$boot_dir/90-join.yaml" /etc/rancher/k3s/config.yaml.d/ ||
 		boot_fail "/etc/rancher/k3s/config.yaml.d/90-join.yaml couldn't be written"
@@ -288,7 +288,7 @@ fi
 boot_commands postK3sCommands
 
 mkdir -p "${boot_sentinel%/*}" && echo success >"$boot_sentinel" || boot_fail "$boot_sentinel couldn't be written"
-# KubeVirt's provider looks for that file after a reboot, too. A machine that is made from an image of this one isn't finished.
+# The KubeVirt provider also checks the sentinel file after a reboot. A machine cloned from this one must not get the file.
 boot_instance=/var/lib/cloud/data/instance-id
 if [ -e "$boot_again" ]; then
 	printf '#!/bin/sh\n[ "$(cat %s)" != "%s" ] || { mkdir -p %s && echo success >%s; }\n' \

@@ -11,8 +11,8 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// This file has the rules of cluster-api-k3s for files and commands. That provider pasted each file into a YAML block and each
-// command into runcmd, and made the whole cloud-config a Jinja template.
+// This file implements how cluster-api-k3s handles files and commands. That provider pasted each file into a YAML block and each
+// command into runcmd, and rendered the whole cloud-config as a Jinja template.
 
 //go:embed clusterapik3s.sh
 var oneScriptSource []byte
@@ -27,7 +27,7 @@ func (m Machine) sharesShell() bool {
 	return m.SharedShell || m.ClusterAPIK3s && !m.separateShell
 }
 
-// userFiles returns the user's files as the machine gets them.
+// userFiles returns the files from the spec, with the rules of cluster-api-k3s applied if compatibility requires them.
 func (m Machine) userFiles() []File {
 	if !m.ClusterAPIK3s {
 		return m.Files
@@ -38,7 +38,7 @@ func (m Machine) userFiles() []File {
 		var source bootstrapv1.File
 		if i < len(m.specFiles) {
 			source = m.specFiles[i]
-			// Files from Secrets had cloud-init's default mode too.
+			// cluster-api-k3s used cloud-init's default mode even for files from Secrets.
 			file.Permissions = source.Permissions
 		}
 		if source.Encoding == "" && utf8.Valid(file.Content) {
@@ -49,7 +49,7 @@ func (m Machine) userFiles() []File {
 	return files
 }
 
-// asTemplate makes a Jinja template of a file. The docker provider has no Jinja, and wrote the tags as they were.
+// asTemplate marks a file as a Jinja template, except on the Docker provider, which writes Jinja tags literally.
 func (m Machine) asTemplate(file *File, template Template) {
 	file.Rendered, file.Inline = false, true
 	if !m.DockerProvider {

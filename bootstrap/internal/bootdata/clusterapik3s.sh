@@ -1,5 +1,5 @@
-# Runs the script in $boot_file as cluster-api-k3s did, in place of shared.sh. A failure stops nothing unless set -e is on.
-# Options and IFS are off between preK3sCommands and postK3sCommands: they would break bootstrap.sh.
+# Replaces shared.sh, and runs the script in $boot_file as cluster-api-k3s did. Failures are ignored unless set -e is on.
+# Shell options and IFS are reset between preK3sCommands and postK3sCommands, because they would break bootstrap.sh.
 case $boot_command in
 pre*)
 	. "$boot_file"

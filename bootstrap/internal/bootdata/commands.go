@@ -8,7 +8,7 @@ import (
 //go:embed shared.sh
 var sharedShellSource []byte
 
-// A command whose failure stops nothing is between these lines. Its variables are exported, so that later commands see them.
+// beforeIgnored and afterIgnored wrap a command whose failure is ignored. They export its variables for later commands.
 const (
 	beforeIgnored = "set -a\n"
 	afterIgnored  = `
@@ -17,7 +17,7 @@ boot_status=$?
 `
 )
 
-// shellFiles returns the script that runs the commands in the shell of the bootstrap script; nil if each has its own shell.
+// shellFiles returns the script that runs commands in the bootstrap script's shell, or nil if each command has its own shell.
 func (m Machine) shellFiles() []File {
 	if !m.sharesShell() || len(m.PreCommands)+len(m.PostCommands) == 0 {
 		return nil

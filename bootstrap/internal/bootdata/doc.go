@@ -1,3 +1,3 @@
-// Package bootdata says what a machine must find on its disk, and then run once, to become a K3s node. How that is
-// brought to the machine is the matter of the packages cloudconfig and ignition.
+// Package bootdata describes the files and the command that turn a machine into a K3s node. The packages cloudconfig and ignition
+// encode that description as bootstrap data.
 package bootdata

@@ -12,7 +12,7 @@ var dockerSource []byte
 
 var dockerScript = compact(dockerSource)
 
-// forDockerProvider returns a plan that Cluster API's docker provider runs only once on a machine.
+// forDockerProvider wraps the plan's command, so that Cluster API's Docker provider runs it only once per machine.
 func (p Plan) forDockerProvider() Plan {
 	return Plan{
 		Files:   slices.Concat(p.Files, []File{SecretFile(dockerScriptPath, dockerScript)}),

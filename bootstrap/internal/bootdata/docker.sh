@@ -1,6 +1,6 @@
-# Tells Cluster API's docker provider that the bootstrap has started, and then runs it: docker.sh COMMAND...
-# After a move or a restore of the management cluster, the provider bootstraps a machine again unless it finds this file.
-# It creates the file itself only for kubeadm.
+# Marks the bootstrap as started for Cluster API's Docker provider, and then runs it: docker.sh COMMAND...
+# After a move or a restore of the management cluster, the provider bootstraps a machine again unless it finds the marker file.
+# The provider creates that file itself only for kubeadm.
 set -e
 mark='mkdir -p /run/cluster-api && echo started >/run/cluster-api/capd.bootstrap.started'
 sh -c "$mark"

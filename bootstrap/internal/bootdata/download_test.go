@@ -16,7 +16,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest/computer"
 )
 
-// asMirror makes the test's own program a mirror, and a proxy, on a computer that has no network.
+// asMirror makes the test binary act as a mirror and a proxy on a computer without a network.
 const asMirror = "BOOTDATA_TEST_IS_A_MIRROR"
 
 const (
@@ -33,7 +33,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// serveMirror serves the install script by TLS, and is a proxy that knows the way to it.
+// serveMirror serves the install script over TLS, and runs a proxy that routes to that server.
 func serveMirror() error {
 	proxy, err := net.Listen("tcp", proxyAddress)
 	if err != nil {
@@ -60,7 +60,7 @@ func serveMirror() error {
 	}))
 }
 
-// tunnel connects to the mirror, whatever host it is asked for, and notes that host.
+// tunnel records the requested host, and connects to the mirror instead.
 func tunnel(w http.ResponseWriter, r *http.Request) {
 	_ = os.WriteFile("/root/proxied", []byte(r.Host), 0o600)
 	there, err := net.Dial("tcp", mirrorAddress)
@@ -77,7 +77,7 @@ func tunnel(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.Copy(here, there)
 }
 
-// The real curl and wget, a mirror whose certificate is of a private CA, and a proxy.
+// This test uses the real curl and wget, a proxy, and a mirror with a certificate from a private CA.
 func TestScript_DownloadsByTLSAndThroughAProxy(t *testing.T) {
 	t.Parallel()
 	certificate, key, err := cert.GenerateSelfSignedCertKey(mirrorHost, []net.IP{net.ParseIP("127.0.0.1")}, nil)

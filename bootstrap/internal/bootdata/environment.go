@@ -9,15 +9,15 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// airGappedScript is where the install script is by default on a machine that downloads nothing.
+// airGappedScript is the default path of the install script on an air-gapped machine.
 const airGappedScript = "/opt/install.sh"
 
-// alwaysDirect are the machine itself and the networks that nodes usually have: etcd speaks to the other servers by
-// http, so that it would ask the proxy for them. K3s adds its pods, Services and domain.
-var alwaysDirect = []string{"localhost", "127.0.0.1", "::1", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"}
+// alwaysNoProxy lists the addresses that always bypass the proxy: loopback and the usual private node networks. etcd peers use
+// HTTP, and would otherwise connect through the proxy. K3s adds the pod and Service CIDRs and the cluster domain itself.
+var alwaysNoProxy = []string{"localhost", "127.0.0.1", "::1", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"}
 
-// environment returns what the script reads before anything else: assignments of a shell, one a line. It is empty for
-// a machine that is installed in the default way.
+// environment returns the shell variable assignments that the bootstrap script sources first. It is empty for a default
+// installation.
 func (m Machine) environment() string {
 	var lines strings.Builder
 	set := func(prefix, name, value string) {
@@ -34,7 +34,7 @@ func (m Machine) environment() string {
 		export("INSTALL_K3S_SKIP_DOWNLOAD", "true")
 	}
 	export("INSTALL_K3S_ARTIFACT_URL", install.ArtifactURL)
-	// What install scripts up to K3s 1.35 read.
+	// Install scripts up to K3s 1.35 read GITHUB_URL instead of INSTALL_K3S_ARTIFACT_URL.
 	export("GITHUB_URL", strings.TrimSuffix(install.ArtifactURL, "/download"))
 	export("CURL_CA_BUNDLE", install.CAFile)
 	for _, name := range slices.Sorted(maps.Keys(install.Environment)) {
@@ -51,19 +51,19 @@ func (m Machine) environment() string {
 		set("", "boot_script", airGappedScript)
 	}
 	if m.OneScript() {
-		// Missing instance data did not stop the bootstrap of cluster-api-k3s.
+		// Under cluster-api-k3s, missing instance data did not stop the bootstrap.
 		set("", "boot_missing", "boot_say")
 	}
 	return lines.String()
 }
 
-// exportProxy exports both spellings, since programs don't agree on one.
+// exportProxy exports the proxy variables in upper and lower case, because tools differ in which form they read.
 func (m Machine) exportProxy(export func(name, value string)) {
 	proxy := m.Proxy
 	if proxy.HTTPProxy == "" && proxy.HTTPSProxy == "" {
 		return
 	}
-	direct := slices.Concat(proxy.NoProxy, []string{m.Endpoint.Host}, alwaysDirect)
+	direct := slices.Concat(proxy.NoProxy, []string{m.Endpoint.Host}, alwaysNoProxy)
 	for _, variable := range []struct{ name, value string }{
 		{"http_proxy", proxy.HTTPProxy}, {"https_proxy", proxy.HTTPSProxy}, {"no_proxy", strings.Join(direct, ",")},
 	} {
@@ -85,7 +85,7 @@ func (p Plan) CommandLine() string {
 	return strings.Join(words, " ")
 }
 
-// quoted returns a word of a shell that means text.
+// quoted escapes text as one literal shell word.
 func quoted(text string) string {
 	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }

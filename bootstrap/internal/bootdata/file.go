@@ -14,15 +14,15 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// File is a file of the machine. Its content arrives byte for byte.
+// File is a file to write to the machine. Its content is written byte for byte.
 type File struct {
 	// Path is absolute.
 	Path string
 
-	// Owner as user:group; empty means root:root.
+	// Owner is user:group. Empty means root:root.
 	Owner string
 
-	// Permissions in octal notation; empty means 0644.
+	// Permissions is the mode in octal notation. Empty means 0644.
 	Permissions string
 
 	// Append reports whether the content is added to an existing file.
@@ -31,25 +31,25 @@ type File struct {
 	// Content of the file.
 	Content []byte
 
-	// Gzipped reports whether the machine unpacks Content.
+	// Gzipped is true if Content must be decompressed on the machine.
 	Gzipped bool
 
 	// Rendered reports whether expressions over cloud-init's instance data in Content are rendered on the machine.
 	Rendered bool
 
-	// Template says whether Content may use all of Jinja.
+	// Template selects how Content is rendered as a full Jinja template.
 	Template Template
 
-	// Inline reports whether Content has text from the spec, in which an infrastructure provider may replace placeholders.
-	// Rendered implies it.
+	// Inline is true if Content contains text from the spec, in which an infrastructure provider may replace placeholders. Rendered
+	// implies Inline.
 	Inline bool
 }
 
-// Template is the way in which the content of a file is a Jinja template.
+// Template selects how the content of a file is rendered as a Jinja template.
 type Template int
 
 const (
-	// NoTemplate content has at most the expressions of [File.Rendered].
+	// NoTemplate content is not a template. Only the expressions that [File.Rendered] describes are rendered.
 	NoTemplate Template = iota
 
 	// SettingTemplate content is rendered like a value of config.yaml.
@@ -67,7 +67,7 @@ func inline(file File) File {
 	return file
 }
 
-// secretPermissions are those of a file that holds a secret.
+// secretPermissions is the mode of files that contain secrets.
 const secretPermissions = "0600"
 
 // SecretFile returns a file that only root may read.
@@ -75,11 +75,11 @@ func SecretFile(path string, content []byte) File {
 	return File{Path: path, Permissions: secretPermissions, Content: content}
 }
 
-// ownerForm also takes one of the two alone, as in root or :adm.
+// ownerForm matches user:group, and also a user or a group alone, such as root or :adm.
 var ownerForm = regexp.MustCompile(`^[^\s:]*(:[^\s:]*)?$`)
 
-// FromAPI returns a file of a KThreesConfig. A file with contentFrom gets the bytes of secret, which is what the key
-// of the Secret holds. An error says which field is wrong and doesn't quote the content.
+// FromAPI decodes a file of a KThreesConfig. For a file with contentFrom, secret is the referenced Secret value. An error names
+// the invalid field and never quotes the content.
 func FromAPI(file *bootstrapv1.File, secret []byte) (File, error) {
 	f := File{
 		Path:        file.Path,
@@ -101,23 +101,22 @@ func FromAPI(file *bootstrapv1.File, secret []byte) (File, error) {
 	if file.Encoding == bootstrapv1.Base64 || file.Encoding == bootstrapv1.GzipBase64 {
 		decoded, err := base64.StdEncoding.DecodeString(string(withoutSpace(f.Content)))
 		if err != nil {
-			return File{}, fmt.Errorf("the content of file %s isn't base64, as its encoding says", f.Path)
+			return File{}, fmt.Errorf("the content of file %s is not valid base64. Correct content or encoding", f.Path)
 		}
 		f.Content = decoded
 	}
 	if file.Encoding == bootstrapv1.Gzip || file.Encoding == bootstrapv1.GzipBase64 {
 		f.Gzipped = true
 		if err := checkGzip(f.Content); err != nil {
-			return File{}, fmt.Errorf("the content of file %s isn't gzip, as its encoding says: %w", f.Path, err)
+			return File{}, fmt.Errorf("the content of file %s is not valid gzip: %w", f.Path, err)
 		}
 	}
 	return f, nil
 }
 
-// ForCloudInit returns the files as cloud-init can write them, and one more that makes the bootstrap
-// script do the rest. cloud-init looks an owner up before it makes any user, knows no numbers, and writes nothing more
-// after one that it can't find; it drops special bits of modes; and it gives a file that it appends to to root, for
-// everybody to read.
+// ForCloudInit adapts files to the limitations of cloud-init, and adds a file with the steps that the bootstrap script performs
+// instead. cloud-init resolves owners before it creates users, rejects numeric IDs, and stops writing at an unknown owner. It also
+// drops special mode bits, and makes a file that it appends to root-owned and world-readable.
 func ForCloudInit(files []File) []File {
 	var calls strings.Builder
 	call := func(words ...string) {
@@ -135,7 +134,7 @@ func ForCloudInit(files []File) []File {
 			file.Path, file.Append, file.Permissions = fmt.Sprintf("%s/append/%03d", Dir, i), false, secretPermissions
 			call("boot_append", at, file.Path)
 		}
-		if isSpecial(file.Permissions) {
+		if hasSpecialBits(file.Permissions) {
 			mode = file.Permissions
 		}
 		if file.Owner != "" || mode != "" {
@@ -149,8 +148,8 @@ func ForCloudInit(files []File) []File {
 	return append(written, SecretFile(Dir+"/files", []byte(calls.String())))
 }
 
-// isSpecial reports whether octal permissions have a bit besides those of reading, writing and running.
-func isSpecial(permissions string) bool {
+// hasSpecialBits reports whether octal permissions include the setuid, setgid or sticky bit.
+func hasSpecialBits(permissions string) bool {
 	mode, err := strconv.ParseUint(permissions, 8, 16)
 	return err == nil && mode > 0o777
 }
@@ -159,7 +158,7 @@ func withoutSpace(data []byte) []byte {
 	return bytes.Join(bytes.Fields(data), nil)
 }
 
-// maxUnpacked is how much of a file is unpacked to check it: a small one may hold gigabytes.
+// maxUnpacked limits how many bytes checkGzip decompresses, because a small file can expand to gigabytes.
 const maxUnpacked = 64 << 20
 
 func checkGzip(data []byte) error {

@@ -7,13 +7,13 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// kernelSettingsPath is read by the system at each boot, and by the script at the first.
+// kernelSettingsPath is the sysctl file of the CIS profile. The bootstrap script applies it once, and the system at every boot.
 const kernelSettingsPath = "/etc/sysctl.d/90-k3s-cis.conf"
 
 //go:embed hardening
 var hardening embed.FS
 
-// hardeningFiles are the files of K3s' guide to the CIS benchmark.
+// hardeningFiles returns the files that the K3s CIS hardening guide requires.
 func (m Machine) hardeningFiles() []File {
 	files := []File{{Path: kernelSettingsPath, Content: embedded("sysctl.conf")}}
 	if m.Role == Worker {
@@ -25,7 +25,7 @@ func (m Machine) hardeningFiles() []File {
 		SecretFile(path.Join(dir, k3s.AdmissionFile), embedded("admission.yaml")))
 }
 
-// embedded returns a file that is part of the program.
+// embedded returns a hardening file that is embedded in the binary.
 func embedded(name string) []byte {
 	content, err := hardening.ReadFile("hardening/" + name)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest/computer"
 )
 
-// scriptOfTest notes what it was given.
+// scriptOfTest is an install script that records its input.
 const scriptOfTest = `{ echo "$INSTALL_K3S_VERSION $INSTALL_K3S_SKIP_START $*"; env | grep -E '^(INSTALL_K3S_SKIP_DOWN|INSTALL_K3S_ART|INSTALL_K3S_SKIP_SEL|GITHUB_URL|CURL_CA|WGETRC)' | sort; } >/root/installed
 `
 
@@ -94,7 +94,7 @@ func TestScript_LabelsWhatTheInstallScriptDoesnt(t *testing.T) {
 	}
 }
 
-// Without curl, wget is told of the certificate authorities by its own file.
+// Without curl, wget gets the CA file through its configuration file.
 func TestScript_WgetTrustsTheSameAuthorities(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(Worker)
@@ -106,10 +106,10 @@ func TestScript_WgetTrustsTheSameAuthorities(t *testing.T) {
 	require.Equal(t, "ca_certificate=/etc/ssl/m.pem\n", c.Read("/root/wgetrc"))
 }
 
-// BusyBox's wget can't be told of certificate authorities, and its error would be one of TLS.
+// BusyBox wget has no option for a CA file, and would fail with a misleading TLS error.
 func TestScript_AsksForCurlWhereWgetKnowsNoAuthorities(t *testing.T) {
 	t.Parallel()
-	// Debian's crashes with -T.
+	// Debian's BusyBox wget crashes with -T.
 	const busyBox = `case "$*" in --version) echo "wget: unrecognized option '--version'" >&2; exit 1;; *-T*) exit 139;; esac; echo true`
 	for name, tt := range map[string]struct {
 		install bootstrapv1.InstallSpec
@@ -138,7 +138,7 @@ func TestScript_AsksForCurlWhereWgetKnowsNoAuthorities(t *testing.T) {
 	}
 }
 
-// A K3s that isn't the one that was asked for is no success, and neither is a script that isn't.
+// The bootstrap must fail if the K3s binary or the install script is not the requested one.
 func TestScript_RefusesToInstallAnythingElse(t *testing.T) {
 	t.Parallel()
 	airGapped := bootstrapv1.InstallSpec{AirGapped: ptr.To(true)}
@@ -224,7 +224,7 @@ func TestScript_InstallsThroughTheProxyOfACommand(t *testing.T) {
 	require.Equal(t, "https_proxy=http://a:b@p:2\n", c.Read("/root/during"))
 }
 
-// etcd and K3s choose a proxy as Go does. Go reads the environment once, so that no other test here may ask it.
+// etcd and K3s select a proxy as Go does. Go reads the proxy variables only once, so no other test in this package may use them.
 func TestEnvironment_NodesReachEachOtherWithoutTheProxy(t *testing.T) {
 	m := testMachine(JoiningServer)
 	m.Proxy = bootstrapv1.ProxySpec{HTTPSProxy: "http://proxy:3128"}

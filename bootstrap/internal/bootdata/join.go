@@ -10,8 +10,8 @@ import (
 //go:embed join.sh
 var joinScript string
 
-// joinFiles let a server join at the addresses of its peers if the endpoint fails. A load balancer has no backend while the
-// Machines of all servers are being deleted. The script overrides config.yaml with a drop-in, which is removed once K3s is up.
+// joinFiles returns a script that lets a server join through its peers if the endpoint fails. A load balancer has no backend while
+// all server Machines are being deleted. The script writes a drop-in file, which is removed once K3s is up.
 func (m Machine) joinFiles() []File {
 	if m.Role != JoiningServer || m.Config.HasDatastore() || len(m.Peers) == 0 {
 		return nil
@@ -23,7 +23,7 @@ func (m Machine) joinFiles() []File {
 	return []File{SecretFile(Dir+"/join.sh", []byte(strings.Replace(joinScript, "PEERS", strings.Join(urls, " "), 1)))}
 }
 
-// peerURL assumes that all servers listen on the same port, as a load balancer does.
+// peerURL returns the supervisor URL of a peer. Like a load balancer, it assumes that all servers listen on the same port.
 func (m Machine) peerURL(peer netip.Addr) string {
 	return "https://" + net.JoinHostPort(peer.String(), m.Config.Effective("https-listen-port"))
 }

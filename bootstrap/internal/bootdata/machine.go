@@ -14,17 +14,18 @@ import (
 
 // Paths on the machine.
 const (
-	// Dir has the files that only the bootstrap needs. It outlives a reboot, after which the bootstrap goes on, and Ignition can
-	// write there before the system runs.
+	// Dir holds the files that only the bootstrap needs. It survives a reboot, so the bootstrap can resume, and Ignition can write to
+	// it before the system starts.
 	Dir = "/etc/cluster-api/k3s"
 
-	// scriptPath is the script that makes a K3s node of a machine.
+	// scriptPath is the path of the bootstrap script, which installs and starts K3s.
 	scriptPath = Dir + "/bootstrap.sh"
 
-	// dropInPath keeps a server that was removed from etcd from joining again, or from initializing another cluster.
+	// dropInPath is a systemd drop-in that makes a server wait for its data directory. It also keeps a server that was removed from
+	// etcd from rejoining or initializing a new cluster.
 	dropInPath = "/etc/systemd/system/k3s.service.d/10-no-rejoin.conf"
 
-	// agentDropInPath is the same for workers, which only wait for their disks.
+	// agentDropInPath is a systemd drop-in that makes a worker wait until its data directory is mounted.
 	agentDropInPath = "/etc/systemd/system/k3s-agent.service.d/10-mounts.conf"
 
 	joinedPath = k3s.ConfigPath + ".d/90-join.yaml"
@@ -35,10 +36,10 @@ var scriptSource []byte
 
 var script = compact(scriptSource)
 
-// plainPath are paths that mean the same to systemd, to a shell and to K3s, without quotes.
+// plainPath matches absolute paths that need no quoting for systemd, a shell or K3s.
 var plainPath = regexp.MustCompile(`^(/[A-Za-z0-9_.-]+)+$`)
 
-// Role is what a machine becomes.
+// Role is the role of a machine in its cluster.
 type Role string
 
 // Roles of a machine.
@@ -46,7 +47,7 @@ const (
 	// FirstServer initializes the cluster.
 	FirstServer Role = "first server"
 
-	// RestoredServer starts the cluster again from a snapshot.
+	// RestoredServer restores the cluster from an etcd snapshot.
 	RestoredServer Role = "restored server"
 
 	// JoiningServer joins the servers of a cluster.
@@ -56,18 +57,18 @@ const (
 	Worker Role = "worker"
 )
 
-// Machine is everything that makes a K3s node of a machine.
+// Machine holds all settings, files and commands that turn a machine into a K3s node.
 type Machine struct {
 	// Role of the machine.
 	Role Role
 
-	// Version of K3s, as [k3s.ParseVersion] takes it.
+	// Version is the K3s version, in the format that [k3s.ParseVersion] accepts.
 	Version string
 
 	// Endpoint of the control plane.
 	Endpoint k3s.Endpoint
 
-	// Peers are addresses of other servers, at which a joining server joins if Endpoint fails.
+	// Peers are the addresses of other servers. A joining server tries them if Endpoint is unreachable.
 	Peers []netip.Addr
 
 	// Config is K3s' config.yaml.
@@ -79,58 +80,57 @@ type Machine struct {
 	// Kubelet has fields of a KubeletConfiguration as JSON; empty if there are none.
 	Kubelet []byte
 
-	// SettingsFiles are files that settings name.
+	// SettingsFiles are the files that settings in Config refer to.
 	SettingsFiles []File
 
-	// Hardened reports whether the machine follows K3s' guide to the CIS benchmark.
+	// Hardened is true if the machine follows the K3s CIS hardening guide.
 	Hardened bool
 
-	// Install says where K3s comes from.
+	// Install configures how K3s is downloaded and installed.
 	Install bootstrapv1.InstallSpec
 
-	// Proxy names the machine's proxies.
+	// Proxy configures the machine's HTTP proxies.
 	Proxy bootstrapv1.ProxySpec
 
 	// CAFiles are the certificate authorities that a first or restored server starts with.
 	CAFiles []File
 
-	// Snapshot is what a restored server starts from: the name of an object in the bucket of its settings, or the path
-	// of a file.
+	// Snapshot is the snapshot that a restored server starts from: an object name in its S3 bucket, or the path of a local file.
 	Snapshot string
 
-	// Files of the user, in order.
+	// Files are the entries of spec.files, in order.
 	Files []File
 
-	// PreCommands run before K3s is installed, PostCommands once it runs.
+	// PreCommands run before K3s is installed. PostCommands run after K3s has started.
 	PreCommands, PostCommands []string
 
-	// IgnoreFailures goes on after a command of the user's that fails.
+	// IgnoreFailures continues the bootstrap when one of the user's commands fails.
 	IgnoreFailures bool
 
 	// SharedShell runs the commands in the shell of the bootstrap script, instead of a subshell for each.
 	SharedShell bool
 
-	// ClusterAPIK3s gives files, commands and config.yaml the form and the meaning that they have under cluster-api-k3s.
+	// ClusterAPIK3s renders files, commands and config.yaml as cluster-api-k3s does.
 	ClusterAPIK3s bool
 
-	// separateShell says that the spec asks for a subshell for each command explicitly.
+	// separateShell is true if the spec explicitly sets commandShell to Separate.
 	separateShell bool
 
 	// specFiles are the sources of Files, in the same order.
 	specFiles []bootstrapv1.File
 
-	// PackInline allows compressing what the user wrote inline, unless it has a known placeholder. It is for clouds with a
-	// size limit whose infrastructure provider replaces no text in the data.
+	// PackInline allows compressing inline content that has no known placeholder. It is set for clouds that limit the size of user
+	// data and whose infrastructure provider replaces no placeholders.
 	PackInline bool
 
-	// PlainFiles says that nobody would unpack the files of a cloud-config, so that they aren't compressed.
+	// PlainFiles disables the compression of individual files in a cloud-config.
 	PlainFiles bool
 
-	// DockerProvider says that Cluster API's docker provider runs the data, instead of cloud-init or Ignition.
+	// DockerProvider is true if Cluster API's Docker provider runs the data, instead of cloud-init or Ignition.
 	DockerProvider bool
 }
 
-// Plan is what makes a K3s node of a machine, in terms of files and one command line.
+// Plan lists the files to write and the command to run to turn a machine into a K3s node.
 type Plan struct {
 	// Files are written in this order.
 	Files []File
@@ -139,7 +139,7 @@ type Plan struct {
 	Command []string
 }
 
-// Plan says what to do. An error tells the user what to change in the spec; it quotes neither contents nor settings.
+// Plan returns the machine's files and command. An error says what to change in the spec, and never quotes content or settings.
 func (m Machine) Plan() (Plan, error) {
 	if _, err := k3s.ParseVersion(m.Version); err != nil {
 		return Plan{}, err
@@ -147,7 +147,7 @@ func (m Machine) Plan() (Plan, error) {
 	if !plainPath.MatchString(m.Config.DataDir()) {
 		return Plan{}, errors.New("agentConfig.dataDir must be an absolute path of letters, digits, dots, dashes and underscores")
 	}
-	own, err := m.ownFiles()
+	own, err := m.generatedFiles()
 	if err != nil {
 		return Plan{}, err
 	}
@@ -164,7 +164,7 @@ func (m Machine) Plan() (Plan, error) {
 	return plan, nil
 }
 
-// command is the K3s command of the role.
+// command returns the K3s subcommand for the machine's role.
 func (m Machine) command() string {
 	if m.Role == Worker {
 		return "agent"
@@ -181,8 +181,8 @@ func (m Machine) ConfigYAML(text func(string) string) ([]byte, error) {
 	return m.Config.YAMLFunc(text)
 }
 
-// ownFiles are the files that the operator writes.
-func (m Machine) ownFiles() ([]File, error) {
+// generatedFiles returns the files that the operator generates, as opposed to the entries of spec.files.
+func (m Machine) generatedFiles() ([]File, error) {
 	config, err := m.ConfigYAML(func(value string) string { return value })
 	if err != nil {
 		return nil, err
@@ -205,7 +205,7 @@ func (m Machine) ownFiles() ([]File, error) {
 	if m.Hardened {
 		files = append(files, m.hardeningFiles()...)
 	}
-	// Without its disk, K3s would begin anew on another one. systemd mounts those of cloud-init when it likes.
+	// K3s must wait for its data disk, or it would start with an empty directory. cloud-init's mounts can appear late in the boot.
 	afterMounts := "[Unit]\nRequiresMountsFor=" + m.Config.DataDir() + "\n"
 	if m.Role == Worker {
 		files = append(files, File{Path: agentDropInPath, Content: []byte(afterMounts)})

@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// sentinelDir has the file that tells Cluster API that K3s runs: nobody else may say so.
+// sentinelDir holds the file that signals a successful bootstrap to Cluster API. Only the bootstrap script may write there.
 const sentinelDir = "/run/cluster-api"
 
-// checkPaths refuses files of the user that would change, or run as, what the operator writes, and those that can't be
-// written since another one is in the place of their directory. cloud-init writes nothing more after such a file.
+// checkPaths rejects user files that would overwrite a generated file, run as part of the bootstrap, or take the path of a
+// directory. cloud-init stops writing files after the first failure.
 func checkPaths(files, own []File) error {
 	taken := map[string]bool{joinedPath: true}
 	directories := map[string]string{}
@@ -26,27 +26,27 @@ func checkPaths(files, own []File) error {
 		at := path.Clean(file.Path)
 		switch {
 		case taken[at]:
-			return fmt.Errorf("files[%d].path: %s is written by the operator: remove it", i, file.Path)
+			return fmt.Errorf("files[%d].path: %s is written by the operator. Remove this entry", i, file.Path)
 		case isBelow(at, Dir), isBelow(at, sentinelDir):
-			return fmt.Errorf("files[%d].path: %s is in a directory of the operator: choose another one", i, file.Path)
-		case !isName(at):
-			return fmt.Errorf("files[%d].path: a name in it has more than 255 bytes, or a zero byte: no file system takes it", i)
+			return fmt.Errorf("files[%d].path: %s is in a directory that is reserved for the operator. Use a different path", i, file.Path)
+		case !isValidPath(at):
+			return fmt.Errorf("files[%d].path: a path element is longer than 255 bytes or contains a NUL byte", i)
 		case directories[at] != "":
-			return fmt.Errorf("files[%d].path: %s is the directory of %s, so that it can't be a file: choose another path", i, file.Path, directories[at])
+			return fmt.Errorf("files[%d].path: %s is a parent directory of %s, so it cannot also be a file. Use a different path", i, file.Path, directories[at])
 		}
 	}
 	return nil
 }
 
-// addDirectories notes all directories above a file.
+// addDirectories maps each parent directory of a file to that file.
 func addDirectories(directories map[string]string, file string) {
 	for dir := path.Dir(file); dir != "/" && dir != "."; dir = path.Dir(dir) {
 		directories[dir] = file
 	}
 }
 
-// isName reports whether Linux takes all names in a path.
-func isName(file string) bool {
+// isValidPath reports whether every element of a path is a valid Linux file name.
+func isValidPath(file string) bool {
 	const longest = 255
 	return !strings.Contains(file, "\x00") &&
 		!slices.ContainsFunc(strings.Split(file, "/"), func(name string) bool { return len(name) > longest })

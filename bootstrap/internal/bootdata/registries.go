@@ -12,7 +12,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// registries is the form of K3s' registries file.
+// registries is the schema of the K3s registries file.
 type registries struct {
 	Mirrors map[string]struct {
 		Endpoint []string          `yaml:"endpoint"`
@@ -39,23 +39,23 @@ type registryAuth struct {
 	IdentityToken string `yaml:"identity_token"`
 }
 
-const registriesKeys = "mirrors with endpoint and rewrite, configs with auth (username, password, auth, identity_token) and " +
-	"tls (ca_file, cert_file, key_file, insecure_skip_verify)"
+const registriesKeys = "mirrors (endpoint, rewrite), configs.auth (username, password, auth, identity_token) and " +
+	"configs.tls (ca_file, cert_file, key_file, insecure_skip_verify)"
 
 var lineNumber = regexp.MustCompile(`line [0-9]+`)
 
-// lineOf returns only the position from a parser's error, which may quote a password.
+// lineOf returns only the line number from a YAML error, because the full error may quote a password.
 func lineOf(err error) string { return cmp.Or(lineNumber.FindString(err.Error()), "the file") }
 
-// registriesFile returns the registries file at the path that the settings name. It fails if K3s cannot read the content.
+// registriesFile returns the registries file at the path in private-registry. It fails if K3s cannot parse the content.
 func registriesFile(config k3s.Config, content []byte) (File, error) {
 	if err := yamlv2.Unmarshal(content, &registries{}); err != nil {
-		return File{}, fmt.Errorf("agentConfig.registries: %s isn't what K3s expects of a registries file: %s", lineOf(err), registriesKeys)
+		return File{}, fmt.Errorf("agentConfig.registries: %s is not valid in a K3s registries file. The supported keys are %s", lineOf(err), registriesKeys)
 	}
 	at := config.Effective("private-registry")
 	if !plainPath.MatchString(at) || at == k3s.ConfigPath {
 		return File{}, errors.New("agentConfig.privateRegistry must be an absolute path of letters, digits, dots, dashes and " +
-			"underscores that is no other file's, since agentConfig.registries is written there")
+			"underscores, and must not be the path of config.yaml. agentConfig.registries is written to that path")
 	}
 	return SecretFile(at, content), nil
 }
@@ -67,5 +67,6 @@ func SkippedRegistryKeys(content []byte) []string {
 	if err == nil || yamlv2.Unmarshal(content, &registries{}) != nil {
 		return nil
 	}
-	return []string{fmt.Sprintf("agentConfig.registries: %s has an unknown or repeated key, which K3s skips. It reads %s", lineOf(err), registriesKeys)}
+	return []string{fmt.Sprintf("agentConfig.registries: %s has an unknown or repeated key, which K3s skips. The supported keys are %s",
+		lineOf(err), registriesKeys)}
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// restorePath has systemd restore the snapshot before K3s starts.
+// restorePath is a systemd drop-in that restores the snapshot before K3s starts.
 const restorePath = "/etc/systemd/system/k3s.service.d/20-restore.conf"
 
 //go:embed restore.sh
@@ -13,8 +13,8 @@ var restoreSource []byte
 
 var restoreScript = compact(restoreSource)
 
-// restoreFiles make a server start from its snapshot. The script is in [Dir], which is emptied once K3s runs: from then on the
-// server is one like the others.
+// restoreFiles returns the files that restore a server from its snapshot. The script is in [Dir], which is emptied once K3s runs,
+// so later starts skip the restore.
 func (m Machine) restoreFiles() []File {
 	const at = Dir + "/restore.sh"
 	arguments := []string{at, m.Config.DataDir(), quoted(m.Snapshot), m.Endpoint.URL()}
@@ -28,7 +28,7 @@ func (m Machine) restoreFiles() []File {
 	}
 }
 
-// systemdQuoted returns a word of a command line in a unit that means text.
+// systemdQuoted escapes text as one literal argument of a systemd Exec line.
 func systemdQuoted(text string) string {
 	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "%", "%%", "$", "$$").Replace(text) + `"`
 }

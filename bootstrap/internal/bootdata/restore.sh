@@ -1,11 +1,11 @@
 # Restores the snapshot before K3s starts for the first time: restore.sh DATA-DIR SNAPSHOT SERVER-URL
-# systemd runs it before each start, so that no way leads to K3s with an empty or half-restored datastore, whatever
-# reboots or fails in between. K3s alone would begin a new cluster then.
+# systemd runs this script before each start, so K3s never starts with an empty or partly restored datastore, even after
+# a reboot or a failure. K3s would otherwise initialize a new cluster.
 set -e
 data=$1 snapshot=$2 server=$3
 [ ! -e "$data/restored" ] || exit 0
 
-# Nothing else of that file: K3s' unit has the proxy with its password, which the spec doesn't know.
+# Only INSTALL_K3S_BIN_DIR is read from the environment file. The K3s unit has the proxy settings, which may include a password.
 bin_dir=$([ ! -e "${0%/*}/environment" ] || . "${0%/*}/environment" && echo "$INSTALL_K3S_BIN_DIR")
 PATH=${bin_dir:+$bin_dir:}$PATH:/usr/local/bin:/opt/bin
 log=/run/k3s-restore.log
@@ -23,9 +23,9 @@ ping_server() {
 	fi 2>/dev/null
 }
 
-# Two clusters with the same keys must never answer at one endpoint. A load balancer may lead to this machine itself, or to a dead
-# one, so that it is asked several times. Once another server has answered, only a minute of silence counts: systemd starts this again
-# and again, and one day all answers would be missed by chance. After a reboot it is ten minutes, since the others may be booting, too.
+# Two clusters with the same keys must never share an endpoint. The check is repeated, because a load balancer may route to this
+# machine or to a dead server. Once a server has responded, the endpoint must stay silent for a minute: systemd keeps restarting this
+# script, so a short check would eventually pass by chance. After a reboot the period is ten minutes, since other servers may be booting.
 boot=/proc/sys/kernel/random/boot_id
 answered=${0%/*}/answered
 other_answers() {
@@ -98,7 +98,7 @@ if grep -qsF "/minions/$node" "$data/server/db/etcd/member/snap/db"; then
 	# With this flag, K3s resets the node password.
 	touch "$data/server/db/reset-flag"
 fi
-# The copies hold keys.
+# The backup copies of the TLS directory are removed, because they contain private keys.
 rm -rf "$data"/server/db/etcd-old-* "$data"/server/tls-[0-9]* "$unpacked"
 sync
 touch "$data/restored"

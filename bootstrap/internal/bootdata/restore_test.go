@@ -15,7 +15,7 @@ import (
 const (
 	dataDir = "/var/lib/rancher/k3s"
 
-	// resets is what K3s prints at the end of a restore that is complete.
+	// resets is the output of K3s at the end of a complete restore.
 	resets = `mkdir -p /var/lib/rancher/k3s; echo "k3s $*" >>/root/calls; echo "Managed etcd cluster membership has been reset, restart"`
 )
 
@@ -66,7 +66,7 @@ func TestRestore_TakesWhatSnapshotsThereAre(t *testing.T) {
 	}
 }
 
-// An interrupted K3s ends well, too, and with what it leaves the next start would begin a new, empty cluster.
+// An interrupted K3s also exits with 0, and its leftovers would make the next start initialize an empty cluster.
 func TestRestore_IsRepeatedUntilItIsComplete(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(RestoredServer)
@@ -132,7 +132,7 @@ func TestRestore_KeepsTheProxyOfTheUnit(t *testing.T) {
 	require.Equal(t, proxy+" "+proxy+"\n", c.Read("/root/proxies"))
 }
 
-// Later it is a server like the others: without its data it joins them.
+// After the restore, the server joins the other servers if it loses its data.
 func TestScript_ForgetsTheSnapshotOnceK3sRuns(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(RestoredServer)
@@ -156,7 +156,7 @@ func TestScript_RestoresNothingWithoutSystemd(t *testing.T) {
 	require.False(t, c.Exists("/root/installed"), "K3s isn't there that could start")
 }
 
-// write does what comes before the start of K3s.
+// write prepares the machine up to the start of K3s.
 func write(t *testing.T, c *computer.Computer, m Machine) {
 	t.Helper()
 	for _, file := range planOf(t, m).Files {

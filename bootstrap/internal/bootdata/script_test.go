@@ -9,7 +9,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest/computer"
 )
 
-// Whatever fails: no computer.Sentinel, a status that isn't zero, and a line in the log that says what it was.
+// Every failure must leave no sentinel file, a non-zero exit status, and a log line with the cause.
 func TestScript_FailureIsVisible(t *testing.T) {
 	t.Parallel()
 	tests := map[string]struct {
@@ -164,7 +164,7 @@ func TestScript_ExportsOfACommandLast(t *testing.T) {
 	}
 }
 
-// OpenRC says that a service runs as soon as its process does; whether K3s is up is asked of its own API.
+// OpenRC reports a service as running once its process starts, so the script checks readiness through the K3s API.
 func TestScript_OpenRC(t *testing.T) {
 	t.Parallel()
 	for role, want := range map[Role]struct{ service, kubeconfig string }{
@@ -175,7 +175,7 @@ func TestScript_OpenRC(t *testing.T) {
 			c := computer.New(t)
 			c.Hide("systemctl")
 			c.Command("rc-service", `echo "rc-service $*" >>/root/calls`)
-			// It starts cloud-init with a PATH of few directories.
+			// OpenRC starts cloud-init with a short PATH.
 			c.Write("/opt/bin/k3s", "#!/bin/sh\n"+`echo "k3s $*" >>/root/calls; test "$(grep -c k3s /root/calls)" -ge 4`, 0o755)
 			log, err := bootstrap(t, c, testMachine(role))
 			require.NoError(t, err, log)
@@ -186,7 +186,7 @@ func TestScript_OpenRC(t *testing.T) {
 	}
 }
 
-// What a reboot relies on is on the disk before.
+// The files that are needed after a reboot must be synced before it.
 func TestScript_SurvivesAPowerLoss(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(Worker)
@@ -225,7 +225,7 @@ esac`)
 	}
 }
 
-// The endpoint may be out of reach until somebody corrects a firewall.
+// The endpoint may be unreachable until a firewall is corrected.
 func TestScript_WaitsForAWorkerUntilItJoins(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(Worker)
@@ -237,7 +237,7 @@ func TestScript_WaitsForAWorkerUntilItJoins(t *testing.T) {
 	c.Read("/root/reached")
 }
 
-// A reboot may have started it, and it may be a member of etcd.
+// A reboot may have started K3s, which may already be an etcd member.
 func TestScript_DisablesNoK3sOfItsOwn(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(JoiningServer)
@@ -251,7 +251,7 @@ func TestScript_DisablesNoK3sOfItsOwn(t *testing.T) {
 	require.Equal(t, 1, strings.Count(c.Read("/root/systemctl"), "disable --now k3s\n"))
 }
 
-// A download that stands still is an attempt that failed.
+// A stalled download counts as a failed attempt.
 func TestScript_BoundsEachAttempt(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
@@ -286,7 +286,7 @@ func TestScript_NeedsNoTimeout(t *testing.T) {
 	require.Equal(t, "v1.36.3+k3s1 true agent\n", c.Read("/root/installed"))
 }
 
-// bootstrap does what comes before the plan's command, and runs it.
+// bootstrap prepares the machine, and runs the plan's command.
 func bootstrap(t *testing.T, c *computer.Computer, m Machine) (string, error) {
 	t.Helper()
 	plan := planOf(t, m)

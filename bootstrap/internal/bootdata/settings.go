@@ -15,7 +15,7 @@ const (
 	kubeletKind       = "KubeletConfiguration"
 )
 
-// kubeletFile returns a file of the kubelet's drop-in directory with fields of a KubeletConfiguration, given as JSON.
+// kubeletFile converts a JSON KubeletConfiguration to a file in the kubelet's drop-in directory.
 func kubeletFile(config k3s.Config, raw []byte) (File, error) {
 	const field = "agentConfig.kubeletConfiguration"
 	fields := map[string]any{}
@@ -26,7 +26,7 @@ func kubeletFile(config k3s.Config, raw []byte) (File, error) {
 	}
 	for _, own := range []struct{ name, value string }{{"apiVersion", kubeletAPIVersion}, {"kind", kubeletKind}} {
 		if given, set := fields[own.name]; set && given != own.value {
-			return File{}, fmt.Errorf("%s.%s must be %s, or left out", field, own.name, own.value)
+			return File{}, fmt.Errorf("%s.%s must be %s or omitted", field, own.name, own.value)
 		}
 		fields[own.name] = own.value
 	}

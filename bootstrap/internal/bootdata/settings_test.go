@@ -25,7 +25,7 @@ configs:
 }
 
 // The file is written where K3s looks for it, or not at all.
-func TestPlan_RegistriesFile_NeedsAPlaceOfItsOwn(t *testing.T) {
+func TestPlan_RegistriesFile_RejectsInvalidPath(t *testing.T) {
 	for _, at := range []string{"registries.yaml", "/etc/a b.yaml", "{{ v1.region }}", "/etc/", k3s.ConfigPath} {
 		_, err := registriesFile(k3s.Config{"private-registry": at}, []byte("mirrors: {}"))
 		require.ErrorContains(t, err, "agentConfig.privateRegistry must be an absolute path", at)
@@ -35,7 +35,7 @@ func TestPlan_RegistriesFile_NeedsAPlaceOfItsOwn(t *testing.T) {
 func TestPlan_RegistriesFile_RefusesWhatK3sCannotRead(t *testing.T) {
 	for name, tt := range map[string]struct{ content, want string }{
 		"not YAML":     {"mirrors:\n  a: [hunter2\n", "line"},
-		"another form": {"mirrors:\n  a: hunter2\n", "line 2 isn't what K3s expects"},
+		"another form": {"mirrors:\n  a: hunter2\n", "line 2 is not valid in a K3s registries file"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := registriesFile(k3s.Config{}, []byte(tt.content))
@@ -75,8 +75,8 @@ func TestKubeletFile(t *testing.T) {
 
 	for raw, want := range map[string]string{
 		`null`:                " must be an object",
-		`{"kind":"Kubelet"}`:  ".kind must be KubeletConfiguration, or left out",
-		`{"apiVersion":"v1"}`: ".apiVersion must be kubelet.config.k8s.io/v1beta1, or left out",
+		`{"kind":"Kubelet"}`:  ".kind must be KubeletConfiguration or omitted",
+		`{"apiVersion":"v1"}`: ".apiVersion must be kubelet.config.k8s.io/v1beta1 or omitted",
 		`[]`:                  " must be an object",
 	} {
 		_, err := kubeletFile(k3s.Config{}, []byte(raw))

@@ -2,8 +2,8 @@ package bootdata
 
 import bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 
-// FromSpec returns a machine with all that a spec says itself. What also depends on the role, the cluster or the content
-// of Secrets is added by the caller.
+// FromSpec returns a Machine with the fields that depend only on the spec. Package nodeconfig adds the fields that depend on the
+// role, the cluster or Secrets.
 func FromSpec(spec *bootstrapv1.KThreesConfigSpec) Machine {
 	return Machine{
 		Kubelet:        spec.AgentConfig.KubeletConfiguration.Raw,
@@ -20,8 +20,8 @@ func FromSpec(spec *bootstrapv1.KThreesConfigSpec) Machine {
 	}
 }
 
-// SecretsOf returns what a spec takes from Secrets, without a key where it may be all of one. The name is empty where a
-// field names none.
+// SecretsOf returns the Secret references of a spec. Name is empty for a field that is not set, and Key is empty if the whole
+// Secret is referenced.
 func SecretsOf(spec *bootstrapv1.KThreesConfigSpec) []bootstrapv1.SecretFileSource {
 	sources := []bootstrapv1.SecretFileSource{
 		spec.AgentConfig.Registries.ContentFrom.Secret,

@@ -65,7 +65,7 @@ func TestBoot_AirGappedWithAScriptThatFilesBring(t *testing.T) {
 	require.True(t, c.Exists(computer.Sentinel), log)
 }
 
-// What is there keeps its mode: appending to it shows nobody its content.
+// Appending keeps a file's mode, so that its content does not become readable.
 func TestBoot_AppendsWithoutChangingWhoMayRead(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(bootdata.Worker)
@@ -83,7 +83,7 @@ func TestBoot_AppendsWithoutChangingWhoMayRead(t *testing.T) {
 	require.Equal(t, os.FileMode(0o640), info.Mode().Perm())
 }
 
-// cloud-init writes files before it mounts disks. Without its certificate authorities, a server would make others.
+// cloud-init writes files before it mounts disks. If a mount hid the CAs, the server would generate new ones.
 func TestBoot_MountedDisksHideNoFile(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(bootdata.FirstServer)
@@ -98,7 +98,7 @@ func TestBoot_MountedDisksHideNoFile(t *testing.T) {
 	require.True(t, c.Exists(computer.Sentinel), log)
 }
 
-// cloud-init drops a document that it can't render, and calls that a success.
+// cloud-init discards a document that it cannot render, and still reports success.
 func TestBoot_SaysWhichInstanceDataAreMissing(t *testing.T) {
 	t.Parallel()
 	expressions := []string{
@@ -116,7 +116,7 @@ func TestBoot_SaysWhichInstanceDataAreMissing(t *testing.T) {
 	require.False(t, c.Exists("/root/installed"))
 }
 
-// A reboot in the middle isn't the end, though cloud-init runs its data only once.
+// The bootstrap resumes after a reboot, although cloud-init runs its data only once.
 func TestBoot_GoesOnAfterAReboot(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(bootdata.FirstServer)

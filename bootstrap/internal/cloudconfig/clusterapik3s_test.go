@@ -126,7 +126,7 @@ func TestBoot_OldManifestGivesWhatClusterAPIK3sGave(t *testing.T) {
 		return found
 	}
 	want := files(theirs)
-	// The indentation of their YAML block trails a file that ends with a statement.
+	// Under cluster-api-k3s, a file that ends with a statement keeps the trailing indentation of the YAML block.
 	require.Equal(t, "-rw-r--r-- {{ template \"base\" . }}      \n", want["containerd"])
 	want["containerd"] = "-rw-r--r-- {{ template \"base\" . }}\n"
 	assert.Equal(t, want, files(ours))

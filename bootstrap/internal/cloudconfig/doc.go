@@ -1,4 +1,3 @@
-// Package cloudconfig renders the bootstrap data of a machine as cloud-init's cloud-config. Of its own it uses write_files
-// and runcmd alone: the files are what K3s needs to find on the disk and one script, which runcmd starts. All other keys are
-// the user's.
+// Package cloudconfig renders bootstrap data as a cloud-init cloud-config. It generates only write_files, for the machine's files,
+// and runcmd, which starts the bootstrap script. All other keys come from cloudConfig.additionalConfig.
 package cloudconfig

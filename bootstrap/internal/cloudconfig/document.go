@@ -17,16 +17,16 @@ type document struct {
 	// run is the command line that runcmd starts. It is a string because several infrastructure providers cannot decode a list.
 	run string
 
-	// additional are the keys and values of the user's own cloud-config, in turn.
+	// additional holds the top-level keys and values of cloudConfig.additionalConfig, alternating.
 	additional []*yaml.Node
 
 	// templated reports whether cloud-init renders the document with its instance data first.
 	templated bool
 
-	// plain says that files aren't compressed one by one.
+	// plain disables the compression of individual files.
 	plain bool
 
-	// packInline is [bootdata.Machine.PackInline].
+	// packInline allows compressing inline content. See [bootdata.Machine.PackInline].
 	packInline bool
 }
 
@@ -44,7 +44,7 @@ func (d document) encode() ([]byte, error) {
 		plain("runcmd"),
 		{Kind: yaml.SequenceNode, Content: []*yaml.Node{d.quoted(d.run)}},
 	}}
-	d.adopt(d.additional)
+	d.prepareAdditional(d.additional)
 	root.Content = append(root.Content, d.additional...)
 
 	var out bytes.Buffer
@@ -79,7 +79,7 @@ func (d document) fileNode(file file) (*yaml.Node, error) {
 		add("append", yes)
 	}
 	if d.isMounted(file.Path) {
-		// Otherwise cloud-init writes files before it mounts disks, which would hide them.
+		// Without defer, cloud-init writes the file before it mounts the disk, and the mount hides the file.
 		add("defer", yes)
 	}
 	if encoding != "" {
@@ -91,10 +91,10 @@ func (d document) fileNode(file file) (*yaml.Node, error) {
 	return entry, nil
 }
 
-// isMounted reports whether the user's own cloud-config mounts a disk where the path is.
+// isMounted reports whether a path is below a mount point in cloudConfig.additionalConfig.
 func (d document) isMounted(path string) bool {
 	for i := 0; i < len(d.additional); i += 2 {
-		var mounts [][]string // the device, where it is mounted, and options
+		var mounts [][]string // Each entry lists the device, the mount point and options.
 		if d.additional[i].Value != "mounts" || d.additional[i+1].Decode(&mounts) != nil {
 			continue
 		}
@@ -105,7 +105,7 @@ func (d document) isMounted(path string) bool {
 	return false
 }
 
-// quoted is a string between double quotes that arrives as it is.
+// quoted returns a double-quoted YAML string whose text Jinja does not change.
 func (d document) quoted(text string) *yaml.Node {
 	if d.templated {
 		text = escape(text)
@@ -117,8 +117,8 @@ func plain(word string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: word}
 }
 
-// textNode shows a text of plain lines as such a block. Everything else, templates included, stands between double
-// quotes, where each byte that YAML could change is escaped.
+// textNode returns a YAML literal block for plain lines of text. Other text, including templates, is double-quoted, so that every
+// byte that YAML could change is escaped.
 func textNode(text string) *yaml.Node {
 	node := &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Style: yaml.DoubleQuotedStyle, Value: text}
 	if isPlainLines(text) && !opening.MatchString(text) {
@@ -127,8 +127,8 @@ func textNode(text string) *yaml.Node {
 	return node
 }
 
-// isPlainLines leaves out what implementations of YAML disagree about: white space at the start of the text, and
-// white space or more than one newline at its end.
+// isPlainLines reports whether text is safe in a YAML literal block. It excludes the cases that YAML parsers handle differently:
+// leading whitespace, trailing whitespace, and more than one final newline.
 func isPlainLines(text string) bool {
 	body, ended := strings.CutSuffix(text, "\n")
 	if !ended || body == "" || !isText([]byte(text)) || strings.TrimSpace(body) != body {

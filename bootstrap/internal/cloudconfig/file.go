@@ -13,12 +13,12 @@ import (
 type file struct {
 	bootdata.File
 
-	// text is the content as the document has it where that isn't Content itself: a template made beforehand.
+	// text is a Jinja template that is written instead of Content. It is empty if Content is used.
 	text string
 }
 
-// content returns content and encoding of an entry of write_files: the text itself if it is one, unless it may be
-// compressed and that makes it smaller.
+// content returns the content and encoding of a write_files entry. Text stays readable, unless compression is allowed and saves
+// space.
 func (d document) content(f file) (content, encoding string, err error) {
 	if f.text != "" {
 		return f.text, "", nil
@@ -31,7 +31,7 @@ func (d document) content(f file) (content, encoding string, err error) {
 	}
 	best := base64.StdEncoding.EncodeToString(f.Content)
 	encoding = "b64"
-	visible := d.mustBeVisible(f)
+	visible := d.mustStayUnencoded(f)
 	// Between double quotes, YAML can escape any character.
 	if isText(f.Content) || visible && utf8.Valid(f.Content) && !bytes.HasPrefix(f.Content, []byte(byteOrderMark)) {
 		best, encoding = string(f.Content), ""
@@ -46,21 +46,21 @@ func (d document) content(f file) (content, encoding string, err error) {
 	if err != nil {
 		return "", "", fmt.Errorf("compressing file %s: %w", f.Path, err)
 	}
-	if packed := base64.StdEncoding.EncodeToString(compressed); len(packed)+worthCompressing < textSize(best) {
+	if packed := base64.StdEncoding.EncodeToString(compressed); len(packed)+minCompressionSaving < textSize(best) {
 		return packed, "gz+b64", nil
 	}
 	return best, encoding, nil
 }
 
-// mustBeVisible reports whether the infrastructure provider may look for placeholders in a file.
-func (d document) mustBeVisible(f file) bool {
+// mustStayUnencoded reports whether a file must stay unencoded, so that the infrastructure provider can replace its placeholders.
+func (d document) mustStayUnencoded(f file) bool {
 	return (f.Inline || f.Rendered) && (!d.packInline || knownPlaceholder.Match(f.Content))
 }
 
-// worthCompressing is how many bytes compression must save to be worth a content that nobody can read.
-const worthCompressing = 256
+// minCompressionSaving is the number of bytes that compression must save to justify unreadable content.
+const minCompressionSaving = 256
 
-// textSize is about the size of a text in the document, in which each line is indented.
+// textSize estimates the size of a text in the document, where each line is indented.
 func textSize(text string) int {
 	const indent = 6
 	return len(text) + indent*bytes.Count([]byte(text), []byte("\n"))

@@ -7,7 +7,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/jinja"
 )
 
-// jinjaHeader makes cloud-init render the document with its instance data before it reads it.
+// jinjaHeader makes cloud-init render the document as a Jinja template before parsing it.
 const jinjaHeader = "## template: jinja\n"
 
 const byteOrderMark = "\ufeff"
@@ -16,9 +16,9 @@ const byteOrderMark = "\ufeff"
 // this mark, including those of tags.
 const emptyExpression = "{{ '' }}"
 
-// The grammar of the expressions that are rendered in any text: a path into the instance data, with indices, method calls and
-// filters whose arguments are literals. String literals hold neither quotes nor backslashes, so that an expression,
-// written with single quotes, means the same inside the double quotes of YAML.
+// These patterns define the expressions that are rendered in any text: a path into the instance data, with indices, method calls
+// and filters that have literal arguments. String literals cannot contain quotes or backslashes, so an expression with single
+// quotes keeps its meaning inside a double-quoted YAML string.
 const (
 	nameForm    = `[A-Za-z_][A-Za-z0-9_]*`
 	stringForm  = `(?:'[ !#-&(-\[\]-~]*'|"[ !#-&(-\[\]-~]*")`
@@ -32,24 +32,24 @@ const (
 
 var (
 	expression = regexp.MustCompile(`^\{\{\s*(` + jinja.Roots + accessForm + `*(?:` + filterForm + `)*)\s*\}\}`)
-	// opening finds what Jinja takes for the start of an expression, a statement or a comment.
+	// opening matches the start of a Jinja expression, statement or comment.
 	opening       = regexp.MustCompile(`\{[{%#]`)
 	escaped       = regexp.MustCompile(bracedPlaceholder + `|` + opening.String())
 	stringLiteral = regexp.MustCompile(stringForm)
 )
 
-// HasExpression reports whether text holds an expression over the instance data, which cloud-init renders.
+// HasExpression reports whether text contains a cloud-init instance data expression.
 func HasExpression(text string) bool {
 	found := false
 	scan(text, func(string) {}, func(string) { found = true })
 	return found
 }
 
-// escape returns a template whose rendering is text.
+// escape returns a Jinja template that renders exactly as text.
 func escape(text string) string {
 	return escaped.ReplaceAllStringFunc(text, func(found string) string {
 		if strings.HasSuffix(found, "}}") {
-			// A placeholder stays in one piece.
+			// A raw block keeps the placeholder intact, so that the infrastructure provider can still find it.
 			return "{% raw %}" + found + "{% endraw %}"
 		}
 		return escapeOpening(found)
@@ -60,16 +60,15 @@ func escapeOpening(brace string) string {
 	return "{{ '" + brace + "' }}"
 }
 
-// template returns a template whose rendering is text with its expressions replaced by their values. Text will stand
-// between the double quotes of YAML, and in a document that itself stands between double quotes, and so on, levels
-// deep: values are escaped accordingly, so that no value can break out.
+// template returns a Jinja template that renders as text with its instance data expressions evaluated. levels is the number of
+// nested double-quoted YAML strings around the text. Values are escaped once per level, so they cannot end a string.
 func template(text string, levels int) string {
 	var out strings.Builder
 	if strings.HasPrefix(text, byteOrderMark) {
 		out.WriteString(emptyExpression)
 	}
 	scan(text, func(part string) { out.WriteString(escape(part)) }, func(path string) {
-		value := forgiving(singleQuoted(path))
+		value := withMissingDefaults(singleQuoted(path))
 		tag, found := providerExpressions[value]
 		if !found {
 			tag = escapedValue(value, levels)
@@ -79,7 +78,7 @@ func template(text string, levels int) string {
 	return out.String()
 }
 
-// escapedValue returns the tag for an expression whose value is between double quotes, levels deep.
+// escapedValue returns a Jinja tag that escapes a value for the given number of nested double-quoted YAML strings.
 func escapedValue(value string, levels int) string {
 	value += "|string"
 	for range levels {
@@ -88,14 +87,14 @@ func escapedValue(value string, levels int) string {
 	return "{{ " + value + " }}"
 }
 
-// literals returns the parts of text between its expressions over the instance data.
+// literals returns the parts of text between its instance data expressions.
 func literals(text string) []string {
 	var parts []string
 	scan(text, func(part string) { parts = append(parts, part) }, func(string) {})
 	return parts
 }
 
-// scan calls expr with the inside of each expression over the instance data, and literal with what is between them.
+// scan calls expr with the source of each instance data expression in text, and literal with the text between them.
 func scan(text string, literal, expr func(string)) {
 	start := 0
 	for end := 0; end < len(text); {
@@ -123,10 +122,9 @@ var (
 	plainName = regexp.MustCompile(`[A-Za-z0-9_-]+`)
 )
 
-// forgiving returns an expression that, where a part of its path isn't there, renders as cloud-init marks what is
-// missing. Jinja would fail, and cloud-init would drop the whole document, say that all is well, and leave a machine
-// that does nothing.
-func forgiving(path string) string {
+// withMissingDefaults rewrites an expression so that missing instance data renders as cloud-init's missing-value marker. Otherwise Jinja
+// would fail, and cloud-init would discard the whole document and still report success.
+func withMissingDefaults(path string) string {
 	out := root.FindString(path)
 	rest := path[len(out):]
 	name := out
@@ -134,11 +132,11 @@ func forgiving(path string) string {
 		rest = rest[len(step):]
 		switch isCall := strings.HasPrefix(access.FindString(rest), "("); {
 		case strings.HasPrefix(step, "("):
-		case strings.HasPrefix(step, "[") && strings.Contains(stringLiteral.ReplaceAllString(step, ""), ":"): // a slice
+		case strings.HasPrefix(step, "[") && strings.Contains(stringLiteral.ReplaceAllString(step, ""), ":"): // The step is a slice.
 			out = "(" + out + "|default(['" + jinja.Missing + name + "']))"
 		case isCall:
 			out = "(" + out + "|default('" + jinja.Missing + name + "'))"
-		case out != "ds" && out != "v1": // these two are always there
+		case out != "ds" && out != "v1": // ds and v1 always exist.
 			out = "(" + out + "|default({}))"
 		}
 		out += step

@@ -45,7 +45,7 @@ func TestTemplate(t *testing.T) {
 	require.Equal(t, "{{ '{{' }}{ v1.region }}}", template("{{{ v1.region }}}", 1))
 }
 
-func TestForgiving(t *testing.T) {
+func TestWithMissingDefaults(t *testing.T) {
 	for path, want := range map[string]string{
 		"v1.region":                            "v1.region",
 		"region|upper":                         "region|upper",
@@ -56,7 +56,7 @@ func TestForgiving(t *testing.T) {
 		"region.upper()":                       "(region|default('CI_MISSING_JINJA_VAR/region')).upper()",
 		"v1.instance_id[:8]":                   "(v1.instance_id|default(['CI_MISSING_JINJA_VAR/instance_id']))[:8]",
 	} {
-		require.Equal(t, want, forgiving(path), path)
+		require.Equal(t, want, withMissingDefaults(path), path)
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest/computer"
 )
 
-// theirConfig has what would arrive as something else if it were only copied, or read and written again.
+// theirConfig contains values that would change if they were copied verbatim, or parsed and encoded again.
 const theirConfig = `#cloud-config
 # {% if comments.were.kept %}
 users:
@@ -48,14 +48,14 @@ func TestRender_HidesTheUsersKeysFromTheDockerProvider(t *testing.T) {
 	require.Equal(t, []string{"write_files:", "runcmd:"}, regexp.MustCompile(`(?m)^[a-zA-Z_]*:`).FindAllString(string(data), -1))
 }
 
-func TestParse_RefusesWhatCantBeAdded(t *testing.T) {
+func TestParse_RejectsInvalidAdditionalConfig(t *testing.T) {
 	for name, tt := range map[string]struct{ additional, want string }{
-		"no mapping":           {"hunter2", "cloudConfig.additionalConfig: line 1 can't be used"},
+		"no mapping":           {"hunter2", "cloudConfig.additionalConfig: line 1 is invalid"},
 		"no YAML":              {"users:\n- name: [hunter2\n", "can't be used"},
 		"a key twice":          {"ntp: {}\nhunter2: a\nhunter2: b\n", "line 3 can't be used"},
-		"an expression":        {"ntp: {}\nfqdn: {{ v1.hunter2 }}\n", "expressions such as {{ v1.region }} between quotes"},
-		"two documents":        {"ntp: {}\n---\nusers: [hunter2]\n", "write one YAML document"},
-		"files":                {"write_files: [{path: /hunter2}]\n", "write_files is written by the operator: write files instead"},
+		"an expression":        {"ntp: {}\nfqdn: {{ v1.hunter2 }}\n", "quote expressions such as {{ v1.region }}"},
+		"two documents":        {"ntp: {}\n---\nusers: [hunter2]\n", "one YAML mapping"},
+		"files":                {"write_files: [{path: /hunter2}]\n", "write_files is written by the operator. Use files instead"},
 		"commands":             {"{\"runcmd\": [hunter2]}", "runcmd is written by the operator: write preK3sCommands or postK3sCommands instead"},
 		"commands by an alias": {"a: &a {runcmd: [hunter2]}\n<<: *a\n", "runcmd is written by the operator"},
 	} {

@@ -13,12 +13,12 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/jinja"
 )
 
-// Notices returns warnings about fields that will probably not have the effect that their author meant. Each starts with the
-// path of the field below the spec, and never quotes its value. None of them keeps the bootstrap data from being rendered.
+// Notices returns warnings about fields that probably lack the intended effect. Each warning starts with a field path relative to
+// the spec, and never quotes the value. Warnings do not prevent rendering.
 func Notices(spec *bootstrapv1.KThreesConfigSpec) []string {
 	n := &notices{spec: spec, templates: templates{everySetting: spec.Compatibility == bootstrapv1.ClusterAPIK3sCompatibility}}
 	n.collectFields()
-	// This is the order of the document, in which a variable has to be set before it is read.
+	// The checks follow the order of the document, because a Jinja variable must be set before it is read.
 	n.checkFiles()
 	n.checkSettings()
 	n.checkCommands()
@@ -27,14 +27,14 @@ func Notices(spec *bootstrapv1.KThreesConfigSpec) []string {
 	return n.found
 }
 
-// field is a string of the spec.
+// field is a string value in the spec, with its path.
 type field struct{ path, value string }
 
 type notices struct {
 	spec      *bootstrapv1.KThreesConfigSpec
 	templates templates
 
-	// settings go into config.yaml, and verbatim settings into files that are never rendered. files are inline and not encoded.
+	// settings are the fields in config.yaml, verbatim those that are never rendered, and files the unencoded inline files.
 	settings, verbatim, files, pre, post []field
 
 	found []string
@@ -53,7 +53,7 @@ func (n *notices) collectFields() {
 		{"agentConfig.registries.content", spec.AgentConfig.Registries.Content},
 	}
 	spec.AgentConfig.KubeletConfiguration.Raw, spec.AgentConfig.Registries.Content = nil, ""
-	// This cannot fail for a spec that was decoded from JSON.
+	// The conversion cannot fail for a spec that was decoded from JSON.
 	tree, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
 	below := func(name string) []field { return stringsIn(name, tree[name]) }
 	n.settings = slices.Concat(below("serverConfig"), below("agentConfig"))
@@ -84,28 +84,29 @@ func stringsIn(path string, value any) []field {
 	return found
 }
 
-// namesInstanceData is stricter than readsInstanceData, because files are often templates for other programs.
+// namesInstanceData matches Jinja tags that read ds or v1. It is stricter than readsInstanceData, because files are often
+// templates for other tools.
 var namesInstanceData = regexp.MustCompile(`\{[{%](?:[^}\n]*[^\w.$/-])?(?:ds|v1)[.\[]`)
 
-// checkSimpleText reports Jinja in a text of which only simple expressions are rendered.
+// checkSimpleText warns about complex Jinja in a field where only simple expressions are rendered.
 func (n *notices) checkSimpleText(f field, action string) {
 	if slices.ContainsFunc(literals(f.value), namesInstanceData.MatchString) {
-		n.add(f.path, "has Jinja that the machine gets as text, because only a path into the instance data with built-in filters and "+
-			"literal arguments is rendered there: "+action)
+		n.add(f.path, "contains Jinja that will not be rendered. This field supports only instance data paths with built-in filters and "+
+			"literal arguments. "+action)
 	}
 }
 
-const simplify = "simplify it, or set compatibility to ClusterAPIK3s"
+const simplify = "Simplify the expression, or set compatibility to ClusterAPIK3s"
 
 func (n *notices) checkFiles() {
 	if n.spec.Compatibility == bootstrapv1.ClusterAPIK3sCompatibility {
 		n.checkFilesAsTemplates()
 	} else {
 		for _, f := range n.files {
-			n.checkSimpleText(f, simplify+". If the braces are meant as text, use encoding base64")
+			n.checkSimpleText(f, simplify+". To keep the braces as text, use encoding base64")
 		}
 	}
-	n.checkSimpleText(field{"cloudConfig.additionalConfig", n.spec.CloudConfig.AdditionalConfig}, "simplify it")
+	n.checkSimpleText(field{"cloudConfig.additionalConfig", n.spec.CloudConfig.AdditionalConfig}, "Simplify the expression")
 }
 
 func (n *notices) checkCommands() {
@@ -128,8 +129,8 @@ func (n *notices) checkSettings() {
 		}
 		switch {
 		case slices.ContainsFunc(unrendered, tagOpening.MatchString):
-			n.add(f.path, "has braces that K3s gets as text, because they are not valid Jinja over cloud-init's instance data: correct "+
-				"the syntax and the names of variables and filters, unless the infrastructure provider replaces this text")
+			n.add(f.path, "contains braces that are not a valid instance data expression, so K3s receives them as text. Correct "+
+				"the syntax and the variable and filter names, unless the infrastructure provider replaces this text")
 		case isTemplate && n.spec.Format == bootstrapv1.Ignition:
 			n.add(f.path, noJinja)
 		default:
@@ -138,13 +139,12 @@ func (n *notices) checkSettings() {
 	}
 	for _, f := range n.verbatim {
 		if readsInstanceData.MatchString(f.value) {
-			n.add(f.path, "has Jinja that the machine gets as text, because this field is never rendered: write the value itself, or use "+
-				"files or preK3sCommands")
+			n.add(f.path, "contains Jinja, but this field is never rendered. Use a literal value, or use files or preK3sCommands")
 		}
 	}
 }
 
-const noJinja = "has Jinja that the machine gets as text, because Ignition does not render it: remove it, or use format cloud-config"
+const noJinja = "contains Jinja, which Ignition does not render. Remove the Jinja, or use format cloud-config"
 
 func textsOf(parsed jinja.Template) []string {
 	var texts []string
@@ -156,14 +156,14 @@ func textsOf(parsed jinja.Template) []string {
 	return texts
 }
 
-// alphabets are the characters that fields may have around their expressions and placeholders. The CRDs check these fields
-// only if they have neither.
-var alphabets = []struct {
+// characterRules lists the characters that are forbidden in a field outside its expressions and placeholders. The CRDs validate these
+// fields only if they contain neither.
+var characterRules = []struct {
 	paths     *regexp.Regexp
 	forbidden *regexp.Regexp
 	of        string
 }{
-	{regexp.MustCompile(`^agentConfig\.nodeName$`), regexp.MustCompile(`[^A-Za-z0-9.-]`), "a Node's name"},
+	{regexp.MustCompile(`^agentConfig\.nodeName$`), regexp.MustCompile(`[^A-Za-z0-9.-]`), "a Node name"},
 	{regexp.MustCompile(`^agentConfig\.nodeLabels\[`), regexp.MustCompile(`[^\w./=,-]`), "a label"},
 	{regexp.MustCompile(`^agentConfig\.nodeTaints\[`), regexp.MustCompile(`[^\w./=:,-]`), "a taint"},
 	{addressFields, regexp.MustCompile(`[^0-9A-Fa-f.:,]`), "an IP address"},
@@ -171,25 +171,25 @@ var alphabets = []struct {
 
 var addressFields = regexp.MustCompile(`^(?:serverConfig\.(?:bind|advertise)Address$|agentConfig\.node(?:External)?IPs\[)`)
 
-// checkCharacters reports a value that is invalid whatever its expressions and placeholders become.
+// checkCharacters warns about a value that is invalid regardless of how its expressions and placeholders are replaced.
 func (n *notices) checkCharacters(path string, texts []string) {
-	for _, alphabet := range alphabets {
+	for _, alphabet := range characterRules {
 		if alphabet.paths.MatchString(path) && alphabet.forbidden.MatchString(settingPlaceholder.ReplaceAllString(strings.Join(texts, "."), "")) {
-			n.add(path, "has a character that is not allowed in "+alphabet.of+", such as a space or a quote, so the machine cannot "+
-				"become a Node: remove it")
+			n.add(path, "contains a character that is not allowed in "+alphabet.of+", such as a space or a quote, so the Node cannot "+
+				"register. Remove the character")
 		}
 	}
 }
 
 // checkPlaceholders reports placeholders that the infrastructure provider cannot find in the text of the data.
 func (n *notices) checkPlaceholders() {
-	const cannot = "has a placeholder that the infrastructure provider cannot replace, because "
+	const cannot = "contains a placeholder that the infrastructure provider cannot replace, because "
 	commands := slices.Concat(n.pre, n.post)
 	fields := slices.Concat(n.files, n.settings, n.verbatim, commands, []field{{"cloudConfig.additionalConfig", n.spec.CloudConfig.AdditionalConfig}})
 	for _, f := range fields {
 		placeholder := knownPlaceholder.FindString(f.value)
 		if placeholder == "" && (addressFields.MatchString(f.path) || f.path == "agentConfig.nodeName") {
-			// A command may replace the word on the machine.
+			// No warning is needed if a command mentions the word, because the command may replace it on the machine.
 			word := settingPlaceholder.FindString(f.value)
 			if !slices.ContainsFunc(commands, func(command field) bool { return strings.Contains(command.value, word) }) {
 				placeholder = word
@@ -198,13 +198,13 @@ func (n *notices) checkPlaceholders() {
 		switch {
 		case placeholder == "":
 		case n.spec.Format == bootstrapv1.Ignition:
-			n.add(f.path, cannot+"format ignition encodes all files: use format cloud-config, or set the value in preK3sCommands")
+			n.add(f.path, cannot+"format ignition encodes all files. Use format cloud-config, or set the value in preK3sCommands")
 		case n.spec.Compression != "":
-			n.add(f.path, cannot+"the bootstrap data is compressed: remove compression")
+			n.add(f.path, cannot+"the bootstrap data is compressed. Remove compression")
 		case strings.HasPrefix(f.value, byteOrderMark):
-			n.add(f.path, cannot+"a text that starts with a byte order mark is encoded: remove the mark")
+			n.add(f.path, cannot+"text that starts with a byte order mark is encoded. Remove the byte order mark")
 		case strings.HasPrefix(placeholder, "[[[") && strings.ContainsAny(placeholder, `"\`):
-			n.add(f.path, cannot+"YAML may escape its double quotes and backslashes: use backquotes")
+			n.add(f.path, cannot+"YAML may escape its double quotes and backslashes. Use backquotes instead")
 		}
 	}
 }

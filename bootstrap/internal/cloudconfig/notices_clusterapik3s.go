@@ -11,10 +11,10 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/jinja"
 )
 
-// This file reports what compatibility ClusterAPIK3s cannot preserve.
+// This file warns about behavior of cluster-api-k3s that compatibility ClusterAPIK3s cannot preserve.
 
-// meantAsJinja matches the skipped tags that may have worked under cluster-api-k3s. Others, such as {{ .Name }} or ${#list},
-// worked only without cloud-init, where they were text too.
+// meantAsJinja matches skipped tags that cluster-api-k3s may have rendered. Other tags, such as {{ .Name }} or ${#list}, worked
+// only without cloud-init, and were plain text there too.
 var meantAsJinja = regexp.MustCompile(`^\{%.*%\}$|^\{[{%][-+]?\s*[A-Za-z_('"]`)
 
 func (n *notices) checkFilesAsTemplates() {
@@ -24,14 +24,14 @@ func (n *notices) checkFilesAsTemplates() {
 	for i, file := range n.spec.Files {
 		for _, f := range []field{{"path", file.Path}, {"owner", file.Owner}} {
 			if tagOpening.MatchString(f.value) {
-				n.add(fmt.Sprintf("files[%d].%s", i, f.path), "has Jinja, which cluster-api-k3s rendered and this operator does not: "+
-					"write a fixed value, and move the file or change its owner in preK3sCommands")
+				n.add(fmt.Sprintf("files[%d].%s", i, f.path), "contains Jinja, which cluster-api-k3s rendered but this operator does not. "+
+					"Use a fixed value, and move the file or change its owner in preK3sCommands")
 			}
 		}
 	}
 }
 
-// checkTemplate checks a text that consists of the fields.
+// checkTemplate warns about Jinja in text that will not be rendered. fields are the spec fields that text was built from.
 func (n *notices) checkTemplate(text string, layout jinja.Layout, fields []field) {
 	parsed := n.templates.parser.Parse(text, layout)
 	report := func(part, message string) {
@@ -43,14 +43,14 @@ func (n *notices) checkTemplate(text string, layout jinja.Layout, fields []field
 	}
 	for _, tag := range parsed.Skipped {
 		if meantAsJinja.MatchString(tag) {
-			report(tag, "has Jinja that the machine gets as text, unlike under cluster-api-k3s: use only the instance data, built-in "+
+			report(tag, "contains Jinja that cluster-api-k3s rendered but this operator does not. Use only instance data, built-in "+
 				"filters, if, for, set with a value, do and raw, and close each block in the same file or list of commands")
 		}
 	}
 }
 
 var (
-	// installerControl are variables of the install script for steps that the bootstrap script does itself.
+	// installerControl matches install script variables that control steps which the bootstrap script performs itself.
 	installerControl = regexp.MustCompile(`\bINSTALL_K3S_(?:SKIP_START|SKIP_ENABLE|NAME)=`)
 
 	namesConfig = regexp.MustCompile(`\bconfig\.yaml(?:$|[^.\w])`)
@@ -67,7 +67,7 @@ func (n *notices) checkCommandsAsTemplates() {
 			}
 			n.checkEditOfConfig(f)
 			if strings.Contains(f.value, "etcd-proxy.yaml") {
-				n.add(f.path, "uses the manifest of the etcd proxy, which only cluster-api-k3s writes: remove the command")
+				n.add(f.path, "uses the etcd proxy manifest, which only cluster-api-k3s writes. Remove the command")
 			}
 		}
 		if oneScript && len(list) > 0 {
@@ -77,12 +77,13 @@ func (n *notices) checkCommandsAsTemplates() {
 	for _, f := range n.pre {
 		if installerControl.MatchString(f.value) {
 			n.add(f.path, "sets INSTALL_K3S_SKIP_START, INSTALL_K3S_SKIP_ENABLE or INSTALL_K3S_NAME, but this operator always starts the "+
-				"service k3s or k3s-agent before postK3sCommands: remove the variable, and prepare the machine in preK3sCommands")
+				"service k3s or k3s-agent before postK3sCommands. Remove the variable, and prepare the machine in preK3sCommands")
 		}
 	}
 }
 
-// checkEditOfConfig reports a command that edits a flag in config.yaml that has quotes only under this operator.
+// checkEditOfConfig warns about a command that edits a value in config.yaml which this operator quotes and cluster-api-k3s did
+// not.
 func (n *notices) checkEditOfConfig(command field) {
 	if !namesConfig.MatchString(command.value) {
 		return
@@ -90,19 +91,19 @@ func (n *notices) checkEditOfConfig(command field) {
 	for _, setting := range n.settings {
 		name, value, _ := strings.Cut(setting.value, "=")
 		if strings.Contains(value, "{") && strings.Contains(command.value, name+"=") {
-			n.add(command.path, "uses the line of "+setting.path+" in config.yaml, which is in double quotes, unlike under "+
-				"cluster-api-k3s: make sure that the command keeps the quotes")
+			n.add(command.path, "edits the value of "+setting.path+" in config.yaml. Unlike cluster-api-k3s, this operator puts that value "+
+				"in double quotes. Make sure that the command keeps the quotes")
 		}
 	}
 }
 
-// needsOneScript finds a shell function, and a command that ends inside an if statement, a loop or a here-document.
+// needsOneScript matches a shell function, or a command that ends inside an if statement, a loop or a here-document.
 var needsOneScript = regexp.MustCompile(`\w\s*\(\)\s*\{|\b(?:then|do)\s*$|<<-?\s*['"]?\w+['"]?[^\n]*$`)
 
 var statement = regexp.MustCompile(`\{%.*%\}`)
 
-// checkConvertedEarlier reports an object that v0.6.0 seems to have converted from cluster-api-k3s. That release did not record
-// the origin, so the object keeps the meaning that it had there.
+// checkConvertedEarlier warns about an object that v0.6.0 appears to have converted from cluster-api-k3s. That release did not set
+// compatibility, so the object is still rendered as it was under v0.6.0.
 func (n *notices) checkConvertedEarlier() {
 	commands := slices.Concat(n.pre, n.post)
 	converted := n.spec.CommandFailurePolicy == bootstrapv1.IgnoreCommandFailure ||
@@ -110,7 +111,7 @@ func (n *notices) checkConvertedEarlier() {
 	if !converted || n.spec.Compatibility != "" {
 		return
 	}
-	const message = "means something different than under cluster-api-k3s, because compatibility is not set: set it to ClusterAPIK3s " +
+	const message = "behaves differently than under cluster-api-k3s, because compatibility is not set. Set compatibility to ClusterAPIK3s " +
 		"if the manifest was written for that provider, and otherwise to None"
 	for _, f := range slices.Concat(n.files, commands) {
 		if statement.MatchString(f.value) {

@@ -24,10 +24,10 @@ import (
 	"github.com/capk3s/capk3s/test/programs"
 )
 
-// text is what somebody writes, and what must arrive.
+// text pairs an input with the content that must arrive on the machine.
 type text struct{ written, arrives string }
 
-// generator makes random specs of what is hard for YAML, Jinja and shells. A seed makes the same spec again.
+// generator creates random specs that are difficult for YAML, Jinja and shells. The same seed gives the same spec.
 type generator struct{ *rand.Rand }
 
 var (
@@ -127,7 +127,7 @@ func (g generator) spec() spec {
 	return s
 }
 
-// alwaysThere is what no spec may miss by chance. None of it is an expression over the instance data.
+// alwaysThere is content that every generated spec includes. It contains no instance data expression.
 var alwaysThere = map[string]string{
 	"empty":             "",
 	"no final newline":  "a\nb",
@@ -148,7 +148,7 @@ func (s *spec) addPlain(path, content string, rendered bool) {
 	s.files[path], s.modes[path] = text{content, content}, 0o644
 }
 
-// path makes one that no other file has, with anything in its names that a name can have.
+// path generates a unique path whose elements can contain any valid character.
 func (g generator) path(i int) string {
 	name := func() string {
 		pieces := append(slices.Clone(hardPieces), "\r", "\x01", "\u2028", "{{ v1.region }}", "*", "-rf")
@@ -159,7 +159,7 @@ func (g generator) path(i int) string {
 	return fmt.Sprintf("/root/%d%s/-%s.", i, name(), name())
 }
 
-// owners are what somebody writes, and who that is.
+// owners pairs each owner string with the IDs that it resolves to.
 var owners = []struct {
 	written string
 	ids
@@ -222,7 +222,7 @@ func (g generator) addFile(s *spec, path string, pieces []string) {
 	}
 }
 
-// seeds are those of the specs to try: one that is always the same, and others. PROPERTY_SPECS says how many.
+// seeds returns one fixed seed and further seeds. PROPERTY_SPECS sets their number.
 func seeds() []uint64 {
 	if given, err := strconv.ParseUint(os.Getenv("CLOUDCONFIG_SEED"), 10, 64); err == nil {
 		return []uint64{given}
@@ -235,8 +235,7 @@ func seeds() []uint64 {
 	return all
 }
 
-// Bytes in are bytes on disk, whatever they are, but for the expressions over the instance data. Every second document
-// is compressed as a whole.
+// Any content must reach the disk unchanged, except for instance data expressions. Every second document is compressed.
 func TestProperty_BytesArrive(t *testing.T) {
 	t.Parallel()
 	var specs, files, commands, settings int
@@ -288,7 +287,7 @@ func (s spec) requireArrived(t *testing.T, c *computer.Computer) {
 	require.Equal(t, s.settings, settings)
 }
 
-// dropOwners is for user namespaces with one user, in which no file can be given away.
+// dropOwners clears file owners, because chown fails in a user namespace with a single user.
 func dropOwners(s *spec) {
 	for i := range s.machine.Files {
 		s.machine.Files[i].Owner = ""
@@ -296,7 +295,7 @@ func dropOwners(s *spec) {
 	clear(s.owners)
 }
 
-// The same spec without any expression needs no template, and is valid to cloud-init's own eye.
+// Without expressions, the same spec needs no template, and passes cloud-init's schema validation.
 func TestProperty_SchemaIsValid(t *testing.T) {
 	t.Parallel()
 	programs.Skip(t, programs.Installed("cloud-init"))

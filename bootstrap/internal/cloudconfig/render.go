@@ -9,18 +9,18 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Render returns the cloud-config of a machine, with the keys of the user's own cloud-config unless that is empty. An
-// error tells the user what to change in the spec; it quotes neither contents nor settings.
+// Render returns the cloud-config of a machine, including the keys of the additional config if there is one. An error says what to
+// change in the spec, and never quotes content or settings.
 func Render(m bootdata.Machine, additional string) ([]byte, error) {
 	plan, err := m.Plan()
 	if err != nil {
 		return nil, err
 	}
-	theirs, err := Parse(additional)
+	userConfig, err := Parse(additional)
 	if err != nil {
 		return nil, err
 	}
-	d := document{run: plan.CommandLine(), additional: theirs, plain: m.PlainFiles, packInline: m.PackInline}
+	d := document{run: plan.CommandLine(), additional: userConfig, plain: m.PlainFiles, packInline: m.PackInline}
 	for _, f := range bootdata.ForCloudInit(plan.Files) {
 		d.files = append(d.files, file{File: f})
 	}
@@ -38,7 +38,7 @@ func Render(m bootdata.Machine, additional string) ([]byte, error) {
 // maxUnpacked is the size above which inline files are compressed for any provider, so that the data fits into a Secret.
 const maxUnpacked = 960 << 10
 
-// RenderCompressed is [Render] with the whole cloud-config gzipped, which cloud-init takes as well.
+// RenderCompressed returns the result of [Render] compressed with gzip, which cloud-init also accepts.
 func RenderCompressed(m bootdata.Machine, additional string) ([]byte, error) {
 	m.PlainFiles = true
 	data, err := Render(m, additional)
@@ -48,7 +48,7 @@ func RenderCompressed(m bootdata.Machine, additional string) ([]byte, error) {
 	return bootdata.Compress(data)
 }
 
-// renderOnMachine makes a template of the document if a file, a setting or the user's own cloud-config needs Jinja.
+// renderOnMachine turns the document into a Jinja template if a file, a setting or the additional config needs Jinja.
 func (d *document) renderOnMachine(m bootdata.Machine) error {
 	t := templates{everySetting: m.ClusterAPIK3s && !m.DockerProvider}
 	for i := range d.files {

@@ -11,18 +11,18 @@ import (
 
 var tagOpening = regexp.MustCompile(`\{[{%]`)
 
-// readsInstanceData finds a tag that names instance data.
+// readsInstanceData matches a Jinja tag that refers to instance data.
 var readsInstanceData = regexp.MustCompile(`\{[{%](?:.*[^\w.$])?` + jinja.Roots + `\b`)
 
-// templates translates the texts of one document that may use all of Jinja, in the document's order.
+// templates translates the texts of one document that may use full Jinja. Callers must pass the texts in document order.
 type templates struct {
 	parser jinja.Parser
 
-	// everySetting says that each setting is a Jinja template, even one that reads no instance data.
+	// everySetting treats every setting as a Jinja template, even if the setting reads no instance data.
 	everySetting bool
 }
 
-// parseSetting returns false for a setting that needs no more than [template].
+// parseSetting parses a setting as full Jinja. It returns false if [template] is sufficient for the setting.
 func (t *templates) parseSetting(value string) (jinja.Template, bool) {
 	needsParser := readsInstanceData
 	if t.everySetting {
@@ -36,7 +36,7 @@ func (t *templates) parseSetting(value string) (jinja.Template, bool) {
 
 // setting returns a template for a value of config.yaml, and reports whether its rendering differs from the value.
 func (t *templates) setting(value string) (text string, rendered bool) {
-	// A value is in config.yaml, which is in the cloud-config.
+	// A setting is quoted twice: once in config.yaml, and again when config.yaml is embedded in the cloud-config.
 	const levels = 2
 	parsed, ok := t.parseSetting(value)
 	if !ok {
@@ -76,7 +76,7 @@ func staticText(parsed jinja.Template) (string, bool) {
 	return parsed.Parts[0].Source, len(parsed.Parts) == 1 && parsed.Parts[0].Kind == jinja.Text
 }
 
-// compose is [template] for a parsed text.
+// compose converts a parsed text back to a Jinja template, and escapes values as [template] does.
 func compose(parsed jinja.Template, levels int) string {
 	var out strings.Builder
 	for _, part := range parsed.Parts {
@@ -87,7 +87,7 @@ func compose(parsed jinja.Template, levels int) string {
 			}
 			text := escape(part.Source)
 			if before, found := strings.CutSuffix(text, "{"); found {
-				// The brace would become a part of the next delimiter.
+				// An unescaped trailing brace would merge with the next Jinja delimiter.
 				text = before + escapeOpening("{")
 			}
 			out.WriteString(text)

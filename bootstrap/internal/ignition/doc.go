@@ -1,3 +1,3 @@
-// Package ignition renders the bootstrap data of a machine as an Ignition config, for Flatcar Container Linux and
-// Fedora CoreOS: the files that K3s needs to find on the disk, and one unit that runs the script until it has succeeded.
+// Package ignition renders bootstrap data as an Ignition config, for Flatcar Container Linux and Fedora CoreOS. The config
+// contains the machine's files and one systemd unit that runs the bootstrap script at each boot until it succeeds.
 package ignition

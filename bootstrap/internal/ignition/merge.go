@@ -15,54 +15,54 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 )
 
-// merge adds the user's config to the operator's. What the operator writes isn't the user's to change.
+// merge adds ignition.additionalConfig to the generated config. It rejects entries that would replace a generated file or unit.
 func merge(config types.Config, additional string) (types.Config, error) {
-	theirs, problem := Parse(additional)
+	userConfig, problem := Parse(additional)
 	if problem != nil {
 		return types.Config{}, problem
 	}
-	for i, file := range theirs.Storage.Files {
+	for i, file := range userConfig.Storage.Files {
 		if strings.HasPrefix(file.Path, bootdata.Dir+"/") ||
 			slices.ContainsFunc(config.Storage.Files, func(f types.File) bool { return f.Path == file.Path }) {
-			return types.Config{}, fmt.Errorf("ignition.additionalConfig: storage.files[%d].path: %s is written already, "+
-				"by the operator or by spec.files, or is in a directory of the operator: remove it", i, file.Path)
+			return types.Config{}, fmt.Errorf("ignition.additionalConfig: storage.files[%d].path: %s conflicts with spec.files "+
+				"or with a file or directory of the operator. Use a different path", i, file.Path)
 		}
 	}
-	if slices.ContainsFunc(theirs.Systemd.Units, func(u types.Unit) bool { return u.Name == unitName }) {
-		return types.Config{}, fmt.Errorf("ignition.additionalConfig: systemd.units: %s is the operator's: remove it", unitName)
+	if slices.ContainsFunc(userConfig.Systemd.Units, func(u types.Unit) bool { return u.Name == unitName }) {
+		return types.Config{}, fmt.Errorf("ignition.additionalConfig: systemd.units: the name %s is reserved for the operator. Use a different name", unitName)
 	}
-	return ignconfig.Merge(theirs, config), nil
+	return ignconfig.Merge(userConfig, config), nil
 }
 
-// Parse returns the user's own config, of any version of Ignition up to the one that is rendered, or written for Butane.
-// An error doesn't quote it.
+// Parse parses ignition.additionalConfig, which is a Butane config or an Ignition config up to version 3.4. An error never quotes
+// the config.
 func Parse(additional string) (types.Config, error) {
 	data, translation := []byte(additional), report.Report{}
 	if !json.Valid(data) {
 		var err error
-		// Without a directory, a Butane config can't name files of this machine.
-		if data, translation, err = butane.TranslateBytes(data, common.TranslateBytesOptions{}); err != nil || isDoubtful(translation) {
-			return types.Config{}, refused(translation)
+		// No files directory is passed, so a Butane config cannot embed files from the controller's file system.
+		if data, translation, err = butane.TranslateBytes(data, common.TranslateBytesOptions{}); err != nil || hasProblems(translation) {
+			return types.Config{}, invalidConfigError(translation)
 		}
 	}
 	config, found, err := ignconfig.ParseCompatibleVersion(data)
-	if err != nil || isDoubtful(found) {
-		return types.Config{}, refused(found)
+	if err != nil || hasProblems(found) {
+		return types.Config{}, invalidConfigError(found)
 	}
 	return config, nil
 }
 
-// isDoubtful reports whether something in the config has no effect, which is a warning, or can't be.
-func isDoubtful(found report.Report) bool {
+// hasProblems reports whether a report has errors or warnings. A warning means that a part of the config has no effect.
+func hasProblems(found report.Report) bool {
 	return slices.ContainsFunc(found.Entries, func(entry report.Entry) bool { return entry.Kind != report.Info })
 }
 
-func refused(found report.Report) error {
-	return fmt.Errorf("ignition.additionalConfig isn't a config that Ignition takes, in JSON, of a version from 3.0.0 to %s, nor "+
-		"a Butane config in YAML, as of fcos 1.5.0 or flatcar 1.1.0%s", types.MaxVersion, problems(found))
+func invalidConfigError(found report.Report) error {
+	return fmt.Errorf("ignition.additionalConfig must be a valid Ignition config (JSON, version 3.0.0 to %s) or "+
+		"Butane config (YAML, up to fcos 1.5.0 or flatcar 1.1.0)%s", types.MaxVersion, problems(found))
 }
 
-// problems lists where a report finds what, without the values.
+// problems formats the messages and locations in a report, without the values from the config.
 func problems(found report.Report) string {
 	var out strings.Builder
 	for _, entry := range found.Entries {

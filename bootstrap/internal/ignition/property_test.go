@@ -34,7 +34,7 @@ func commandOf(unit string) string {
 	return strings.Join(conditions, " || ") + " || { " + strings.Join(commands, " && ") + "; }"
 }
 
-// Bytes in are the bytes that Ignition reads, with their owner and mode, whatever they are.
+// Ignition must read any content unchanged, with its owner and mode.
 func TestProperty_BytesArrive(t *testing.T) {
 	const files = 400
 	validate := ignitionValidate(t)
@@ -102,7 +102,7 @@ func randomBytes(random *rand.Rand, n int) []byte {
 	return out
 }
 
-// ignitionValidate builds the program ignition-validate and returns what runs it: a warning is a failure too.
+// ignitionValidate builds ignition-validate and returns a function that runs it. A warning fails the test.
 func ignitionValidate(t *testing.T) func(*testing.T, []byte) {
 	t.Helper()
 	program := programs.Build(t, "ignition-validate", "github.com/coreos/ignition/v2/validate")

@@ -18,13 +18,13 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// unitName is the unit that runs the script.
+// unitName is the systemd unit that runs the bootstrap script.
 const unitName = "k3s-bootstrap.service"
 
-// Render returns the Ignition config of a machine, merged with the user's own config unless that is empty. An error
-// tells the user what to change in the spec; it quotes neither contents nor settings.
+// Render returns the Ignition config of a machine, merged with the additional config if there is one. An error says what to change
+// in the spec, and never quotes content or settings.
 func Render(m bootdata.Machine, additional string) ([]byte, error) {
-	for _, check := range []func(bootdata.Machine) error{refuseExpressions, refuseVolatile} {
+	for _, check := range []func(bootdata.Machine) error{rejectExpressions, rejectVolatilePaths} {
 		if err := check(m); err != nil {
 			return nil, err
 		}
@@ -50,14 +50,14 @@ func Render(m bootdata.Machine, additional string) ([]byte, error) {
 	return encode(config)
 }
 
-// encode returns a config that Ignition takes without a warning.
+// encode marshals a config, and verifies that Ignition accepts the result.
 func encode(config types.Config) ([]byte, error) {
 	data, err := json.Marshal(config)
 	if err != nil {
 		return nil, fmt.Errorf("encoding the Ignition config: %w", err)
 	}
 	if _, report, err := ignconfig.Parse(data); err != nil || report.IsFatal() {
-		return nil, fmt.Errorf("format ignition: the result would be refused%s", problems(report))
+		return nil, fmt.Errorf("format: the generated Ignition config is invalid%s", problems(report))
 	}
 	return data, nil
 }
@@ -87,8 +87,8 @@ func fileEntry(file bootdata.File) (types.File, error) {
 func modeOf(file bootdata.File) (int, error) {
 	mode, err := strconv.ParseUint(cmp.Or(file.Permissions, "0644"), 8, 9)
 	if err != nil {
-		return 0, fmt.Errorf("files: permissions of %s: Ignition knows neither setuid, setgid nor sticky bit: write at most 0777, "+
-			"and let a command of preK3sCommands set them", file.Path)
+		return 0, fmt.Errorf("files: permissions of %s: Ignition does not support setuid, setgid or sticky bits. Use at most 0777, "+
+			"and set these bits in preK3sCommands", file.Path)
 	}
 	return int(mode), nil
 }
@@ -111,7 +111,7 @@ func idOrName(text string) (*int, *string) {
 	return nil, &text
 }
 
-// resource returns the content of a file as a URL, compressed where that is smaller.
+// resource returns the content of a file as a data URL, compressed if that is smaller.
 func resource(file bootdata.File) (types.Resource, error) {
 	content, packed := file.Content, file.Gzipped
 	if !packed {
@@ -130,7 +130,8 @@ func resource(file bootdata.File) (types.Resource, error) {
 	return r, nil
 }
 
-// unit runs the command at each boot until it has succeeded: these systems soon reboot to update themselves.
+// unit returns a systemd unit that runs the command at each boot until it succeeds, because these systems often reboot for
+// updates.
 func unit(command []string) string {
 	return strings.Join([]string{
 		"[Unit]",
@@ -152,12 +153,12 @@ func unit(command []string) string {
 	}, "\n")
 }
 
-// refuseExpressions refuses what only cloud-init could render.
-func refuseExpressions(m bootdata.Machine) error {
-	const advice = "holds an expression over cloud-init's instance data, which Ignition doesn't have"
+// rejectExpressions rejects instance data expressions, which only cloud-init can render.
+func rejectExpressions(m bootdata.Machine) error {
+	const advice = "contains a cloud-init instance data expression, which Ignition cannot render"
 	for i, file := range m.Files {
 		if file.Rendered && cloudconfig.HasExpression(string(file.Content)) {
-			return fmt.Errorf("files[%d].content %s: give it encoding base64 if the braces are meant as they are", i, advice)
+			return fmt.Errorf("files[%d].content %s. To keep the braces as text, use encoding base64", i, advice)
 		}
 	}
 	for _, list := range []struct {
@@ -165,34 +166,34 @@ func refuseExpressions(m bootdata.Machine) error {
 		commands []string
 	}{{"preK3sCommands", m.PreCommands}, {"postK3sCommands", m.PostCommands}} {
 		if i := slices.IndexFunc(list.commands, cloudconfig.HasExpression); i >= 0 {
-			return fmt.Errorf("%s[%d] %s: let the command find the value, for example in /run/metadata", list.field, i, advice)
+			return fmt.Errorf("%s[%d] %s. Read the value in the command instead, for example from /run/metadata", list.field, i, advice)
 		}
 	}
 	for _, key := range m.Config.Keys() {
 		if slices.ContainsFunc(m.Config.Strings(key), cloudconfig.HasExpression) {
-			return fmt.Errorf("%s %s: let a command of preK3sCommands write it into a file in %s.d",
+			return fmt.Errorf("%s %s. Use preK3sCommands to write the setting to a file in %s.d",
 				fieldOf(key), advice, k3s.ConfigPath)
 		}
 	}
 	return nil
 }
 
-// volatile are directories that are empty when the machine has booted, whatever Ignition wrote there before.
+// volatile lists the directories that are mounted at boot, which hides any file that Ignition wrote there.
 var volatile = []string{"/run/", "/tmp/", "/dev/", "/proc/", "/sys/"}
 
-func refuseVolatile(m bootdata.Machine) error {
+func rejectVolatilePaths(m bootdata.Machine) error {
 	for i, file := range m.Files {
 		for _, dir := range volatile {
 			if strings.HasPrefix(file.Path, dir) {
-				return fmt.Errorf("files[%d].path: Ignition writes %s before the machine has its %s, so that it would be lost: "+
-					"choose a directory that lasts", i, file.Path, dir)
+				return fmt.Errorf("files[%d].path: %s would be lost, because Ignition writes it before %s is mounted. "+
+					"Use a persistent directory", i, file.Path, dir)
 			}
 		}
 	}
 	return nil
 }
 
-// fieldOf names the field of the API that a setting comes from.
+// fieldOf returns the API field that a K3s setting comes from.
 func fieldOf(setting string) string {
 	if key, known := k3s.ServerKey(setting); known && key.Owner != "" {
 		return key.Owner

@@ -78,7 +78,7 @@ func TestRender_FirstServer(t *testing.T) {
 	require.Contains(t, *unit.Contents, "\nConditionPathExists=!/etc/cluster-api/k3s/done\n")
 }
 
-func TestRender_RefusesWhatOnlyCloudInitCanRender(t *testing.T) {
+func TestRender_RejectsInstanceDataExpressions(t *testing.T) {
 	const expression = "x {{ ds.meta_data.hostname }}"
 	tests := map[string]struct {
 		change func(*bootdata.Machine)
@@ -110,15 +110,15 @@ func TestRender_RefusesModesThatIgnitionWouldDrop(t *testing.T) {
 	m := testMachine(bootdata.Worker)
 	m.Files = []bootdata.File{{Path: "/a", Permissions: "4755"}}
 	_, err := Render(m, "")
-	require.ErrorContains(t, err, "permissions of /a: Ignition knows neither setuid")
+	require.ErrorContains(t, err, "permissions of /a: Ignition does not support setuid")
 }
 
-func TestRender_RefusesFilesThatWouldBeGoneAfterTheBoot(t *testing.T) {
+func TestRender_RejectsFilesInVolatileDirectories(t *testing.T) {
 	for _, path := range []string{"/run/a", "/tmp/a", "/dev/shm/a"} {
 		m := testMachine(bootdata.Worker)
 		m.Files = []bootdata.File{{Path: "/runner"}, {Path: path}}
 		_, err := Render(m, "")
-		require.ErrorContains(t, err, "files[1].path: Ignition writes "+path+" before the machine has its /")
+		require.ErrorContains(t, err, "files[1].path: "+path+" would be lost")
 	}
 }
 
@@ -166,21 +166,21 @@ storage:
 	}
 }
 
-func TestRender_RefusesAConfigOfTheUserThatCantBeMerged(t *testing.T) {
+func TestRender_RejectsInvalidAdditionalConfig(t *testing.T) {
 	for name, tt := range map[string]struct{ additional, want string }{
-		"not JSON":        {"variant: flatcar", "ignition.additionalConfig isn't a config that Ignition takes, in JSON"},
-		"Butane, too new": {"variant: fcos\nversion: 1.6.0\n", "nor a Butane config in YAML, as of fcos 1.5.0"},
-		"Butane, a typo":  {"variant: fcos\nversion: 1.5.0\nstorage: {file: [{path: /hunter2}]}\n", "isn't a config that Ignition takes"},
+		"not JSON":        {"variant: flatcar", "ignition.additionalConfig must be a valid Ignition config (JSON"},
+		"Butane, too new": {"variant: fcos\nversion: 1.6.0\n", "Butane config (YAML, up to fcos 1.5.0"},
+		"Butane, a typo":  {"variant: fcos\nversion: 1.5.0\nstorage: {file: [{path: /hunter2}]}\n", "must be a valid Ignition config"},
 		"Butane, a file of the operator's machine": {
 			"variant: fcos\nversion: 1.5.0\nstorage: {files: [{path: /a, contents: {local: etc/passwd}}]}\n", "$.storage.files.0.contents.local",
 		},
-		"too new":         {`{"ignition":{"version":"3.9.0"}}`, "of a version from 3.0.0 to 3.4.0"},
+		"too new":         {`{"ignition":{"version":"3.9.0"}}`, "version 3.0.0 to 3.4.0"},
 		"invalid":         {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"relative"}]}}`, "$.storage.files.0.path"},
 		"a typo":          {`{"ignition":{"version":"3.4.0"},"storage":{"file":[{"path":"/hunter2"}]}}`, "nused key file at $.storage.file"},
 		"taken file":      {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/rancher/k3s/config.yaml"}]}}`, "storage.files[0].path: /etc/rancher/k3s/config.yaml is written already"},
-		"taken directory": {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/cluster-api/k3s/preK3sCommands/999"}]}}`, "is in a directory of the operator"},
-		"taken unit":      {`{"ignition":{"version":"3.4.0"},"systemd":{"units":[{"name":"k3s-bootstrap.service"}]}}`, "is the operator's"},
-		"no directory":    {`{"ignition":{"version":"3.4.0"},"storage":{"links":[{"path":"/etc/rancher","target":"/x"}]}}`, "format ignition: the result would be refused"},
+		"taken directory": {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/cluster-api/k3s/preK3sCommands/999"}]}}`, "conflicts with spec.files or with a file or directory of the operator"},
+		"taken unit":      {`{"ignition":{"version":"3.4.0"},"systemd":{"units":[{"name":"k3s-bootstrap.service"}]}}`, "is reserved for the operator"},
+		"no directory":    {`{"ignition":{"version":"3.4.0"},"storage":{"links":[{"path":"/etc/rancher","target":"/x"}]}}`, "the generated Ignition config is invalid"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := Render(testMachine(bootdata.Worker), tt.additional)
@@ -191,7 +191,7 @@ func TestRender_RefusesAConfigOfTheUserThatCantBeMerged(t *testing.T) {
 }
 
 // The unit's command does on the machine what cloud-init's runcmd does.
-func TestRender_TheUnitMakesANode(t *testing.T) {
+func TestRender_UnitBootstrapsNode(t *testing.T) {
 	c := computer.New(t)
 	m := testMachine(bootdata.FirstServer)
 	m.PreCommands = []string{"echo pre >>/root/order"}
@@ -205,7 +205,7 @@ func TestRender_TheUnitMakesANode(t *testing.T) {
 }
 
 // Flatcar and Fedora CoreOS may reboot at any time to update themselves.
-func TestRender_TheUnitGoesOnAfterAReboot(t *testing.T) {
+func TestRender_UnitResumesAfterReboot(t *testing.T) {
 	c, m := computer.New(t), testMachine(bootdata.Worker)
 	m.PreCommands = []string{"echo pre >>/root/order; [ -e /root/rebooted ] || { touch /root/rebooted; kill -9 $$; }"}
 	boot := provision(t, c, m)
@@ -220,7 +220,7 @@ func TestRender_TheUnitGoesOnAfterAReboot(t *testing.T) {
 }
 
 // A server has data once K3s was started, which commands that prepare its disks would destroy.
-func TestRender_TheUnitPreparesNoMachineOnWhichK3sWasStarted(t *testing.T) {
+func TestRender_UnitSkipsPreparationOnceK3sHasStarted(t *testing.T) {
 	c, m := computer.New(t), testMachine(bootdata.Worker)
 	m.PreCommands = []string{"echo pre >>/root/order"}
 	m.PostCommands = []string{"echo post >>/root/order; [ -e /root/again ] || { touch /root/again; false; }"}

@@ -16,7 +16,7 @@ const Roots = `(?:ds|v1|sys_info|merged_cfg|merged_system_cfg|features|availabil
 
 var root = regexp.MustCompile(`^` + Roots + `$`)
 
-// The built-in names of Jinja 3.1. cloud-init adds no filter and no test.
+// These are the built-in names of Jinja 3.1. cloud-init adds no filters or tests.
 var (
 	filters = strings.Fields(`abs attr batch capitalize center count d default dictsort e escape filesizeformat first float
 		forceescape format groupby indent int items join last length list lower map max min pprint random reject rejectattr replace
@@ -38,8 +38,8 @@ type code struct {
 	// variables are the names that the tag reads, other than Jinja's own.
 	variables []string
 
-	// guarded reports that the tag provides for an undefined variable, indents that it uses the filter indent, and subtracts
-	// that it has a minus between two operands.
+	// guarded is true if the tag handles an undefined variable, indents if it uses the indent filter, and subtracts if it contains a
+	// binary minus.
 	guarded, indents, subtracts bool
 }
 
@@ -86,7 +86,7 @@ func (c *code) expression() string {
 	return out
 }
 
-// operation parses operands and binary operators. They keep their order, so their precedence does not matter here.
+// operation parses operands and binary operators. It ignores precedence, because the output keeps their order.
 func (c *code) operation() string {
 	out, before := "", "and"
 	for {
@@ -103,7 +103,7 @@ func (c *code) operation() string {
 			after = "not in"
 		}
 		if (before == "+" || after == "+") && !strings.HasPrefix(operand, "'") {
-			// Adding an undefined value is an error.
+			// Jinja fails when an operand of + is undefined, so the operand gets a default.
 			operand = "((" + operand + ")|default('" + Missing + "operand'))"
 		}
 		if out += operand; after == "" {
@@ -152,7 +152,7 @@ func (c *code) test() string {
 	if strings.HasSuffix(out, ")") {
 		return out
 	}
-	// One argument may follow without parentheses.
+	// A Jinja test may take one argument without parentheses.
 	if kind := c.peek(0).kind; c.at("[", "{") || kind != endToken && kind != operatorToken && !c.at("else", "or", "and") {
 		return out + "(" + c.accesses(c.primary()) + ")"
 	}
@@ -246,7 +246,7 @@ func (c *code) accesses(out string) string {
 				step, fallback = step+c.arguments(), "'"+Missing+name+"'"
 			}
 		}
-		if out != "ds" && out != "v1" { // These two always exist.
+		if out != "ds" && out != "v1" { // ds and v1 always exist.
 			out = "(" + out + "|default(" + fallback + "))"
 		}
 		out, name = out+step, attribute

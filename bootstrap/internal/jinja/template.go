@@ -24,10 +24,10 @@ type Part struct {
 
 // Template is a parsed text. Comments, raw blocks and whitespace control are already applied.
 type Template struct {
-	// Parts never has two texts in a row.
+	// Parts never contains two consecutive Text parts.
 	Parts []Part
 
-	// Skipped are the tags that were taken for text: they are invalid, unsupported, unbalanced or read an unknown variable.
+	// Skipped lists the tags that were treated as text because they are invalid, unsupported, unbalanced or read an unknown variable.
 	// A tag that is not closed on its line is represented by its opening delimiter.
 	Skipped []string
 }
@@ -56,7 +56,7 @@ var (
 	rawEnd   = regexp.MustCompile(`\{%[-+]?\s*endraw\s*[-+]?%\}`)
 )
 
-// Parser parses the texts of one document, in order: a text may read the variables that an earlier one sets. The zero value is
+// Parser parses the texts of one document in order, so a text can read variables that an earlier text sets. The zero value is
 // ready to use.
 type Parser struct {
 	assigned []string
@@ -73,7 +73,7 @@ func (p *Parser) Parse(text string, layout Layout) Template {
 	return s.Template
 }
 
-// scanner makes one pass over a text.
+// scanner splits a text into parts in a single pass.
 type scanner struct {
 	Template
 
@@ -82,7 +82,7 @@ type scanner struct {
 	assigned     []string
 	noStatements bool
 
-	// at is the offset of the first byte that was not consumed, and pending the consumed text that is not yet in Parts.
+	// at is the offset of the next byte to consume. pending is consumed text that is not yet in Parts.
 	at      int
 	pending []byte
 }
@@ -147,7 +147,7 @@ func (s *scanner) comment() bool {
 	return end >= 0
 }
 
-// tag consumes an expression or a statement, and reports whether there is a valid one.
+// tag consumes a valid expression or statement, and reports whether it found one.
 func (s *scanner) tag() bool {
 	open, rest := s.text[s.at:s.at+2], s.text[s.at+2:]
 	if open == "{#" || open == "{%" && s.noStatements {
@@ -166,10 +166,10 @@ func (s *scanner) tag() bool {
 		part.Source, assigned = c.statement()
 	} else {
 		part = Part{Expression, c.expression()}
-		// No default helps in {{ v1.local-hostname|default(1) }}, which is a subtraction.
+		// A default does not guard {{ v1.local-hostname|default(1) }}, because Jinja parses the hyphen as a subtraction.
 		c.require(c.guarded && !c.subtracts || !slices.ContainsFunc(c.variables, s.unknown))
 		if c.indents && s.layout == Block {
-			// The filter compensated for the indentation of the block.
+			// Under cluster-api-k3s, the indent filter compensated for the indentation of the YAML block, so that indentation is removed.
 			part.Source = "(" + part.Source + ")|string|replace(" + quote("\n"+blockIndent) + ", " + quote("\n") + ")"
 		}
 	}
@@ -204,8 +204,8 @@ func (s *scanner) before() {
 	}
 }
 
-// consume skips a tag and applies its whitespace control. trims says that the tag is subject to Jinja's option trim_blocks,
-// which cloud-init sets.
+// consume skips a tag and applies its whitespace control. trims is true if the tag is subject to Jinja's trim_blocks option, which
+// cloud-init enables.
 func (s *scanner) consume(length int, trims bool) {
 	s.before()
 	start := s.at
@@ -213,7 +213,7 @@ func (s *scanner) consume(length int, trims bool) {
 	rest, control := s.text[s.at:], s.text[s.at-3]
 	switch {
 	case s.layout == Block && rest == "\n":
-		// The file ends with one newline. The previous line has it already if the tag is on a line of its own.
+		// The file must end with exactly one newline. If the tag is on its own line, the previous line provides that newline.
 		if trims && start > 0 && s.text[start-1] == '\n' && s.text[start+2] != '-' {
 			s.at++
 		}
@@ -221,7 +221,7 @@ func (s *scanner) consume(length int, trims bool) {
 		s.at += len(rest) - len(strings.TrimLeft(rest, s.stripped()))
 	case s.layout == Block && trims && control != '+' && strings.HasPrefix(rest, "\n"):
 		s.at++
-		// YAML takes the indentation of the first line for that of the block, so there it does not become content.
+		// YAML derives a block's indentation from its first line, so indentation after a leading tag does not become content.
 		if !s.startsWithTag() {
 			s.pending = append(s.pending, blockIndent...)
 		}

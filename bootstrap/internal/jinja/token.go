@@ -35,8 +35,8 @@ var tokenForms = []struct {
 // maxTokens limits the length of a tag, and with it the depth of the parser's recursion.
 const maxTokens = 1000
 
-// tokenize reads the inside of a tag, which text starts with, up to the delimiter closing. It returns the length that it read,
-// including the delimiter, and false if the tag is not closed or contains something that is not a token.
+// tokenize splits text, which starts inside a tag, into tokens up to the closing delimiter. length includes the delimiter. ok is
+// false if the tag is not closed or contains an invalid token.
 func tokenize(text, closing string) (tokens []token, length int, ok bool) {
 	braces := 0
 	for rest := text; len(tokens) < maxTokens; {
@@ -51,7 +51,7 @@ func tokenize(text, closing string) (tokens []token, length int, ok bool) {
 		case "":
 			return nil, 0, false
 		case "{":
-			if strings.HasPrefix(rest, "{{") { // The next tag starts.
+			if strings.HasPrefix(rest, "{{") { // A new tag starts before this one is closed.
 				return nil, 0, false
 			}
 			braces++
@@ -91,7 +91,7 @@ func unquote(literal string) string {
 	return value.String()
 }
 
-// quote returns an expression for a string. Characters that YAML would escape are given by their code.
+// quote returns a Jinja expression for a string. Characters that YAML would escape are written as character codes.
 func quote(value string) string {
 	var format strings.Builder
 	var codes []string

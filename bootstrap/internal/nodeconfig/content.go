@@ -132,8 +132,13 @@ func (c *Content) addDatastoreTLS(get SecretGetter) error {
 	_, hasCA := secret.Data["ca.crt"]
 	_, hasCert := secret.Data[corev1.TLSCertKey]
 	_, hasKey := secret.Data[corev1.TLSPrivateKeyKey]
-	if hasCert != hasKey || !hasCert && !hasCA {
-		return missing(field, "a complete set of keys (ca.crt, or tls.crt and tls.key, or all three) in Secret "+name)
+	switch {
+	case hasCert && !hasKey:
+		return missing(field, "key tls.key of Secret "+name)
+	case hasKey && !hasCert:
+		return missing(field, "key tls.crt of Secret "+name)
+	case !hasCert && !hasCA:
+		return missing(field, "key ca.crt or tls.crt of Secret "+name)
 	}
 	for _, file := range []struct{ key, setting string }{
 		{"ca.crt", "datastore-cafile"}, {corev1.TLSCertKey, "datastore-certfile"}, {corev1.TLSPrivateKeyKey, "datastore-keyfile"},
