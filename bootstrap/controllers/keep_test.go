@@ -168,7 +168,7 @@ func TestReconcile_ForeignSecretIsLeftAsItIs(t *testing.T) {
 			f.mustReconcile(config)
 			require.Equal(t, bootstrapv1.ForeignSecretReason, conditions.GetReason(config, bootstrapv1.DataSecretAvailableCondition))
 			require.Empty(t, config.Status.DataSecretName)
-			require.Contains(t, strings.Join(f.events(), "\n"), "Warning ForeignSecret Secret m isn't bootstrap data")
+			require.Contains(t, strings.Join(f.events(), "\n"), "Warning ForeignSecret Secret m already exists and is not this KThreesConfig's bootstrap data")
 			require.Equal(t, secret.ResourceVersion, f.secret(config).ResourceVersion)
 
 			require.NoError(t, env.Client.Delete(ctx, secret))

@@ -48,7 +48,7 @@ func TestReconcile_FirstServerInitializesTheCluster(t *testing.T) {
 	expiry, err := time.Parse(time.RFC3339, config.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation])
 	require.NoError(t, err)
 	require.WithinDuration(t, time.Now().AddDate(0, 0, 365), expiry, time.Minute)
-	require.Contains(t, strings.Join(f.events(), "\n"), "Normal DataSecretCreated Secret m holds the bootstrap data of a first server")
+	require.Contains(t, strings.Join(f.events(), "\n"), "Normal DataSecretCreated Created Secret m with the bootstrap data of a first server")
 }
 
 func TestReconcile_OtherServersJoin(t *testing.T) {

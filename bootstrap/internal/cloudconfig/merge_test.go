@@ -51,12 +51,12 @@ func TestRender_HidesTheUsersKeysFromTheDockerProvider(t *testing.T) {
 func TestParse_RejectsInvalidAdditionalConfig(t *testing.T) {
 	for name, tt := range map[string]struct{ additional, want string }{
 		"no mapping":           {"hunter2", "cloudConfig.additionalConfig: line 1 is invalid"},
-		"no YAML":              {"users:\n- name: [hunter2\n", "can't be used"},
-		"a key twice":          {"ntp: {}\nhunter2: a\nhunter2: b\n", "line 3 can't be used"},
+		"no YAML":              {"users:\n- name: [hunter2\n", "is invalid"},
+		"a key twice":          {"ntp: {}\nhunter2: a\nhunter2: b\n", "line 3 is invalid"},
 		"an expression":        {"ntp: {}\nfqdn: {{ v1.hunter2 }}\n", "quote expressions such as {{ v1.region }}"},
 		"two documents":        {"ntp: {}\n---\nusers: [hunter2]\n", "one YAML mapping"},
 		"files":                {"write_files: [{path: /hunter2}]\n", "write_files is written by the operator. Use files instead"},
-		"commands":             {"{\"runcmd\": [hunter2]}", "runcmd is written by the operator: write preK3sCommands or postK3sCommands instead"},
+		"commands":             {"{\"runcmd\": [hunter2]}", "runcmd is written by the operator. Use preK3sCommands or postK3sCommands instead"},
 		"commands by an alias": {"a: &a {runcmd: [hunter2]}\n<<: *a\n", "runcmd is written by the operator"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -86,11 +86,11 @@ func TestRender_RejectsInstanceDataExpressions(t *testing.T) {
 	}{
 		"file": {func(m *bootdata.Machine) {
 			m.Files = []bootdata.File{{Path: "/a"}, {Path: "/b", Content: []byte(expression), Rendered: true}}
-		}, "files[1].content holds"},
-		"command before": {func(m *bootdata.Machine) { m.PreCommands = []string{expression} }, "preK3sCommands[0] holds"},
-		"command after":  {func(m *bootdata.Machine) { m.PostCommands = []string{"true", expression} }, "postK3sCommands[1] holds"},
-		"field":          {func(m *bootdata.Machine) { m.Config["node-name"] = expression }, "agentConfig.nodeName holds"},
-		"setting":        {func(m *bootdata.Machine) { m.Config["pause-image"] = expression }, "extraConfig.pause-image holds"},
+		}, "files[1].content contains"},
+		"command before": {func(m *bootdata.Machine) { m.PreCommands = []string{expression} }, "preK3sCommands[0] contains"},
+		"command after":  {func(m *bootdata.Machine) { m.PostCommands = []string{"true", expression} }, "postK3sCommands[1] contains"},
+		"field":          {func(m *bootdata.Machine) { m.Config["node-name"] = expression }, "agentConfig.nodeName contains"},
+		"setting":        {func(m *bootdata.Machine) { m.Config["pause-image"] = expression }, "extraConfig.pause-image contains"},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -177,7 +177,7 @@ func TestRender_RejectsInvalidAdditionalConfig(t *testing.T) {
 		"too new":         {`{"ignition":{"version":"3.9.0"}}`, "version 3.0.0 to 3.4.0"},
 		"invalid":         {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"relative"}]}}`, "$.storage.files.0.path"},
 		"a typo":          {`{"ignition":{"version":"3.4.0"},"storage":{"file":[{"path":"/hunter2"}]}}`, "nused key file at $.storage.file"},
-		"taken file":      {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/rancher/k3s/config.yaml"}]}}`, "storage.files[0].path: /etc/rancher/k3s/config.yaml is written already"},
+		"taken file":      {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/rancher/k3s/config.yaml"}]}}`, "storage.files[0].path: /etc/rancher/k3s/config.yaml conflicts with"},
 		"taken directory": {`{"ignition":{"version":"3.4.0"},"storage":{"files":[{"path":"/etc/cluster-api/k3s/preK3sCommands/999"}]}}`, "conflicts with spec.files or with a file or directory of the operator"},
 		"taken unit":      {`{"ignition":{"version":"3.4.0"},"systemd":{"units":[{"name":"k3s-bootstrap.service"}]}}`, "is reserved for the operator"},
 		"no directory":    {`{"ignition":{"version":"3.4.0"},"storage":{"links":[{"path":"/etc/rancher","target":"/x"}]}}`, "the generated Ignition config is invalid"},
