@@ -28,7 +28,7 @@ type File struct {
 	// Append reports whether the content is added to an existing file.
 	Append bool
 
-	// Content of the file.
+	// Content is the bytes to write.
 	Content []byte
 
 	// Gzipped is true if Content must be decompressed on the machine.

@@ -59,13 +59,13 @@ const (
 
 // Machine holds all settings, files and commands that turn a machine into a K3s node.
 type Machine struct {
-	// Role of the machine.
+	// Role selects whether the machine runs a K3s server or agent, and how it joins.
 	Role Role
 
 	// Version is the K3s version, in the format that [k3s.ParseVersion] accepts.
 	Version string
 
-	// Endpoint of the control plane.
+	// Endpoint is the control plane endpoint.
 	Endpoint k3s.Endpoint
 
 	// Peers are the addresses of other servers. A joining server tries them if Endpoint is unreachable.
