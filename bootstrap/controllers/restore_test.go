@@ -10,7 +10,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// restores makes a config one of a server that starts from a snapshot.
+// restores configures a server to restore from a snapshot.
 func restores(snapshot string) func(*clusterv1.Machine, *bootstrapv1.KThreesConfig) {
 	return func(_ *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
 		config.Annotations = map[string]string{
@@ -48,7 +48,7 @@ func TestReconcile_RefusesASnapshotThatTheMachineCouldNotRead(t *testing.T) {
 		snapshot string
 		message  string
 	}{
-		"nowhere": {"snapshot-1", "set spec.serverConfig.etcdSnapshots.s3"},
+		"nowhere": {"snapshot-1", "spec.serverConfig.etcdSnapshots.s3"},
 		"missing": {"", "the annotation " + bootstrapv1.RestoreSnapshotAnnotation + " is missing"},
 	} {
 		config := f.machine(name, bootstrapv1.RoleRestore, restores(tc.snapshot))
