@@ -28,44 +28,44 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// access says how to reach the management cluster.
+// access holds the settings for connecting to the management cluster.
 type access struct {
 	kubeconfig, context, namespace string
 
-	// program is the running plugin.
+	// program identifies the running plugin, so that messages can name its commands.
 	program program
 
 	// timeout limits each request. Zero means no limit.
 	timeout time.Duration
 }
 
-// subject is the control plane that a command is about.
-type subject struct {
+// clusterScope holds the Cluster and the control plane that a command operates on.
+type clusterScope struct {
 	client       *management
 	cluster      *clusterv1.Cluster
 	controlPlane *controlplanev1.KThreesControlPlane
 }
 
-// management is the management cluster and the namespace that were asked for.
+// management is a client for the management cluster, with the selected namespace. An empty namespace means all namespaces.
 type management struct {
 	client.Client
 	host, namespace string
 
-	// program is the running plugin, and flags are the arguments that select the same management cluster in a printed command.
+	// program and flags are used to print commands for the user. Flags holds the --kubeconfig and --kubeconfig-context arguments.
 	program program
 	flags   []string
 }
 
 func (a access) clientConfig() clientcmd.ClientConfig {
-	rules := clientcmd.NewDefaultClientConfigLoadingRules()
-	rules.ExplicitPath = a.kubeconfig
-	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{
+	crdValidator := clientcmd.NewDefaultClientConfigLoadingRules()
+	crdValidator.ExplicitPath = a.kubeconfig
+	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(crdValidator, &clientcmd.ConfigOverrides{
 		CurrentContext: a.context, Context: clientcmdapi.Context{Namespace: a.namespace},
 	})
 }
 
 func (a access) connect() (*management, error) {
-	// client-go would read a file of any size. A pipe can be read only once, so it is left to client-go.
+	// Check the size of the kubeconfig, because client-go has no limit. Skip pipes, which can be read only once.
 	if info, err := os.Stat(a.kubeconfig); err == nil && info.Mode()&os.ModeNamedPipe == 0 {
 		if _, err := input.Read(a.kubeconfig, nil, input.MaxManifests); err != nil {
 			return nil, fmt.Errorf("reading the kubeconfig (--kubeconfig): %w", err)
@@ -76,7 +76,7 @@ func (a access) connect() (*management, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the kubeconfig of the management cluster (--kubeconfig, --kubeconfig-context): %w", err)
 	}
-	rest.QPS = -1 // A backup has hundreds of objects, and the API server protects itself.
+	rest.QPS = -1 // Disable client-side rate limiting: a backup has hundreds of objects, and the API server throttles clients itself.
 	rest.Timeout = a.timeout
 	namespace, _, err := config.Namespace()
 	if err != nil {
@@ -84,7 +84,7 @@ func (a access) connect() (*management, error) {
 	}
 	c, err := client.New(rest, client.Options{Scheme: scheme()})
 	if err != nil {
-		return nil, fmt.Errorf("making a client for the management cluster %s: %w", rest.Host, err)
+		return nil, fmt.Errorf("creating a client for the management cluster %s: %w", rest.Host, err)
 	}
 	m := &management{Client: c, host: rest.Host, namespace: namespace, program: a.program}
 	if a.kubeconfig != "" {
@@ -96,7 +96,7 @@ func (a access) connect() (*management, error) {
 	return m, nil
 }
 
-// findClusters lists the Clusters with a control plane of K3s that have the labels.
+// findClusters connects to the management cluster and lists the Clusters that have a KThreesControlPlane and match selector.
 func (a access) findClusters(ctx context.Context, selector labels.Selector, allNamespaces bool) (*management, []clusterv1.Cluster, error) {
 	m, err := a.connect()
 	if err != nil {
@@ -112,7 +112,7 @@ func (a access) findClusters(ctx context.Context, selector labels.Selector, allN
 func (m *management) listClusters(ctx context.Context, selector labels.Selector) ([]clusterv1.Cluster, error) {
 	clusters := &clusterv1.ClusterList{}
 	if err := m.List(ctx, clusters, client.InNamespace(m.namespace), client.MatchingLabelsSelector{Selector: selector}); meta.IsNoMatchError(err) {
-		return nil, fmt.Errorf("the cluster at %s has no Cluster API 1.11 or newer (%w): choose another one with --kubeconfig or --kubeconfig-context, or upgrade Cluster API first", m.host, err)
+		return nil, fmt.Errorf("the cluster at %s does not have Cluster API 1.11 or newer (%w): select a different cluster with --kubeconfig or --kubeconfig-context, or upgrade Cluster API first", m.host, err)
 	} else if err != nil {
 		return nil, fmt.Errorf("listing the Clusters: %w", err)
 	}
@@ -121,7 +121,7 @@ func (m *management) listClusters(ctx context.Context, selector labels.Selector)
 	}), nil
 }
 
-// listReferences lists the objects of a kind that have the labels. It leaves out Clusters whose control plane is not K3s.
+// listReferences lists the objects of a kind that match selector. Clusters without a KThreesControlPlane are omitted.
 func (m *management) listReferences(ctx context.Context, k resourceKind, selector labels.Selector) ([]reference, error) {
 	var references []reference
 	if k == kindCluster {
@@ -143,7 +143,7 @@ func (m *management) listReferences(ctx context.Context, k resourceKind, selecto
 }
 
 // find reads the control plane that the arguments name, and its Cluster.
-func (a access) find(ctx context.Context, args ...string) (*subject, error) {
+func (a access) find(ctx context.Context, args ...string) (*clusterScope, error) {
 	wanted, err := parseTarget(args...)
 	if err != nil {
 		return nil, err
@@ -155,8 +155,8 @@ func (a access) find(ctx context.Context, args ...string) (*subject, error) {
 	return m.find(ctx, wanted)
 }
 
-func (m *management) find(ctx context.Context, wanted target) (*subject, error) {
-	s := &subject{client: m, cluster: &clusterv1.Cluster{}, controlPlane: &controlplanev1.KThreesControlPlane{}}
+func (m *management) find(ctx context.Context, wanted target) (*clusterScope, error) {
+	s := &clusterScope{client: m, cluster: &clusterv1.Cluster{}, controlPlane: &controlplanev1.KThreesControlPlane{}}
 	read := s.byCluster
 	if wanted.controlPlane {
 		read = s.byControlPlane
@@ -169,13 +169,13 @@ func (m *management) explainMissingAPI(err error) error {
 	if !meta.IsNoMatchError(err) {
 		return err
 	}
-	return fmt.Errorf("the cluster at %s isn't a management cluster for K3s (%w): choose another one with --kubeconfig or --kubeconfig-context, or run clusterctl init --bootstrap k3s --control-plane k3s. "+
+	return fmt.Errorf("the cluster at %s is not a management cluster for K3s (%w): select a different cluster with --kubeconfig or --kubeconfig-context, or run clusterctl init --bootstrap k3s --control-plane k3s. "+
 		"If cluster-api-k3s is installed there, run this instead: clusterctl upgrade apply --bootstrap k3s:VERSION --control-plane k3s:VERSION",
 		m.host, err)
 }
 
-// command returns a shell command that runs a command of "clusterctl k3s" for the same cluster, with these flags.
-func (s *subject) command(name string, flags ...string) string {
+// command returns the command line that runs the given "clusterctl k3s" subcommand and flags on this cluster, for use in messages.
+func (s *clusterScope) command(name string, flags ...string) string {
 	return "clusterctl k3s " + name + " " + shellWords(slices.Concat([]string{s.cluster.Name, "-n", s.cluster.Namespace}, flags, s.client.flags)...)
 }
 
@@ -193,28 +193,28 @@ func (m *management) kubectl(args ...string) string {
 	return shellWords(words...)
 }
 
-func (s *subject) byCluster(ctx context.Context, key client.ObjectKey) error {
+func (s *clusterScope) byCluster(ctx context.Context, key client.ObjectKey) error {
 	if err := s.get(ctx, "Cluster", key, s.cluster); err != nil {
 		return err
 	}
 	ref := s.cluster.Spec.ControlPlaneRef
 	switch {
 	case !ref.IsDefined():
-		return unlinkedError{fmt.Errorf("there is no control plane in Cluster %s: its spec.controlPlaneRef is empty", key)}
+		return unlinkedError{fmt.Errorf("there is no control plane in Cluster %s: its spec.controlPlaneRef is not set", key)}
 	case !controlplanev1.IsKThreesControlPlane(ref):
-		return fmt.Errorf("the control plane of Cluster %s is %s %s; this plugin knows only those of K3s", key, ref.Kind, ref.Name)
+		return fmt.Errorf("the control plane of Cluster %s is %s %s; this plugin supports only KThreesControlPlane", key, ref.Kind, ref.Name)
 	}
 	err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, client.ObjectKey{Namespace: key.Namespace, Name: ref.Name}, s.controlPlane)
 	if apierrors.IsNotFound(err) {
-		return notFound("the control plane of Cluster %s is gone: there is no %s %s. Pause the Cluster, and bring it back with clusterctl k3s backup --restore FILE, or from Git",
+		return notFound("the control plane of Cluster %s is missing: %s %s does not exist. Pause the Cluster, then restore the control plane with clusterctl k3s backup --restore FILE or from Git",
 			key, ref.Kind, ref.Name)
 	}
 	return err
 }
 
-func (s *subject) byControlPlane(ctx context.Context, key client.ObjectKey) error {
+func (s *clusterScope) byControlPlane(ctx context.Context, key client.ObjectKey) error {
 	if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, key, s.controlPlane); err != nil {
-		// Templates and ClusterClasses give the control plane a different name than the Cluster.
+		// The user may have passed the Cluster's name. Templates and ClusterClasses give the control plane a different name.
 		if apierrors.IsNotFound(err) && s.client.Get(ctx, key, s.cluster) == nil && controlplanev1.IsKThreesControlPlane(s.cluster.Spec.ControlPlaneRef) &&
 			s.cluster.Spec.ControlPlaneRef.Name != key.Name {
 			return notFound("there is no %s %s: for the control plane of the Cluster with this name, use %s", controlplanev1.KThreesControlPlaneKind, key,
@@ -227,13 +227,13 @@ func (s *subject) byControlPlane(ctx context.Context, key client.ObjectKey) erro
 		return fmt.Errorf("reading the Cluster of %s %s: %w", controlplanev1.KThreesControlPlaneKind, key, err)
 	}
 	if cluster == nil {
-		return unlinkedError{fmt.Errorf("%s %s has no Cluster as its owner, so it is not reconciled: name it in spec.controlPlaneRef of its Cluster", controlplanev1.KThreesControlPlaneKind, key)}
+		return unlinkedError{fmt.Errorf("%s %s is not owned by a Cluster, so it is not reconciled: reference it in spec.controlPlaneRef of its Cluster", controlplanev1.KThreesControlPlaneKind, key)}
 	}
 	s.cluster = cluster
 	return nil
 }
 
-func (s *subject) get(ctx context.Context, kind string, key client.ObjectKey, obj client.Object) error {
+func (s *clusterScope) get(ctx context.Context, kind string, key client.ObjectKey, obj client.Object) error {
 	return s.client.get(ctx, kind, key, obj)
 }
 
@@ -242,7 +242,7 @@ func (m *management) get(ctx context.Context, kind string, key client.ObjectKey,
 	named, isKind := findKind(key.Name)
 	switch {
 	case apierrors.IsUnexpectedServerError(err):
-		// A 404 of a proxy does not mean that the object is absent.
+		// Do not wrap the error: a 404 from a proxy must not be treated as NotFound.
 		return fmt.Errorf("reading %s %s: %s", kind, key, err.Error())
 	case apierrors.IsNotFound(err) && isKind && kind == kindCluster.name:
 		return notFound("there is no Cluster %s in namespace %s: if you mean the kind, add a name, as in %s", key.Name, key.Namespace, reference{named, "NAME"})
@@ -263,12 +263,12 @@ func notFound(format string, args ...any) error {
 }
 
 // withProxy returns a context in which requests to the servers use the proxy-url of the cluster's kubeconfig.
-func (s *subject) withProxy(ctx context.Context) context.Context {
+func (s *clusterScope) withProxy(ctx context.Context) context.Context {
 	return k3s.WithKubeconfigProxy(ctx, s.client, client.ObjectKeyFromObject(s.cluster))
 }
 
-// supervisor connects to the servers, which take the plugin for one of them.
-func (s *subject) supervisor(ctx context.Context, now time.Time) (*k3s.Supervisor, error) {
+// supervisor returns a client for the K3s supervisor API. The client authenticates with a certificate like that of a K3s server.
+func (s *clusterScope) supervisor(ctx context.Context, now time.Time) (*k3s.Supervisor, error) {
 	if !s.cluster.Spec.ControlPlaneEndpoint.IsValid() {
 		return nil, errNoEndpoint
 	}
@@ -279,7 +279,7 @@ func scheme() *runtime.Scheme {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, appsv1.AddToScheme, clusterv1.AddToScheme, controlplanev1.AddToScheme} {
 		if err := add(s); err != nil {
-			panic(err) // The types are fixed at build time.
+			panic(err) // Registration can fail only through a programming error.
 		}
 	}
 	return s

@@ -20,22 +20,22 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// backup says what is in a backup. Nothing of a Secret's values is in it.
+// backup is the result of writing or restoring a backup. It contains no Secret data.
 type backup struct {
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
 	File      string `json:"file"`
 
-	// Objects are those in the file, as KIND/NAME.
+	// Objects lists the objects in the backup file, as KIND/NAME.
 	Objects []string `json:"objects"`
 
-	// Restored reports that the objects are in this management cluster now.
+	// Restored is true after a restore, and false after writing a backup.
 	Restored bool `json:"restored"`
 
-	// Paused reports that the restored Cluster is paused, and nobody looks after it yet.
+	// Paused is true if the restored Cluster is paused and therefore not yet reconciled.
 	Paused bool `json:"paused,omitempty"`
 
-	// Existing are those that were there before, and weren't changed.
+	// Existing lists the objects that the restore did not create because they already existed.
 	Existing []string `json:"existing,omitempty"`
 
 	// Warnings describe keys that are missing from a new backup, or that could not be verified.
@@ -47,19 +47,21 @@ func (c *command) backup() *cobra.Command {
 	var yes bool
 	key := &backupKey{}
 	var cmd *cobra.Command
-	cmd = c.about("backup", "Back up a cluster's Secrets and objects, or restore them",
-		`Write one encrypted file with what another management cluster needs to manage the cluster: its
-token and certificate authorities, its objects, and the Secrets that they name. The cluster is not
-paused or changed. Its data is in the etcd snapshots, not in this file. The command fails if the
-token or a certificate authority is known to be wrong.
+	cmd = c.controlPlaneCommand("backup", "Back up a cluster's Secrets and objects, or restore them",
+		`Write one encrypted file with everything that a different management cluster needs to manage the cluster: its token, its
+certificate authorities, its Cluster API objects and the Secrets that they reference. The cluster is not paused or changed.
+The file does not contain the cluster's data, which is in the etcd snapshots. The command fails if the token or a certificate
+authority is known to be wrong.
 
-With --restore FILE and no NAME, create the objects of a backup in their original namespace.
-Existing objects are not changed. No other management cluster may still manage the cluster:
-deleting the Cluster in either of them deletes the real machines.
+With --restore FILE and no NAME, create the objects of a backup in their original namespace, after a confirmation prompt.
+Existing objects are not overwritten. Make sure that no other management cluster still manages the cluster: deleting the
+Cluster in either management cluster deletes the real machines.
 
-The format is age (https://age-encryption.org), binary or armored. "age --decrypt FILE" prints a
-list that kubectl can create. A backup may have 256 MiB, a key or passphrase file 1 MiB.`,
-		func(ctx context.Context, s *subject) error {
+The file format is age (https://age-encryption.org), binary or ASCII-armored. --restore accepts up to 256 MiB and 50,000
+objects. To restore a larger backup, run:
+
+  age --decrypt FILE | kubectl create --filename=-`,
+		func(ctx context.Context, s *clusterScope) error {
 			result, err := s.backUp(ctx, cmp.Or(file, s.cluster.Name+".age"), key)
 			if err != nil {
 				return err
@@ -77,12 +79,12 @@ list that kubectl can create. A backup may have 256 MiB, a key or passphrase fil
 
   # Restore that backup
   clusterctl k3s backup --restore nightly.age --identity key.txt`
-	cmd.Flags().StringVar(&file, "file", "", "The new file to write. Default: CLUSTER.age.")
-	cmd.Flags().StringVar(&from, "restore", "", "Restore this file, or - for standard input.")
-	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "With --restore: do not ask for confirmation.")
+	cmd.Flags().StringVar(&file, "file", "", "The backup file to write, which must not exist. Defaults to CLUSTER.age.")
+	cmd.Flags().StringVar(&from, "restore", "", "Restore this backup file. Use - for standard input.")
+	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "With --restore: skip the confirmation prompt.")
 	key.addFlags(cmd.Flags())
 	cmd.PreRunE = func(*cobra.Command, []string) error { return key.load(cmd.InOrStdin(), from != "") }
-	return or(cmd, func() bool { return from != "" }, func(ctx context.Context) error {
+	return withAlternative(cmd, func() bool { return from != "" }, func(ctx context.Context) error {
 		source, err := backupfile.Open(from, cmd.InOrStdin())
 		if err != nil {
 			return fmt.Errorf("reading the backup: %w", err)
@@ -102,9 +104,9 @@ list that kubectl can create. A backup may have 256 MiB, a key or passphrase fil
 }
 
 // backUp writes the backup of a cluster into a new file.
-func (s *subject) backUp(ctx context.Context, file string, key *backupKey) (*backup, error) {
+func (s *clusterScope) backUp(ctx context.Context, file string, key *backupKey) (*backup, error) {
 	if file == "-" {
-		return nil, errors.New("nothing was backed up: a backup isn't written to the standard output. Write the name of a file (--file)")
+		return nil, errors.New("nothing was backed up: a backup cannot be written to standard output. Set --file to a file name")
 	}
 	if !s.cluster.DeletionTimestamp.IsZero() {
 		return nil, fmt.Errorf("nothing was backed up: Cluster %s is being deleted", s.cluster.Name)
@@ -114,17 +116,17 @@ func (s *subject) backUp(ctx context.Context, file string, key *backupKey) (*bac
 		return nil, err
 	}
 	for _, secret := range keySecrets(s.cluster.Name) {
-		// Users' own certificate authorities have no root here.
+		// The root CA Secret is optional: it does not exist if the user supplied the CAs.
 		if secret != certs.Root.SecretName(s.cluster.Name) && !slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return nameOf(&o) == "Secret/"+secret }) {
-			return nil, fmt.Errorf("nothing was backed up: Secret %s is missing, without which no snapshot can be restored. The control plane puts it back, "+
-				"unless it is paused: see %s", secret, s.command("status"))
+			return nil, fmt.Errorf("nothing was backed up: Secret %s is missing, and snapshots cannot be restored without it. The operator restores the Secret "+
+				"unless the control plane is paused. For details, run: %s", secret, s.command("status"))
 		}
 	}
 	warnings, err := s.verifyKeys(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("nothing was backed up: %w", err)
 	}
-	if err := s.complete(ctx, objects); err != nil {
+	if err := s.checkBackupComplete(ctx, objects); err != nil {
 		return nil, err
 	}
 	list := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "v1", "kind": "List"}, Items: objects}
@@ -147,24 +149,24 @@ func (s *subject) backUp(ctx context.Context, file string, key *backupKey) (*bac
 	return result, nil
 }
 
-// keySecrets names the Secrets with what all servers of a cluster have in common.
+// keySecrets returns the names of the Secrets with the token and the keys that all servers of a cluster share.
 func keySecrets(cluster string) []string {
 	names := append([]string{token.SecretName(cluster)}, certs.SecretNames(cluster)...)
 	return slices.DeleteFunc(names, func(name string) bool { return name == certs.KubeconfigSecretName(cluster) })
 }
 
-// createFile writes a file that didn't exist, for the user alone.
+// createFile writes a new file that only the current user can read. It fails if the file exists.
 func createFile(name string, content []byte) error {
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("%s exists and isn't overwritten: choose another file with --file", name)
+		return fmt.Errorf("%s already exists and was not overwritten: choose a different file with --file", name)
 	}
 	if err != nil {
 		return fmt.Errorf("creating the backup: %w", err)
 	}
 	_, err = file.Write(content)
 	if err := errors.Join(err, file.Close()); err != nil {
-		_ = os.Remove(name) // Half a backup is none.
+		_ = os.Remove(name) // A partial backup cannot be restored.
 		return fmt.Errorf("writing the backup: %w", err)
 	}
 	return nil
@@ -185,20 +187,20 @@ func nameOf(object *unstructured.Unstructured) string {
 	return object.GetKind() + "/" + object.GetName()
 }
 
-// missing is the number of objects that a restore creates.
+// missing returns the number of objects that a restore must create.
 func (b *backup) missing() int { return len(b.Objects) - len(b.Existing) }
 
 func (b *backup) text(w io.Writer) error {
 	if !b.Restored {
-		_, err := fmt.Fprintf(w, "Cluster %s/%s is backed up in %s: %d objects.\n", b.Namespace, b.Cluster, b.File, len(b.Objects))
+		_, err := fmt.Fprintf(w, "Backed up Cluster %s/%s to %s: %d objects.\n", b.Namespace, b.Cluster, b.File, len(b.Objects))
 		return err
 	}
 	if len(b.Existing) > 0 {
-		fmt.Fprintf(w, "Existed already, and stay as they are: %s.\n", strings.Join(b.Existing, ", "))
+		fmt.Fprintf(w, "Kept existing objects: %s.\n", strings.Join(b.Existing, ", "))
 	}
-	_, err := fmt.Fprintf(w, "Cluster %s/%s is restored from %s: %d objects were created.\n", b.Namespace, b.Cluster, b.File, b.missing())
+	_, err := fmt.Fprintf(w, "Restored Cluster %s/%s from %s: %d objects were created.\n", b.Namespace, b.Cluster, b.File, b.missing())
 	if b.Paused {
-		_, err = fmt.Fprint(w, "Nothing happens yet: the Cluster is paused. Set its spec.paused to false.\n")
+		_, err = fmt.Fprint(w, "The Cluster is paused. To start reconciling it, set its spec.paused to false.\n")
 	}
 	return err
 }

@@ -16,12 +16,12 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-// backupKey is what backups are encrypted with, in the format of age: a passphrase, unless there is a pair of keys.
+// backupKey holds the age keys or the passphrase for encrypting or decrypting a backup. The passphrase is used if no key is given.
 type backupKey struct {
 	recipients, recipientFiles []string
 	identity, passphraseFile   string
 
-	// The parsed flags and files; see [backupKey.load].
+	// [backupKey.load] fills these fields from the flags and the files that they name.
 	public           []age.Recipient
 	private          []age.Identity
 	passphraseSource []byte
@@ -31,7 +31,7 @@ func (k *backupKey) addFlags(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&k.recipients, "recipient", nil, "Encrypt to this age public key. Can be repeated.")
 	flags.StringArrayVar(&k.recipientFiles, "recipients-file", nil, "Encrypt to the age public keys in this file. Can be repeated.")
 	flags.StringVar(&k.identity, "identity", "", "With --restore: the file with the age private key.")
-	flags.StringVar(&k.passphraseFile, "passphrase-file", "", "The file with the passphrase. Default: prompt for it.")
+	flags.StringVar(&k.passphraseFile, "passphrase-file", "", "Read the passphrase from this file instead of prompting for it.")
 }
 
 func (k *backupKey) hasRecipients() bool { return len(k.recipients)+len(k.recipientFiles) > 0 }
@@ -47,7 +47,7 @@ func (k *backupKey) load(stdin io.Reader, restoring bool) error {
 			return fmt.Errorf("reading the private key (--identity): %w", err)
 		}
 		if k.private, err = backupfile.ParseIdentities(content); err != nil {
-			return fmt.Errorf("--identity wants a file as age-keygen writes it: %s: %w", input.DisplayName(k.identity), err)
+			return fmt.Errorf("--identity must be a private key file written by age-keygen: %s: %w", input.DisplayName(k.identity), err)
 		}
 	}
 	if k.passphraseFile == "" {
@@ -57,7 +57,7 @@ func (k *backupKey) load(stdin io.Reader, restoring bool) error {
 	if k.passphraseSource, err = input.Read(k.passphraseFile, stdin, input.MaxKeyFile); err != nil {
 		return fmt.Errorf("reading the passphrase (--passphrase-file): %w", err)
 	}
-	// A release accepted a passphrase of only white space, so that can still open a backup.
+	// Allow a passphrase of only white space for a restore, because an earlier release could encrypt a backup with it.
 	if len(backupfile.Passphrases(k.passphraseSource)) == 0 || !restoring && backupfile.Passphrase(k.passphraseSource) == "" {
 		return fmt.Errorf("there is no passphrase in %s", input.DisplayName(k.passphraseFile))
 	}
@@ -68,7 +68,7 @@ func (k *backupKey) loadRecipients(stdin io.Reader) error {
 	for _, value := range k.recipients {
 		recipients, err := backupfile.ParseRecipients([]byte(value))
 		if err != nil {
-			return errors.New("--recipient wants a public key as age-keygen prints it (age1...). For a file with public keys, use --recipients-file")
+			return errors.New("--recipient must be a public key from age-keygen (age1...). For a file with public keys, use --recipients-file")
 		}
 		k.public = append(k.public, recipients...)
 	}
@@ -79,15 +79,15 @@ func (k *backupKey) loadRecipients(stdin io.Reader) error {
 		}
 		recipients, err := backupfile.ParseRecipients(content)
 		if err != nil {
-			return fmt.Errorf("--recipients-file wants one public key per line, as age-keygen -y prints it: %s: %w", input.DisplayName(file), err)
+			return fmt.Errorf("--recipients-file must contain one public key per line, as printed by age-keygen -y: %s: %w", input.DisplayName(file), err)
 		}
 		k.public = append(k.public, recipients...)
 	}
 	return nil
 }
 
-// unusedForBackup returns a warning for each flag that has no effect on a new backup. Releases accepted these combinations, so
-// they are not errors: a scheduled backup must not stop.
+// unusedForBackup returns a warning for each flag that has no effect on a new backup. These are not errors, because earlier releases
+// accepted the flags and scheduled backups must keep working.
 func (k *backupKey) unusedForBackup() []string {
 	var warnings []string
 	if k.hasRecipients() && k.passphraseFile != "" {
@@ -103,7 +103,7 @@ func (k *backupKey) unusedForBackup() []string {
 func (k *backupKey) encrypt(ctx context.Context, content []byte) ([]byte, error) {
 	recipients := k.public
 	if len(recipients) == 0 {
-		source, err := k.passphrase(ctx, "Passphrase for the backup: ", "The same again: ")
+		source, err := k.passphrase(ctx, "Passphrase for the backup: ", "Repeat the passphrase: ")
 		if err != nil {
 			return nil, err
 		}
@@ -129,19 +129,19 @@ func (k *backupKey) encrypt(ctx context.Context, content []byte) ([]byte, error)
 	return encrypted.Bytes(), nil
 }
 
-// unlock opens a backup with the kind of key that it needs. It reports slow progress to notes.
+// unlock decrypts a backup with the passphrase or the private key, whichever the file requires. Progress messages go to notes.
 func (k *backupKey) unlock(ctx context.Context, file *backupfile.File, notes io.Writer) error {
 	switch {
 	case file.HasPassphrase() && k.identity != "" && k.passphraseFile == "":
-		return errors.New("the backup is encrypted with a passphrase: leave out --identity")
+		return errors.New("the backup is encrypted with a passphrase: remove --identity")
 	case file.HasPassphrase():
 		return k.unlockWithPassphrase(ctx, file, notes)
 	case k.identity == "":
-		return errors.New("the backup is encrypted with a public key: name the file with the private key with --identity")
+		return errors.New("the backup is encrypted with a public key: pass the private key file with --identity")
 	}
 	err := file.Unlock(k.private...)
 	if errors.Is(err, backupfile.ErrWrongKey) {
-		return errors.New("the backup isn't encrypted for the private key in " + input.DisplayName(k.identity))
+		return errors.New("the backup cannot be decrypted with the private key in " + input.DisplayName(k.identity))
 	}
 	return err
 }
@@ -165,8 +165,9 @@ func (k *backupKey) unlockWithPassphrase(ctx context.Context, file *backupfile.F
 	return errors.New("the passphrase is wrong. If v0.6.0 or earlier wrote the backup with --passphrase-file, pass that file unchanged")
 }
 
-// passphrase returns the content of the file, or asks with each of the questions, whose answers must be the same.
-func (k *backupKey) passphrase(ctx context.Context, questions ...string) ([]byte, error) {
+// passphrase returns the contents of --passphrase-file. Without that flag, it shows each prompt on the terminal and requires identical
+// input for all prompts.
+func (k *backupKey) passphrase(ctx context.Context, prompts ...string) ([]byte, error) {
 	if err := backupfile.CheckPassphraseMemory(); err != nil {
 		return nil, err
 	}
@@ -176,18 +177,18 @@ func (k *backupKey) passphrase(ctx context.Context, questions ...string) ([]byte
 	terminal := int(os.Stdin.Fd())
 	state, err := term.GetState(terminal)
 	if err != nil {
-		return nil, errors.New("there is no terminal to ask for the passphrase: use --passphrase-file, or a pair of keys with --recipient and --identity")
+		return nil, errors.New("cannot prompt for the passphrase without a terminal: use --passphrase-file, or a key pair with --recipient and --identity")
 	}
 	var first string
-	for i, question := range questions {
-		fmt.Fprint(os.Stderr, question)
-		answer, err := readAnswer(ctx, func() (string, error) {
+	for i, prompt := range prompts {
+		fmt.Fprint(os.Stderr, prompt)
+		answer, err := readInput(ctx, func() (string, error) {
 			typed, err := term.ReadPassword(terminal)
 			return string(typed), err
 		})
 		fmt.Fprintln(os.Stderr)
 		if ctx.Err() != nil {
-			// It would still show nothing of what is typed.
+			// Restore the terminal, because the interrupted read leaves echo disabled.
 			err = errors.Join(err, term.Restore(terminal, state))
 		}
 		switch {
@@ -196,7 +197,7 @@ func (k *backupKey) passphrase(ctx context.Context, questions ...string) ([]byte
 		case len(answer) == 0:
 			return nil, errors.New("the passphrase is empty")
 		case i > 0 && answer != first:
-			return nil, errors.New("the passphrases differ")
+			return nil, errors.New("the passphrases do not match")
 		}
 		first = answer
 	}

@@ -21,26 +21,27 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// belongings finds what belongs to a cluster. clusterctl's library finds nearly the same, but only for a whole namespace, which
-// it pauses, and not while a Machine is being created.
-type belongings struct {
+// objectCollector selects the objects that belong to a cluster. The discovery in clusterctl's library is not used, because it covers and
+// pauses a whole namespace, and fails while a Machine is being provisioned.
+type objectCollector struct {
 	cluster *clusterv1.Cluster
 
-	// owners are the objects found so far.
+	// owners holds the UIDs of the objects selected so far.
 	owners map[types.UID]bool
 
-	// names are all texts in their specs. Whatever has such a name may be a template, a ClusterClass or a Secret that they use.
+	// names holds every string in the specs of the selected objects. An object with one of these names is selected too, because it may be a
+	// referenced template, ClusterClass or Secret.
 	names map[string]bool
 }
 
-// objects returns what a cluster consists of, in the order in which it can be created again: Secrets come before those who would
-// miss them, and the Cluster, without which no controller begins, comes last.
-func (s *subject) objects(ctx context.Context) ([]unstructured.Unstructured, error) {
+// objects returns the cluster's objects in restore order. Secrets and ConfigMaps come first, before the objects that reference them. The
+// Cluster comes last, because the controllers start reconciling when it exists.
+func (s *clusterScope) objects(ctx context.Context) ([]unstructured.Unstructured, error) {
 	left, err := s.candidates(ctx)
 	if err != nil {
 		return nil, err
 	}
-	b := &belongings{cluster: s.cluster, owners: map[types.UID]bool{}, names: map[string]bool{}}
+	b := &objectCollector{cluster: s.cluster, owners: map[types.UID]bool{}, names: map[string]bool{}}
 	var found []unstructured.Unstructured
 	for before := -1; before < len(found); {
 		before = len(found)
@@ -63,9 +64,9 @@ func (s *subject) objects(ctx context.Context) ([]unstructured.Unstructured, err
 	return found, nil
 }
 
-// candidates are the objects in the cluster's namespace of all kinds of Cluster API and its providers, and its Secrets and ConfigMaps.
-// As in a backup of Velero, those that are being deleted are left out.
-func (s *subject) candidates(ctx context.Context) ([]unstructured.Unstructured, error) {
+// candidates lists the Secrets, ConfigMaps, Cluster API objects and provider objects in the cluster's namespace. Like Velero, it omits
+// objects that are being deleted.
+func (s *clusterScope) candidates(ctx context.Context) ([]unstructured.Unstructured, error) {
 	kinds, err := s.kinds(ctx)
 	if err != nil {
 		return nil, err
@@ -82,8 +83,9 @@ func (s *subject) candidates(ctx context.Context) ([]unstructured.Unstructured, 
 	return slices.DeleteFunc(all, func(object unstructured.Unstructured) bool { return object.GetDeletionTimestamp() != nil }), nil
 }
 
-// complete returns an error if objects lack what the cluster can't do without.
-func (s *subject) complete(ctx context.Context, objects []unstructured.Unstructured) error {
+// checkBackupComplete returns an error if the Cluster, its control plane, its infrastructure cluster or the servers' machine template
+// exists but is not in objects.
+func (s *clusterScope) checkBackupComplete(ctx context.Context, objects []unstructured.Unstructured) error {
 	for _, ref := range []clusterv1.ContractVersionedObjectReference{
 		{APIGroup: clusterv1.GroupVersion.Group, Kind: clusterv1.ClusterKind, Name: s.cluster.Name},
 		s.cluster.Spec.ControlPlaneRef, s.cluster.Spec.InfrastructureRef, s.controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef,
@@ -96,14 +98,14 @@ func (s *subject) complete(ctx context.Context, objects []unstructured.Unstructu
 			return err
 		}
 		if !slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return nameOf(&o) == nameOf(object) }) {
-			return fmt.Errorf("nothing was backed up: %s wouldn't be in the backup, since the CustomResourceDefinition of its kind lacks the label %s",
+			return fmt.Errorf("nothing was backed up: %s would be missing from the backup. Add the label %s to the CustomResourceDefinition of its kind",
 				nameOf(object), clusterv1.ProviderNameLabel)
 		}
 	}
 	return nil
 }
 
-func (s *subject) kinds(ctx context.Context) ([]schema.GroupVersionKind, error) {
+func (s *clusterScope) kinds(ctx context.Context) ([]schema.GroupVersionKind, error) {
 	definitions := &metav1.PartialObjectMetadataList{}
 	definitions.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinitionList"))
 	if err := s.client.List(ctx, definitions); err != nil {
@@ -111,14 +113,14 @@ func (s *subject) kinds(ctx context.Context) ([]schema.GroupVersionKind, error) 
 	}
 	kinds := []schema.GroupVersionKind{corev1.SchemeGroupVersion.WithKind("Secret"), corev1.SchemeGroupVersion.WithKind("ConfigMap")}
 	for i := range definitions.Items {
-		_, ofClusterctl := definitions.Items[i].Labels[clusterctlv1.ClusterctlLabel]
-		// Who doesn't use clusterctl installs them with this label alone.
-		if _, ofProvider := definitions.Items[i].Labels[clusterv1.ProviderNameLabel]; !ofClusterctl && !ofProvider {
+		_, hasClusterctlLabel := definitions.Items[i].Labels[clusterctlv1.ClusterctlLabel]
+		// CRDs that were installed without clusterctl have only the provider label.
+		if _, hasProviderLabel := definitions.Items[i].Labels[clusterv1.ProviderNameLabel]; !hasClusterctlLabel && !hasProviderLabel {
 			continue
 		}
 		plural, group, _ := strings.Cut(definitions.Items[i].Name, ".")
 		if group == addonsv1.GroupVersion.Group {
-			continue // Addons are shared by clusters, and are applied to each again.
+			continue // Skip add-ons: clusters share them, and Cluster API applies them again.
 		}
 		kind, err := s.client.RESTMapper().KindFor(schema.GroupVersionResource{Group: group, Resource: plural})
 		if err != nil {
@@ -135,20 +137,20 @@ func (s *subject) kinds(ctx context.Context) ([]schema.GroupVersionKind, error) 
 	return kinds, nil
 }
 
-func (b *belongings) include(object *unstructured.Unstructured) bool {
+func (b *objectCollector) include(object *unstructured.Unstructured) bool {
 	switch label := object.GetLabels()[clusterv1.ClusterNameLabel]; {
 	case isCluster(object):
 		return object.GetName() == b.cluster.Name
 	case label == b.cluster.Name:
 		return true
-	case label != "" && object.GetKind() != "Secret": // Clusters may share a Secret.
+	case label != "" && object.GetKind() != "Secret": // A Secret with a different cluster's label may be shared with this cluster.
 		return false
 	}
 	return b.names[object.GetName()] ||
 		slices.ContainsFunc(object.GetOwnerReferences(), func(owner metav1.OwnerReference) bool { return b.owners[owner.UID] })
 }
 
-func (b *belongings) addNames(value any) {
+func (b *objectCollector) addNames(value any) {
 	switch value := value.(type) {
 	case string:
 		b.names[value] = true
@@ -177,8 +179,8 @@ func restoreOrder(object *unstructured.Unstructured) int {
 	return 1
 }
 
-// makePortable leaves what Velero would restore. The owners will have other UIDs in another management cluster. Kubernetes'
-// garbage collector would delete what refers to the old ones, while the controllers set missing references again.
+// makePortable removes the status and the metadata that Velero would not restore. That includes owner references: the owners get new UIDs
+// on restore, and the garbage collector would delete objects that reference the old UIDs. The controllers add the references again.
 func makePortable(object *unstructured.Unstructured) error {
 	if err := keepHostStatus(object); err != nil {
 		return err
@@ -194,14 +196,14 @@ func makePortable(object *unstructured.Unstructured) error {
 	return nil
 }
 
-// keepHostStatus keeps the status of one of Metal3's hosts in the annotation from which it is restored after clusterctl move.
-// Without a status, a running machine would be installed anew.
+// keepHostStatus copies the status of a Metal3 BareMetalHost into the annotation that Metal3 restores it from after clusterctl move.
+// Without the status, Metal3 would reprovision a running machine.
 func keepHostStatus(object *unstructured.Unstructured) error {
 	status, found, _ := unstructured.NestedMap(object.Object, "status")
 	if !found || object.GroupVersionKind().GroupKind() != (schema.GroupKind{Group: "metal3.io", Kind: "BareMetalHost"}) {
 		return nil
 	}
-	delete(status, "hardware") // It is too large, and in an object of its own.
+	delete(status, "hardware") // The hardware details are too large for an annotation, and Metal3 also stores them in a separate object.
 	content, err := json.Marshal(status)
 	if err != nil {
 		return fmt.Errorf("encoding the status of %s: %w", nameOf(object), err)

@@ -26,8 +26,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// restoreBackup creates the objects of a backup that don't exist. It can be repeated until all of them do.
-func (c *command) restoreBackup(ctx context.Context, file string, source *backupfile.File, ask func(warning string) error) (*backup, error) {
+// restoreBackup creates the objects of a backup that do not exist yet. It is safe to repeat after a partial restore.
+func (c *command) restoreBackup(ctx context.Context, file string, source *backupfile.File, confirm func(warning string) error) (*backup, error) {
 	index, err := indexOf(source)
 	if err != nil {
 		return nil, err
@@ -35,14 +35,14 @@ func (c *command) restoreBackup(ctx context.Context, file string, source *backup
 	b := newBackup(file, index)
 	switch {
 	case b.Cluster == "":
-		return nil, fmt.Errorf("%s isn't the backup of a cluster: there is no Cluster in it", file)
+		return nil, fmt.Errorf("%s is not a cluster backup: it contains no Cluster", file)
 	case c.access.namespace != "" && c.access.namespace != b.Namespace:
-		return nil, fmt.Errorf("%s holds Cluster %s of namespace %s, and can't be restored into another one: leave out -n", file, b.Cluster, b.Namespace)
+		return nil, fmt.Errorf("%s contains Cluster %s of namespace %s and cannot be restored into a different namespace: remove -n", file, b.Cluster, b.Namespace)
 	}
 	for i := range index {
-		// Whoever can write to where the backups are kept may have put it there.
+		// Reject objects in other namespaces. An attacker with write access to the backup storage could have added them.
 		if object := &index[i]; object.GetNamespace() != b.Namespace {
-			return nil, fmt.Errorf("nothing was restored: %s isn't in namespace %s like Cluster %s, and no backup has such an object: find out who changed the file",
+			return nil, fmt.Errorf("nothing was restored: %s is outside namespace %s of Cluster %s. This plugin never writes such a backup, so the file may have been tampered with",
 				nameOf(object), b.Namespace, b.Cluster)
 		}
 	}
@@ -50,7 +50,7 @@ func (c *command) restoreBackup(ctx context.Context, file string, source *backup
 	if err != nil {
 		return nil, err
 	}
-	if err := b.restore(ctx, m, source, ask); err != nil {
+	if err := b.restore(ctx, m, source, confirm); err != nil {
 		return nil, err
 	}
 	cluster := &clusterv1.Cluster{}
@@ -61,7 +61,7 @@ func (c *command) restoreBackup(ctx context.Context, file string, source *backup
 	return b, nil
 }
 
-// indexOf reads a whole backup, which verifies it, and returns its objects with only their kinds, namespaces and names.
+// indexOf reads the whole backup, which verifies its integrity, and returns the kind, namespace and name of each object.
 func indexOf(source *backupfile.File) ([]unstructured.Unstructured, error) {
 	var index []unstructured.Unstructured
 	err := source.Each(func(object *unstructured.Unstructured) error {
@@ -75,23 +75,23 @@ func indexOf(source *backupfile.File) ([]unstructured.Unstructured, error) {
 	return index, err
 }
 
-// restore creates what is missing, if the user agrees.
-func (b *backup) restore(ctx context.Context, m *management, source *backupfile.File, ask func(warning string) error) error {
+// restore creates the missing objects after the user has confirmed.
+func (b *backup) restore(ctx context.Context, m *management, source *backupfile.File, confirm func(warning string) error) error {
 	if err := b.compare(ctx, m, source); err != nil || b.missing() == 0 {
 		return err
 	}
-	warning := fmt.Sprintf("In the management cluster %s, %d objects of Cluster %s/%s are created.\n"+
-		"Make sure that no other management cluster looks after it: whoever deletes the Cluster in one of them deletes its machines.\n",
+	warning := fmt.Sprintf("In the management cluster %s, this restore creates %d objects of Cluster %s/%s.\n"+
+		"Make sure that no other management cluster manages this cluster: deleting the Cluster in either management cluster deletes its machines.\n",
 		m.host, b.missing(), b.Namespace, b.Cluster)
-	if err := ask(warning); err != nil {
+	if err := confirm(warning); err != nil {
 		return err
 	}
-	// The answer may have taken long enough for a GitOps tool to apply the cluster.
+	// Compare again, because a GitOps tool may have applied the cluster while the prompt was waiting.
 	if err := b.compare(ctx, m, source); err != nil || b.missing() == 0 {
 		return err
 	}
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: b.Namespace}}
-	// Who may not create namespaces may have one all the same.
+	// Ignore Forbidden: the namespace may already exist even if the user cannot create namespaces.
 	if err := m.Create(ctx, namespace); err != nil && !apierrors.IsAlreadyExists(err) && !apierrors.IsForbidden(err) {
 		return fmt.Errorf("creating namespace %s: %w", b.Namespace, err)
 	}
@@ -100,19 +100,20 @@ func (b *backup) restore(ctx context.Context, m *management, source *backupfile.
 		var err error
 		switch {
 		case object.GetNamespace() != b.Namespace:
-			err = fmt.Errorf("%s changed during the restore: restore it again", b.File)
+			err = fmt.Errorf("%s changed during the restore: run the restore again", b.File)
 		case !existing.Has(nameOf(object)):
 			err = create(ctx, m, object)
 		case object.GetKind() == controlplanev1.KThreesControlPlaneKind:
-			err = addRecord(ctx, m, object)
+			err = restoreRecords(ctx, m, object)
 		case isCluster(object):
-			err = completeCluster(ctx, m, object)
+			err = restoreClusterRefs(ctx, m, object)
 		}
 		return manifest.Redact(err, object)
 	})
 }
 
-// compare finds out what exists, and refuses the backup if the cluster has other keys here, is being deleted, or may not be added to.
+// compare records which objects of the backup already exist. It returns an error if an existing Secret has different keys, an object is
+// being deleted, or the existing Cluster must not be changed.
 func (b *backup) compare(ctx context.Context, m *management, source *backupfile.File) error {
 	b.Existing = nil
 	var saved *clusterv1.Cluster
@@ -127,7 +128,7 @@ func (b *backup) compare(ctx context.Context, m *management, source *backupfile.
 	if err != nil || saved == nil || b.missing() == 0 {
 		return err
 	}
-	return b.mayCreate(ctx, m, saved)
+	return b.checkExistingCluster(ctx, m, saved)
 }
 
 func (b *backup) compareObject(ctx context.Context, m *management, object *unstructured.Unstructured) error {
@@ -138,17 +139,17 @@ func (b *backup) compareObject(ctx context.Context, m *management, object *unstr
 	case apierrors.IsNotFound(err):
 		return nil
 	case meta.IsNoMatchError(err):
-		return fmt.Errorf("the cluster at %s doesn't know the kind of %s (%w): install the same providers with clusterctl init first", m.host, nameOf(object), err)
+		return fmt.Errorf("the cluster at %s does not serve the kind of %s (%w): install the same providers with clusterctl init first", m.host, nameOf(object), err)
 	case err != nil:
 		return fmt.Errorf("reading %s: %w", nameOf(object), err)
 	case existing.GetDeletionTimestamp() != nil:
-		return fmt.Errorf("nothing was restored: %s is being deleted. Wait until it is gone, and restore the backup again. While the Cluster is paused "+
-			"it stays; when you set spec.paused to false, its machines are deleted, too", nameOf(object))
+		return fmt.Errorf("nothing was restored: %s is being deleted. Wait until the deletion finishes, then restore the backup again. The deletion does not "+
+			"finish while the Cluster is paused. Setting its spec.paused to false continues the deletion, which also deletes the machines", nameOf(object))
 	}
 	isKey := object.GetKind() == "Secret" && slices.Contains(keySecrets(b.Cluster), object.GetName())
 	if isKey && !b.sameKeys(object, existing) {
-		return fmt.Errorf("nothing was restored: Secret %s in namespace %s has other data than the backup. Either the backup is too old, since the "+
-			"token or the certificate authorities of Cluster %s were rotated: restore a newer one. Or another cluster has the same name here",
+		return fmt.Errorf("nothing was restored: Secret %s in namespace %s differs from the backup. If the token or the certificate authorities of "+
+			"Cluster %s were rotated, restore a newer backup. Otherwise a different cluster with the same name exists in this namespace",
 			object.GetName(), b.Namespace, b.Cluster)
 	}
 	b.Existing = append(b.Existing, nameOf(object))
@@ -167,8 +168,9 @@ func (b *backup) sameKeys(saved, existing *unstructured.Unstructured) bool {
 		maps.EqualFunc(first.Data, second.Data, same)
 }
 
-// mayCreate refuses to add to a cluster that is looked after here: what it misses was deleted, as lost servers are.
-func (b *backup) mayCreate(ctx context.Context, m *management, saved *clusterv1.Cluster) error {
+// checkExistingCluster returns an error if the Cluster exists and is not paused, or references different objects than the backup. Objects
+// that an active cluster lacks were deleted on purpose, such as the Machines of replaced servers, and must not be recreated.
+func (b *backup) checkExistingCluster(ctx context.Context, m *management, saved *clusterv1.Cluster) error {
 	cluster := &clusterv1.Cluster{}
 	err := m.Get(ctx, client.ObjectKey{Namespace: b.Namespace, Name: b.Cluster}, cluster)
 	switch {
@@ -177,15 +179,17 @@ func (b *backup) mayCreate(ctx context.Context, m *management, saved *clusterv1.
 	case err != nil:
 		return fmt.Errorf("reading Cluster %s: %w", b.Cluster, err)
 	case !annotations.IsPaused(cluster, cluster):
-		return fmt.Errorf("nothing was restored: Cluster %s/%s exists, and isn't paused. If it came from Git before the backup, set its spec.paused to true "+
+		return fmt.Errorf("nothing was restored: Cluster %s/%s exists and is not paused. If it was applied from Git before this restore, set its spec.paused to true "+
 			"and restore again", b.Namespace, b.Cluster)
 	}
 	for _, refs := range [][2]clusterv1.ContractVersionedObjectReference{
 		{cluster.Spec.ControlPlaneRef, saved.Spec.ControlPlaneRef}, {cluster.Spec.InfrastructureRef, saved.Spec.InfrastructureRef},
 	} {
 		if refs[0].IsDefined() && refs[0] != refs[1] {
-			return fmt.Errorf("nothing was restored: Cluster %s/%s exists and names %s %s, and in the backup %s %s. If it has no data and no keys that you need, "+
-				"delete that Cluster, set its spec.paused to false so that it goes, and restore the backup again", b.Namespace, b.Cluster, refs[0].Kind, refs[0].Name, refs[1].Kind, refs[1].Name)
+			return fmt.Errorf("nothing was restored: Cluster %s/%s exists and references %s %s, but the backup references %s %s. "+
+				"Deleting the existing Cluster destroys its machines, data and keys. If you need none of them, delete that Cluster, "+
+				"set its spec.paused to false so that the deletion finishes, and restore the backup again",
+				b.Namespace, b.Cluster, refs[0].Kind, refs[0].Name, refs[1].Kind, refs[1].Name)
 		}
 	}
 	return nil
@@ -199,9 +203,9 @@ func asCluster(object *unstructured.Unstructured) (*clusterv1.Cluster, error) {
 	return cluster, nil
 }
 
-// completeCluster gives a Cluster that came from Git what controllers had set. With a topology they would make another control
-// plane else.
-func completeCluster(ctx context.Context, m *management, object *unstructured.Unstructured) error {
+// restoreClusterRefs copies the references and the endpoint that controllers had set from the backup to a Cluster that was applied from
+// Git. Without the references, the topology controller would create a second control plane.
+func restoreClusterRefs(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	saved, err := asCluster(object)
 	if err != nil {
 		return err
@@ -216,12 +220,13 @@ func completeCluster(ctx context.Context, m *management, object *unstructured.Un
 		cluster.Spec.ControlPlaneEndpoint = saved.Spec.ControlPlaneEndpoint
 	}
 	if err := m.Patch(ctx, cluster, client.MergeFrom(before)); err != nil {
-		return fmt.Errorf("completing %s: %w", nameOf(object), err)
+		return fmt.Errorf("restoring the references of %s: %w", nameOf(object), err)
 	}
 	return nil
 }
 
-// create creates an object with the field managers that it had: who applied it can also remove fields then.
+// create creates an object and restores its managedFields, so that the original field managers can still remove fields by server-side
+// apply.
 func create(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	managers := object.GetManagedFields()
 	object.SetManagedFields(nil)
@@ -236,8 +241,9 @@ func create(ctx context.Context, m *management, object *unstructured.Unstructure
 	return nil
 }
 
-// addRecord gives a control plane that came from Git the annotations by which the operator knows the cluster and its snapshots.
-func addRecord(ctx context.Context, m *management, object *unstructured.Unstructured) error {
+// restoreRecords copies the initialization and snapshot annotations from the backup to a control plane that was applied from Git. Existing
+// values are kept.
+func restoreRecords(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	controlPlane := &controlplanev1.KThreesControlPlane{}
 	if err := m.Get(ctx, client.ObjectKeyFromObject(object), controlPlane); err != nil {
 		return fmt.Errorf("reading %s: %w", nameOf(object), err)

@@ -14,7 +14,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin"
 )
 
-func TestBackup_AnInterruptedPromptLeavesTheTerminalAsItWas(t *testing.T) {
+func TestBackup_InterruptedPromptRestoresTheTerminal(t *testing.T) {
 	f := newFixture(t)
 	f.createSecrets(t)
 	terminal := newTerminal(t)
@@ -40,7 +40,7 @@ func TestBackup_AnInterruptedPromptLeavesTheTerminalAsItWas(t *testing.T) {
 	}
 }
 
-// newTerminal makes a terminal, at which the user sits in this test.
+// newTerminal replaces standard input with a pseudo-terminal for the duration of the test.
 func newTerminal(t *testing.T) *os.File {
 	t.Helper()
 	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
@@ -54,7 +54,7 @@ func newTerminal(t *testing.T) *os.File {
 	os.Stdin = terminal
 	t.Cleanup(func() {
 		os.Stdin = before
-		_ = keyboard.Close() // ends the read of a passphrase
+		_ = keyboard.Close() // Closing the terminal ends the pending passphrase read.
 		_ = terminal.Close()
 	})
 	return terminal

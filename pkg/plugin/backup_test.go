@@ -26,7 +26,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// backupFixture is a cluster with what it uses, its backup, and what isn't its own.
+// backupFixture holds a cluster with its referenced objects, a backup of it, and unrelated objects.
 type backupFixture struct {
 	*fixture
 	own, foreign              []client.Object
@@ -84,7 +84,7 @@ func (b *backupFixture) restore(t *testing.T) ran {
 	return b.run(t, "backup", "--restore", b.file, "--identity", b.identity, "--yes")
 }
 
-// lose deletes what the namespace has.
+// lose deletes the objects in the namespace.
 func (b *backupFixture) lose(t *testing.T) {
 	t.Helper()
 	for _, object := range append(b.own, b.foreign...) {
@@ -92,7 +92,7 @@ func (b *backupFixture) lose(t *testing.T) {
 	}
 }
 
-func TestBackup_BringsBackTheClusterAndNothingElse(t *testing.T) {
+func TestBackup_RestoresOnlyTheClustersObjects(t *testing.T) {
 	t.Parallel()
 	b := newBackupFixture(t)
 	info, err := os.Stat(b.file)
@@ -116,7 +116,7 @@ func TestBackup_BringsBackTheClusterAndNothingElse(t *testing.T) {
 		old := before[object]
 		assert.NotEqual(t, old.GetUID(), object.GetUID())
 		assert.Equal(t, managersOf(old), managersOf(object))
-		assert.Empty(t, object.GetOwnerReferences(), "they name what is gone")
+		assert.Empty(t, object.GetOwnerReferences(), "the owners' UIDs no longer exist")
 		assert.Equal(t, old.GetLabels(), object.GetLabels())
 		assert.Equal(t, old.GetAnnotations(), object.GetAnnotations())
 		if secret, is := object.(*corev1.Secret); is {
@@ -134,17 +134,17 @@ func TestBackup_BringsBackTheClusterAndNothingElse(t *testing.T) {
 	assert.Contains(t, r.out, "0 objects were created")
 }
 
-func TestBackup_AsksBeforeItRestores(t *testing.T) {
+func TestBackup_PromptsBeforeRestoring(t *testing.T) {
 	for name, tt := range map[string]struct {
 		typed   string
 		fromGit bool
 		refusal string
 	}{
 		"yes":                                  {typed: "y\n"},
-		"no":                                   {typed: "n\n", refusal: "the answer wasn't y"},
-		"only the enter key":                   {typed: "\n", refusal: "the answer wasn't y"},
+		"no":                                   {typed: "n\n", refusal: "did not confirm"},
+		"only the enter key":                   {typed: "\n", refusal: "did not confirm"},
 		"a script":                             {refusal: "see --yes in clusterctl k3s backup --help"},
-		"yes, after Git was applied meanwhile": {typed: "y\n", fromGit: true, refusal: "exists, and isn't paused"},
+		"yes, after Git was applied meanwhile": {typed: "y\n", fromGit: true, refusal: "exists and is not paused"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBackupFixture(t)
@@ -166,7 +166,7 @@ func TestBackup_AsksBeforeItRestores(t *testing.T) {
 	}
 }
 
-// Metal3 installs a host anew that has neither a status nor this annotation.
+// Metal3 reprovisions a host that has neither a status nor this annotation.
 func TestBackup_KeepsMachinesOfMetal3Running(t *testing.T) {
 	t.Parallel()
 	b := newBackupFixture(t)
@@ -192,7 +192,7 @@ func TestBackup_KeepsMachinesOfMetal3Running(t *testing.T) {
 	assert.Equal(t, map[string]string{"baremetalhost.metal3.io/status": `{"provisioning":{"state":"provisioned"}}`}, host.GetAnnotations())
 }
 
-// managersOf names who set fields of an object, but for those of its status.
+// managersOf returns an object's field managers, except those of its status.
 func managersOf(object client.Object) []string {
 	var names []string
 	for _, entry := range object.GetManagedFields() {
@@ -203,7 +203,7 @@ func managersOf(object client.Object) []string {
 	return names
 }
 
-func TestBackup_LeavesOtherAndLivingClustersAlone(t *testing.T) {
+func TestBackup_DoesNotRestoreOverDifferentOrActiveClusters(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
 		before func(*testing.T, *backupFixture)
@@ -211,12 +211,12 @@ func TestBackup_LeavesOtherAndLivingClustersAlone(t *testing.T) {
 	}{
 		"other keys": {func(t *testing.T, b *backupFixture) {
 			b.change(t, "c-token", func(secret *corev1.Secret) { secret.Data["value"] = []byte("another") })
-		}, "too old"},
+		}, "restore a newer backup"},
 		"a Cluster with another control plane": {func(t *testing.T, b *backupFixture) {
 			b.cluster.Spec.Paused, b.cluster.Spec.ControlPlaneRef.Name = ptr.To(true), "another"
 			require.NoError(t, env.Client.Update(context.Background(), b.cluster))
-		}, "names KThreesControlPlane another"},
-		"a cluster that is looked after": {func(*testing.T, *backupFixture) {}, "isn't paused"},
+		}, "references KThreesControlPlane another"},
+		"an active cluster": {func(*testing.T, *backupFixture) {}, "is not paused"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBackupFixture(t)
@@ -239,13 +239,13 @@ func TestBackup_CompletesAPausedClusterFromGit(t *testing.T) {
 	saved := b.cluster.Spec
 	cluster := envtest.Cluster(b.cluster.Namespace, "c", func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
 	controlPlane := envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Spec.Replicas = ptr.To[int32](3) })
-	// With a topology nobody writes down which objects belong to the Cluster.
+	// With a topology, the Cluster in Git has no references to its control plane and infrastructure.
 	cluster.Spec.ControlPlaneRef, cluster.Spec.ControlPlaneEndpoint = clusterv1.ContractVersionedObjectReference{}, clusterv1.APIEndpoint{}
 	env.Create(t, cluster, controlPlane)
 
 	r := b.restore(t)
 	require.Zero(t, r.code, r.err)
-	assert.Contains(t, r.out, "Set its spec.paused to false")
+	assert.Contains(t, r.out, "set its spec.paused to false")
 	env.Refresh(t, cluster)
 	env.Refresh(t, controlPlane)
 	assert.True(t, *cluster.Spec.Paused)
@@ -271,12 +271,12 @@ func TestBackup_NeedsAKey(t *testing.T) {
 		says string
 	}{
 		{[]string{"c"}, "use --passphrase-file"},
-		{[]string{"c", "--recipient", "me"}, "--recipient wants a public key"},
-		{[]string{"c", "--passphrase-file", passphrase, "--file", "-"}, "isn't written to the standard output"},
+		{[]string{"c", "--recipient", "me"}, "--recipient must be a public key"},
+		{[]string{"c", "--passphrase-file", passphrase, "--file", "-"}, "cannot be written to standard output"},
 		{[]string{"c", "--passphrase-file", passphrase}, ""},
-		{[]string{"c", "--passphrase-file", passphrase}, "exists and isn't overwritten"},
+		{[]string{"c", "--passphrase-file", passphrase}, "already exists"},
 		{[]string{"--restore", released, "--passphrase-file", wrong}, "the passphrase is wrong"},
-		{[]string{"--restore", released, "--passphrase-file", passphrase}, "there is no Cluster in it"},
+		{[]string{"--restore", released, "--passphrase-file", passphrase}, "contains no Cluster"},
 		{[]string{"--restore", passphrase, "--passphrase-file", passphrase}, "is not a backup"},
 		{[]string{"--restore", file, "--passphrase-file", passphrase}, ""},
 	} {
@@ -285,10 +285,10 @@ func TestBackup_NeedsAKey(t *testing.T) {
 		assert.Contains(t, r.err, step.says)
 	}
 	f.cluster.Namespace = "another"
-	assert.Contains(t, f.run(t, "backup", "--restore", file, "--passphrase-file", passphrase).err, "leave out -n")
+	assert.Contains(t, f.run(t, "backup", "--restore", file, "--passphrase-file", passphrase).err, "remove -n")
 }
 
-// Anybody can encrypt a file with the public key.
+// An attacker needs only the public key to encrypt a forged backup.
 func TestBackup_RestoresNothingOutsideOfTheNamespace(t *testing.T) {
 	t.Parallel()
 	b := newBackupFixture(t)
@@ -308,11 +308,11 @@ func TestBackup_RestoresNothingOutsideOfTheNamespace(t *testing.T) {
 
 	r := b.restore(t)
 	require.Equal(t, 2, r.code)
-	require.Contains(t, r.err, "Secret/forged isn't in namespace "+b.cluster.Namespace)
+	require.Contains(t, r.err, "Secret/forged is outside namespace "+b.cluster.Namespace)
 	require.True(t, apierrors.IsNotFound(env.Client.Get(context.Background(), client.ObjectKey{Namespace: "kube-system", Name: "forged"}, &corev1.Secret{})))
 }
 
-func TestBackup_WaitsForTheEndOfADeletion(t *testing.T) {
+func TestBackup_DoesNotRestoreDuringADeletion(t *testing.T) {
 	t.Parallel()
 	b := newBackupFixture(t)
 	b.cluster.Finalizers = []string{"test/keep"}
@@ -329,7 +329,7 @@ func TestBackup_NeedsTheTokenAndAllCertificateAuthorities(t *testing.T) {
 		t.Run(secret, func(t *testing.T) {
 			f := newFixture(t)
 			f.createSecrets(t)
-			f.remove(t, "c-root") // Only we have one.
+			f.remove(t, "c-root") // Only CAs that the operator generated have a root.
 			f.remove(t, secret)
 			r := f.run(t, "backup", "c", "--file", filepath.Join(t.TempDir(), "c.age"))
 			assert.Equal(t, 2, r.code)

@@ -18,9 +18,9 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// verifyKeys returns an error if the token or a CA is known to be wrong, because a backup with it cannot restore the cluster.
-// Keys that are only unverified give a warning, so that an unreachable cluster can still be backed up.
-func (s *subject) verifyKeys(ctx context.Context) (warnings []string, err error) {
+// verifyKeys returns an error if the token or a CA is known to be wrong, because such a backup could not restore the cluster. Unverified
+// keys cause only a warning, so that an unreachable cluster can still be backed up.
+func (s *clusterScope) verifyKeys(ctx context.Context) (warnings []string, err error) {
 	for _, name := range []string{controlplanev1.TokenAvailableCondition, controlplanev1.CertificatesAvailableCondition} {
 		reason, message := conditions.GetReason(s.controlPlane, name), conditions.GetMessage(s.controlPlane, name)
 		switch reason {
@@ -49,7 +49,7 @@ func (s *subject) verifyKeys(ctx context.Context) (warnings []string, err error)
 	}
 	if hash := record.Certificates[certs.CAHashKey]; hash != "" && hash != set.CAHash() {
 		return nil, fmt.Errorf("the certificate in Secret %s has a different hash than the servers' CA, so no machine could join with it. "+
-			"Restore the Secret's previous content: see %s", certs.ServerCA.SecretName(s.cluster.Name), s.command("status"))
+			"Restore the Secret's previous content. For details, run: %s", certs.ServerCA.SecretName(s.cluster.Name), s.command("status"))
 	}
 	if record.Certificates[string(certs.Root)] == "" {
 		return warnings, nil
@@ -64,7 +64,7 @@ func (s *subject) verifyKeys(ctx context.Context) (warnings []string, err error)
 
 // verifyRecorded returns an error unless the Secret of a CA holds the recorded public key. Any entry of the Secret counts,
 // because during a rotation the record still names the previous CA, which is stored beside the new one.
-func (s *subject) verifyRecorded(ctx context.Context, purpose certs.Purpose, recorded string) error {
+func (s *clusterScope) verifyRecorded(ctx context.Context, purpose certs.Purpose, recorded string) error {
 	if recorded == "" {
 		return nil
 	}
@@ -78,9 +78,9 @@ func (s *subject) verifyRecorded(ctx context.Context, purpose certs.Purpose, rec
 		}
 	}
 	return fmt.Errorf("the key in Secret %s differs from the one recorded for the cluster. Restore the Secret's previous content, or, "+
-		"if you rotated the CA, wait until the operator has verified it: see %s", secret.Name, s.command("status"))
+		"if you rotated the CA, wait until the operator has verified it. For details, run: %s", secret.Name, s.command("status"))
 }
 
-func (s *subject) secretOf(ctx context.Context, purpose certs.Purpose) (*corev1.Secret, error) {
+func (s *clusterScope) secretOf(ctx context.Context, purpose certs.Purpose) (*corev1.Secret, error) {
 	return clustersecret.Read(ctx, client.ObjectKey{Namespace: s.cluster.Namespace, Name: purpose.SecretName(s.cluster.Name)}, s.client)
 }

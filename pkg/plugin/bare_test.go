@@ -11,7 +11,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
-// bareKubeconfig leads to an API server that knows no custom resource.
+// bareKubeconfig returns a kubeconfig for a fake API server without custom resources.
 func bareKubeconfig(t *testing.T) []byte {
 	t.Helper()
 	answers := map[string]string{

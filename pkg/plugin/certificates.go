@@ -16,36 +16,37 @@ import (
 )
 
 func (c *command) rotateCertificates() *cobra.Command {
-	cmd := c.about("rotate", "Replace the certificate authorities, and then every server",
-		`Replace the certificate authorities: spec.rollout.rotateCAsAfter becomes now. The operator generates new ones, gives them to K3s,
-and replaces every server, one at a time. CAs that share a root are separated. The join token stays.
-Restart or replace the workers before the previous authorities expire. Copies of an old kubeconfig may stop working.
+	cmd := c.controlPlaneCommand("rotate", "Replace the certificate authorities, and then every server",
+		`Replace the certificate authorities (CAs) by setting spec.rollout.rotateCAsAfter to the current time. The operator generates
+new CAs, sends them to K3s, and replaces every server, one at a time. CAs that shared a root become independent. The join
+token does not change. Restart or replace the workers before the previous CAs expire. Copies of an old kubeconfig may stop
+working.
 
-The command refuses certificate authorities that you provided: rotate those with "k3s certificate rotate-ca" on a server.`,
-		func(ctx context.Context, s *subject) error { return c.report(s.rotateCertificates(ctx, c.now())) })
+The command refuses to rotate CAs that you provided. Rotate those with "k3s certificate rotate-ca" on a server.`,
+		func(ctx context.Context, s *clusterScope) error { return c.report(s.rotateCertificates(ctx, c.now())) })
 	cmd.Example = `  # Rotate the certificate authorities, and wait for the new servers
   clusterctl k3s certificates rotate my-cluster
   clusterctl k3s rollout status my-cluster`
 	return cmd
 }
 
-func (s *subject) rotateCertificates(ctx context.Context, now time.Time) (*change, error) {
-	if err := s.mayReplaceServers(); err != nil {
+func (s *clusterScope) rotateCertificates(ctx context.Context, now time.Time) (*change, error) {
+	if err := s.checkServersReplaceable(); err != nil {
 		return nil, err
 	}
 	if conditions.GetReason(s.controlPlane, controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason {
-		return nil, fmt.Errorf("the certificate authorities of Cluster %s are being rotated already: %s shows how far that is", s.cluster.Name, s.command("status"))
+		return nil, fmt.Errorf("the certificate authorities of Cluster %s are already being rotated. To see the progress, run: %s", s.cluster.Name, s.command("status"))
 	}
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
 		Action: "rotate", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.rotateCAsAfter", Value: after.Format(time.RFC3339),
 		Note: "The certificate authorities will be replaced, and then every server, one at a time. To wait for that, run: " + s.rolloutCommand("status"),
 	}
-	// The operator would refuse, too, but CertificatesAvailable would then stay false until the field is removed.
+	// Check before writing the field. If the operator refuses the rotation, CertificatesAvailable stays false until the field is removed.
 	switch why, err := s.whyCAsCannotRotate(ctx, now); {
 	case apierrors.IsForbidden(err):
-		result.Note = "You cannot read the Secrets, so it was not checked whether the operator can rotate these certificate authorities. " +
-			"To see its decision, run: " + s.rolloutCommand("status")
+		result.Note = "Skipped the check that the certificate authorities can be rotated, because you cannot read the Secrets. " +
+			"To see whether the operator starts the rotation, run: " + s.rolloutCommand("status")
 	case err != nil:
 		return nil, err
 	case why != "":
@@ -54,7 +55,7 @@ func (s *subject) rotateCertificates(ctx context.Context, now time.Time) (*chang
 	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.RotateCAsAfter = after })
 }
 
-func (s *subject) whyCAsCannotRotate(ctx context.Context, now time.Time) (string, error) {
+func (s *clusterScope) whyCAsCannotRotate(ctx context.Context, now time.Time) (string, error) {
 	record, err := initialization.RecordOf(s.controlPlane)
 	if err != nil {
 		return "", err

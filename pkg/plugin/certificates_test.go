@@ -27,7 +27,7 @@ func TestCertificatesRotate_SetsRotateCAsAfterToNow(t *testing.T) {
 	assert.True(t, f.controlPlane.Spec.Rollout.After.IsZero())
 }
 
-func TestCertificatesRotate_RefusesWhatWouldHaveNoEffect(t *testing.T) {
+func TestCertificatesRotate_FailsIfItWouldHaveNoEffect(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	require.Zero(t, f.run(t, "rollout", "pause", "c").code)
@@ -36,7 +36,7 @@ func TestCertificatesRotate_RefusesWhatWouldHaveNoEffect(t *testing.T) {
 	assert.Contains(t, r.err, "paused")
 }
 
-func TestCertificatesRotate_WaitsForTheLastRotation(t *testing.T) {
+func TestCertificatesRotate_FailsDuringARotation(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.setCondition(t, metav1.Condition{
@@ -44,7 +44,7 @@ func TestCertificatesRotate_WaitsForTheLastRotation(t *testing.T) {
 	})
 	r := f.run(t, "certificates", "rotate", "c")
 	assert.Equal(t, 2, r.code)
-	assert.Contains(t, r.err, "are being rotated already")
+	assert.Contains(t, r.err, "are already being rotated")
 	env.Refresh(t, f.controlPlane)
 	assert.True(t, f.controlPlane.Spec.Rollout.RotateCAsAfter.IsZero())
 }
@@ -64,5 +64,5 @@ func TestCertificatesRotate_RefusesCAsThatTheUserProvided(t *testing.T) {
 	limited := f.limited(t, rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"clusters", "kthreescontrolplanes"}, Verbs: []string{"get", "patch"}})
 	r = limited.run(t, "certificates", "rotate", "c")
 	assert.Zero(t, r.code, r.err)
-	assert.Contains(t, r.out, "it was not checked")
+	assert.Contains(t, r.out, "Skipped the check")
 }

@@ -12,34 +12,34 @@ import (
 type change struct {
 	Action string `json:"action"`
 
-	// Kind, Namespace and Name are those of the object that was written to.
+	// Kind, Namespace and Name identify the changed object.
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
 
-	// Field is what was set or removed.
+	// Field is the field or annotation that was set to Value. An empty Value means that it was removed.
 	Field string `json:"field"`
 	Value string `json:"value,omitempty"`
 
-	// Note says what follows.
+	// Note describes the effect of the change to the user.
 	Note string `json:"note"`
 }
 
 func (c *change) text(w io.Writer) error {
-	did := "set to " + c.Value
+	action := "set to " + c.Value
 	if c.Value == "" {
-		did = "removed"
+		action = "removed"
 	}
-	_, err := fmt.Fprintf(w, "%s %s/%s: %s %s.\n%s\n", c.Kind, c.Namespace, c.Name, c.Field, did, c.Note)
+	_, err := fmt.Fprintf(w, "%s %s/%s: %s %s.\n%s\n", c.Kind, c.Namespace, c.Name, c.Field, action, c.Note)
 	return err
 }
 
-// patch writes what mutate changes in obj, and names the object in the result.
+// patch calls mutate, sends the resulting changes to obj as a merge patch, and records the object's namespace and name in result.
 func patch(ctx context.Context, c client.Client, obj client.Object, result *change, mutate func(), options ...client.PatchOption) error {
 	result.Namespace, result.Name = obj.GetNamespace(), obj.GetName()
 	before, ok := obj.DeepCopyObject().(client.Object)
 	if !ok {
-		return fmt.Errorf("%T is no object", obj)
+		return fmt.Errorf("%T is not a Kubernetes object", obj)
 	}
 	mutate()
 	if err := c.Patch(ctx, obj, client.MergeFrom(before), options...); err != nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// clusterctl does not pass completion requests on to plugins. The scripts of "completion" therefore send the requests for clusterctl to
-// the plugin, which answers those for the two plugins and passes the others to clusterctl.
+// clusterctl does not pass completion requests on to plugins. The scripts that "completion" prints therefore send all requests for
+// clusterctl to the plugin. The plugin completes its own commands and forwards the other requests to clusterctl.
 
 // completeClusterctl is the first argument of a completion request for a command line that starts with "clusterctl".
 const completeClusterctl = "__complete-clusterctl"
@@ -35,7 +35,7 @@ func (c *command) completion() *cobra.Command {
 		Use: "completion SHELL", Short: "Print a completion script for bash, zsh, fish or powershell",
 		Long: `Print a script that completes commands, flags, contexts, namespaces and the names of objects, for "clusterctl k3s" and
 "clusterctl rollout". It also completes clusterctl's own commands. Load it instead of "clusterctl completion", or after it: clusterctl's
-script does not complete plugins.`,
+script does not complete plugins. The powershell script has not been tested in PowerShell.`,
 		Example: p.examples(`  # bash (needs the package bash-completion), in ~/.bashrc
   source <(PLUGIN completion bash)
 
@@ -47,7 +47,7 @@ script does not complete plugins.`,
 		ValidArgs: []string{"bash", "zsh", "fish", "powershell"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 || completionScripts[args[0]] == nil {
-				return fmt.Errorf("name one shell: %s", strings.Join(cmd.ValidArgs, ", "))
+				return fmt.Errorf("specify exactly one shell: %s", strings.Join(cmd.ValidArgs, ", "))
 			}
 			generate, script := completionScripts[args[0]], &strings.Builder{}
 			if err := generate(&cobra.Command{Use: "clusterctl"}, script); err != nil {
@@ -72,12 +72,12 @@ func routeCompletion(ctx context.Context, words []string, out, errOut io.Writer)
 		}
 	}
 	clusterctl := exec.CommandContext(ctx, "clusterctl", slices.Concat([]string{cobra.ShellCompRequestCmd}, words)...)
-	// The check for a newer release would delay each completion.
+	// Disable clusterctl's check for a newer release, which would delay each completion.
 	clusterctl.Env = append(os.Environ(), "CLUSTERCTL_DISABLE_VERSIONCHECK=true")
 	clusterctl.Stdout, clusterctl.Stderr = out, errOut
 	if err := clusterctl.Run(); err != nil {
 		fmt.Fprintln(errOut, "Error: running clusterctl:", err)
 		return exitFailed
 	}
-	return exitDone
+	return exitOK
 }

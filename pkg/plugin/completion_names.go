@@ -18,8 +18,8 @@ import (
 // completionTimeout limits each request, so that an unreachable management cluster does not block the shell.
 const completionTimeout = 3 * time.Second
 
-// completer returns a completion function that offers the candidates which start with the typed text and are not arguments yet. If the
-// management cluster cannot be read, it offers nothing.
+// completer returns a completion function. It offers the candidates that start with the typed text and are not already arguments, and
+// nothing if the management cluster is unreachable.
 func (c *command) completer(candidates func(ctx context.Context, m *management, args []string, typed string) ([]string, error)) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		c.access.timeout = completionTimeout
@@ -83,7 +83,7 @@ func (c *command) completeContexts(_ *cobra.Command, _ []string, typed string) (
 }
 
 func (c *command) completeNamespaces(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
-	// The arguments are left out, because a namespace often has the name of its Cluster.
+	// Pass no arguments, because completer filters them out and a namespace often has the same name as its Cluster.
 	return c.completer(func(ctx context.Context, m *management, _ []string, _ string) ([]string, error) {
 		list := &corev1.NamespaceList{}
 		err := m.List(ctx, list)
@@ -111,7 +111,7 @@ func snapshotNames(ctx context.Context, m *management, args []string, _ string) 
 	}
 	recorded, err := snapshot.RecordOf(s.controlPlane)
 	for _, taken := range recorded {
-		// The names come from the workload cluster, and not every shell quotes a completion.
+		// Skip names with shell metacharacters. Snapshot names come from the workload cluster, and not every shell quotes completions.
 		if plainWord.MatchString(taken.Name) {
 			names = append(names, taken.Name)
 		}
@@ -119,9 +119,9 @@ func snapshotNames(ctx context.Context, m *management, args []string, _ string) 
 	return names, err
 }
 
-// completeFlag sets the completion of a flag that cmd defines.
+// completeFlag registers the completion function for a flag of cmd.
 func completeFlag(cmd *cobra.Command, flag string, complete cobra.CompletionFunc) {
 	if err := cmd.RegisterFlagCompletionFunc(flag, complete); err != nil {
-		panic(err) // The flags are fixed at build time.
+		panic(err) // Registration can fail only through a programming error.
 	}
 }

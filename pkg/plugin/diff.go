@@ -16,17 +16,29 @@ func (c *command) diff() *cobra.Command {
 	var paths pathsFlag
 	var recursive bool
 	var manifests *manifest.Set
-	cmd := c.about("diff", "Show which machines a change would replace, and why",
-		`Show which machines of a cluster would be replaced or deleted if you applied the manifests.
-Nothing is changed: the API server checks the manifests in a dry run.
+	cmd := c.controlPlaneCommand("diff", "Show which machines a change would replace, and why",
+		`Show which machines of a cluster would be replaced or deleted if you applied the manifests. Nothing is changed. The API
+server checks the manifests in a dry run, so you need permission to update the objects. Clusters with a topology are not
+supported.
 
-The command compares the Cluster, its KThreesControlPlane, its MachineDeployments and the templates
-that they use. It lists every object that it did not compare, with the reason. It does not support
-Clusters with a topology. The input is YAML or JSON, at most 16 MiB in 10000 files.
+The input is YAML or JSON, including kind List and older API versions. From a directory, the .yaml, .yml and .json files are
+read.
 
-Exit code: 0 if no machine would be replaced or deleted, 1 if some would, 2 if the change would be
-refused, its effect cannot be determined, or the command failed.`,
-		func(ctx context.Context, s *subject) error {
+The command compares the Cluster, its KThreesControlPlane, its MachineDeployments and the templates that they use. It prints
+the changed fields, the affected machines, SpecValid warnings and missing templates. A template that changes in place affects
+only new machines. A different controlPlaneRef in the Cluster replaces all servers.
+
+Every other object is listed as "Not compared" (in JSON: "skipped"), with the reason. So is a live control plane,
+MachineDeployment or MachinePool that the input lacks, because pruning it would delete its machines.
+
+The exit code is 0 if no machine would be replaced or deleted, and 1 if some would. It is 2 if the command failed, nothing
+was compared, or the API server or the operator would reject the change. It is also 2 if the effect cannot be determined:
+
+  - a possible rename of the control plane or of a group of workers;
+  - a changed MachinePool, MachineSet or Machine;
+  - a different infrastructureRef or a new topology in the Cluster;
+  - a kustomization, or a Cluster API kind or version that is not served.`,
+		func(ctx context.Context, s *clusterScope) error {
 			result, err := s.diff(ctx, manifests, paths.displayNames(), c.now())
 			if err != nil {
 				return err
@@ -38,7 +50,7 @@ refused, its effect cannot be determined, or the command failed.`,
 				return fmt.Errorf("cannot determine which machines are replaced: %s", summarize(undetermined))
 			}
 			if result.removes() {
-				return errNo
+				return errNegativeResult
 			}
 			return nil
 		})
@@ -52,7 +64,7 @@ refused, its effect cannot be determined, or the command failed.`,
   kubectl kustomize overlays/prod | clusterctl k3s diff my-cluster -f -`
 	cmd.Flags().VarP(&paths, "filename", "f", "A file, a directory, or - for standard input. Can be repeated.")
 	cmd.Flags().BoolVarP(&recursive, "recursive", "R", false, "Also read the subdirectories of each directory.")
-	// Before connecting, so that wrong input is reported at once.
+	// Read the manifests before connecting, so that invalid input is reported immediately.
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) (err error) {
 		if len(paths) == 0 {
 			return errors.New("-f is missing: name the files or directories with the changed manifests, or - for standard input")

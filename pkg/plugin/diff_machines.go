@@ -33,7 +33,7 @@ func (c *comparison) compareControlPlane(ctx context.Context, source manifest.Ob
 	}
 	o := newObjectDiff(source, before, after)
 	o.Deleted = removedReplicas(wanted, before, after)
-	changed := *c.subject
+	changed := *c.clusterScope
 	if changed.controlPlane, err = asControlPlane(after); err != nil {
 		return manifest.Redact(err, after)
 	}
@@ -91,7 +91,7 @@ func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.K
 	dropIns, err := speccheck.ReadDropIns(ctx, c.cluster.Namespace, specs, c.client)
 	var unread []string
 	if lacksPermission(err) {
-		unread = []string{"files: drop-in files from Secrets were not checked, because you may not read the Secrets"}
+		unread = []string{"files: drop-in files from Secrets were not checked, because you lack permission to read the Secrets"}
 	} else if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.K
 		Servers: speccheck.JoinedServers(machines, configs), DropIns: dropIns,
 	})
 	if len(result.Errors) > 0 {
-		return nil, fmt.Errorf("the operator will refuse the change of %s %s: %s", controlPlaneKind.Kind, c.controlPlane.Name, strings.Join(result.Errors, "; "))
+		return nil, fmt.Errorf("the operator would reject the change to %s %s: %s", controlPlaneKind.Kind, c.controlPlane.Name, strings.Join(result.Errors, "; "))
 	}
 	return append(result.Warnings, unread...), nil
 }
@@ -140,7 +140,7 @@ func (c *comparison) compareDeployment(ctx context.Context, source manifest.Obje
 	return c.addWithTemplates(ctx, o, changed.Spec.Template.Spec.InfrastructureRef, changed.Spec.Template.Spec.Bootstrap.ConfigRef)
 }
 
-// skipNewDeployment skips a MachineDeployment that does not exist yet, and names the templates that it would miss.
+// skipNewDeployment skips a MachineDeployment that does not exist yet, and warns about its missing templates.
 func (c *comparison) skipNewDeployment(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
 	deployment := &clusterv1.MachineDeployment{}
 	if err := decodeStrictly(wanted, deployment); err != nil {
@@ -160,7 +160,7 @@ func (c *comparison) addWithTemplates(ctx context.Context, o objectDiff, templat
 	return err
 }
 
-// removedReplicas returns by how many spec.replicas falls. Without a number in the manifest, the present one stays.
+// removedReplicas returns the decrease in spec.replicas. It returns 0 if the manifest omits the field, because the live value is then kept.
 func removedReplicas(wanted, before, after *unstructured.Unstructured) int64 {
 	if _, given, _ := unstructured.NestedFieldNoCopy(wanted.Object, "spec", "replicas"); !given {
 		return 0

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/util/retry"
-	clusterv1beta1 "sigs.k8s.io/cluster-api/api/core/v1beta1" //nolint:staticcheck // users' manifests still have this version
+	clusterv1beta1 "sigs.k8s.io/cluster-api/api/core/v1beta1" //nolint:staticcheck // User manifests may still use the deprecated v1beta1.
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	coreconversion "sigs.k8s.io/cluster-api/core/webhooks/conversion"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -31,7 +31,7 @@ func newObjectDiff(source manifest.Object, before, after *unstructured.Unstructu
 	}
 }
 
-// dryRun returns an object as it is, and as the API server would store it with the wanted spec.
+// dryRun returns the live object, and the object that the API server would store after an update to the wanted spec.
 func (c *comparison) dryRun(ctx context.Context, wanted *unstructured.Unstructured) (before, after *unstructured.Unstructured, err error) {
 	return c.dryRunWith(ctx, wanted, func(_, spec any) any { return spec })
 }
@@ -42,7 +42,7 @@ func (c *comparison) dryRunMerged(ctx context.Context, wanted *unstructured.Unst
 }
 
 func (c *comparison) dryRunWith(ctx context.Context, wanted *unstructured.Unstructured, combine func(live, wanted any) any) (before, after *unstructured.Unstructured, err error) {
-	// A controller may update the status between the two requests.
+	// Retry on conflict, because a controller may update the status between the read and the dry run.
 	err = retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		before = &unstructured.Unstructured{}
 		before.SetGroupVersionKind(wanted.GroupVersionKind())
@@ -51,26 +51,26 @@ func (c *comparison) dryRunWith(ctx context.Context, wanted *unstructured.Unstru
 		}
 		after = before.DeepCopy()
 		for key, value := range wanted.Object {
-			// A wrongly indented field must reach the API server, which refuses it.
+			// Copy unknown top-level fields, so that the API server rejects a wrongly indented field.
 			if key != "metadata" && key != "status" && key != "spec" {
 				after.Object[key] = value
 			}
 		}
 		after.Object["spec"] = combine(after.Object["spec"], wanted.Object["spec"])
 		if err := c.client.Update(ctx, after, client.DryRunAll, client.FieldValidation(metav1.FieldValidationStrict)); err != nil {
-			return fmt.Errorf("the API server refuses the change of %s %s: %w", wanted.GetKind(), wanted.GetName(), manifest.Redact(err, wanted))
+			return fmt.Errorf("the API server rejects the change to %s %s: %w", wanted.GetKind(), wanted.GetName(), manifest.Redact(err, wanted))
 		}
 		return nil
 	})
 	return before, after, err
 }
 
-// lacksPermission reports whether authorization denied a request. A webhook that refuses a change uses the same status.
+// lacksPermission reports whether authorization denied a request. It checks the message, because admission webhooks also return Forbidden.
 func lacksPermission(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "is forbidden: User ")
 }
 
-// overlay returns the live JSON value with the fields that the wanted one sets.
+// overlay merges the fields of the wanted JSON value into a copy of the live value.
 func overlay(live, wanted any) any {
 	fields, isObject := live.(map[string]any)
 	changes, stillObject := wanted.(map[string]any)
@@ -87,7 +87,7 @@ func overlay(live, wanted any) any {
 	return merged
 }
 
-// compareCluster reports a different control plane as the replacement of all servers.
+// compareCluster compares the Cluster. A changed spec.controlPlaneRef is reported as replacing all servers.
 func (c *comparison) compareCluster(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
 	wanted, err := toCurrentVersion(ctx, wanted)
 	if err != nil {
@@ -99,7 +99,7 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 	}
 	before, after, err := c.dryRunMerged(ctx, wanted)
 	if lacksPermission(err) {
-		// Users who may change only the control plane can still compare the references.
+		// Merge locally if the user cannot update the Cluster, so that its references can still be compared.
 		after, err = before.DeepCopy(), nil
 		after.Object["spec"] = overlay(before.Object["spec"], wanted.Object["spec"])
 	}
@@ -133,7 +133,8 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 	return nil
 }
 
-// compareTemplate compares a template that the cluster uses. Machines are compared with the name of their template, not its content.
+// compareTemplate compares a template that the cluster uses. Changing a template in place replaces no Machine, because rollouts depend only
+// on the template's name.
 func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
 	before, after, err := c.dryRun(ctx, wanted)
 	switch {
@@ -141,7 +142,7 @@ func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object
 		c.skipNew(source, c.workerWarnings(wanted)...)
 		return nil
 	case lacksPermission(err):
-		c.skip(source, "you may not read or update it. A template that changes in place replaces no machine")
+		c.skip(source, "you lack permission to read or update it. A template that changes in place replaces no machine")
 		return nil
 	case err != nil:
 		return err
@@ -155,8 +156,8 @@ func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object
 	return nil
 }
 
-// workerWarnings returns the problems of a KThreesConfigTemplate's effective configuration. It returns none for other kinds, and for
-// an object that cannot be decoded, which the API server refuses.
+// workerWarnings returns the problems in a KThreesConfigTemplate's effective configuration. It returns nil for other kinds, and for a
+// template that cannot be decoded, which the API server rejects anyway.
 func (c *comparison) workerWarnings(object *unstructured.Unstructured) []string {
 	if object.GetKind() != bootstrapv1.KThreesConfigKind+"Template" {
 		return nil
@@ -169,7 +170,8 @@ func (c *comparison) workerWarnings(object *unstructured.Unstructured) []string 
 	return speccheck.Worker(&template.Spec.Template.Spec, c.controlPlane.Spec.Version)
 }
 
-// compareUnpredictable compares an object for which only its provider or controller knows the effect of a change.
+// compareUnpredictable compares an object, such as a MachinePool, for which the effect of a change depends on its controller. Any change is
+// reported as undetermined.
 func (c *comparison) compareUnpredictable(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
 	before, after, err := c.dryRunMerged(ctx, wanted)
 	if apierrors.IsNotFound(err) {
@@ -186,7 +188,8 @@ func (c *comparison) compareUnpredictable(ctx context.Context, source manifest.O
 	return nil
 }
 
-// useTemplates records templates as used, and returns a warning for each one that is neither in the input nor in the namespace.
+// useTemplates records that the cluster uses the referenced templates. It returns a warning for each template that is neither in the input
+// nor in the namespace.
 func (c *comparison) useTemplates(ctx context.Context, refs ...clusterv1.ContractVersionedObjectReference) (warnings []string, err error) {
 	for _, ref := range slices.DeleteFunc(refs, func(ref clusterv1.ContractVersionedObjectReference) bool { return !ref.IsDefined() }) {
 		if c.templates.Insert(refTo(ref)); c.given.Has(refTo(ref)) {
@@ -196,7 +199,7 @@ func (c *comparison) useTemplates(ctx context.Context, refs ...clusterv1.Contrac
 		case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
 			warnings = append(warnings, fmt.Sprintf("%s %s does not exist and is not in the input. No machine can be created until it exists", ref.Kind, ref.Name))
 		case apierrors.IsForbidden(err):
-			warnings = append(warnings, fmt.Sprintf("you may not read %s %s, so it is not known whether it exists", ref.Kind, ref.Name))
+			warnings = append(warnings, fmt.Sprintf("cannot check that %s %s exists, because you lack permission to read it", ref.Kind, ref.Name))
 		case err != nil:
 			return nil, err
 		}
@@ -210,7 +213,7 @@ func toCurrentVersion(ctx context.Context, object *unstructured.Unstructured) (*
 	case object.GetAPIVersion() == clusterv1.GroupVersion.String():
 		return object, nil
 	case object.GetAPIVersion() != clusterv1beta1.GroupVersion.String():
-		return nil, fmt.Errorf("%s %s is written in %s: write it in %s", object.GetKind(), object.GetName(), object.GetAPIVersion(), clusterv1.GroupVersion)
+		return nil, fmt.Errorf("%s %s uses the unsupported API version %s: convert it to %s", object.GetKind(), object.GetName(), object.GetAPIVersion(), clusterv1.GroupVersion)
 	case isCluster(object):
 		return convertCore(ctx, object, coreconversion.ConvertClusterV1Beta1ToHub)
 	}
@@ -235,7 +238,7 @@ func convertCore[Old, New any](ctx context.Context, object *unstructured.Unstruc
 	return converted, nil
 }
 
-// decodeStrictly decodes a manifest into its Go type, and refuses unknown fields.
+// decodeStrictly decodes a manifest into its Go type, and rejects unknown fields.
 func decodeStrictly[T any](object *unstructured.Unstructured, into *T) error {
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(object.Object, into, true); err != nil {
 		return fmt.Errorf("decoding %s %s: %w", object.GetKind(), object.GetName(), manifest.Redact(err, object))

@@ -12,15 +12,15 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// specDiff is the effect of manifests on a cluster.
+// specDiff is the result of "diff": the effect that applying the manifests would have on a cluster.
 type specDiff struct {
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
 
-	// Objects were compared. The control plane and the MachineDeployments come first.
+	// Objects lists the compared objects, starting with the control plane and the MachineDeployments.
 	Objects []objectDiff `json:"objects"`
 
-	// Skipped were not compared, or not completely.
+	// Skipped lists the objects that were not compared, or only partly compared.
 	Skipped []skippedObject `json:"skipped"`
 }
 
@@ -31,15 +31,15 @@ type objectDiff struct {
 	// Source is the file and line of the manifest.
 	Source string `json:"source"`
 
-	// Changed are the paths of the fields. Their values may be secret.
+	// Changed lists the paths of the changed fields. The values are omitted, because they may be secret.
 	Changed []string `json:"changedFields"`
 
-	// Ignored are settings that lack the intended effect.
+	// Ignored lists warnings about K3s settings that would not have the intended effect.
 	Ignored  []string          `json:"ignoredSettings,omitempty"`
 	Warnings []string          `json:"warnings,omitempty"`
 	Replaced []replacedMachine `json:"machinesToReplace"`
 
-	// Deleted is by how many spec.replicas falls.
+	// Deleted is the number of Machines that a lower spec.replicas would delete.
 	Deleted int64 `json:"machinesToDelete,omitempty"`
 }
 
@@ -48,7 +48,8 @@ type replacedMachine struct {
 	Reasons []string `json:"reasons"`
 }
 
-// skippedObject is an object of the input, a live object that the input lacks (no Source), or an unread path (only Source).
+// skippedObject is an object that was not compared. Source is empty for a live object that the input lacks. For a file or directory that
+// was not read, only Source and Reason are set.
 type skippedObject struct {
 	Kind      string `json:"kind,omitempty"`
 	Namespace string `json:"namespace,omitempty"`
@@ -56,7 +57,7 @@ type skippedObject struct {
 	Source    string `json:"source,omitempty"`
 	Reason    string `json:"reason"`
 
-	// Undetermined reports that the object may replace or delete machines of the cluster. The command then fails.
+	// Undetermined is true if the object might replace or delete Machines, but the effect cannot be predicted. The command then fails.
 	Undetermined bool `json:"undetermined,omitempty"`
 }
 
@@ -84,16 +85,16 @@ func summarize(skipped []skippedObject) string {
 func (d *specDiff) text(to io.Writer) error {
 	w := bufio.NewWriter(to)
 	for _, o := range d.Objects {
-		changed := "no field"
+		changed := "no changes"
 		if len(o.Changed) > 0 {
-			changed = strings.Join(o.Changed, ", ")
+			changed = "changes " + strings.Join(o.Changed, ", ")
 		}
-		fmt.Fprintf(w, "%s %s/%s: %s changes.\n", o.Kind, d.Namespace, o.Name, changed)
+		fmt.Fprintf(w, "%s %s/%s: %s.\n", o.Kind, d.Namespace, o.Name, changed)
 		for _, ignored := range o.Ignored {
 			fmt.Fprintf(w, "Ignored: %s.\n", ignored)
 		}
 		for _, machine := range o.Replaced {
-			fmt.Fprintf(w, "Machine %s is replaced: %s.\n", machine.Machine, strings.Join(machine.Reasons, ", "))
+			fmt.Fprintf(w, "Machine %s would be replaced: %s.\n", machine.Machine, strings.Join(machine.Reasons, ", "))
 		}
 		if o.Deleted > 0 {
 			fmt.Fprintf(w, "Machines to delete: %d.\n", o.Deleted)
@@ -108,9 +109,9 @@ func (d *specDiff) text(to io.Writer) error {
 	switch {
 	case d.removes() || len(d.undetermined()) > 0:
 	case len(d.Skipped) > 0:
-		fmt.Fprintf(w, "The compared objects replace no machine. Not compared: %d, listed above.\n", len(d.Skipped))
+		fmt.Fprintf(w, "The compared objects would not replace any machine. Not compared: %d, listed above.\n", len(d.Skipped))
 	default:
-		fmt.Fprintln(w, "No machine is replaced.")
+		fmt.Fprintln(w, "No machine would be replaced.")
 	}
 	return w.Flush()
 }
@@ -129,7 +130,7 @@ func (o *objectDiff) replace(machine *clusterv1.Machine, reasons []string) {
 	}
 }
 
-// changedFields lists the paths at which two values differ, down to what isn't an object. The result is never nil.
+// changedFields returns the paths at which two JSON values differ. It descends into objects but not into lists. The result is never nil.
 func changedFields(path string, before, after any) []string {
 	paths := []string{}
 	if equality.Semantic.DeepEqual(before, after) {

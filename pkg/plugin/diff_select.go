@@ -40,50 +40,50 @@ func refTo(ref clusterv1.ContractVersionedObjectReference) objectRef {
 
 // comparison decides for each object of the input whether it is compared or skipped.
 type comparison struct {
-	*subject
+	*clusterScope
 	now    time.Time
 	result *specDiff
 
-	// given are the objects of the input for the cluster's namespace.
+	// given holds the input objects that are in the cluster's namespace.
 	given sets.Set[objectRef]
 
 	// workers are the cluster's live MachineDeployments and MachinePools.
 	workers []objectRef
 
-	// templates are those that the control plane and the MachineDeployments use, before or after the change.
+	// templates holds the templates that the control plane and the MachineDeployments use, before or after the change.
 	templates sets.Set[objectRef]
 
 	// poolParts are the bootstrap and infrastructure objects of the cluster's MachinePools.
 	poolParts sets.Set[objectRef]
 
-	// claimed maps a control plane to the Cluster that names it, in the input or else live.
+	// claimed maps each control plane to the name of the Cluster that references it. The input takes precedence over the live Clusters.
 	claimed map[objectRef]string
 
-	// served caches which kinds the API server has, because each miss repeats the discovery.
+	// served caches whether the API server serves a kind, because each lookup of an unknown kind repeats API discovery.
 	served map[schema.GroupVersionKind]bool
 }
 
-// diff compares the manifests with the cluster. It returns an error if the change would be refused, or if nothing could be compared.
-func (s *subject) diff(ctx context.Context, manifests *manifest.Set, inputName string, now time.Time) (*specDiff, error) {
+// diff compares the manifests with the cluster. It returns an error if the change would be rejected, or if no object could be compared.
+func (s *clusterScope) diff(ctx context.Context, manifests *manifest.Set, inputName string, now time.Time) (*specDiff, error) {
 	if s.cluster.Spec.Topology.IsDefined() {
 		return nil, fmt.Errorf("nothing was compared: Cluster %s has a topology, so its ClusterClass determines its machines. "+
 			"Try the change on a test cluster of the same ClusterClass", s.cluster.Name)
 	}
 	c := &comparison{
-		subject: s, now: now, given: sets.New[objectRef](), templates: sets.New[objectRef](), poolParts: sets.New[objectRef](),
+		clusterScope: s, now: now, given: sets.New[objectRef](), templates: sets.New[objectRef](), poolParts: sets.New[objectRef](),
 		claimed: map[objectRef]string{}, served: map[schema.GroupVersionKind]bool{},
 		result: &specDiff{Namespace: s.cluster.Namespace, Cluster: s.cluster.Name, Skipped: []skippedObject{}},
 	}
 	if err := c.readLive(ctx); err != nil {
 		return nil, err
 	}
-	if err := c.survey(manifests.Objects); err != nil {
+	if err := c.indexInput(manifests.Objects); err != nil {
 		return nil, err
 	}
-	// The first pass finds the templates that the second one compares.
-	for _, makesMachines := range []bool{true, false} {
+	// Compare the control plane and the MachineDeployments first, because they determine which templates the second pass compares.
+	for _, ownsMachines := range []bool{true, false} {
 		for _, o := range manifests.Objects {
-			if kind := refOf(o).kind; makesMachines != (kind == controlPlaneKind || kind == deploymentKind) {
+			if kind := refOf(o).kind; ownsMachines != (kind == controlPlaneKind || kind == deploymentKind) {
 				continue
 			}
 			if err := c.handle(ctx, o); err != nil {
@@ -112,7 +112,8 @@ func (c *comparison) nothingCompared(inputName string) error {
 	return err
 }
 
-// readLive finds the cluster's workers and what they use. A user who may not list a kind can still compare the others.
+// readLive records the cluster's live MachineDeployments and MachinePools, and the objects that they reference. A kind that the user cannot
+// list is reported as skipped.
 func (c *comparison) readLive(ctx context.Context) error {
 	clusters, deployments, pools := &clusterv1.ClusterList{}, &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}
 	for _, list := range []struct {
@@ -121,7 +122,7 @@ func (c *comparison) readLive(ctx context.Context) error {
 	}{{clusterKind, clusters}, {deploymentKind, deployments}, {poolKind, pools}} {
 		switch err := c.client.List(ctx, list.into, client.InNamespace(c.cluster.Namespace)); {
 		case apierrors.IsForbidden(err):
-			c.result.Skipped = append(c.result.Skipped, skippedObject{Kind: list.kind.Kind, Reason: "you may not list this kind, so a renamed or removed object is not detected"})
+			c.result.Skipped = append(c.result.Skipped, skippedObject{Kind: list.kind.Kind, Reason: "you lack permission to list this kind, so a renamed or removed object is not detected"})
 		case err != nil && !meta.IsNoMatchError(err):
 			return fmt.Errorf("listing every %s in namespace %s: %w", list.kind.Kind, c.cluster.Namespace, err)
 		}
@@ -145,8 +146,8 @@ func (c *comparison) readLive(ctx context.Context) error {
 	return nil
 }
 
-// survey records which objects the input has, and which control planes its Clusters name.
-func (c *comparison) survey(objects []manifest.Object) error {
+// indexInput records which objects are in the input, and which control plane each Cluster in the input references.
+func (c *comparison) indexInput(objects []manifest.Object) error {
 	for _, o := range objects {
 		if !c.inNamespace(o) {
 			continue
@@ -177,16 +178,16 @@ func (c *comparison) notGiven(refs []objectRef) []objectRef {
 // handle compares an object, or records why it is skipped.
 func (c *comparison) handle(ctx context.Context, o manifest.Object) error {
 	ref := refOf(o)
-	ofClusterAPI := strings.HasSuffix(ref.kind.Group, clusterv1.GroupVersion.Group) ||
+	isClusterAPI := strings.HasSuffix(ref.kind.Group, clusterv1.GroupVersion.Group) ||
 		strings.EqualFold(o.Kind, controlPlaneKind.Kind) || strings.EqualFold(o.Kind, deploymentKind.Kind)
 	switch {
 	case ref.kind.Group == "kustomize.config.k8s.io":
 		c.skipUndetermined(o, "Kustomize may change the other objects. Pipe the output of kubectl kustomize to -f -")
-	case strings.Contains(o.Namespace+o.Name, "${") && ofClusterAPI:
+	case strings.Contains(o.Namespace+o.Name, "${") && isClusterAPI:
 		c.skipUndetermined(o, "its name or namespace contains a variable. Substitute the variables first")
 	case !c.inNamespace(o):
 		c.skip(o, "it is in a different namespace than the Cluster")
-	case !ofClusterAPI && !c.templates.Has(ref) && !c.poolParts.Has(ref):
+	case !isClusterAPI && !c.templates.Has(ref) && !c.poolParts.Has(ref):
 		c.skip(o, "this kind is not compared")
 	case o.Name == "":
 		c.skipUndetermined(o, "metadata.name is missing")
@@ -254,18 +255,19 @@ func (c *comparison) isServed(kind schema.GroupVersionKind) (bool, error) {
 func (c *comparison) skipControlPlane(o manifest.Object) {
 	switch cluster := c.claimed[refOf(o)]; {
 	case cluster == c.cluster.Name:
-		c.skip(o, "it would take the place of "+c.controlPlane.Name+", and has no servers to compare")
+		c.skip(o, "it would replace "+c.controlPlane.Name+", and has no servers to compare")
 	case cluster != "":
 		c.skip(o, "it belongs to Cluster "+cluster)
 	case c.given.Has(objectRef{controlPlaneKind, c.controlPlane.Name}):
-		c.skip(o, "no Cluster names it in spec.controlPlaneRef")
+		c.skip(o, "no Cluster references it in spec.controlPlaneRef")
 	default:
 		c.skipUndetermined(o, fmt.Sprintf("the Cluster's control plane is named %s. Renaming a control plane deletes its servers, the token and the "+
 			"certificate authorities: keep the name. If it belongs to a new Cluster, add that Cluster to the input", c.controlPlane.Name))
 	}
 }
 
-// skipNew skips an object of the cluster that does not exist yet. A new group of workers may be a renamed one.
+// skipNew skips an object that does not exist yet. A new MachineDeployment or MachinePool is undetermined if the input lacks a live one,
+// because the change may be a rename.
 func (c *comparison) skipNew(o manifest.Object, warnings ...string) {
 	var missing []string
 	for _, ref := range c.notGiven(c.workers) {
@@ -289,12 +291,12 @@ func (c *comparison) skipUnread(paths []manifest.Unread) {
 	}
 }
 
-// skip records an object that replaces no machine of the cluster by itself.
+// skip records an object that is not compared and cannot itself replace a Machine of the cluster.
 func (c *comparison) skip(o manifest.Object, reason string) {
 	c.result.Skipped = append(c.result.Skipped, skippedObject{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Source: o.Source.String(), Reason: reason})
 }
 
-// skipUndetermined records an object that may replace machines.
+// skipUndetermined records an object that is not compared but might replace Machines.
 func (c *comparison) skipUndetermined(o manifest.Object, reason string) {
 	c.skip(o, reason)
 	c.result.Skipped[len(c.result.Skipped)-1].Undetermined = true

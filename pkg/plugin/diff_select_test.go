@@ -74,16 +74,16 @@ func TestDiff_ComparesOrNamesEveryObject(t *testing.T) {
 		code  int
 		says  string
 	}{
-		"everything, unchanged":          {[]string{cluster, servers, workers}, 0, "Cluster " + f.cluster.Namespace + "/c: no field changes.\nNo machine is replaced.\n"},
-		"a change in the first file":     {[]string{controlPlaneManifest("c-control-plane", next, ""), workers}, 1, "Machine m0 is replaced"},
-		"a different controlPlaneRef":    {[]string{clusterManifest("c", "renamed"), renamed, workers}, 1, "Machine m0 is replaced: spec.controlPlaneRef names a different"},
-		"the same in v1beta1":            {[]string{inV1Beta1(clusterManifest("c", "renamed"))}, 1, "Machine m0 is replaced: spec.controlPlaneRef"},
+		"everything, unchanged":          {[]string{cluster, servers, workers}, 0, "Cluster " + f.cluster.Namespace + "/c: no changes.\nNo machine would be replaced.\n"},
+		"a change in the first file":     {[]string{controlPlaneManifest("c-control-plane", next, ""), workers}, 1, "Machine m0 would be replaced"},
+		"a different controlPlaneRef":    {[]string{clusterManifest("c", "renamed"), renamed, workers}, 1, "Machine m0 would be replaced: spec.controlPlaneRef names a different"},
+		"the same in v1beta1":            {[]string{inV1Beta1(clusterManifest("c", "renamed"))}, 1, "Machine m0 would be replaced: spec.controlPlaneRef"},
 		"a renamed control plane":        {[]string{renamed, workers}, 2, "the Cluster's control plane is named c-control-plane"},
 		"renamed workers":                {[]string{servers, deploymentManifest("renamed", "c", next)}, 2, "the input lacks MachineDeployment workers"},
 		"additional workers":             {[]string{workers, deploymentManifest("more", "c", next)}, 0, "it does not exist yet, and would be created"},
 		"missing workers":                {[]string{servers}, 0, "Not compared: MachineDeployment workers: it is not in the input"},
-		"unchanged v1beta1 workers":      {[]string{inV1Beta1(workers)}, 0, "/workers: no field changes"},
-		"changed v1beta1 workers":        {[]string{inV1Beta1(deploymentManifest("workers", "c", next))}, 1, "Machine w0 is replaced"},
+		"unchanged v1beta1 workers":      {[]string{inV1Beta1(workers)}, 0, "/workers: no changes"},
+		"changed v1beta1 workers":        {[]string{inV1Beta1(deploymentManifest("workers", "c", next))}, 1, "Machine w0 would be replaced"},
 		"an unknown API version":         {[]string{servers, strings.Replace(workers, "v1beta2", "v1alpha4", 1)}, 2, "does not serve this kind in cluster.x-k8s.io/v1alpha4"},
 		"a misspelled kind":              {[]string{workers, strings.Replace(servers, "KThrees", "Kthrees", 1)}, 2, "does not serve this kind"},
 		"a different namespace":          {[]string{servers, strings.Replace(workers, "{name:", "{namespace: x, name:", 1)}, 0, "in a different namespace"},
@@ -94,9 +94,9 @@ func TestDiff_ComparesOrNamesEveryObject(t *testing.T) {
 		"a new topology":                 {[]string{servers, strings.Replace(cluster, "spec: {", "spec: {topology: {version: v1},", 1)}, 2, "it adds a topology"},
 		"a changed Machine":              {[]string{"{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: w0}, spec: {clusterName: c, version: v2.0.0}}"}, 2, "these fields change: spec.version"},
 		"a wrongly indented field":       {[]string{strings.Replace(cluster, "spec: {", "controlPlaneRef: {}, spec: {", 1)}, 2, `unknown field "controlPlaneRef"`},
-		"a setting that servers share":   {[]string{olderVersion}, 2, "the operator will refuse the change"},
+		"a setting that servers share":   {[]string{olderVersion}, 2, "the operator would reject the change"},
 		"the same in a drop-in file":     {[]string{withDropIn("disable-network-policy: true")}, 2, "serverConfig.disableNetworkPolicy (disable-network-policy) differs"},
-		"a drop-in file with defaults":   {[]string{withDropIn("cluster-domain: cluster.local")}, 0, "The compared objects replace no machine"},
+		"a drop-in file with defaults":   {[]string{withDropIn("cluster-domain: cluster.local")}, 0, "The compared objects would not replace any machine"},
 		"a drop-in file that replaces":   {[]string{withDropIn("tls-san: 5ec2e7")}, 1, "K3s ignores the name of the control plane endpoint"},
 		"a kustomization":                {[]string{servers, "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}"}, 2, "kubectl kustomize"},
 		"a refused value":                {[]string{controlPlaneManifest("c-control-plane", envtest.Version, refusedFile)}, 2, "files[0].encoding: Unsupported value"},
@@ -111,7 +111,7 @@ func TestDiff_ComparesOrNamesEveryObject(t *testing.T) {
 			assert.Equal(t, tc.code, r.code, r)
 			assert.Contains(t, r.out+r.err, tc.says)
 			assert.NotContains(t, r.out+r.err, "5ec2e7")
-			assert.Equal(t, name == "everything, unchanged", strings.Contains(r.out, "No machine is replaced"), r)
+			assert.Equal(t, name == "everything, unchanged", strings.Contains(r.out, "No machine would be replaced"), r)
 		})
 	}
 }

@@ -19,7 +19,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// diff is what the command prints as JSON.
+// diff is the JSON output of "diff".
 type diff struct {
 	Objects []struct {
 		Kind, Name                     string
@@ -32,7 +32,7 @@ type diff struct {
 	}
 }
 
-// changedFile has the control plane of the fixture as the API server has it, with one more field in its spec.
+// changedFile writes a manifest of the fixture's control plane with one additional spec field.
 func changedFile(t *testing.T, version, field string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "new.yaml")
@@ -53,7 +53,7 @@ spec:
 	return file
 }
 
-func TestDiff_SaysWhichMachinesAChangeReplaces(t *testing.T) {
+func TestDiff_ListsReplacedServers(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	env.Create(t, envtest.Config(f.server(t, "m0", nil)))
@@ -112,10 +112,10 @@ func TestDiff_SaysWhichMachinesAChangeReplaces(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(list, content, 0o600))
 	text := f.run(t, "diff", "c", "-f", list)
-	assert.Contains(t, text.out, "spec.version changes.\nMachine m0 is replaced: Version v1.36.3+k3s1, v1.36.4+k3s1 required.\n")
+	assert.Contains(t, text.out, "changes spec.version.\nMachine m0 would be replaced: Version v1.36.3+k3s1, v1.36.4+k3s1 required.\n")
 }
 
-func TestDiff_SaysWhichWorkersAChangeReplaces(t *testing.T) {
+func TestDiff_ListsReplacedWorkers(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t)
 	workers := f.add(t, "c1", older).workers
@@ -151,13 +151,13 @@ func TestDiff_SaysWhichWorkersAChangeReplaces(t *testing.T) {
 	write(restarted)
 	r = f.run(t, "diff", "c1", "-f", file)
 	assert.Equal(t, 1, r.code, r.err)
-	assert.Contains(t, r.out, "Machine w0 is replaced: spec.rollout.after has passed since it was created.")
+	assert.Contains(t, r.out, "Machine w0 would be replaced: spec.rollout.after has passed since it was created.")
 
 	changed.Spec.Template.Spec.Version = newer
 	write(changed, added)
 	r = f.run(t, "diff", "c1", "-f", file)
 	assert.Equal(t, 1, r.code, r.err)
-	assert.Contains(t, r.out, "\nMachine w0 is replaced: Version "+older+", "+newer+" required.\n")
+	assert.Contains(t, r.out, "\nMachine w0 would be replaced: Version "+older+", "+newer+" required.\n")
 	assert.NotContains(t, r.out, "other")
 
 	workers.Spec.Replicas = ptr.To[int32](3)
@@ -170,7 +170,7 @@ func TestDiff_SaysWhichWorkersAChangeReplaces(t *testing.T) {
 	assert.Contains(t, r.out, "\nMachines to delete: 1.\n")
 }
 
-func TestDiff_SaysHowManyMachinesAreDeleted(t *testing.T) {
+func TestDiff_CountsDeletedMachines(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.controlPlane.Spec.Replicas = ptr.To[int32](3)
@@ -186,7 +186,7 @@ func TestDiff_SaysHowManyMachinesAreDeleted(t *testing.T) {
 	}
 }
 
-func TestDiff_SaysWhatIsWrong(t *testing.T) {
+func TestDiff_ReportsInvalidInput(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	env.Create(t, envtest.Cluster(f.cluster.Namespace, "topology", topologyOf(envtest.Version), func(c *clusterv1.Cluster) {

@@ -15,7 +15,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-func TestErrors_SayWhatIsWrongAndWhatToDo(t *testing.T) {
+func TestErrors_StateCauseAndAction(t *testing.T) {
 	f := newFixture(t)
 	kubeadm := envtest.Cluster(f.cluster.Namespace, "kubeadm", func(c *clusterv1.Cluster) {
 		c.Spec.ControlPlaneRef.Kind = "KubeadmControlPlane"
@@ -29,10 +29,10 @@ func TestErrors_SayWhatIsWrongAndWhatToDo(t *testing.T) {
 		"unknown Cluster":       {[]string{"status", "nobody"}, []string{"there is no Cluster nobody in namespace " + f.cluster.Namespace, "-n"}},
 		"unknown control plane": {[]string{"status", "k3cp/nobody"}, []string{"there is no KThreesControlPlane nobody", "-n"}},
 		"other control plane":   {[]string{"status", "kubeadm"}, []string{"Cluster " + f.cluster.Namespace + "/kubeadm", "KubeadmControlPlane"}},
-		"half a cluster":        {[]string{"status", "half"}, []string{"there is no KThreesControlPlane half-control-plane", "backup --restore"}},
+		"half a cluster":        {[]string{"status", "half"}, []string{"KThreesControlPlane half-control-plane does not exist", "backup --restore"}},
 		"token of nobody":       {[]string{"token", "verify", "nobody"}, []string{"there is no Cluster nobody in namespace " + f.cluster.Namespace, "-n"}},
 		"other kind's token":    {[]string{"token", "verify", "kubeadm"}, []string{"Cluster " + f.cluster.Namespace + "/kubeadm", "KubeadmControlPlane"}},
-		"no Cluster":            {[]string{"status", "k3cp/orphan-control-plane"}, []string{"orphan-control-plane has no Cluster", "spec.controlPlaneRef"}},
+		"no Cluster":            {[]string{"status", "k3cp/orphan-control-plane"}, []string{"orphan-control-plane is not owned by a Cluster", "spec.controlPlaneRef"}},
 		"a MachineDeployment":   {[]string{"status", "machinedeployment/w"}, []string{"is not a control plane", "rollout commands"}},
 		"the Cluster's name":    {[]string{"rollout", "restart", "k3cp/c"}, []string{"use kthreescontrolplane/c-control-plane"}},
 		"only a kind":           {[]string{"rollout", "restart", "md"}, []string{"machinedeployment/NAME"}},
@@ -42,11 +42,11 @@ func TestErrors_SayWhatIsWrongAndWhatToDo(t *testing.T) {
 		"a name and labels":     {[]string{"upgrade", "c", "-l", "a=b", "--version", newer}, []string{"cannot be combined"}},
 		"mistyped command":      {[]string{"stats", "c"}, []string{"use status"}},
 		"unknown kind":          {[]string{"status", "pod/x"}, []string{`unknown kind "pod"`, "cluster/NAME"}},
-		"no name in it":         {[]string{"status", "cluster/"}, []string{`"cluster/" is no name`}},
-		"no name":               {[]string{"status"}, []string{"wants one name"}},
-		"a name and a backup":   {[]string{"backup", "c", "--restore", "c.age"}, []string{"leave out c with --restore"}},
-		"a name and --all":      {[]string{"restore", "c", "--all"}, []string{"leave out c with"}},
-		"two names":             {[]string{"status", "a", "b"}, []string{"wants one name", "got 2"}},
+		"no name in it":         {[]string{"status", "cluster/"}, []string{`"cluster/" is not a valid name`}},
+		"no name":               {[]string{"status"}, []string{"expected exactly one"}},
+		"a name and a backup":   {[]string{"backup", "c", "--restore", "c.age"}, []string{"--selector: remove c"}},
+		"a name and --all":      {[]string{"restore", "c", "--all"}, []string{"--selector: remove c"}},
+		"two names":             {[]string{"status", "a", "b"}, []string{"expected exactly one", "got 2"}},
 		"unknown output":        {[]string{"status", "c", "-o", "yaml"}, []string{`"yaml"`, "-o json"}},
 		"unknown command":       {[]string{"rollout", "undo", "c"}, []string{`"undo"`, "--help"}},
 		"upgrade of all":        {[]string{"upgrade", "--version", newer}, []string{"--selector is missing", "env=staging"}},
@@ -66,14 +66,14 @@ func TestErrors_SayWhatIsWrongAndWhatToDo(t *testing.T) {
 	}
 }
 
-func TestErrors_NameTheClusterThatIsNoManagementCluster(t *testing.T) {
-	// An API server without the custom resources of Cluster API: one whose answers are empty.
+func TestErrors_NameTheHostIfItIsNotAManagementCluster(t *testing.T) {
+	// The fake API server has no Cluster API resources.
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	require.NoError(t, os.WriteFile(kubeconfig, bareKubeconfig(t), 0o600))
 	var out, errOut bytes.Buffer
 	code := plugin.Run(context.Background(), []string{"status", "c", "--kubeconfig", kubeconfig}, &out, &errOut)
 	assert.Equal(t, 2, code)
-	assert.Contains(t, errOut.String(), "isn't a management cluster for K3s")
+	assert.Contains(t, errOut.String(), "is not a management cluster for K3s")
 	assert.Contains(t, errOut.String(), "clusterctl init")
 	assert.Contains(t, errOut.String(), "clusterctl upgrade apply")
 }

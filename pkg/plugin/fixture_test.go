@@ -36,7 +36,7 @@ func TestMain(m *testing.M) {
 	envtest.Main(m, &env, envtest.WithCRDs(builder.GenericInfrastructureMachineCRD.DeepCopy(), hostCRD()))
 }
 
-// hostCRD has Metal3's kind of host, with the label of Metal3's provider.
+// hostCRD defines Metal3's BareMetalHost, with Metal3's provider label.
 func hostCRD() *apiextensionsv1.CustomResourceDefinition {
 	crd := builder.GenericInfrastructureMachineCRD.DeepCopy()
 	crd.Name, crd.Labels = "baremetalhosts.metal3.io", map[string]string{clusterv1.ProviderNameLabel: "infrastructure-metal3"}
@@ -65,7 +65,7 @@ func newFixture(t *testing.T, change ...func(*clusterv1.Cluster)) *fixture {
 	return f
 }
 
-// createSecrets makes the Secrets as the control plane does.
+// createSecrets creates the cluster's Secrets as the control plane controller does.
 func (f *fixture) createSecrets(t *testing.T) {
 	t.Helper()
 	ctx := context.Background()
@@ -96,13 +96,13 @@ func (f *fixture) remove(t *testing.T, name string) {
 	require.NoError(t, env.Client.Delete(context.Background(), envtest.Secret(f.cluster, name, nil)))
 }
 
-// ran is what a run of the plugin left.
+// ran is the exit code and output of one plugin run.
 type ran struct {
 	code     int
 	out, err string
 }
 
-// run runs the plugin in the cluster's namespace. Nothing of a Secret may ever be in what it prints.
+// run runs the plugin in the cluster's namespace, and fails the test if the output contains Secret data.
 func (f *fixture) run(t *testing.T, args ...string) ran {
 	t.Helper()
 	var out, errOut bytes.Buffer
@@ -121,7 +121,7 @@ func runJSON[T any](t *testing.T, f *fixture, args ...string) (result T, r ran) 
 	return result, r
 }
 
-// requireNoSecrets looks for each line of each value of the namespace's Secrets.
+// requireNoSecrets fails the test if printed contains a line of any Secret in the namespace.
 func (f *fixture) requireNoSecrets(t *testing.T, printed string) {
 	t.Helper()
 	list := &corev1.SecretList{}
@@ -129,7 +129,7 @@ func (f *fixture) requireNoSecrets(t *testing.T, printed string) {
 	for _, secret := range list.Items {
 		for key, value := range secret.Data {
 			for _, line := range bytes.Split(value, []byte("\n")) {
-				// Shorter ones are the words of YAML and PEM.
+				// Shorter lines are YAML and PEM keywords.
 				if len(line) >= 30 {
 					require.NotContainsf(t, printed, string(line), "a line of %s in Secret %s is printed", key, secret.Name)
 				}
@@ -138,7 +138,7 @@ func (f *fixture) requireNoSecrets(t *testing.T, printed string) {
 	}
 }
 
-// server makes a Machine of the control plane, with conditions by type.
+// server creates a control plane Machine with the given conditions.
 func (f *fixture) server(t *testing.T, name string, statuses map[string]metav1.ConditionStatus) *clusterv1.Machine {
 	t.Helper()
 	machine := envtest.Machine(f.cluster, name, envtest.OfControlPlane(f.controlPlane), func(m *clusterv1.Machine) {
@@ -156,7 +156,7 @@ func (f *fixture) server(t *testing.T, name string, statuses map[string]metav1.C
 	return machine
 }
 
-// watched is an output whose reader does something once a text is printed.
+// watched is an output buffer that calls a function when a given text is printed.
 type watched struct {
 	bytes.Buffer
 	text string
@@ -170,7 +170,7 @@ func (w *watched) Write(p []byte) (int, error) {
 	return w.Buffer.Write(p)
 }
 
-// runWatched is run, while somebody does something once a text is printed. They may also interrupt the plugin.
+// runWatched is like run, but calls a function when text is printed. The function can interrupt the plugin.
 func (f *fixture) runWatched(t *testing.T, text string, then func(interrupt context.CancelFunc), args ...string) ran {
 	t.Helper()
 	ctx, interrupt := context.WithTimeout(context.Background(), time.Minute)
@@ -182,7 +182,7 @@ func (f *fixture) runWatched(t *testing.T, text string, then func(interrupt cont
 	return r
 }
 
-// limited is the fixture for a user who may do only this in the namespace.
+// limited returns a copy of the fixture whose user has only the given permissions in the namespace.
 func (f *fixture) limited(t *testing.T, rules ...rbacv1.PolicyRule) *fixture {
 	t.Helper()
 	const user = "limited"

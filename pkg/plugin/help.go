@@ -33,7 +33,7 @@ func wrappedFlags(flags *pflag.FlagSet) string {
 	return splitDefault.ReplaceAllString(flags.FlagUsagesWrapped(helpWidth), "\n${1}(default ")
 }
 
-// reflow fills the paragraphs of a text to helpWidth. Empty and indented lines are kept as they are.
+// reflow wraps each paragraph of text at helpWidth. Empty and indented lines are not changed.
 func reflow(text string) string {
 	var lines []string
 	filling := false

@@ -33,7 +33,7 @@ func forEachCommand(t *testing.T, test func(t *testing.T, p program, cmd *cobra.
 	}
 }
 
-func TestHelp_OfEveryCommandHasAnExample(t *testing.T) {
+func TestHelp_HasAnExampleForEveryCommand(t *testing.T) {
 	t.Parallel()
 	forEachCommand(t, func(t *testing.T, p program, cmd *cobra.Command, path []string) {
 		assert.Contains(t, cmd.Example, cmd.CommandPath())
@@ -41,7 +41,7 @@ func TestHelp_OfEveryCommandHasAnExample(t *testing.T) {
 	})
 }
 
-func TestHelp_OfEveryCommandHasANormalWidth(t *testing.T) {
+func TestHelp_FitsTheLineWidthForEveryCommand(t *testing.T) {
 	t.Parallel()
 	forEachCommand(t, func(t *testing.T, p program, _ *cobra.Command, path []string) {
 		help := p.printed(t, append(path, "--help")...)

@@ -12,24 +12,24 @@ func (c *command) checkOutput() error {
 	if c.output == "" || c.output == outputJSON {
 		return nil
 	}
-	return fmt.Errorf("there is no output %q: use -o json, or leave -o out for text", c.output)
+	return fmt.Errorf("unknown output format %q: use -o json, or omit -o for text", c.output)
 }
 
-// texter prints itself for people.
-type texter interface {
+// textPrinter is a command result that can be printed as human-readable text.
+type textPrinter interface {
 	text(w io.Writer) error
 }
 
-// report prints a result, unless there is an error.
-func (c *command) report(result texter, err error) error {
+// report returns err if it is not nil, and otherwise prints the result.
+func (c *command) report(result textPrinter, err error) error {
 	if err != nil {
 		return err
 	}
 	return c.print(result)
 }
 
-// print prints a result as it was asked for.
-func (c *command) print(result texter) error {
+// print prints a result in the format that --output selects.
+func (c *command) print(result textPrinter) error {
 	if c.output != outputJSON {
 		return result.text(c.out)
 	}

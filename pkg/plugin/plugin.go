@@ -5,7 +5,7 @@
 // and restores snapshots, backs up a cluster's objects, rotates its certificate authorities, verifies its token, and plans the move from
 // cluster-api-k3s.
 //
-// It works with the user's access to the management cluster. Secrets are read, and nothing of their values is printed.
+// The plugins use the user's credentials for the management cluster. They read Secrets but never print their values.
 package plugin
 
 import (
@@ -21,17 +21,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 )
 
-// Exit codes, as diff has them: a program can tell an answer from a failure.
+// The exit codes follow diff(1), so that a script can distinguish a negative result from a failure.
 const (
-	exitDone = iota
-	exitNo
+	exitOK = iota
+	exitNegative
 	exitFailed
 )
 
-// errNo ends the program with exitNo; what there is to say was printed.
-var errNo = errors.New("the answer is no")
+// errNegativeResult exits with exitNegative and prints nothing, because the command has already printed its result.
+var errNegativeResult = errors.New("the result is negative")
 
-// command is what all the commands share.
+// command holds the global flags and the output stream, which all commands share.
 type command struct {
 	access access
 	output string
@@ -39,7 +39,7 @@ type command struct {
 	now    func() time.Time
 }
 
-// program is one of the two plugins, by the name that follows "clusterctl".
+// program identifies one of the two plugins by the word that follows "clusterctl".
 type program string
 
 const (
@@ -49,7 +49,8 @@ const (
 
 func (p program) binary() string { return "clusterctl-" + string(p) }
 
-// rollout returns the words that precede a rollout verb. Messages name the running program, because the other may not be installed.
+// rollout returns the command prefix for the rollout verbs, such as "clusterctl rollout". Messages must name the running plugin, because
+// the other plugin may not be installed.
 func (p program) rollout() string {
 	if p == rolloutProgram {
 		return "clusterctl rollout"
@@ -57,12 +58,12 @@ func (p program) rollout() string {
 	return "clusterctl k3s rollout"
 }
 
-// examples replaces the placeholders PLUGIN and ROLLOUT in a help text that both programs have.
+// examples expands the placeholders PLUGIN and ROLLOUT in a help text that both plugins share.
 func (p program) examples(text string) string {
 	return strings.NewReplacer("PLUGIN", "clusterctl "+string(p), "ROLLOUT", p.rollout()).Replace(text)
 }
 
-// Run runs "clusterctl k3s" and returns its exit code: 0 when it is done, 1 when the answer is no, 2 when it failed.
+// Run runs "clusterctl k3s" and returns its exit code: 0 for success, 1 for a negative result such as a rejected token, and 2 for an error.
 func Run(ctx context.Context, args []string, out, errOut io.Writer) int {
 	return k3sProgram.run(ctx, args, out, errOut)
 }
@@ -84,13 +85,13 @@ func (p program) run(ctx context.Context, args []string, out, errOut io.Writer) 
 	err := root.ExecuteContext(ctx)
 	switch {
 	case err == nil:
-		return exitDone
-	case errors.Is(err, errNo):
-		return exitNo
+		return exitOK
+	case errors.Is(err, errNegativeResult):
+		return exitNegative
 	}
 	fmt.Fprintln(errOut, "Error:", err)
 	if errors.As(err, new(*timeoutError)) {
-		return exitNo
+		return exitNegative
 	}
 	return exitFailed
 }
@@ -117,7 +118,7 @@ func (c *command) k3sGroup(rollout *cobra.Command) *cobra.Command {
 	cmd := group("k3s", "Manage K3s control planes",
 		rollout, c.upgrade(), c.diff(), c.status(), c.snapshots(), c.restore(), c.backup(),
 		group("certificates", "Rotate the certificate authorities", c.rotateCertificates()), group("token", "Verify the join token", c.verify()),
-		group("takeover", "Plan the move from cluster-api-k3s to this operator", plan), c.version())
+		group("takeover", "Plan the migration from cluster-api-k3s to this operator", plan), c.version())
 	cmd.Long = `Manage K3s control planes through the management cluster.
 
 Name a control plane directly or by its Cluster:
@@ -134,14 +135,14 @@ Name a control plane directly or by its Cluster:
 
 func (c *command) addGlobalFlags(root *cobra.Command) {
 	flags := root.PersistentFlags()
-	flags.StringVar(&c.access.kubeconfig, "kubeconfig", "", "The kubeconfig file of the management cluster. By default, the same as in kubectl.")
-	flags.StringVar(&c.access.context, "kubeconfig-context", "", "The context in the kubeconfig file, by default the current one. Alias: --context.")
+	flags.StringVar(&c.access.kubeconfig, "kubeconfig", "", "Path to the kubeconfig of the management cluster. Defaults to the kubeconfig that kubectl uses.")
+	flags.StringVar(&c.access.context, "kubeconfig-context", "", "The kubeconfig context to use. Defaults to the current context. Alias: --context.")
 	flags.StringVar(&c.access.context, "context", "", "Alias of --kubeconfig-context.")
-	flags.StringVarP(&c.access.namespace, "namespace", "n", "", "The namespace of the Cluster, by default the namespace of the context.")
-	flags.StringVarP(&c.output, "output", "o", "", "The output format: json. By default, text.")
-	// Cobra adds this flag only after it has chosen the command, and until then takes the next argument for its value.
-	flags.BoolP("help", "h", false, "Show the help of a command.")
-	// clusterctl passes its own global flags on to a plugin.
+	flags.StringVarP(&c.access.namespace, "namespace", "n", "", "The namespace of the Cluster. Defaults to the namespace of the kubeconfig context.")
+	flags.StringVarP(&c.output, "output", "o", "", "Set to json to print the result as JSON instead of text.")
+	// Define --help explicitly. Cobra adds it only after selecting the command, and until then parses the next argument as its value.
+	flags.BoolP("help", "h", false, "Show help for a command.")
+	// Accept and ignore the global flags of clusterctl, which clusterctl passes on to plugins.
 	flags.String("config", "", "Ignored.")
 	flags.IntP("v", "v", 0, "Ignored.")
 	for _, name := range []string{"context", "config", "v"} {
@@ -153,8 +154,8 @@ func (c *command) addGlobalFlags(root *cobra.Command) {
 	completeFlag(root, "output", cobra.FixedCompletions([]string{outputJSON}, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// group is a command that only holds others, and shows the example of the first. Cobra would take an unknown command for a request for
-// help, which succeeds.
+// group returns a command that only has subcommands, and shows the example of the first subcommand. An unknown subcommand is an error; by
+// default, cobra would print the help and exit with 0.
 func group(use, short string, children ...*cobra.Command) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: use, Short: short, Example: children[0].Example, Args: cobra.ArbitraryArgs, SuggestionsMinimumDistance: 2,
@@ -167,15 +168,15 @@ func group(use, short string, children ...*cobra.Command) *cobra.Command {
 			if similar := cmd.SuggestionsFor(args[0]); len(similar) > 0 {
 				advice = fmt.Sprintf("use %s, or %s", strings.Join(similar, " or "), advice)
 			}
-			return fmt.Errorf("there is no command %q in %q; %s", args[0], cmd.CommandPath(), advice)
+			return fmt.Errorf("unknown command %q for %q; %s", args[0], cmd.CommandPath(), advice)
 		},
 	}
 	cmd.AddCommand(children...)
 	return cmd
 }
 
-// about is a command about one control plane.
-func (c *command) about(use, short, long string, run func(context.Context, *subject) error) *cobra.Command {
+// controlPlaneCommand returns a command that reads the control plane named by its arguments and passes it to run.
+func (c *command) controlPlaneCommand(use, short, long string, run func(context.Context, *clusterScope) error) *cobra.Command {
 	return &cobra.Command{
 		Use: use + " NAME", Short: short, Long: long, ValidArgsFunction: c.completeTarget,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -192,21 +193,21 @@ func (c *command) about(use, short, long string, run func(context.Context, *subj
 	}
 }
 
-// or has a command do something else, without a name, when its flags ask for that.
-func or(cmd *cobra.Command, asked func() bool, other func(context.Context) error) *cobra.Command {
+// withAlternative makes cmd run alternative instead of its usual action when selected returns true. The alternative takes no NAME.
+func withAlternative(cmd *cobra.Command, selected func() bool, alternative func(context.Context) error) *cobra.Command {
 	checkName, run := cmd.Args, cmd.RunE
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if asked() && len(args) > 0 {
-			return fmt.Errorf("leave out %s with --restore, --all or --selector", args[0])
+		if selected() && len(args) > 0 {
+			return fmt.Errorf("a name cannot be combined with --restore, --all or --selector: remove %s", args[0])
 		}
-		if asked() {
+		if selected() {
 			return nil
 		}
 		return checkName(cmd, args)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if asked() {
-			return other(cmd.Context())
+		if selected() {
+			return alternative(cmd.Context())
 		}
 		return run(cmd, args)
 	}

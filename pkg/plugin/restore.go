@@ -24,14 +24,14 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-// restoreFlags are those of the command "restore".
+// restoreFlags holds the flags of "restore".
 type restoreFlags struct {
 	from         string
 	discard, yes bool
 
 	ignoreTokenHash bool
 
-	// Which clusters are restored, if not the one that is named.
+	// These flags select several clusters instead of a NAME.
 	all, allNamespaces bool
 	selector           string
 }
@@ -39,35 +39,40 @@ type restoreFlags struct {
 func (c *command) restore() *cobra.Command {
 	f := &restoreFlags{}
 	var cmd *cobra.Command
-	cmd = c.about("restore", "Restore the data of a cluster, or of many, from a snapshot",
-		`Restore the cluster's data from an etcd snapshot. The command sets spec.restore, and the operator replaces all servers. If the control
-plane is reachable, the operator refuses that without --discard-current-data.
+	cmd = c.controlPlaneCommand("restore", "Restore one or more clusters from etcd snapshots",
+		`Restore the cluster's data from an etcd snapshot. The command sets spec.restore after a confirmation prompt, and the operator
+replaces all servers. If the control plane is reachable, the operator refuses the restore unless you add
+--discard-current-data. With --all or --selector and no NAME, the clusters whose control planes are unavailable are restored
+in parallel.
 
-The command shows the progress. Interrupting it does not stop the restore, and the same command shows the progress again. The exit code
-is 0 if the data was restored, and 1 if the restore was refused.
+The command prints the progress. Interrupting it does not stop the restore; run it again to keep following the progress. The
+exit code is 0 if the data was restored, and 1 if the restore was refused or superseded.
 
-With --all or --selector and no NAME, the clusters whose control planes are unavailable are restored in parallel.`,
-		func(ctx context.Context, s *subject) error { return c.restoreSnapshots(ctx, cmd, f, []*subject{s}) })
+With -o json, the command prints one document per cluster when it ends. The key "result" is Restored, RestoreRefused,
+Superseded (the request was changed or the control plane was deleted) or Restoring (the command was interrupted).`,
+		func(ctx context.Context, s *clusterScope) error {
+			return c.restoreSnapshots(ctx, cmd, f, []*clusterScope{s})
+		})
 	cmd.Example = `  # Restore a cluster that has lost its servers
   clusterctl k3s restore my-cluster --from latest
 
   # Roll a running cluster back to a snapshot
   clusterctl k3s restore my-cluster --from SNAPSHOT --discard-current-data`
 	flags := cmd.Flags()
-	flags.StringVar(&f.from, "from", "", "The snapshot: its name in the bucket, latest, or the path of a file on the new server.")
+	flags.StringVar(&f.from, "from", "", "The snapshot to restore: its name in the S3 bucket, \"latest\", or the path of a file on the new server.")
 	flags.BoolVar(&f.discard, "discard-current-data", false, "Restore even if the control plane is reachable. Deletes its servers and all data written since the snapshot.")
-	flags.BoolVar(&f.ignoreTokenHash, "ignore-token-hash", false, "Use the current token even if the snapshot is labelled with a different one.")
-	flags.BoolVarP(&f.yes, "yes", "y", false, "Don't ask before data are lost, unless --discard-current-data would repeat a restore that ended less than an hour ago.")
-	flags.BoolVar(&f.all, "all", false, "Restore all clusters of the namespace that aren't available.")
-	flags.StringVarP(&f.selector, "selector", "l", "", "Restore those of them whose Clusters have these labels, such as site=berlin.")
-	flags.BoolVarP(&f.allNamespaces, "all-namespaces", "A", false, "With --all or --selector: those of all namespaces.")
+	flags.BoolVar(&f.ignoreTokenHash, "ignore-token-hash", false, "Use the current token even if the snapshot is labelled with the hash of a different token.")
+	flags.BoolVarP(&f.yes, "yes", "y", false, "Skip the confirmation prompt, unless --discard-current-data would repeat a restore that ended less than an hour ago.")
+	flags.BoolVar(&f.all, "all", false, "Restore all unavailable clusters in the namespace.")
+	flags.StringVarP(&f.selector, "selector", "l", "", "Restore the unavailable clusters that match this label selector, such as site=berlin.")
+	flags.BoolVarP(&f.allNamespaces, "all-namespaces", "A", false, "With --all or --selector: select Clusters in all namespaces.")
 	completeFlag(cmd, "from", c.completer(snapshotNames))
 	cmd.MarkFlagsMutuallyExclusive("all", "selector")
 	cmd.MarkFlagsMutuallyExclusive("all", "discard-current-data")
 	cmd.MarkFlagsMutuallyExclusive("selector", "discard-current-data")
-	return or(cmd, func() bool { return f.all || f.selector != "" }, func(ctx context.Context) error {
+	return withAlternative(cmd, func() bool { return f.all || f.selector != "" }, func(ctx context.Context) error {
 		if f.from != controlplanev1.LatestSnapshot && !path.IsAbs(f.from) {
-			return errors.New("many clusters have no snapshot in common: use --from latest, or the path of a file that each new server has")
+			return errors.New("--all and --selector cannot be used with a snapshot name: use --from latest, or the path of a file that exists on each new server")
 		}
 		lost, err := c.access.findUnavailable(ctx, f.selector, f.allNamespaces)
 		if err != nil {
@@ -77,28 +82,30 @@ With --all or --selector and no NAME, the clusters whose control planes are unav
 	})
 }
 
-// restoreSnapshots restores the clusters that can be, and returns an error if there are others.
-func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *restoreFlags, subjects []*subject) error {
+// restoreSnapshots requests and follows a restore for each cluster. A cluster that cannot be restored causes an error, but does not stop
+// the other restores.
+func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *restoreFlags, scopes []*clusterScope) error {
 	var failed error
-	var restores []*restoration
-	var wanted []*subject
-	ask := !f.yes
-	for _, s := range subjects {
-		last, err := s.lastRestore(f), s.mayRestore(ctx, f.from)
+	var restores []*restoreTracker
+	var wanted []*clusterScope
+	prompt := !f.yes
+	for _, s := range scopes {
+		last, err := s.lastRestore(f), s.checkRestore(ctx, f.from)
 		switch {
 		case err != nil:
 			failed = errors.Join(failed, err)
-		// Of many clusters, some may be restored from another snapshot that somebody has chosen.
+		// Follow a running restore instead of replacing it. With --all or --selector, that includes a restore from a different snapshot.
 		case (last.Reason != "" || f.all || f.selector != "") && s.isRestoring(c.now()):
-			restores = append(restores, newRestoration(s))
+			restores = append(restores, newRestoreTracker(s))
 		default:
 			wanted = append(wanted, s)
 			if s.isRestoring(c.now()) {
-				fmt.Fprintf(cmd.ErrOrStderr(), "%s: another restore is under way: %s\n", client.ObjectKeyFromObject(s.cluster),
+				fmt.Fprintf(cmd.ErrOrStderr(), "%s: a different restore is in progress: %s\n", client.ObjectKeyFromObject(s.cluster),
 					oneLine(conditions.GetMessage(s.controlPlane, controlplanev1.RestoredCondition)))
 			}
-			// Who only wants to see how far the restore is would lose the data again.
-			ask = ask || f.discard && last.Status == metav1.ConditionTrue && c.now().Sub(last.LastTransitionTime.Time) < time.Hour
+			// Prompt despite --yes if the same restore just finished. The user may only want to see its progress, and a repeat would
+			// discard data again.
+			prompt = prompt || f.discard && last.Status == metav1.ConditionTrue && c.now().Sub(last.LastTransitionTime.Time) < time.Hour
 		}
 	}
 	if len(wanted)+len(restores) == 0 {
@@ -107,7 +114,7 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 	if failed != nil {
 		fmt.Fprintf(cmd.ErrOrStderr(), "Not restored:\n%v\n", failed)
 	}
-	if ask && len(wanted) > 0 {
+	if prompt && len(wanted) > 0 {
 		if err := c.confirmRestore(ctx, cmd, f, wanted); err != nil {
 			return err
 		}
@@ -117,7 +124,7 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 			failed = errors.Join(failed, err)
 			continue
 		}
-		requested := newRestoration(s)
+		requested := newRestoreTracker(s)
 		restores = append(restores, requested)
 		if c.output != outputJSON {
 			failed = errors.Join(failed, c.print(&requested.result))
@@ -133,26 +140,26 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 	return cmp.Or(failed, err)
 }
 
-// mayRestore refuses what would have no effect.
-func (s *subject) mayRestore(ctx context.Context, from string) error {
+// checkRestore returns an error if a request to restore the snapshot would have no effect.
+func (s *clusterScope) checkRestore(ctx context.Context, from string) error {
 	name := client.ObjectKeyFromObject(s.controlPlane)
 	switch {
 	case from == "":
-		return errors.New("--from is missing: write the name of a snapshot, or latest")
+		return errors.New("--from is missing: set it to a snapshot name or to latest")
 	case !s.controlPlane.DeletionTimestamp.IsZero():
 		return fmt.Errorf("%s %s is being deleted", controlplanev1.KThreesControlPlaneKind, name)
 	case annotations.IsPaused(s.cluster, s.controlPlane):
-		return fmt.Errorf("%s %s or its Cluster is paused, nothing would be restored: resume it first", controlplanev1.KThreesControlPlaneKind, name)
+		return fmt.Errorf("%s %s or its Cluster is paused, so the restore would not start: resume it first", controlplanev1.KThreesControlPlaneKind, name)
 	}
 	_, err := s.snapshotOf(ctx, from)
 	return err
 }
 
-// snapshotOf is what is on record of the snapshot that was asked for; only its name if nothing is.
-func (s *subject) snapshotOf(ctx context.Context, from string) (snapshot.Snapshot, error) {
+// snapshotOf returns the recorded snapshot that from selects. If a named snapshot is not recorded, only Name is set in the result.
+func (s *clusterScope) snapshotOf(ctx context.Context, from string) (snapshot.Snapshot, error) {
 	known, err := snapshot.RecordOf(s.controlPlane)
 	if err != nil {
-		return snapshot.Snapshot{}, fmt.Errorf("reading the snapshots on record: %w", err)
+		return snapshot.Snapshot{}, fmt.Errorf("reading the recorded snapshots: %w", err)
 	}
 	if from == controlplanev1.LatestSnapshot {
 		known = snapshot.WithTokens(known, snapshot.TokenHashes(ctx, s.client, client.ObjectKeyFromObject(s.cluster)))
@@ -161,14 +168,14 @@ func (s *subject) snapshotOf(ctx context.Context, from string) (snapshot.Snapsho
 		return *taken, nil
 	}
 	if from == controlplanev1.LatestSnapshot {
-		return snapshot.Snapshot{}, fmt.Errorf("no snapshot of Cluster %s in a bucket is known: write the name of one, or the path of a file on the new server (--from)",
+		return snapshot.Snapshot{}, fmt.Errorf("no S3 snapshot is recorded for Cluster %s: set --from to a snapshot name, or to the path of a file on the new server",
 			client.ObjectKeyFromObject(s.cluster))
 	}
 	return snapshot.Snapshot{Name: from}, nil
 }
 
-// findUnavailable finds the control planes of K3s that served before and aren't available, by the labels of their Clusters.
-func (a access) findUnavailable(ctx context.Context, selector string, allNamespaces bool) ([]*subject, error) {
+// findUnavailable returns the clusters that match selector and whose control plane was initialized but is not available.
+func (a access) findUnavailable(ctx context.Context, selector string, allNamespaces bool) ([]*clusterScope, error) {
 	labelled, err := labels.Parse(selector)
 	if err != nil {
 		return nil, fmt.Errorf("reading --selector: %w", err)
@@ -179,9 +186,9 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 	}
 	controlPlanes := &controlplanev1.KThreesControlPlaneList{}
 	if err := m.List(ctx, controlPlanes, client.InNamespace(m.namespace)); err != nil {
-		return nil, fmt.Errorf("listing the control planes of K3s: %w", err)
+		return nil, fmt.Errorf("listing the KThreesControlPlanes: %w", err)
 	}
-	var found []*subject
+	var found []*clusterScope
 	for i := range clusters {
 		cluster := &clusters[i]
 		at := slices.IndexFunc(controlPlanes.Items, func(cp controlplanev1.KThreesControlPlane) bool {
@@ -191,29 +198,29 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 			continue
 		}
 		record, err := initialization.RecordOf(&controlPlanes.Items[at])
-		// While a cluster is restored, it is on record as one that has yet to serve.
+		// Served is false in the record during a restore, so check for a restore too.
 		if err != nil || record != nil && (record.Served || record.Restore != nil) {
-			found = append(found, &subject{client: m, cluster: cluster, controlPlane: &controlPlanes.Items[at]})
+			found = append(found, &clusterScope{client: m, cluster: cluster, controlPlane: &controlPlanes.Items[at]})
 		}
 	}
 	if len(found) == 0 {
-		return nil, errors.New("nothing is restored: no control plane of K3s that was asked for has served before and is unavailable now. " +
-			"One counts as available for five minutes after its last answer")
+		return nil, errors.New("nothing was restored: none of the selected control planes is both initialized and unavailable. " +
+			"A control plane counts as available for five minutes after it was last reachable")
 	}
 	return found, nil
 }
 
-// confirmRestore asks the user, who may lose data.
-func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *restoreFlags, subjects []*subject) error {
+// confirmRestore lists the clusters and snapshots, warns about the data loss, and prompts for confirmation.
+func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *restoreFlags, scopes []*clusterScope) error {
 	out := cmd.ErrOrStderr()
 	fmt.Fprintf(out, "In the management cluster %s, a restore replaces all servers of these clusters, and discards the data written since their snapshots:\n",
-		subjects[0].client.host)
-	for _, s := range subjects {
+		scopes[0].client.host)
+	for _, s := range scopes {
 		wanted, err := s.snapshotOf(ctx, f.from)
 		if err != nil {
 			return err
 		}
-		taken := ", whose age isn't known here"
+		taken := " of unknown age"
 		if !wanted.Created.IsZero() {
 			taken = fmt.Sprintf(" of %s (%s ago)", wanted.Created.UTC().Format(time.RFC3339), duration.HumanDuration(c.now().Sub(wanted.Created.Time)))
 		}
@@ -228,8 +235,8 @@ func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *res
 	return confirm(ctx, cmd)
 }
 
-// lastRestore says how far the last restore is if it was asked for in the same way; it is empty if not.
-func (s *subject) lastRestore(f *restoreFlags) metav1.Condition {
+// lastRestore returns the Restored condition if spec.restore matches the flags, and an empty condition otherwise.
+func (s *clusterScope) lastRestore(f *restoreFlags) metav1.Condition {
 	last := &s.controlPlane.Spec.Restore
 	if last.Snapshot != f.from || ptr.Deref(last.DiscardCurrentData, false) != f.discard || ptr.Deref(last.IgnoreTokenHash, false) != f.ignoreTokenHash {
 		return metav1.Condition{}
@@ -237,9 +244,9 @@ func (s *subject) lastRestore(f *restoreFlags) metav1.Condition {
 	return ptr.Deref(conditions.Get(s.controlPlane, controlplanev1.RestoredCondition), metav1.Condition{})
 }
 
-// requestRestore sets spec.restore. If somebody else has done so since the user read the question, the servers that answer now may be
-// the restored ones.
-func (c *command) requestRestore(ctx context.Context, s *subject, f *restoreFlags) error {
+// requestRestore sets spec.restore. It fails if a different restore was requested since the control plane was read, because the user has
+// not agreed to discard the result of that restore.
+func (c *command) requestRestore(ctx context.Context, s *clusterScope, f *restoreFlags) error {
 	request := controlplanev1.RestoreSpec{Snapshot: f.from, RequestedAt: s.nextRequest(c.now())}
 	if f.discard {
 		request.DiscardCurrentData = ptr.To(true)
@@ -254,7 +261,7 @@ func (c *command) requestRestore(ctx context.Context, s *subject, f *restoreFlag
 			return err
 		}
 		if !s.controlPlane.Spec.Restore.RequestedAt.Equal(&requestedAt) {
-			return fmt.Errorf("nothing was changed: somebody else has just asked for another restore of Cluster %s. Look at it first: %s",
+			return fmt.Errorf("nothing was changed: a different restore of Cluster %s was just requested. To check its state, run: %s",
 				client.ObjectKeyFromObject(s.cluster), s.command("status"))
 		}
 		before := s.controlPlane.DeepCopy()
@@ -266,18 +273,19 @@ func (c *command) requestRestore(ctx context.Context, s *subject, f *restoreFlag
 	})
 }
 
-// isRestoring reports whether the operator carries out the last request.
-func (s *subject) isRestoring(now time.Time) bool {
+// isRestoring reports whether the operator is performing the restore in spec.restore.
+func (s *clusterScope) isRestoring(now time.Time) bool {
 	return conditions.GetReason(s.controlPlane, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason && !s.requestedInFuture(now)
 }
 
-// requestedInFuture reports whether the operator ignores the last request because of its time, such as a local one with a Z.
-func (s *subject) requestedInFuture(now time.Time) bool {
+// requestedInFuture reports whether the operator ignores spec.restore because requestedAt is in the future. A typical cause is a local time
+// written with the UTC suffix Z.
+func (s *clusterScope) requestedInFuture(now time.Time) bool {
 	return s.controlPlane.Spec.Restore.RequestedAt.After(now.Add(5 * time.Minute))
 }
 
-// nextRequest is now, or a moment after the last request, which a new one must be later than.
-func (s *subject) nextRequest(now time.Time) metav1.Time {
+// nextRequest returns requestedAt for a new restore: now, or one second after the previous request, because the value must increase.
+func (s *clusterScope) nextRequest(now time.Time) metav1.Time {
 	now = now.UTC().Truncate(time.Second)
 	if last := s.controlPlane.Spec.Restore.RequestedAt.Time; !now.After(last) && !s.requestedInFuture(now) {
 		now = last.Add(time.Second)

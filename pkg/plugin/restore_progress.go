@@ -20,8 +20,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// lookInterval is the time between two looks at how far restores are.
-const lookInterval = time.Second
+// pollInterval is the interval at which the progress of restores and rollouts is read.
+const pollInterval = time.Second
 
 // restoreSuperseded is the result of a restore whose request or control plane was removed before it ended.
 const restoreSuperseded = "Superseded"
@@ -37,19 +37,19 @@ type restoreResult struct {
 	Message string `json:"message"`
 }
 
-// restoration is a restore that was requested.
-type restoration struct {
-	*subject
+// restoreTracker follows the progress of one requested restore.
+type restoreTracker struct {
+	*clusterScope
 	request controlplanev1.RestoreSpec
 
 	result   restoreResult
 	restored bool
 }
 
-// newRestoration follows the request in the control plane's spec.
-func newRestoration(s *subject) *restoration {
+// newRestoreTracker returns a tracker for the request in the control plane's spec.restore.
+func newRestoreTracker(s *clusterScope) *restoreTracker {
 	request := s.controlPlane.Spec.Restore
-	return &restoration{subject: s, request: *request.DeepCopy(), result: restoreResult{
+	return &restoreTracker{clusterScope: s, request: *request.DeepCopy(), result: restoreResult{
 		Result: controlplanev1.RestoringReason,
 		change: change{
 			Action: "restore", Kind: controlplanev1.KThreesControlPlaneKind, Namespace: s.controlPlane.Namespace, Name: s.controlPlane.Name,
@@ -58,14 +58,14 @@ func newRestoration(s *subject) *restoration {
 	}}
 }
 
-// followRestores prints how far each restore is, whenever that changes, until all have ended.
-func followRestores(ctx context.Context, out io.Writer, restores []*restoration) error {
+// followRestores prints each change in the progress of the restores, until all restores have ended.
+func followRestores(ctx context.Context, out io.Writer, restores []*restoreTracker) error {
 	left := slices.Clone(restores)
-	err := wait.PollUntilContextCancel(ctx, lookInterval, false, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextCancel(ctx, pollInterval, false, func(ctx context.Context) (bool, error) {
 		before := len(left)
-		left = slices.DeleteFunc(left, func(r *restoration) bool {
+		left = slices.DeleteFunc(left, func(r *restoreTracker) bool {
 			last := r.result.Message
-			r.look(ctx)
+			r.poll(ctx)
 			if r.result.Message != last {
 				fmt.Fprintf(out, "%s: %s\n", client.ObjectKeyFromObject(r.cluster), oneLine(r.result.Message))
 				if retry := r.retryCommand(); retry != "" && !r.restored {
@@ -80,35 +80,36 @@ func followRestores(ctx context.Context, out io.Writer, restores []*restoration)
 		return len(left) == 0, nil
 	})
 	if err != nil {
-		return errors.New("interrupted: what was asked for goes on, and until it has ended the same command shows it again")
+		return errors.New("interrupted: the restore continues. While it is in progress, run the same command again to follow it")
 	}
-	if slices.ContainsFunc(restores, func(r *restoration) bool { return !r.restored }) {
-		return errNo
+	if slices.ContainsFunc(restores, func(r *restoreTracker) bool { return !r.restored }) {
+		return errNegativeResult
 	}
 	return nil
 }
 
-// look reads the operator's report on the restore. An error is reported as progress, because the restore continues.
-func (r *restoration) look(ctx context.Context) {
+// poll updates the result from the Restored condition. A read error becomes the progress message, because the restore continues.
+func (r *restoreTracker) poll(ctx context.Context) {
 	err := r.client.Get(ctx, client.ObjectKeyFromObject(r.controlPlane), r.controlPlane)
 	c, result := conditions.Get(r.controlPlane, controlplanev1.RestoredCondition), &r.result
 	switch {
 	case apierrors.IsNotFound(err):
-		result.Message, result.Result = "the control plane was deleted", restoreSuperseded
+		result.Message, result.Result = "The control plane was deleted", restoreSuperseded
 	case err != nil:
 		result.Message = err.Error()
 	case !r.controlPlane.Spec.Restore.RequestedAt.Equal(&r.request.RequestedAt):
-		result.Message, result.Result = "spec.restore was changed by somebody else meanwhile", restoreSuperseded
+		result.Message, result.Result = "A different client changed spec.restore", restoreSuperseded
 	case c != nil && c.ObservedGeneration >= r.controlPlane.Generation:
 		result.Message, result.Result, r.restored = c.Message, c.Reason, c.Status == metav1.ConditionTrue
 	case result.Message == "":
-		result.Message = "waiting for the operator. If nothing follows, see whether it runs: " +
+		result.Message = "Waiting for the operator. If there is no progress, check that the operator is running: " +
 			r.client.kubectl("get", "deployments", "-A", "-l", clusterv1.ProviderNameLabel+"=control-plane-k3s")
 	}
 }
 
-// retryCommand returns the command that sets the fields of spec.restore which the operator's message asks for, or "" if it names none.
-func (r *restoration) retryCommand() string {
+// retryCommand returns a restore command that sets the spec.restore fields named in the operator's message, or "" if the message names no
+// such field.
+func (r *restoreTracker) retryCommand() string {
 	names := func(field string) bool { return strings.Contains(r.result.Message, "spec.restore."+field) }
 	if !names("requestedAt") && !names("discardCurrentData") && !names("ignoreTokenHash") {
 		return ""

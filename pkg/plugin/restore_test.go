@@ -20,16 +20,16 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-func TestRestore_AsksFirst(t *testing.T) {
+func TestRestore_PromptsForConfirmation(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	assert.Contains(t, f.run(t, "restore", "c", "--from", "latest").err, "no snapshot of Cluster")
+	assert.Contains(t, f.run(t, "restore", "c", "--from", "latest").err, "no S3 snapshot is recorded")
 	f.recordSnapshot(t)
 	r := f.run(t, "restore", "c", "--from", "latest")
 	assert.Equal(t, 2, r.code)
 	assert.Contains(t, r.err, strings.TrimSuffix(env.Config.Host, "/"))
 	assert.Regexp(t, `/c: snapshot snapshot of 2026-01-02T03:04:05Z \(\S+ ago\)`, r.err)
-	assert.Regexp(t, "/c: snapshot other, [^\n]*isn't known", f.run(t, "restore", "c", "--from", "other").err)
+	assert.Regexp(t, "/c: snapshot other of unknown age", f.run(t, "restore", "c", "--from", "other").err)
 	assert.Contains(t, r.err, "nothing was changed")
 	assert.Contains(t, f.run(t, "restore", "c", "--yes").err, "--from is missing")
 	env.Refresh(t, f.controlPlane)
@@ -63,7 +63,7 @@ func TestRestore_FollowsTheRestoreToItsEnd(t *testing.T) {
 	}
 }
 
-func TestRestore_OfManyTakesThoseThatAreLost(t *testing.T) {
+func TestRestore_WithSelectorRestoresOnlyUnavailableClusters(t *testing.T) {
 	t.Parallel()
 	living := newFixture(t)
 	living.setCondition(t, metav1.Condition{Type: controlplanev1.AvailableCondition, Status: metav1.ConditionTrue, Reason: "Available"})
@@ -84,7 +84,7 @@ func TestRestore_OfManyTakesThoseThatAreLost(t *testing.T) {
 	requestedAt := underWay.controlPlane.Spec.Restore.RequestedAt
 
 	assert.Contains(t, living.run(t, "restore", "--all", "--from", "snapshot-1", "--yes").err, "--from latest")
-	assert.Contains(t, living.run(t, "restore", "--selector", "site=berlin", "--from", "latest", "--yes").err, "nothing is restored")
+	assert.Contains(t, living.run(t, "restore", "--selector", "site=berlin", "--from", "latest", "--yes").err, "nothing was restored")
 	question := living.run(t, "restore", "--all", "--from", "latest").err
 	assert.Contains(t, question, "/lost: snapshot")
 	assert.NotContains(t, question, "/under-way: snapshot", "it goes on")
@@ -103,7 +103,7 @@ func TestRestore_OfManyTakesThoseThatAreLost(t *testing.T) {
 	assert.Contains(t, r.err, "/lost: is back")
 	assert.Contains(t, r.err, "/under-way: is back")
 	assert.Contains(t, r.err, "2 of 2 restores have ended")
-	assert.Contains(t, r.err, "Error: no snapshot of Cluster "+living.cluster.Namespace+"/without-snapshot in a bucket is known")
+	assert.Contains(t, r.err, "Error: no S3 snapshot is recorded for Cluster "+living.cluster.Namespace+"/without-snapshot:")
 	env.Refresh(t, underWay.controlPlane)
 	assert.Equal(t, requestedAt.UTC(), underWay.controlPlane.Spec.Restore.RequestedAt.UTC(), "it goes on")
 	for _, untouched := range []*fixture{living, lost["without-snapshot"]} {
@@ -112,7 +112,7 @@ func TestRestore_OfManyTakesThoseThatAreLost(t *testing.T) {
 	}
 }
 
-// another is one more Cluster in the namespace, which has served.
+// another creates an additional initialized Cluster in the namespace.
 func (f *fixture) another(t *testing.T, name string) *fixture {
 	t.Helper()
 	other := &fixture{kubeconfig: f.kubeconfig, cluster: envtest.Cluster(f.cluster.Namespace, name)}
@@ -124,7 +124,7 @@ func (f *fixture) another(t *testing.T, name string) *fixture {
 	return other
 }
 
-// recordSnapshot has the operator know a snapshot in a bucket.
+// recordSnapshot records an S3 snapshot on the control plane.
 func (f *fixture) recordSnapshot(t *testing.T) {
 	t.Helper()
 	metav1.SetMetaDataAnnotation(&f.controlPlane.ObjectMeta, controlplanev1.SnapshotsAnnotation, `[{"name":"snapshot","created":"2026-01-02T03:04:05Z","location":"s3://bucket/snapshot"}]`)
@@ -148,7 +148,7 @@ func (f *fixture) setCondition(t *testing.T, condition metav1.Condition) {
 	require.NoError(t, env.Client.Status().Patch(context.Background(), f.controlPlane, client.MergeFrom(before)))
 }
 
-func TestRestore_LooksAgainAfterTheAnswer(t *testing.T) {
+func TestRestore_RereadsTheControlPlaneAfterThePrompt(t *testing.T) {
 	for name, tt := range map[string]struct {
 		meanwhile func(*testing.T, *fixture)
 		code      int
@@ -156,13 +156,13 @@ func TestRestore_LooksAgainAfterTheAnswer(t *testing.T) {
 		snapshot  string
 	}{
 		"the operator reports something": {func(t *testing.T, f *fixture) {
-			f.controlPlane.Generation++ // as if that were of the restore that is about to be asked for
+			f.controlPlane.Generation++ // The condition must match the generation of the upcoming restore request.
 			f.report(t, controlplanev1.RestoredReason, "is back")
 		}, 0, "is back", "latest"},
-		"somebody else restores the cluster": {func(t *testing.T, f *fixture) {
+		"a different user restores the cluster": {func(t *testing.T, f *fixture) {
 			f.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "other", RequestedAt: metav1.Now(), DiscardCurrentData: ptr.To(true)}
 			assert.NoError(t, env.Client.Update(context.Background(), f.controlPlane))
-		}, 2, "somebody else", "other"},
+		}, 2, "a different restore of Cluster", "other"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
@@ -177,7 +177,7 @@ func TestRestore_LooksAgainAfterTheAnswer(t *testing.T) {
 	}
 }
 
-// answer sets what the user types in this test.
+// answer sets the standard input for this test.
 func answer(t *testing.T, typed string) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "stdin")
@@ -189,15 +189,15 @@ func answer(t *testing.T, typed string) {
 	t.Cleanup(func() { os.Stdin = before; _ = stdin.Close() })
 }
 
-func TestRestore_SaysThatItWaitsForTheOperator(t *testing.T) {
+func TestRestore_ReportsWaitingForTheOperator(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.recordSnapshot(t)
-	r := f.runWatched(t, "waiting for the operator", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "latest", "--yes")
-	assert.Contains(t, r.err, "waiting for the operator")
+	r := f.runWatched(t, "Waiting for the operator", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "latest", "--yes")
+	assert.Contains(t, r.err, "Waiting for the operator")
 }
 
-func TestRestore_IsShownAgainAndNotRepeated(t *testing.T) {
+func TestRestore_RerunFollowsTheRestoreWithoutRepeatingIt(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	last := controlplanev1.RestoreSpec{
@@ -221,7 +221,7 @@ func TestRestore_IsShownAgainAndNotRepeated(t *testing.T) {
 	assert.Equal(t, last.RequestedAt.UTC(), f.controlPlane.Spec.Restore.RequestedAt.UTC())
 }
 
-func TestRestore_GoesOnWithoutTheCommand(t *testing.T) {
+func TestRestore_ContinuesAfterAnInterruption(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.recordSnapshot(t)
@@ -230,11 +230,11 @@ func TestRestore_GoesOnWithoutTheCommand(t *testing.T) {
 	f.report(t, controlplanev1.RestoringReason, "it waits")
 	r := f.runWatched(t, "it waits", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "latest")
 	assert.Equal(t, 2, r.code)
-	assert.Contains(t, r.err, "Error: interrupted: what was asked for goes on")
+	assert.Contains(t, r.err, "Error: interrupted: the restore continues")
 }
 
-// A local time with a Z is one, and the operator waits for it, or has refused the request.
-func TestRestore_TakesThePlaceOfARequestOfTheFuture(t *testing.T) {
+// A local time with the suffix Z can be in the future. The operator then waits for that time, or has refused the request.
+func TestRestore_ReplacesARequestDatedInTheFuture(t *testing.T) {
 	t.Parallel()
 	for _, args := range [][]string{{"c", "--from", "latest"}, {"--all", "--from", "latest"}} {
 		t.Run(args[0], func(t *testing.T) {
@@ -251,15 +251,15 @@ func TestRestore_TakesThePlaceOfARequestOfTheFuture(t *testing.T) {
 	}
 }
 
-func TestRestore_SaysThatAnotherOneIsUnderWay(t *testing.T) {
+func TestRestore_ReportsADifferentRestoreInProgress(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "other", RequestedAt: metav1.Now()}
 	require.NoError(t, env.Client.Update(context.Background(), f.controlPlane))
 	f.report(t, controlplanev1.RestoringReason, "Restoring snapshot other: it waits")
-	const says = "another restore is under way: Restoring snapshot other: it waits\n"
+	const says = "a different restore is in progress: Restoring snapshot other: it waits\n"
 	assert.Regexp(t, says+"(.*\n)*.*y/N", f.run(t, "restore", "c", "--from", "snapshot").err)
-	r := f.runWatched(t, "waiting for the operator", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "snapshot", "--yes")
+	r := f.runWatched(t, "Waiting for the operator", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "snapshot", "--yes")
 	assert.Contains(t, r.err, says)
 	assert.NotContains(t, r.err, "[y/N]", "a script would wait for ever")
 }
@@ -268,7 +268,7 @@ func TestRestore_ReportsARefusalWithTheFlagAndInJSON(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	const refusal = "the control plane still answers: set spec.restore.discardCurrentData to true"
-	r := f.runWatched(t, "waiting for the operator", func(context.CancelFunc) {
+	r := f.runWatched(t, "Waiting for the operator", func(context.CancelFunc) {
 		env.Refresh(t, f.controlPlane)
 		f.report(t, controlplanev1.RestoreRefusedReason, refusal)
 	}, "restore", "c", "--from", "/my $file", "--yes", "-o", "json")

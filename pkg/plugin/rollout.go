@@ -19,20 +19,26 @@ type rollable interface {
 	pause(ctx context.Context) (*change, error)
 	resume(ctx context.Context) (*change, error)
 
-	// readRollout reads the object again, and then its Machines. The order matters: if the Cluster or the object reports that a change
-	// was processed, everything that is read afterwards shows its effects.
+	// readRollout reads the object again, and then its Machines. The order matters: once the Cluster or the object reports a change as
+	// processed, all later reads include the effects of that change.
 	readRollout(ctx context.Context) (*rolloutState, error)
 }
 
 const (
 	rolloutShort = "Restart, pause, resume or wait for a rollout"
-	rolloutLong  = `Manage the rollout of K3s control planes and MachineDeployments. Name one or more of them as in kubectl:
+	rolloutLong  = `Manage the rollout of K3s control planes and MachineDeployments. There is no undo or history: to roll back,
+apply the previous spec. For a KubeadmControlPlane, use "clusterctl alpha rollout".
+
+Name one or more objects as in kubectl:
 
   kthreescontrolplane/NAME   or k3cp/NAME
   machinedeployment/NAME     or md/NAME
   KIND NAME...
   KIND --selector LABELS
-  NAME                       the control plane of this Cluster`
+  NAME                       the control plane of this Cluster
+
+A kind can be singular, plural or short, in any case, with or without its API group. Unlike in kubectl, a kind alone does not select all
+objects, and nothing is changed if a named object does not exist. With -o json, one document is printed per object.`
 	rolloutExample = `  # Replace every server of a control plane, and wait until that is done
   ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
   ROLLOUT status kthreescontrolplane/my-cluster-control-plane`
@@ -48,10 +54,15 @@ func (c *command) rolloutGroup() *cobra.Command {
 func (c *command) restart() *cobra.Command {
 	return c.changeRollouts(&cobra.Command{
 		Use: "restart", Short: "Replace every Machine in a rolling update",
-		Long: `Replace every Machine of a control plane or a MachineDeployment in a rolling update, by setting spec.rollout.after to the current
-time. Servers are replaced one at a time. The join token and the certificate authorities do not change.
+		Long: `Replace every Machine of a control plane or a MachineDeployment in a rolling update, by setting spec.rollout.after to the
+current time. Servers are replaced one at a time, and workers according to their rollout strategy. The join token and the
+certificate authorities do not change. The command fails if the object is paused, is being deleted, or has a rollout.after in
+the future.
 
-If a ClusterClass manages the field, it is set in spec.topology of the Cluster.`,
+With a ClusterClass, the time is written where Cluster API does not revert it. For a control plane, that is
+spec.topology.controlPlane.rollout.after of the Cluster, or the control plane's own field if the class references API version
+v1beta1 or v1beta2. For a MachineDeployment, it is the MachineDeployment's own field, unless the topology already sets
+rollout.after: any rollout setting in the topology discards the rollout strategy of the class.`,
 		Example: `  # Replace the servers
   ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
 
@@ -78,17 +89,17 @@ A MachineDeployment is paused with spec.paused. It still scales, but replaces no
 func (c *command) resume() *cobra.Command {
 	return c.changeRollouts(&cobra.Command{
 		Use: "resume", Short: "Resume a paused control plane or MachineDeployment",
-		Long: `Resume a control plane by removing the annotation ` + clusterv1.PausedAnnotation + `, or a MachineDeployment by setting spec.paused
-to false.`,
+		Long: `Resume a control plane by removing the annotation ` + clusterv1.PausedAnnotation + `. Resume a MachineDeployment by removing
+the same annotation and setting spec.paused to false.`,
 		Example: `  ROLLOUT resume kthreescontrolplane/my-cluster-control-plane
   ROLLOUT resume machinedeployment/my-cluster-md-0`,
 	}, func(ctx context.Context, r rollable) (*change, error) { return r.resume(ctx) })
 }
 
-// changeRollouts makes cmd apply a change to each named object. Nothing is changed unless all of them exist, because a mistyped kind
-// reads as the name of a Cluster. An object that refuses the change does not stop the others.
+// changeRollouts makes cmd apply a change to each named object. Nothing is changed unless all objects exist, because a mistyped kind is
+// parsed as a Cluster name. If the change fails for one object, the remaining objects are still changed.
 func (c *command) changeRollouts(cmd *cobra.Command, apply func(context.Context, rollable) (*change, error)) *cobra.Command {
-	return c.aboutRollouts(cmd, func(ctx context.Context, m *management, references []reference) error {
+	return c.withRolloutArgs(cmd, func(ctx context.Context, m *management, references []reference) error {
 		var objects []rollable
 		for _, r := range references {
 			object, err := m.findRollable(ctx, r)
@@ -107,8 +118,8 @@ func (c *command) changeRollouts(cmd *cobra.Command, apply func(context.Context,
 	})
 }
 
-// aboutRollouts adds the arguments and flags that select objects to a rollout command.
-func (c *command) aboutRollouts(cmd *cobra.Command, run func(context.Context, *management, []reference) error) *cobra.Command {
+// withRolloutArgs adds the arguments and flags that select objects to a rollout command.
+func (c *command) withRolloutArgs(cmd *cobra.Command, run func(context.Context, *management, []reference) error) *cobra.Command {
 	selector := ""
 	cmd.Flags().StringVarP(&selector, "selector", "l", "", "Select the objects of KIND by their labels, as in kubectl.")
 	cmd.Use += " (KIND/NAME... | KIND NAME... | CLUSTER...)"
@@ -125,13 +136,14 @@ func (c *command) aboutRollouts(cmd *cobra.Command, run func(context.Context, *m
 	return cmd
 }
 
-// selectObjects connects, and returns the objects that the arguments name. With a selector, the only argument is a list of kinds.
+// selectObjects connects to the management cluster and returns the objects that the arguments name. With a selector, the only argument is a
+// list of kinds.
 func (a access) selectObjects(ctx context.Context, args []string, selector string) (*management, []reference, error) {
 	if selector != "" {
 		return a.selectByLabels(ctx, args, selector)
 	}
 	if len(args) == 0 {
-		return nil, nil, errors.New("no object is named: add kthreescontrolplane/NAME, machinedeployment/NAME or the name of a Cluster")
+		return nil, nil, errors.New("no object was specified: add kthreescontrolplane/NAME, machinedeployment/NAME or the name of a Cluster")
 	}
 	references, err := parseReferences(args)
 	if err != nil {
@@ -154,7 +166,7 @@ func (a access) selectByLabels(ctx context.Context, args []string, selector stri
 		return nil, nil, fmt.Errorf("reading --selector: %w", err)
 	}
 	if labelled.Empty() {
-		return nil, nil, errors.New("--selector has no label: add one, such as env=staging")
+		return nil, nil, errors.New("--selector is empty: specify a label, such as env=staging")
 	}
 	m, err := a.connect()
 	if err != nil {
@@ -175,7 +187,7 @@ func (a access) selectByLabels(ctx context.Context, args []string, selector stri
 	return m, references, nil
 }
 
-// findRollable reads an object and its Cluster. A Cluster stands for its control plane.
+// findRollable reads the referenced object and its Cluster. A reference to a Cluster selects its control plane.
 func (m *management) findRollable(ctx context.Context, r reference) (rollable, error) {
 	if r.kind == kindMachineDeployment {
 		return m.findWorkerGroup(ctx, r.name)

@@ -16,14 +16,14 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-func (s *subject) reference() reference { return reference{kindControlPlane, s.controlPlane.Name} }
+func (s *clusterScope) reference() reference { return reference{kindControlPlane, s.controlPlane.Name} }
 
-func (s *subject) rolloutCommand(verb string) string {
+func (s *clusterScope) rolloutCommand(verb string) string {
 	return s.client.rolloutCommand(verb, s.cluster.Name, s.cluster.Namespace)
 }
 
-func (s *subject) restart(ctx context.Context, now time.Time) (*change, error) {
-	if err := s.mayRestart(now); err != nil {
+func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, error) {
+	if err := s.checkRestart(now); err != nil {
 		return nil, err
 	}
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
@@ -31,7 +31,8 @@ func (s *subject) restart(ctx context.Context, now time.Time) (*change, error) {
 		Action: "restart", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
 		Note: "Every server that was created earlier will be replaced, one at a time. To wait for that, run: " + s.rolloutCommand("status"),
 	}
-	// The topology controller would take back what it didn't write itself. But it can't write the time in older versions of the API.
+	// With a topology, set the field in the Cluster, because the topology controller would revert a direct change. The exception is a
+	// ClusterClass with an older API version, in which the topology controller cannot write the field.
 	if s.cluster.Spec.Topology.IsDefined() && !s.hasOlderClass() {
 		result.Kind, result.Field = "Cluster", "spec.topology.controlPlane.rollout.after"
 		return result, patch(ctx, s.client, s.cluster, result, func() { s.cluster.Spec.Topology.ControlPlane.Rollout.After = after })
@@ -39,40 +40,40 @@ func (s *subject) restart(ctx context.Context, now time.Time) (*change, error) {
 	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.After = after })
 }
 
-// hasOlderClass reports whether the ClusterClass names an API version without spec.rollout.after. The topology controller
-// writes in the version that the class names.
-func (s *subject) hasOlderClass() bool {
+// hasOlderClass reports whether the ClusterClass references a control plane API version that lacks spec.rollout.after. The version is read
+// from the topology controller's managedFields entry.
+func (s *clusterScope) hasOlderClass() bool {
 	return slices.ContainsFunc(s.controlPlane.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		version := path.Base(entry.APIVersion)
 		return entry.Manager == "capi-topology" && (version == "v1beta1" || version == "v1beta2")
 	})
 }
 
-// mayRestart refuses what would have no effect, or take a planned rollout away.
-func (s *subject) mayRestart(now time.Time) error {
+// checkRestart returns an error if a restart would have no effect or would overwrite a scheduled rollout.
+func (s *clusterScope) checkRestart(now time.Time) error {
 	after := s.controlPlane.Spec.Rollout.After
 	if s.cluster.Spec.Topology.IsDefined() && !s.cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero() {
 		after = s.cluster.Spec.Topology.ControlPlane.Rollout.After
 	}
 	if after.After(now) {
-		return plannedRolloutError(controlplanev1.KThreesControlPlaneKind+" "+client.ObjectKeyFromObject(s.controlPlane).String(), after.Time)
+		return scheduledRolloutError(controlplanev1.KThreesControlPlaneKind+" "+client.ObjectKeyFromObject(s.controlPlane).String(), after.Time)
 	}
-	return s.mayReplaceServers()
+	return s.checkServersReplaceable()
 }
 
-// mayReplaceServers says why no server would be replaced.
-func (s *subject) mayReplaceServers() error {
+// checkServersReplaceable returns an error if the control plane is paused or being deleted, because no server would be replaced.
+func (s *clusterScope) checkServersReplaceable() error {
 	switch {
 	case !s.controlPlane.DeletionTimestamp.IsZero():
-		return fmt.Errorf("%s %s is being deleted: its servers aren't replaced any more", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+		return fmt.Errorf("%s %s is being deleted, so its servers are no longer replaced", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
 	case s.whyPaused() != "":
 		return fmt.Errorf("nothing would be replaced, because %s", s.whyPaused())
 	}
 	return nil
 }
 
-// whyPaused returns why no server is replaced and how to resume, or "" if nothing is paused.
-func (s *subject) whyPaused() string {
+// whyPaused returns a message that names the paused object and how to resume it, or "" if nothing is paused.
+func (s *clusterScope) whyPaused() string {
 	switch {
 	case s.clusterPaused():
 		return clusterPausedMessage(s.cluster)
@@ -82,9 +83,9 @@ func (s *subject) whyPaused() string {
 	return ""
 }
 
-func (s *subject) pause(ctx context.Context) (*change, error) {
+func (s *clusterScope) pause(ctx context.Context) (*change, error) {
 	if annotations.HasPaused(s.controlPlane) {
-		return nil, fmt.Errorf("%s %s is paused already", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+		return nil, fmt.Errorf("%s %s is already paused", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
 	}
 	result := &change{
 		Action: "pause", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation, Value: "true",
@@ -95,9 +96,9 @@ func (s *subject) pause(ctx context.Context) (*change, error) {
 	})
 }
 
-func (s *subject) resume(ctx context.Context) (*change, error) {
+func (s *clusterScope) resume(ctx context.Context) (*change, error) {
 	if !annotations.HasPaused(s.controlPlane) {
-		err := fmt.Errorf("%s %s isn't paused", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+		err := fmt.Errorf("%s %s is not paused", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
 		if s.clusterPaused() {
 			err = fmt.Errorf("%w itself, but its Cluster %s is: set spec.paused of the Cluster to false", err, s.cluster.Name)
 		}
@@ -108,22 +109,22 @@ func (s *subject) resume(ctx context.Context) (*change, error) {
 		Note: "The operator reconciles the control plane again.",
 	}
 	if s.clusterPaused() {
-		result.Note = fmt.Sprintf("Nothing happens yet: Cluster %s is paused, too. Set its spec.paused to false.", s.cluster.Name)
+		result.Note = fmt.Sprintf("Reconciliation does not resume yet, because Cluster %s is also paused. Set its spec.paused to false.", s.cluster.Name)
 	}
 	return result, patch(ctx, s.client, s.controlPlane, result, func() { delete(s.controlPlane.Annotations, clusterv1.PausedAnnotation) })
 }
 
-func (s *subject) clusterPaused() bool { return ptr.Deref(s.cluster.Spec.Paused, false) }
+func (s *clusterScope) clusterPaused() bool { return ptr.Deref(s.cluster.Spec.Paused, false) }
 
 func clusterPausedMessage(cluster *clusterv1.Cluster) string {
 	return fmt.Sprintf("Cluster %s is paused: set its spec.paused to false", cluster.Name)
 }
 
-func plannedRolloutError(object string, after time.Time) error {
-	return fmt.Errorf("a rollout of %s is planned for %s already: remove it (rollout.after) first", object, after.UTC().Format(time.RFC3339))
+func scheduledRolloutError(object string, after time.Time) error {
+	return fmt.Errorf("a rollout of %s is already scheduled for %s: remove rollout.after first", object, after.UTC().Format(time.RFC3339))
 }
 
-func (s *subject) readRollout(ctx context.Context) (*rolloutState, error) {
+func (s *clusterScope) readRollout(ctx context.Context) (*rolloutState, error) {
 	cp := &controlplanev1.KThreesControlPlane{}
 	if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), cp); err != nil {
 		return nil, err
@@ -140,7 +141,8 @@ func (s *subject) readRollout(ctx context.Context) (*rolloutState, error) {
 
 		observedGeneration: cp.Status.ObservedGeneration,
 	}
-	// A rotation that is due replaces the servers, but the conditions show that only after the CAs were generated.
+	// Treat a due CA rotation like rollout.after. It replaces the servers, but the conditions show that only after the new CAs are
+	// generated.
 	if rotation := cp.Spec.Rollout.RotateCAsAfter.Time; rotation.Before(time.Now()) {
 		state.after = latest(state.after, rotation)
 	}

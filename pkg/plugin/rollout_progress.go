@@ -36,21 +36,22 @@ type rolloutState struct {
 	// topology is the Cluster if its topology manages the object, and nil otherwise.
 	topology *clusterv1.Cluster
 
-	// paused says what is paused. It is empty if nothing is.
+	// paused is a message that names the paused object, or empty if neither the object nor its Cluster is paused.
 	paused string
 
-	// after is the time before which an old Machine was created. It may be zero, or in the future.
+	// after is the rollout time: Machines created before it are old. It may be zero or in the future.
 	after time.Time
 
-	// reported has the numbers of replicas in the status. Each equals desired when the rollout is complete.
+	// reported holds the replica counts from the object's status. Each count equals desired when the rollout is complete.
 	reported []*int32
 
-	// sets is empty for a control plane.
+	// sets holds a MachineDeployment's MachineSets. It is empty for a control plane.
 	sets     []clusterv1.MachineSet
 	machines []clusterv1.Machine
 }
 
-// rolloutCounts counts Machines. Old includes all that are being deleted, and Available counts only updated ones.
+// rolloutCounts holds the Machine counts of a rollout. Old includes all Machines that are being deleted, and Available counts only updated
+// Machines.
 type rolloutCounts struct {
 	Desired   int32 `json:"desired"`
 	Updated   int32 `json:"updated"`
@@ -128,7 +129,7 @@ func (r *rolloutState) waitsFor(now time.Time) string {
 	return ""
 }
 
-// waitsForTopology returns why the object may lack a change of the Cluster's topology, or "" if it has all of them.
+// waitsForTopology returns why changes to the Cluster's topology may not have reached the object yet, or "" if all changes have.
 func (r *rolloutState) waitsForTopology() string {
 	if r.topology == nil {
 		return ""
@@ -137,7 +138,7 @@ func (r *rolloutState) waitsForTopology() string {
 	if reconciled == nil || reconciled.ObservedGeneration < r.topology.Generation {
 		return "the topology of Cluster " + r.topology.Name + " has not been applied yet"
 	}
-	// The upgrade of other parts of the cluster does not concern an object that already has the version.
+	// An object that already has the topology's version does not wait for the upgrade of the rest of the cluster.
 	upgrading := slices.Contains([]string{
 		clusterv1.ClusterTopologyReconciledClusterUpgradingReason,
 		clusterv1.ClusterTopologyReconciledMachineDeploymentsUpgradeDeferredReason,
@@ -149,8 +150,9 @@ func (r *rolloutState) waitsForTopology() string {
 	return ""
 }
 
-// obstacles are the conditions whose messages explain a rollout that is in progress or blocked, with the status in which they do not.
-var obstacles = []metav1.Condition{
+// detailConditions lists the conditions whose messages explain a running or blocked rollout. Status is the healthy status, in which the
+// message is not printed.
+var detailConditions = []metav1.Condition{
 	{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionFalse},
 	{Type: clusterv1.ScalingUpCondition, Status: metav1.ConditionFalse},
 	{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionFalse},
@@ -162,29 +164,29 @@ var obstacles = []metav1.Condition{
 	{Type: clusterv1.MachinesReadyCondition, Status: metav1.ConditionTrue},
 }
 
-// details returns the controllers' explanations of the wait, one in each element.
+// details returns the condition messages that explain why the rollout is not complete, one line per element.
 func (r *rolloutState) details() []string {
 	if r.paused != "" {
 		return nil // The conditions are not updated during a pause.
 	}
-	seen := messages{}
+	seen := seenMessages{}
 	var details []string
 	add := func(obj conditions.Getter, conditionType string, unless metav1.ConditionStatus) {
 		if c := conditions.Get(obj, conditionType); c != nil && c.Status != unless {
 			details = append(details, seen.next(c.Message)...)
 		}
 	}
-	for _, obstacle := range obstacles {
-		add(r.object, obstacle.Type, obstacle.Status)
+	for _, healthy := range detailConditions {
+		add(r.object, healthy.Type, healthy.Status)
 	}
 	if conditions.GetReason(r.object, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason {
 		add(r.object, controlplanev1.RestoredCondition, metav1.ConditionTrue)
 	}
-	// Only the MachineSet reports failed preflight checks.
+	// Add the newest MachineSet's message, because no other condition reports failed preflight checks.
 	if set := r.newestSet(); set != nil {
 		add(set, clusterv1.ScalingUpCondition, metav1.ConditionFalse)
 	}
-	// Only the Machine names the Pods that block its drain.
+	// Add each Machine's Deleting message, because no other condition names the Pods that block a drain.
 	for i := range r.machines {
 		if c := conditions.Get(&r.machines[i], clusterv1.MachineDeletingCondition); c != nil && c.Status == metav1.ConditionTrue && c.Message != "" {
 			details = append(details, "Machine "+r.machines[i].Name+": "+oneLine(c.Message))
@@ -199,7 +201,7 @@ func (r *rolloutState) details() []string {
 	return details
 }
 
-// nestedBullets turns a list that was folded into one line into a sentence.
+// nestedBullets replaces the bullet markers of a list that was folded into one line with punctuation.
 var nestedBullets = strings.NewReplacer(": * ", ": ", " * ", "; ")
 
 func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }

@@ -25,7 +25,7 @@ type rolloutProgress struct {
 	Complete  bool          `json:"complete"`
 	Machines  rolloutCounts `json:"machines"`
 
-	// Message says why the rollout is not complete, and Details has the explanations of the controllers.
+	// Message says why the rollout is not complete. Details holds the related condition messages.
 	Message string   `json:"message,omitempty"`
 	Details []string `json:"details,omitempty"`
 }
@@ -35,7 +35,7 @@ func (p *rolloutProgress) text(w io.Writer) error {
 	return err
 }
 
-// changesSince returns the lines that were not printed for the previous state.
+// changesSince returns the progress lines that differ from the previous state.
 func (p *rolloutProgress) changesSince(previous *rolloutProgress) string {
 	name := fmt.Sprintf("%s %q", strings.ToLower(p.Kind), p.Name)
 	if p.Complete {
@@ -58,12 +58,18 @@ func (c *command) rolloutStatus() *cobra.Command {
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use: "status", Short: "Show the progress of a rollout, and wait until it is complete",
-		Long: `Show the progress of a rollout, and wait until all Machines are updated and available and the old ones are deleted. If the rollout
-is paused, scheduled for later or blocked, the command prints the cause and keeps waiting. It also waits through an outage of the management
-cluster. Interrupting it does not affect the rollout.
+		Long: `Show the progress of a rollout, and wait until all Machines are updated and available and the old Machines are deleted. Below
+each state, the command prints the related condition messages, such as a failed preflight check or a Pod that blocks a drain.
+Interrupting the command does not affect the rollout. It also keeps waiting while:
 
-The exit code is 0 when the rollout is complete, 1 after --timeout, and 2 after an error. With --watch=false it is 0 in any state, as in
-kubectl; read "complete" from -o json.`,
+  - the latest spec or topology has not been reconciled;
+  - the object or its Cluster is paused, or rollout.after is in the future;
+  - the CAs are being rotated, or a snapshot is being restored;
+  - the management cluster is unreachable, if the first request succeeded.
+
+The exit code is 0 when the rollout is complete, and 1 after --timeout. It is 2 if the object does not exist or is being
+deleted, the first request fails, or you interrupt the command. With --watch=false it is 0 even if the rollout is incomplete,
+as in kubectl; read "complete" from -o json.`,
 		Example: `  # Wait for the servers, for at most 30 minutes
   ROLLOUT status k3cp/my-cluster-control-plane --timeout 30m
 
@@ -72,7 +78,7 @@ kubectl; read "complete" from -o json.`,
 	}
 	cmd.Flags().BoolVarP(&watch, "watch", "w", true, "Wait until the rollout is complete.")
 	cmd.Flags().DurationVar(&timeout, "timeout", 0, "How long to wait, such as 30m. Zero means no limit.")
-	return c.aboutRollouts(cmd, func(ctx context.Context, m *management, references []reference) error {
+	return c.withRolloutArgs(cmd, func(ctx context.Context, m *management, references []reference) error {
 		if timeout < 0 {
 			return errors.New("--timeout is negative: use a duration such as 30m, or 0 for no limit")
 		}
@@ -104,7 +110,7 @@ type rolloutWatcher struct {
 	now         func() time.Time
 	out, errOut io.Writer
 
-	// progress has the last known state of each of the references.
+	// progress[i] is the last known state of references[i].
 	references []reference
 	progress   []*rolloutProgress
 
@@ -115,7 +121,7 @@ type rolloutWatcher struct {
 	failing bool
 }
 
-// start reads the first states. It does not retry, so that a wrong name or kubeconfig is reported at once.
+// start reads the initial state of each rollout. It does not retry, so that a wrong name or kubeconfig is reported immediately.
 func (w *rolloutWatcher) start(ctx context.Context) error {
 	for _, r := range w.references {
 		progress, err := w.read(ctx, r)
@@ -172,7 +178,7 @@ func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error 
 		limited, cancel = context.WithTimeout(ctx, timeout)
 		defer cancel()
 	}
-	switch err := wait.PollUntilContextCancel(limited, lookInterval, false, w.poll); {
+	switch err := wait.PollUntilContextCancel(limited, pollInterval, false, w.poll); {
 	case err == nil:
 		return nil
 	case ctx.Err() != nil:
@@ -184,7 +190,8 @@ func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error 
 	}
 }
 
-// poll retries after all errors except a deletion. An API server that is starting can even answer Forbidden.
+// poll reads the incomplete rollouts and reports whether all are complete. Only cancellation and a deleted object end the wait; other
+// errors are retried, because a starting API server can even return Forbidden.
 func (w *rolloutWatcher) poll(ctx context.Context) (bool, error) {
 	for i, r := range w.references {
 		if w.progress[i].Complete {
@@ -208,7 +215,7 @@ func (w *rolloutWatcher) poll(ctx context.Context) (bool, error) {
 	return w.complete(), nil
 }
 
-// update prints what has changed in a rollout. New details get their headline again if a different rollout was printed in between.
+// update prints the changes in a rollout. It repeats the rollout's headline if the previous output was about a different rollout.
 func (w *rolloutWatcher) update(i int, progress *rolloutProgress) {
 	previous := w.progress[i]
 	w.progress[i] = progress
@@ -240,7 +247,7 @@ func (w *rolloutWatcher) pending() string {
 	return strings.TrimSpace(state.String())
 }
 
-// timeoutError ends the program with exitNo, as in kubectl.
+// timeoutError reports that --timeout expired. The exit code is then 1, as in kubectl.
 type timeoutError struct {
 	timeout time.Duration
 	state   string

@@ -25,7 +25,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// progress is what "rollout status" prints as JSON.
+// progress is the JSON output of "rollout status".
 type progress struct {
 	Kind, Name, Message string
 	Complete            bool
@@ -83,7 +83,7 @@ func TestRolloutStatus_WaitsForTheOwnerOfANewControlPlane(t *testing.T) {
 	env.Create(t, envtest.ControlPlane(envtest.Cluster(f.cluster.Namespace, "new")))
 	r := f.run(t, "rollout", "status", "k3cp/new-control-plane", "--timeout", "1ms")
 	assert.Equal(t, 1, r.code)
-	assert.Contains(t, r.out, "has no Cluster as its owner")
+	assert.Contains(t, r.out, "is not owned by a Cluster")
 }
 
 func TestRolloutStatus_EndsWhenTheObjectIsDeleted(t *testing.T) {

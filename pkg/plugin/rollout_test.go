@@ -17,7 +17,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// change is what the rollout commands print as JSON.
+// change is the JSON output of the rollout commands.
 type change struct {
 	Action, Kind, Namespace, Name, Field, Value, Note string
 }
@@ -43,7 +43,7 @@ func TestRestart_SetsRolloutAfterToNow(t *testing.T) {
 	}
 }
 
-func TestRestart_AgainSetsALaterTime(t *testing.T) {
+func TestRestart_RepeatedSetsALaterTime(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.controlPlane.Spec.Rollout.After = metav1.NewTime(time.Now().Add(-time.Hour))
@@ -53,7 +53,7 @@ func TestRestart_AgainSetsALaterTime(t *testing.T) {
 	assert.Less(t, time.Since(f.controlPlane.Spec.Rollout.After.Time), time.Minute)
 }
 
-func TestRestart_OfATopologyIsWrittenToTheCluster(t *testing.T) {
+func TestRestart_WithATopologyPatchesTheCluster(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, func(c *clusterv1.Cluster) {
 		c.Spec.Topology = clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: "class"}, Version: envtest.Version}
@@ -68,7 +68,7 @@ func TestRestart_OfATopologyIsWrittenToTheCluster(t *testing.T) {
 }
 
 // Cluster API writes the time into the control plane in the version that the ClusterClass names. v1beta2 lacks the field.
-func TestRestart_OfAnOlderClassIsWrittenToTheControlPlane(t *testing.T) {
+func TestRestart_WithAnOlderClassPatchesTheControlPlane(t *testing.T) {
 	t.Parallel()
 	for version, direct := range map[string]bool{"v1beta2": true, "v1beta3": false} {
 		t.Run(version, func(t *testing.T) {
@@ -91,7 +91,7 @@ func TestRestart_OfAnOlderClassIsWrittenToTheControlPlane(t *testing.T) {
 	}
 }
 
-func TestRestart_RefusesWhatWouldHaveNoEffect(t *testing.T) {
+func TestRestart_FailsIfItWouldHaveNoEffect(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		change func(t *testing.T, f *fixture)
@@ -113,7 +113,7 @@ func TestRestart_RefusesWhatWouldHaveNoEffect(t *testing.T) {
 				f.controlPlane.Spec.Rollout.After = metav1.NewTime(time.Now().Add(time.Hour))
 				require.NoError(t, env.Client.Update(context.Background(), f.controlPlane))
 			},
-			[]string{"planned for", "rollout.after"},
+			[]string{"scheduled for", "rollout.after"},
 		},
 		"a control plane that is being deleted": {
 			func(t *testing.T, f *fixture) {
@@ -142,7 +142,7 @@ func TestRestart_RefusesWhatWouldHaveNoEffect(t *testing.T) {
 	}
 }
 
-func TestPauseAndResume_KeepTheAnnotation(t *testing.T) {
+func TestPauseAndResume_SetAndRemoveTheAnnotation(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	r := f.run(t, "rollout", "pause", "kthreescontrolplane/c-control-plane")
@@ -153,7 +153,7 @@ func TestPauseAndResume_KeepTheAnnotation(t *testing.T) {
 
 	r = f.run(t, "rollout", "pause", "c")
 	assert.Equal(t, 2, r.code)
-	assert.Contains(t, r.err, "is paused already")
+	assert.Contains(t, r.err, "is already paused")
 
 	r = f.run(t, "rollout", "resume", "c")
 	require.Zero(t, r.code, r.err)
@@ -163,10 +163,10 @@ func TestPauseAndResume_KeepTheAnnotation(t *testing.T) {
 
 	r = f.run(t, "rollout", "resume", "c")
 	assert.Equal(t, 2, r.code)
-	assert.Contains(t, r.err, "isn't paused")
+	assert.Contains(t, r.err, "is not paused")
 }
 
-func TestResume_SaysThatTheClusterIsPaused(t *testing.T) {
+func TestResume_ReportsAPausedCluster(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
 	r := f.run(t, "rollout", "resume", "c")
@@ -176,5 +176,5 @@ func TestResume_SaysThatTheClusterIsPaused(t *testing.T) {
 	require.Zero(t, f.run(t, "rollout", "pause", "c").code)
 	r = f.run(t, "rollout", "resume", "c")
 	require.Zero(t, r.code, r.err)
-	assert.Contains(t, r.out, "Nothing happens yet")
+	assert.Contains(t, r.out, "does not resume yet")
 }

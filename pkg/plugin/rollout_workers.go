@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// workerGroup is the MachineDeployment that a rollout command is about. Its Cluster may have any kind of control plane.
+// workerGroup is a MachineDeployment that a rollout command operates on. Its Cluster may have any kind of control plane.
 type workerGroup struct {
 	client     *management
 	cluster    *clusterv1.Cluster
@@ -61,7 +61,7 @@ func (g *workerGroup) topologyAfter() time.Time {
 	return time.Time{}
 }
 
-// whyPaused returns why no Machine is replaced and how to resume, or "" if nothing is paused.
+// whyPaused returns a message that names the paused object and how to resume it, or "" if nothing is paused.
 func (g *workerGroup) whyPaused() string {
 	switch {
 	case ptr.Deref(g.cluster.Spec.Paused, false):
@@ -83,7 +83,7 @@ func (g *workerGroup) restart(ctx context.Context, now time.Time) (*change, erro
 	case g.whyPaused() != "":
 		return nil, fmt.Errorf("nothing would be replaced, because %s", g.whyPaused())
 	case planned.After(now):
-		return nil, plannedRolloutError(g.String(), planned)
+		return nil, scheduledRolloutError(g.String(), planned)
 	}
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
@@ -93,8 +93,8 @@ func (g *workerGroup) restart(ctx context.Context, now time.Time) (*change, erro
 	if g.deployment.Spec.Rollout.Strategy.Type == clusterv1.OnDeleteMachineDeploymentStrategyType {
 		result.Note = onDeleteMessage + "."
 	}
-	// The topology controller reverts the field only if the topology sets it. Otherwise the topology must stay as it is: any value under
-	// its "rollout" discards the rollout strategy of the ClusterClass.
+	// Patch the MachineDeployment directly unless the topology sets rollout.after, in which case the topology controller would revert the
+	// patch. Never add the field to the topology: any rollout setting there discards the rollout strategy of the ClusterClass.
 	if g.topologyAfter().IsZero() {
 		return result, patch(ctx, g.client, g.deployment, result, func() { g.deployment.Spec.Rollout.After = after })
 	}
@@ -122,7 +122,7 @@ func (g *workerGroup) restartInTopology(ctx context.Context, result *change) err
 
 func (g *workerGroup) pause(ctx context.Context) (*change, error) {
 	if ptr.Deref(g.deployment.Spec.Paused, false) {
-		return nil, fmt.Errorf("%s is paused already", g)
+		return nil, fmt.Errorf("%s is already paused", g)
 	}
 	result := &change{
 		Action: "pause", Kind: kindMachineDeployment.name, Field: "spec.paused", Value: "true",
@@ -144,7 +144,7 @@ func (g *workerGroup) resume(ctx context.Context) (*change, error) {
 		result.Field, result.Value = "annotation "+clusterv1.PausedAnnotation, ""
 	}
 	if clusterPaused {
-		result.Note = "Nothing happens yet, because " + clusterPausedMessage(g.cluster) + "."
+		result.Note = "Rollouts do not resume yet, because " + clusterPausedMessage(g.cluster) + "."
 	}
 	return result, patch(ctx, g.client, g.deployment, result, func() {
 		g.deployment.Spec.Paused = ptr.To(false)
@@ -168,7 +168,7 @@ func (g *workerGroup) readRollout(ctx context.Context) (*rolloutState, error) {
 			return nil, fmt.Errorf("listing the MachineSets and Machines of %s: %w", g, err)
 		}
 	}
-	// Selectors of different MachineDeployments can overlap.
+	// Exclude the objects of other MachineDeployments, because selectors can overlap.
 	foreign := func(obj metav1.Object) bool {
 		owner, labelled := obj.GetLabels()[clusterv1.MachineDeploymentNameLabel]
 		return labelled && owner != d.Name

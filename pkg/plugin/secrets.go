@@ -14,41 +14,41 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// kept is a Secret of a cluster, without anything of its values.
-type kept struct {
+// secretStatus describes one of a cluster's Secrets. It contains none of the Secret's data.
+type secretStatus struct {
 	Secret string `json:"secret"`
 	Exists bool   `json:"exists"`
 
-	// Unknown reports that the user may not read the Secret.
+	// Unknown is true if the user lacks permission to read the Secret.
 	Unknown bool `json:"unknown,omitempty"`
 
-	// Controller is the kind and name of the Secret's controller; empty when it has none.
+	// Controller is the Secret's controller as KIND/NAME, or empty if the Secret has no controller.
 	Controller string `json:"controller,omitempty"`
 
-	// Controlled reports whether the controller is the control plane, as it lives now.
+	// Controlled reports whether the Secret's controller reference has the UID of the current control plane.
 	Controlled bool `json:"controlledByControlPlane"`
 
-	// Expires is when the first of the certificates does.
+	// Expires is the earliest expiry time of the certificates in the Secret, or nil if the Secret has no certificate.
 	Expires *time.Time `json:"expires,omitempty"`
 }
 
-// secrets looks at each Secret that a cluster may have.
-func (s *subject) secrets(ctx context.Context) ([]kept, error) {
-	var all []kept
+// secrets returns the status of the cluster's token, certificate and kubeconfig Secrets, including missing Secrets.
+func (s *clusterScope) secrets(ctx context.Context) ([]secretStatus, error) {
+	var all []secretStatus
 	for _, name := range append([]string{token.SecretName(s.cluster.Name)}, certs.SecretNames(s.cluster.Name)...) {
 		secret := &corev1.Secret{}
 		err := s.client.Get(ctx, client.ObjectKey{Namespace: s.cluster.Namespace, Name: name}, secret)
 		switch {
 		case apierrors.IsNotFound(err):
-			all = append(all, kept{Secret: name})
+			all = append(all, secretStatus{Secret: name})
 			continue
 		case apierrors.IsForbidden(err):
-			all = append(all, kept{Secret: name, Unknown: true})
+			all = append(all, secretStatus{Secret: name, Unknown: true})
 			continue
 		case err != nil:
 			return nil, fmt.Errorf("reading Secret %s/%s: %w", s.cluster.Namespace, name, err)
 		}
-		k := kept{Secret: name, Exists: true, Controlled: metav1.IsControlledBy(secret, s.controlPlane)}
+		k := secretStatus{Secret: name, Exists: true, Controlled: metav1.IsControlledBy(secret, s.controlPlane)}
 		if controller := metav1.GetControllerOf(secret); controller != nil {
 			k.Controller = controller.Kind + "/" + controller.Name
 		}

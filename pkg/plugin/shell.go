@@ -5,11 +5,10 @@ import (
 	"strings"
 )
 
-// plainWord matches the words that no common shell interprets. zsh expands a leading "=".
+// plainWord matches words that need no quoting in common shells. A leading "=" is excluded because zsh expands it.
 var plainWord = regexp.MustCompile(`^[\w./:+-][\w./:+@=,-]*$`)
 
-// shellWords joins words to a command line that a POSIX shell splits into the same words. Use it for every printed command that contains
-// the user's text.
+// shellWords quotes and joins words into a command line for a POSIX shell. Use it for every printed command that contains user input.
 func shellWords(words ...string) string {
 	quoted := make([]string, len(words))
 	for i, word := range words {

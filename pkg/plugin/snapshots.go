@@ -18,17 +18,17 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// Which token a snapshot needs.
+// These values say which join token is needed to restore a snapshot.
 const (
 	currentToken = "current"
-	olderToken   = "older" // kept in a Secret
+	olderToken   = "older" // A previous token that is still stored in a Secret.
 	unknownToken = "unknown"
 )
 
-// savedName is what the names of snapshots begin with that users save, as with "k3s etcd-snapshot save".
-const savedName = "on-demand"
+// onDemandPrefix is the name prefix of snapshots saved with --save. "k3s etcd-snapshot save" uses the same prefix.
+const onDemandPrefix = "on-demand"
 
-// snapshots is what could be restored.
+// snapshots is the result of "snapshots": the recorded etcd snapshots of a cluster.
 type snapshots struct {
 	Namespace string           `json:"namespace"`
 	Cluster   string           `json:"cluster"`
@@ -38,11 +38,11 @@ type snapshots struct {
 type listedSnapshot struct {
 	snapshot.Snapshot
 
-	// Token is currentToken, olderToken or unknownToken.
+	// Token says which join token restores the snapshot: currentToken, olderToken or unknownToken.
 	Token string `json:"token"`
 }
 
-// savedSnapshot is a snapshot that was just taken.
+// savedSnapshot is the result of "snapshots --save".
 type savedSnapshot struct {
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
@@ -54,13 +54,14 @@ type savedSnapshot struct {
 
 func (c *command) snapshots() *cobra.Command {
 	save := false
-	cmd := c.about("snapshots", "List the newest snapshots of etcd, or save one",
-		`List the newest snapshots of the cluster's etcd, and which join token each of them needs to be restored: the current one, an
-older one that is kept for it, or one that isn't known. The list is read from the management cluster, so the cluster itself may be gone.
+	cmd := c.controlPlaneCommand("snapshots", "List the newest etcd snapshots, or save a snapshot",
+		`List the cluster's newest etcd snapshots. The TOKEN column shows which join token is needed to restore each snapshot:
+current, older (a previous token that the operator still stores) or unknown. The list is read from the management cluster, so
+it is available even if the workload cluster is lost.
 
-With --save a snapshot is taken now, on the disk of a server and in the bucket of the spec, if there is one. For that the control
-plane endpoint must be reachable from here.`,
-		func(ctx context.Context, s *subject) error {
+With --save, take a snapshot now. It is stored on a server's disk, and in the S3 bucket if the control plane configures a
+bucket. The control plane endpoint must be reachable from this computer.`,
+		func(ctx context.Context, s *clusterScope) error {
 			if save {
 				return c.report(s.saveSnapshot(ctx, c.now()))
 			}
@@ -75,25 +76,25 @@ plane endpoint must be reachable from here.`,
 	return cmd
 }
 
-func (s *subject) snapshots(ctx context.Context) (*snapshots, error) {
+func (s *clusterScope) snapshots(ctx context.Context) (*snapshots, error) {
 	record, err := snapshot.RecordOf(s.controlPlane)
 	if err != nil {
-		return nil, fmt.Errorf("reading the snapshots on record: %w", err)
+		return nil, fmt.Errorf("reading the recorded snapshots: %w", err)
 	}
 	key := client.ObjectKeyFromObject(s.cluster)
 	older, err := token.ForSnapshots(ctx, s.client, key)
-	if err != nil && !apierrors.IsForbidden(err) { // Who may not read Secrets gets the list all the same.
+	if err != nil && !apierrors.IsForbidden(err) { // A user who cannot read Secrets can still list the snapshots.
 		return nil, err
 	}
 	current := ""
-	// Without a usable token, none is the current one.
+	// If the token cannot be read, no snapshot is marked as using the current token.
 	if stored, err := token.Stored(ctx, s.client, key); err == nil {
 		current = k3s.TokenHash(stored.Server)
 	}
 	result := &snapshots{Namespace: key.Namespace, Cluster: key.Name, Snapshots: make([]listedSnapshot, 0, len(record))}
 	for _, taken := range record {
 		listed := listedSnapshot{Snapshot: taken, Token: unknownToken}
-		if _, kept := older[taken.TokenHash]; kept {
+		if _, stored := older[taken.TokenHash]; stored {
 			listed.Token = olderToken
 		}
 		if taken.TokenHash != "" && taken.TokenHash == current {
@@ -106,7 +107,7 @@ func (s *subject) snapshots(ctx context.Context) (*snapshots, error) {
 
 func (r *snapshots) text(w io.Writer) error {
 	if len(r.Snapshots) == 0 {
-		_, err := fmt.Fprintf(w, "No snapshot of Cluster %s/%s is known.\n", r.Namespace, r.Cluster)
+		_, err := fmt.Fprintf(w, "No snapshots are recorded for Cluster %s/%s.\n", r.Namespace, r.Cluster)
 		return err
 	}
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
@@ -131,9 +132,9 @@ func sizeText(bytes int64) string {
 	return strconv.FormatFloat(math.Round(size*10)/10, 'f', -1, 64) + unit
 }
 
-func (s *subject) saveSnapshot(ctx context.Context, now time.Time) (*savedSnapshot, error) {
+func (s *clusterScope) saveSnapshot(ctx context.Context, now time.Time) (*savedSnapshot, error) {
 	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
-		return nil, fmt.Errorf("the servers of Cluster %s use an external datastore, of which K3s takes no snapshots", s.cluster.Name)
+		return nil, fmt.Errorf("the servers of Cluster %s use an external datastore, and K3s can take snapshots only of embedded etcd", s.cluster.Name)
 	}
 	servers, err := s.supervisor(ctx, now)
 	if err != nil {
@@ -144,7 +145,7 @@ func (s *subject) saveSnapshot(ctx context.Context, now time.Time) (*savedSnapsh
 	if err != nil {
 		return nil, err
 	}
-	name, err := servers.SaveSnapshotWith(ctx, savedName, settings)
+	name, err := servers.SaveSnapshotWith(ctx, onDemandPrefix, settings)
 	if err != nil {
 		return nil, err
 	}
@@ -156,10 +157,10 @@ func (s *subject) saveSnapshot(ctx context.Context, now time.Time) (*savedSnapsh
 }
 
 func (r *savedSnapshot) text(w io.Writer) error {
-	where := "on the disk of a server, and is lost with it"
+	where := "on a server's disk. The snapshot is lost if that server is deleted"
 	if r.Bucket != "" {
 		where = "in bucket " + r.Bucket
 	}
-	_, err := fmt.Fprintf(w, "Snapshot %s of Cluster %s/%s is saved %s.\n", r.Name, r.Namespace, r.Cluster, where)
+	_, err := fmt.Fprintf(w, "Saved snapshot %s of Cluster %s/%s %s.\n", r.Name, r.Namespace, r.Cluster, where)
 	return err
 }

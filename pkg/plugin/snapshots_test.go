@@ -20,10 +20,10 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-func TestSnapshots_ListsThemWithTheTokenThatTheyNeed(t *testing.T) {
+func TestSnapshots_ListsEachWithItsRequiredToken(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	assert.Contains(t, f.run(t, "snapshots", "c").out, "No snapshot of Cluster")
+	assert.Contains(t, f.run(t, "snapshots", "c").out, "No snapshots are recorded")
 
 	f.createSecrets(t)
 	const old = "0123456789abcdef0123456789abcdef"
@@ -56,7 +56,7 @@ func TestSnapshots_ListsThemWithTheTokenThatTheyNeed(t *testing.T) {
 	assert.Regexp(t, `now +2026-12-17T12:00:00Z +1Mi +v1.36.3\+k3s1 +current +- +s3://b/now`, f.run(t, "snapshots", "c").out)
 }
 
-func TestSnapshots_SavesOneThroughTheSupervisor(t *testing.T) {
+func TestSnapshots_SavesThroughTheSupervisor(t *testing.T) {
 	t.Parallel()
 	f, servers := newServersFixture(t)
 	servers.start(t)
@@ -65,7 +65,7 @@ func TestSnapshots_SavesOneThroughTheSupervisor(t *testing.T) {
 	assert.Regexp(t, `^on-demand-s1-\d+$`, result.Name)
 	assert.Equal(t, []string{result.Name}, servers.k3s.Snapshots())
 	servers.requireSent(t, false) // K3s authorized the client certificate.
-	assert.Contains(t, f.run(t, "snapshots", "c", "--save").out, "on the disk of a server")
+	assert.Contains(t, f.run(t, "snapshots", "c", "--save").out, "on a server's disk")
 }
 
 // The fake K3s validates the request and contacts no S3 service.

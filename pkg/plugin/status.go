@@ -18,7 +18,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// status is a control plane at a glance.
+// status is the result of "status": a summary of a control plane.
 type status struct {
 	Namespace    string             `json:"namespace"`
 	Cluster      string             `json:"cluster"`
@@ -29,11 +29,11 @@ type status struct {
 	Replicas     replicas           `json:"replicas"`
 	Servers      []server           `json:"servers"`
 	Etcd         etcd               `json:"etcd"`
-	Secrets      []kept             `json:"secrets"`
+	Secrets      []secretStatus     `json:"secrets"`
 	Conditions   []metav1.Condition `json:"conditions"`
 
-	// Custody is the same as Secrets, under the key that v0.1.0 printed.
-	Custody []kept `json:"custody"`
+	// Custody duplicates Secrets, for scripts that read the JSON key of v0.1.0.
+	Custody []secretStatus `json:"custody"`
 
 	now time.Time
 }
@@ -46,44 +46,47 @@ type replicas struct {
 	UpToDate  *int32 `json:"upToDate,omitempty"`
 }
 
-// server is a Machine of the control plane. The conditions are as they are written there, Unknown when they aren't.
+// server summarizes a control plane Machine. The status of a condition that the Machine lacks is Unknown.
 type server struct {
 	Machine string `json:"machine"`
 	Node    string `json:"node,omitempty"`
 
-	// Version is what the Node runs; empty as long as there is no Node.
+	// Version is the Node's kubelet version, or empty if the Machine has no Node yet.
 	Version  string                 `json:"version,omitempty"`
 	Ready    metav1.ConditionStatus `json:"ready"`
 	UpToDate metav1.ConditionStatus `json:"upToDate"`
 	Deleting bool                   `json:"deleting"`
 
-	// Member and MemberHealthy are empty with an external datastore.
+	// The etcd member fields are empty if the cluster uses an external datastore.
 	Member        string                 `json:"etcdMember,omitempty"`
 	MemberHealthy metav1.ConditionStatus `json:"etcdMemberHealthy,omitempty"`
 	MemberMessage string                 `json:"etcdMemberMessage,omitempty"`
 }
 
-// etcd sums up the embedded etcd.
+// etcd summarizes the health of the embedded etcd cluster.
 type etcd struct {
 	External bool                   `json:"externalDatastore"`
 	Healthy  metav1.ConditionStatus `json:"healthy"`
 	Message  string                 `json:"message,omitempty"`
 
-	// Members counts the servers with a member that is known by name.
+	// Members is the number of servers whose etcd member name is recorded.
 	Members        int `json:"members"`
 	HealthyMembers int `json:"healthyMembers"`
 }
 
 func (c *command) status() *cobra.Command {
-	cmd := c.about("status", "Show the servers, etcd, and the cluster's Secrets",
-		"Show the servers with their etcd members, the Secrets with the token and the certificates (who controls them and when\nthey expire, never what they hold), and the conditions of the control plane. All of it is read from the management\ncluster.",
-		func(ctx context.Context, s *subject) error { return c.report(s.status(ctx, c.now())) })
+	cmd := c.controlPlaneCommand("status", "Show the servers, etcd, and the cluster's Secrets",
+		`Show the servers and their etcd members, the token and certificate Secrets, and the conditions of the control plane. For each
+Secret, the command prints the controller and the expiry date, never the data. It reads only the management cluster.
+
+With -o json, the Secrets are listed under "secrets", and again under the deprecated key "custody".`,
+		func(ctx context.Context, s *clusterScope) error { return c.report(s.status(ctx, c.now())) })
 	cmd.Example = `  clusterctl k3s status my-cluster -n my-namespace
   clusterctl k3s status kthreescontrolplane/my-cluster-control-plane -o json`
 	return cmd
 }
 
-func (s *subject) status(ctx context.Context, now time.Time) (*status, error) {
+func (s *clusterScope) status(ctx context.Context, now time.Time) (*status, error) {
 	machines, err := s.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
 	if err != nil {
 		return nil, err
@@ -109,17 +112,17 @@ func (s *subject) status(ctx context.Context, now time.Time) (*status, error) {
 	}, nil
 }
 
-// machines lists the Machines of the cluster with certain labels.
-func (s *subject) machines(ctx context.Context, which client.ListOption) ([]clusterv1.Machine, error) {
+// machines lists the cluster's Machines that match the label filter.
+func (s *clusterScope) machines(ctx context.Context, filter client.ListOption) ([]clusterv1.Machine, error) {
 	machines := &clusterv1.MachineList{}
-	err := s.client.List(ctx, machines, client.InNamespace(s.cluster.Namespace), which, client.MatchingLabels{clusterv1.ClusterNameLabel: s.cluster.Name})
+	err := s.client.List(ctx, machines, client.InNamespace(s.cluster.Namespace), filter, client.MatchingLabels{clusterv1.ClusterNameLabel: s.cluster.Name})
 	if err != nil {
 		return nil, fmt.Errorf("listing the Machines of Cluster %s: %w", s.cluster.Name, err)
 	}
 	return machines.Items, nil
 }
 
-// serversOf lists the servers, the oldest first.
+// serversOf summarizes the control plane Machines, oldest first.
 func serversOf(machines []clusterv1.Machine, external bool) []server {
 	slices.SortFunc(machines, func(a, b clusterv1.Machine) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))

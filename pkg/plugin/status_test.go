@@ -20,7 +20,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// status is what the tests read of the command's JSON.
+// status holds the fields of the JSON output that the tests read.
 type status struct {
 	Cluster, ControlPlane, Version string
 	Paused                         bool
@@ -93,7 +93,7 @@ func TestStatus_ShowsServersWithTheirEtcdMembers(t *testing.T) {
 	}
 }
 
-func TestStatus_SaysOnceThatTheFirstServerBoots(t *testing.T) {
+func TestStatus_PrintsTheInitializationMessageOnce(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	booting := "the first server, Machine m0, is booting"
@@ -107,7 +107,7 @@ func TestStatus_SaysOnceThatTheFirstServerBoots(t *testing.T) {
 	text := f.run(t, "status", "c")
 	require.Zero(t, text.code, text.err)
 	assert.Equal(t, 1, strings.Count(text.out, booting), text.out)
-	assert.Regexp(t, "(?m)^Waiting: +"+booting+"$", text.out)
+	assert.Regexp(t, "(?m)^Initializing: +"+booting+"$", text.out)
 	assert.Regexp(t, "Scaling up from 1 to 3 replicas\n", text.out)
 }
 
@@ -133,7 +133,7 @@ func TestStatus_WithAnExternalDatastoreHasNoMembers(t *testing.T) {
 	assert.Contains(t, f.run(t, "status", "external").out, "external datastore")
 }
 
-func TestStatus_ShowsWhoControlsTheSecretsAndWhenTheyExpire(t *testing.T) {
+func TestStatus_ShowsSecretControllersAndExpiry(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.createSecrets(t)
@@ -158,7 +158,7 @@ func TestStatus_ShowsWhoControlsTheSecretsAndWhenTheyExpire(t *testing.T) {
 	}
 }
 
-func TestStatus_ShowsWhatIsWrongInTheSecrets(t *testing.T) {
+func TestStatus_ShowsSecretProblems(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.createSecrets(t)
@@ -187,7 +187,7 @@ func TestStatus_ShowsWhatIsWrongInTheSecrets(t *testing.T) {
 	}
 }
 
-func TestStatus_SaysThatTheControlPlaneIsPaused(t *testing.T) {
+func TestStatus_ReportsAPausedControlPlane(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	assert.NotContains(t, f.run(t, "status", "c").out, "Paused")

@@ -20,7 +20,7 @@ import (
 
 func (s *status) text(w io.Writer) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	said := messages{}
+	seen := seenMessages{}
 	fmt.Fprintf(t, "Cluster:\t%s/%s\n", s.Namespace, s.Cluster)
 	fmt.Fprintf(t, "Control plane:\t%s\n", s.ControlPlane)
 	fmt.Fprintf(t, "Version:\t%s\n", s.Version)
@@ -31,10 +31,10 @@ func (s *status) text(w io.Writer) error {
 	if s.Deleting {
 		fmt.Fprint(t, "Being deleted:\tyes\n")
 	}
-	// Until the first server answers, all conditions wait for the same.
+	// Before initialization, all conditions repeat the same message. Print it once, at the top.
 	if c := meta.FindStatusCondition(s.Conditions, controlplanev1.InitializedCondition); c != nil && c.Status != metav1.ConditionTrue {
-		for _, message := range said.next(c.Message) {
-			fmt.Fprintf(t, "Waiting:\t%s\n", message)
+		for _, message := range seen.next(c.Message) {
+			fmt.Fprintf(t, "Initializing:\t%s\n", message)
 		}
 	}
 
@@ -42,7 +42,7 @@ func (s *status) text(w io.Writer) error {
 	s.secretsText(t)
 	fmt.Fprint(t, "\nCONDITION\tSTATUS\tREASON\tSINCE\tMESSAGE\n")
 	for _, c := range s.Conditions {
-		first, others := "", said.next(c.Message)
+		first, others := "", seen.next(c.Message)
 		if len(others) > 0 {
 			first, others = others[0], others[1:]
 		}
@@ -54,11 +54,11 @@ func (s *status) text(w io.Writer) error {
 	return t.Flush()
 }
 
-// messages are those that were printed.
-type messages map[string]bool
+// seenMessages is the set of condition message lines that were already printed.
+type seenMessages map[string]bool
 
-// next splits the message of a condition at its bullets, and leaves out what was printed before.
-func (m messages) next(message string) []string {
+// next splits a condition message into its bullet points, and returns those that no earlier call returned.
+func (m seenMessages) next(message string) []string {
 	var lines []string
 	for _, line := range strings.Split("\n"+message, "\n* ") {
 		if line = oneLine(line); line != "" && !m[line] {
@@ -91,7 +91,7 @@ func (s *status) secretsText(w io.Writer) {
 	}
 }
 
-func (k *kept) controllerText() string {
+func (k *secretStatus) controllerText() string {
 	switch {
 	case !k.Exists, k.Controlled:
 		return k.Controller
@@ -102,7 +102,7 @@ func (k *kept) controllerText() string {
 	}
 }
 
-func (k *kept) expiryText(now time.Time) string {
+func (k *secretStatus) expiryText(now time.Time) string {
 	switch {
 	case k.Expires == nil:
 		return ""
@@ -115,7 +115,7 @@ func (k *kept) expiryText(now time.Time) string {
 	}
 }
 
-// row prints cells; what is empty is a dash.
+// row prints a table row. Empty cells are printed as a dash.
 func row(w io.Writer, cells ...string) {
 	for i, cell := range cells {
 		cells[i] = cmp.Or(oneLine(cell), "-")
@@ -123,8 +123,8 @@ func row(w io.Writer, cells ...string) {
 	fmt.Fprintln(w, strings.Join(cells, "\t"))
 }
 
-// oneLine keeps a message of several lines, or with tabs, in its cell. It drops control characters: some texts come from the
-// workload cluster.
+// oneLine collapses white space so that s fits into one table cell. It also removes control characters, because some text comes from the
+// untrusted workload cluster.
 func oneLine(s string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) {

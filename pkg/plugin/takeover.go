@@ -1,12 +1,12 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"strconv"
+	"strings"
 	"text/tabwriter"
 
 	"github.com/spf13/cobra"
@@ -20,22 +20,22 @@ import (
 	"github.com/capk3s/capk3s/internal/v1beta3"
 )
 
-// takeover is what comes of the clusters of cluster-api-k3s under this operator.
+// takeover is the result of "takeover plan": what this operator would do with the clusters that cluster-api-k3s manages.
 type takeover struct {
-	Clusters []takenOver `json:"clusters"`
+	Clusters []clusterTakeover `json:"clusters"`
 
-	// Replaced counts the Machines that will be replaced in all of them.
+	// Replaced is the total number of Machines that the operator would replace.
 	Replaced int `json:"machinesToReplace"`
 }
 
-// takenOver is what comes of one cluster. Nothing of a Secret is in it.
-type takenOver struct {
+// clusterTakeover is the takeover plan for one cluster. It contains no Secret data.
+type clusterTakeover struct {
 	Namespace    string `json:"namespace"`
 	Cluster      string `json:"cluster"`
 	ControlPlane string `json:"controlPlane"`
 	Version      string `json:"version"`
 
-	// Paused reports that nothing of the cluster is touched until it is resumed.
+	// Paused is true if the cluster is paused. The operator then changes nothing until the cluster is resumed.
 	Paused   bool      `json:"paused"`
 	Servers  int       `json:"servers"`
 	Workers  int       `json:"workers"`
@@ -43,13 +43,13 @@ type takenOver struct {
 	Findings []finding `json:"findings"`
 }
 
-// finding is something that isn't as it should be.
+// finding is a problem that the operator would encounter after the takeover.
 type finding struct {
-	// About names the object.
+	// About names the affected object.
 	About   string `json:"about"`
 	Problem string `json:"problem"`
 
-	// Action is what the operator does about it.
+	// Action describes the operator's response. It completes the sentence "The operator ...".
 	Action string `json:"action"`
 }
 
@@ -70,11 +70,11 @@ func (t *takeover) text(w io.Writer) error {
 func (c *command) takeoverPlan() *cobra.Command {
 	all := false
 	cmd := &cobra.Command{
-		Use: "plan [NAME]", Short: "Show what this operator would do with the clusters of cluster-api-k3s",
-		Long: `Show what this operator would do with the clusters of cluster-api-k3s: which Machines it would
-replace, which settings it refuses or cannot preserve, and which Secrets it would repair.
+		Use: "plan [NAME]", Short: "Show what this operator would do with cluster-api-k3s clusters",
+		Long: `Show what this operator would do with the clusters that cluster-api-k3s manages: which Machines it would replace, which
+settings it rejects or cannot preserve, and which Secrets it would repair.
 
-Run it before the upgrade. It changes nothing. Without a name, it checks all clusters in the
+Run this command before you upgrade the providers. It changes nothing. Without a name, it checks all clusters in the
 namespace. It connects to each control plane endpoint to compare the Secrets with the servers.
 
 The exit code is 0 without findings, 1 with findings, and 2 if the check failed.`,
@@ -101,7 +101,7 @@ The exit code is 0 without findings, 1 with findings, and 2 if the check failed.
 			}
 			for _, cluster := range result.Clusters {
 				if len(cluster.Findings) > 0 {
-					return errNo
+					return errNegativeResult
 				}
 			}
 			return nil
@@ -111,8 +111,8 @@ The exit code is 0 without findings, 1 with findings, and 2 if the check failed.
 	return cmd
 }
 
-// planTakeover looks at the clusters one after the other, or at the wanted one alone. One that can't be read is in the error,
-// and not in the result.
+// planTakeover returns the plan for the wanted cluster, or for all clusters if wanted is empty. A cluster that cannot be read is omitted
+// from the result and reported in the error.
 func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*takeover, error) {
 	m, clusters, err := c.access.findClusters(ctx, labels.Everything(), all)
 	if err != nil {
@@ -121,7 +121,7 @@ func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*t
 	if err := checkTakeoverVersions(m); err != nil {
 		return nil, err
 	}
-	result := &takeover{Clusters: []takenOver{}}
+	result := &takeover{Clusters: []clusterTakeover{}}
 	var failed error
 	for i := range clusters {
 		cluster := &clusters[i]
@@ -132,22 +132,23 @@ func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*t
 		if wanted.name != "" && wanted.name != name {
 			continue
 		}
-		s := &subject{client: m, cluster: cluster}
+		s := &clusterScope{client: m, cluster: cluster}
 		one, err := s.planTakeover(s.withProxy(ctx), c.now())
 		if err != nil {
-			failed = errors.Join(failed, fmt.Errorf("looking at Cluster %s/%s: %w", cluster.Namespace, cluster.Name, err))
+			failed = errors.Join(failed, fmt.Errorf("checking Cluster %s/%s: %w", cluster.Namespace, cluster.Name, err))
 			continue
 		}
 		result.Clusters, result.Replaced = append(result.Clusters, *one), result.Replaced+len(one.Replaced)
 	}
 	if len(result.Clusters) == 0 && failed == nil {
-		return nil, fmt.Errorf("there is no %s with a control plane of K3s: choose another namespace with -n, or all with -A", cmp.Or(wanted.name, "Cluster"))
+		return nil, fmt.Errorf("found no %s with a KThreesControlPlane: choose a different namespace with -n, or all namespaces with -A",
+			strings.TrimSpace("Cluster "+wanted.name))
 	}
 	return result, failed
 }
 
-// checkTakeoverVersions refuses an installation of cluster-api-k3s that has its own v1beta3. The served versions identify it,
-// which its objects may not: v0.1.0 of this operator serves only v1beta3, and later releases prefer a newer version.
+// checkTakeoverVersions returns an error if cluster-api-k3s is installed with its own, incompatible v1beta3. Its objects may look like this
+// operator's, so the check uses the served versions: this operator serves either v1beta3 alone (v0.1.0) or also a newer version.
 func checkTakeoverVersions(m *management) error {
 	for _, kind := range []schema.GroupKind{
 		{Group: controlplanev1.GroupVersion.Group, Kind: controlplanev1.KThreesControlPlaneKind},
@@ -155,7 +156,7 @@ func checkTakeoverVersions(m *management) error {
 	} {
 		mappings, err := m.RESTMapper().RESTMappings(kind)
 		if err != nil && !meta.IsNoMatchError(err) {
-			return fmt.Errorf("looking for the API versions of %s: %w", kind.Kind, err)
+			return fmt.Errorf("looking up the API versions of %s: %w", kind.Kind, err)
 		}
 		served := sets.New[string]()
 		for _, mapping := range mappings {

@@ -23,8 +23,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// planTakeover reads a cluster of cluster-api-k3s as the operator will see it.
-func (s *subject) planTakeover(ctx context.Context, now time.Time) (*takenOver, error) {
+// planTakeover converts a cluster-api-k3s cluster to this operator's API in memory, and returns what the operator would do with it.
+func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*clusterTakeover, error) {
 	s.controlPlane = &controlplanev1.KThreesControlPlane{}
 	if err := s.getConverted(ctx, s.cluster.Spec.ControlPlaneRef, s.controlPlane); err != nil {
 		return nil, err
@@ -33,7 +33,7 @@ func (s *subject) planTakeover(ctx context.Context, now time.Time) (*takenOver, 
 	if err != nil {
 		return nil, err
 	}
-	result := &takenOver{
+	result := &clusterTakeover{
 		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name, ControlPlane: s.controlPlane.Name, Version: s.controlPlane.Spec.Version,
 		Paused: annotations.IsPaused(s.cluster, s.controlPlane), Replaced: []string{}, Findings: []finding{},
 	}
@@ -44,7 +44,7 @@ func (s *subject) planTakeover(ctx context.Context, now time.Time) (*takenOver, 
 			continue
 		}
 		if !machine.DeletionTimestamp.IsZero() {
-			result.find("Machine "+machine.Name, "it is being deleted", "removes its etcd member, and then lets it go")
+			result.addFinding("Machine "+machine.Name, "the Machine is being deleted", "removes its etcd member, and then lets the deletion finish")
 			continue
 		}
 		result.Servers++
@@ -54,11 +54,11 @@ func (s *subject) planTakeover(ctx context.Context, now time.Time) (*takenOver, 
 		}
 		if len(reasons) > 0 {
 			result.Replaced = append(result.Replaced, machine.Name)
-			result.find("Machine "+machine.Name, strings.Join(reasons, ", "), "replaces it, as newer releases of cluster-api-k3s do")
+			result.addFinding("Machine "+machine.Name, strings.Join(reasons, ", "), "replaces the Machine, as newer releases of cluster-api-k3s do")
 		}
 	}
 	if desired := int(ptr.Deref(s.controlPlane.Spec.Replicas, 1)); desired != result.Servers {
-		result.find("KThreesControlPlane "+s.controlPlane.Name, fmt.Sprintf("it has %d servers, and wants %d", result.Servers, desired), "scales it")
+		result.addFinding("KThreesControlPlane "+s.controlPlane.Name, fmt.Sprintf("it has %d servers, but spec.replicas is %d", result.Servers, desired), "scales the control plane")
 	}
 	s.findUnsafeUpgrade(machines, result)
 	if err := s.findInSpecs(ctx, result); err != nil {
@@ -69,7 +69,7 @@ func (s *subject) planTakeover(ctx context.Context, now time.Time) (*takenOver, 
 }
 
 // findUnsafeUpgrade reports a pending upgrade that the operator will hold back to protect etcd.
-func (s *subject) findUnsafeUpgrade(machines []clusterv1.Machine, result *takenOver) {
+func (s *clusterScope) findUnsafeUpgrade(machines []clusterv1.Machine, result *clusterTakeover) {
 	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
 		return
 	}
@@ -86,21 +86,21 @@ func (s *subject) findUnsafeUpgrade(machines []clusterv1.Machine, result *takenO
 		}
 	}
 	if from, through := k3s.UpgradeThrough(running, s.controlPlane.Spec.Version); through != "" {
-		result.find("KThreesControlPlane "+s.controlPlane.Name,
+		result.addFinding("KThreesControlPlane "+s.controlPlane.Name,
 			fmt.Sprintf("upgrading directly from %s to %s is unsafe for etcd", from, s.controlPlane.Spec.Version),
-			"adds and replaces no server until you set spec.version to "+through)
+			"does not add or replace servers until you set spec.version to "+through)
 	}
 }
 
-func (t *takenOver) find(about, problem, action string) {
+func (t *clusterTakeover) addFinding(about, problem, action string) {
 	t.Findings = append(t.Findings, finding{About: about, Problem: problem, Action: action})
 }
 
-// getReferenced reads an object in the version that its API server prefers.
-func (s *subject) getReferenced(ctx context.Context, ref clusterv1.ContractVersionedObjectReference) (*unstructured.Unstructured, error) {
+// getReferenced reads the referenced object in the API server's preferred version.
+func (s *clusterScope) getReferenced(ctx context.Context, ref clusterv1.ContractVersionedObjectReference) (*unstructured.Unstructured, error) {
 	mapping, err := s.client.RESTMapper().RESTMapping(ref.GroupKind())
 	if err != nil {
-		return nil, fmt.Errorf("looking for the kind %s: %w", ref.Kind, err)
+		return nil, fmt.Errorf("looking up the kind %s: %w", ref.Kind, err)
 	}
 	object := &unstructured.Unstructured{}
 	object.SetGroupVersionKind(mapping.GroupVersionKind)
@@ -110,8 +110,9 @@ func (s *subject) getReferenced(ctx context.Context, ref clusterv1.ContractVersi
 	return object, nil
 }
 
-// getConverted reads an object of cluster-api-k3s into one of this API.
-func (s *subject) getConverted(ctx context.Context, ref clusterv1.ContractVersionedObjectReference, into client.Object) error {
+// getConverted reads the referenced object in any served version, including those of cluster-api-k3s, and converts it to the current API
+// version.
+func (s *clusterScope) getConverted(ctx context.Context, ref clusterv1.ContractVersionedObjectReference, into client.Object) error {
 	object, err := s.getReferenced(ctx, ref)
 	if err != nil {
 		return err
@@ -123,8 +124,8 @@ func (s *subject) getConverted(ctx context.Context, ref clusterv1.ContractVersio
 	return runtime.DefaultUnstructuredConverter.FromUnstructured(converted.Object, into)
 }
 
-// outdatedReasons says why the operator will replace a server.
-func (s *subject) outdatedReasons(ctx context.Context, machine *clusterv1.Machine, now time.Time) ([]string, error) {
+// outdatedReasons returns why the operator would replace a server. The result is empty if the server is up to date.
+func (s *clusterScope) outdatedReasons(ctx context.Context, machine *clusterv1.Machine, now time.Time) ([]string, error) {
 	server := outdated.Server{Machine: machine, Config: &bootstrapv1.KThreesConfig{}}
 	if err := s.getConverted(ctx, machine.Spec.Bootstrap.ConfigRef, server.Config); apierrors.IsNotFound(err) {
 		server.Config = nil
@@ -139,27 +140,27 @@ func (s *subject) outdatedReasons(ctx context.Context, machine *clusterv1.Machin
 	return outdated.Reasons(&s.controlPlane.Spec, server, now), nil
 }
 
-// findWrongSecrets compares the token and etcd's CA with what a server uses: cluster-api-k3s makes another one when it
-// misses the Secret.
-func (s *subject) findWrongSecrets(ctx context.Context, result *takenOver, now time.Time) {
+// findWrongSecrets adds a finding if the token or the etcd CA in the Secrets differs from the servers' copy. That can happen because
+// cluster-api-k3s generates a new value when a Secret is missing.
+func (s *clusterScope) findWrongSecrets(ctx context.Context, result *clusterTakeover, now time.Time) {
 	used, etcdCA, err := s.usedByServers(ctx, now)
 	if err != nil {
-		result.find("Secrets", "no server says whether it uses what they hold: "+err.Error(), "asks the servers, too, before a machine gets anything of it")
+		result.addFinding("Secrets", "cannot compare the Secrets with the servers: "+err.Error(), "verifies the Secrets against the servers before it gives them to a machine")
 		return
 	}
 	key := client.ObjectKeyFromObject(s.cluster)
 	if stored, err := token.Stored(ctx, s.client, key); err != nil || stored.Server != used.Server {
-		result.find("Secret "+token.SecretName(s.cluster.Name), "it lacks the token that the servers use", "puts that into it")
+		result.addFinding("Secret "+token.SecretName(s.cluster.Name), "the Secret lacks the token that the servers use", "restores the token from the servers")
 	}
 	stored, err := certs.LookupPair(ctx, s.client, key, certs.EtcdCA)
 	if fingerprint, _ := certs.Fingerprint(stored.Cert); err != nil || fingerprint != etcdCA {
-		result.find("Secret "+certs.EtcdCA.SecretName(s.cluster.Name), "it lacks the CA that the servers use", "puts that into it")
+		result.addFinding("Secret "+certs.EtcdCA.SecretName(s.cluster.Name), "the Secret lacks the CA that the servers use", "restores the CA from the servers")
 	}
 }
 
-// usedByServers returns the token and the fingerprint of etcd's CA, as a joining server gets them from one whose CA is that
-// of the cluster's Secret.
-func (s *subject) usedByServers(ctx context.Context, now time.Time) (*token.Token, string, error) {
+// usedByServers returns the token and the etcd CA fingerprint from the bootstrap data that K3s serves to joining servers. The server is
+// verified against the cluster's CA Secret.
+func (s *clusterScope) usedByServers(ctx context.Context, now time.Time) (*token.Token, string, error) {
 	servers, err := s.supervisor(ctx, now)
 	if err != nil {
 		return nil, "", err

@@ -14,11 +14,11 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// findInSpecs reports the settings of servers and future workers that this API refuses, or that change their meaning.
-func (s *subject) findInSpecs(ctx context.Context, result *takenOver) error {
+// findInSpecs adds a finding for each server or worker setting that this operator's API rejects or interprets differently.
+func (s *clusterScope) findInSpecs(ctx context.Context, result *clusterTakeover) error {
 	about := "KThreesControlPlane " + s.controlPlane.Name
 	result.findNotices(about, "spec.kthreesConfigSpec.", &s.controlPlane.Spec.KThreesConfigSpec)
-	if err := result.findRefusedIn(ctx, about, controlPlaneRules, &controlplanev1.KThreesControlPlane{Spec: s.controlPlane.Spec}); err != nil {
+	if err := result.findInvalidFields(ctx, about, controlPlaneValidator, &controlplanev1.KThreesControlPlane{Spec: s.controlPlane.Spec}); err != nil {
 		return err
 	}
 	if err := s.findInDeployments(ctx, result); err != nil {
@@ -27,7 +27,7 @@ func (s *subject) findInSpecs(ctx context.Context, result *takenOver) error {
 	return s.findInPools(ctx, result)
 }
 
-func (s *subject) findInDeployments(ctx context.Context, result *takenOver) error {
+func (s *clusterScope) findInDeployments(ctx context.Context, result *clusterTakeover) error {
 	workers := &clusterv1.MachineDeploymentList{}
 	if err := s.client.List(ctx, workers, client.InNamespace(s.cluster.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: s.cluster.Name}); err != nil {
 		return fmt.Errorf("listing the MachineDeployments: %w", err)
@@ -38,21 +38,21 @@ func (s *subject) findInDeployments(ctx context.Context, result *takenOver) erro
 			continue
 		}
 		if err := s.getConverted(ctx, ref, template); apierrors.IsNotFound(err) {
-			result.find("MachineDeployment "+workers.Items[i].Name, "there is no KThreesConfigTemplate "+ref.Name, "can't make new workers; create it again")
+			result.addFinding("MachineDeployment "+workers.Items[i].Name, "KThreesConfigTemplate "+ref.Name+" does not exist", "cannot create workers until you recreate the template")
 			continue
 		} else if err != nil {
 			return err
 		}
 		about, spec := "KThreesConfigTemplate "+ref.Name, template.Spec.Template.Spec
 		result.findNotices(about, "spec.template.spec.", &spec)
-		if err := result.findRefusedIn(ctx, about, configRules, &bootstrapv1.KThreesConfig{Spec: spec}); err != nil {
+		if err := result.findInvalidFields(ctx, about, configValidator, &bootstrapv1.KThreesConfig{Spec: spec}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *subject) findInPools(ctx context.Context, result *takenOver) error {
+func (s *clusterScope) findInPools(ctx context.Context, result *clusterTakeover) error {
 	pools := &clusterv1.MachinePoolList{}
 	err := s.client.List(ctx, pools, client.InNamespace(s.cluster.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: s.cluster.Name})
 	if err != nil && !meta.IsNoMatchError(err) {
@@ -64,35 +64,35 @@ func (s *subject) findInPools(ctx context.Context, result *takenOver) error {
 			continue
 		}
 		if err := s.getConverted(ctx, ref, config); apierrors.IsNotFound(err) {
-			result.find("MachinePool "+pools.Items[i].Name, "there is no KThreesConfig "+ref.Name, "cannot update its bootstrap data; create it again")
+			result.addFinding("MachinePool "+pools.Items[i].Name, "KThreesConfig "+ref.Name+" does not exist", "cannot update the pool's bootstrap data until you recreate the KThreesConfig")
 			continue
 		} else if err != nil {
 			return err
 		}
 		about := "KThreesConfig " + ref.Name
 		result.findNotices(about, "spec.", &config.Spec)
-		if err := result.findRefusedIn(ctx, about, configRules, &bootstrapv1.KThreesConfig{Spec: config.Spec}); err != nil {
+		if err := result.findInvalidFields(ctx, about, configValidator, &bootstrapv1.KThreesConfig{Spec: config.Spec}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// findNotices reports the notices of a spec whose path in the object is prefix.
-func (t *takenOver) findNotices(about, prefix string, spec *bootstrapv1.KThreesConfigSpec) {
+// findNotices adds a finding for each of the spec's [rendered.Notices]. Prefix is the field path of the spec in its object.
+func (t *clusterTakeover) findNotices(about, prefix string, spec *bootstrapv1.KThreesConfigSpec) {
 	for _, notice := range rendered.Notices(spec) {
-		t.find(about, prefix+notice, "keeps the existing machines, and creates new ones with a warning")
+		t.addFinding(about, prefix+notice, "keeps the existing machines, and creates new ones with a warning")
 	}
 }
 
-func (t *takenOver) findRefusedIn(ctx context.Context, about string, read func() (*rules, error), object any) error {
-	rules, err := read()
+func (t *clusterTakeover) findInvalidFields(ctx context.Context, about string, read func() (*crdValidator, error), object any) error {
+	validator, err := read()
 	if err != nil {
 		return err
 	}
-	problems, err := rules.refused(ctx, object)
+	problems, err := validator.validate(ctx, object)
 	for _, problem := range problems {
-		t.find(about, problem, "lets the machines run that there are; correct this before you need new ones, or move the cluster")
+		t.addFinding(about, problem, "keeps the existing machines running. Correct the field before you add machines or move the cluster")
 	}
 	return err
 }

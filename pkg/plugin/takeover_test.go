@@ -26,7 +26,7 @@ import (
 	"github.com/capk3s/capk3s/test/programs"
 )
 
-// takeover is what the tests read of the plan's JSON.
+// takeover holds the fields of the JSON plan that the tests read.
 type takeover struct {
 	MachinesToReplace int
 	Clusters          []struct {
@@ -38,8 +38,8 @@ type takeover struct {
 	}
 }
 
-// The API server is one that cluster-api-k3s runs on. What the servers say of the Secrets is in the end-to-end tests.
-func TestTakeoverPlan_SaysWhatTheOperatorWillDo(t *testing.T) {
+// The API server has the CRDs of cluster-api-k3s. The end-to-end tests cover the comparison of the Secrets with the servers.
+func TestTakeoverPlan_ReportsTheOperatorsActions(t *testing.T) {
 	t.Parallel()
 	older := startOlder(t)
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
@@ -52,7 +52,7 @@ func TestTakeoverPlan_SaysWhatTheOperatorWillDo(t *testing.T) {
 		servers  int
 		says     string
 	}{
-		"a template that is gone": {change: func(_, _, _ map[string]any, _ *clusterv1.Machine) {}, template: "gone", servers: 1, says: "there is no KThreesConfigTemplate gone"},
+		"a template that is gone": {change: func(_, _, _ map[string]any, _ *clusterv1.Machine) {}, template: "gone", servers: 1, says: "KThreesConfigTemplate gone does not exist"},
 		"in good order":           {change: func(_, _, _ map[string]any, _ *clusterv1.Machine) {}, servers: 1},
 		"defaults written out": {change: func(_, config, _ map[string]any, _ *clusterv1.Machine) {
 			config["version"], config["serverConfig"] = version, map[string]any{"disableCloudController": true, "cloudProviderName": "external"}
@@ -78,7 +78,7 @@ func TestTakeoverPlan_SaysWhatTheOperatorWillDo(t *testing.T) {
 		}, servers: 1, says: "spec.kthreesConfigSpec.files[0].path has Jinja"},
 		"a Machine in deletion": {change: func(_, _, _ map[string]any, machine *clusterv1.Machine) {
 			machine.Finalizers = []string{clusterv1.MachineFinalizer}
-		}, says: "it is being deleted"},
+		}, says: "the Machine is being deleted"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx := context.Background()
@@ -169,12 +169,12 @@ func olderObject(cluster *clusterv1.Cluster, group, kind, name string, spec map[
 	return object
 }
 
-func TestTakeoverPlan_NeedsAClusterOfK3s(t *testing.T) {
+func TestTakeoverPlan_FailsWithoutAK3sCluster(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.cluster.Namespace = env.Namespace(t)
 	r := f.run(t, "takeover", "plan")
 	assert.Equal(t, 2, r.code)
 	assert.Empty(t, r.out)
-	assert.Contains(t, r.err, "there is no Cluster with a control plane of K3s")
+	assert.Contains(t, r.err, "found no Cluster with a KThreesControlPlane")
 }

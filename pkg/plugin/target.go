@@ -11,7 +11,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// resourceKind is a kind that arguments can name.
+// resourceKind is a Kubernetes kind that can appear in command-line arguments.
 type resourceKind struct {
 	name, shortName, group, version string
 }
@@ -23,7 +23,7 @@ var (
 		controlplanev1.KThreesControlPlaneKind, "k3cp", controlplanev1.GroupVersion.Group, controlplanev1.GroupVersion.Version,
 	}
 
-	// kindKubeadm is recognized only to name the command that handles it.
+	// kindKubeadm is recognized only so that the error can point to "clusterctl alpha rollout".
 	kindKubeadm = resourceKind{"KubeadmControlPlane", "kcp", controlplanev1.GroupVersion.Group, ""}
 )
 
@@ -31,7 +31,8 @@ func (k resourceKind) singular() string { return strings.ToLower(k.name) }
 
 var versionPrefix = regexp.MustCompile(`^v\d+((alpha|beta)\d+)?(\.|$)`)
 
-// findKind reads RESOURCE[.VERSION][.GROUP] as kubectl does: singular, plural or short, in any case, with the group or a prefix of it.
+// findKind parses RESOURCE[.VERSION][.GROUP] like kubectl. RESOURCE is a case-insensitive singular, plural or short name, and GROUP may be
+// a prefix of the API group.
 func findKind(word string) (resourceKind, bool) {
 	resource, group, _ := strings.Cut(strings.ToLower(word), ".")
 	group = versionPrefix.ReplaceAllString(group, "")
@@ -43,7 +44,7 @@ func findKind(word string) (resourceKind, bool) {
 	return resourceKind{}, false
 }
 
-// parseKinds reads a comma-separated list of kinds.
+// parseKinds parses a comma-separated list of kinds.
 func parseKinds(list string) ([]resourceKind, error) {
 	var kinds []resourceKind
 	for word := range strings.SplitSeq(list, ",") {
@@ -59,7 +60,7 @@ func parseKinds(list string) ([]resourceKind, error) {
 	return kinds, nil
 }
 
-// reference is an object that the arguments name.
+// reference identifies an object named on the command line.
 type reference struct {
 	kind resourceKind
 	name string
@@ -78,7 +79,7 @@ func startsWithKind(args []string) bool {
 	return found
 }
 
-// parseReferences reads KIND/NAME... or KIND NAME..., as kubectl does. A NAME without a kind is a Cluster. Duplicates are dropped.
+// parseReferences parses KIND/NAME... or KIND NAME... like kubectl. A NAME without a kind is a Cluster. Duplicates are dropped.
 func parseReferences(args []string) ([]reference, error) {
 	defaultKinds, hasKind := kindCluster.singular(), startsWithKind(args)
 	if hasKind {
@@ -92,7 +93,7 @@ func parseReferences(args []string) ([]reference, error) {
 		}
 		switch {
 		case name == "" || strings.Contains(name, "/"):
-			return nil, fmt.Errorf("%q is no name: use NAME or KIND/NAME, and -n for the namespace", arg)
+			return nil, fmt.Errorf("%q is not a valid name: use NAME or KIND/NAME, and -n for the namespace", arg)
 		case qualified && hasKind:
 			return nil, fmt.Errorf("%q follows the kind %q: use either KIND NAME or KIND/NAME", arg, defaultKinds)
 		}
@@ -113,7 +114,7 @@ func parseReferences(args []string) ([]reference, error) {
 type target struct {
 	name string
 
-	// controlPlane reports whether name is the control plane's; else it is the Cluster's.
+	// controlPlane is true if name is the name of a control plane, and false if it is the name of a Cluster.
 	controlPlane bool
 }
 
@@ -124,14 +125,14 @@ func (r reference) target() (target, error) {
 	return target{name: r.name, controlPlane: r.kind == kindControlPlane}, nil
 }
 
-// parseTarget reads the arguments of a command that accepts exactly one control plane.
+// parseTarget parses the arguments of a command that accepts exactly one control plane.
 func parseTarget(args ...string) (target, error) {
 	references, err := parseReferences(args)
 	if err != nil {
 		return target{}, err
 	}
 	if len(references) != 1 {
-		return target{}, fmt.Errorf("the command wants one name, of a Cluster or of a control plane (cluster/NAME, kthreescontrolplane/NAME), and got %d",
+		return target{}, fmt.Errorf("expected exactly one Cluster or control plane (NAME, cluster/NAME or kthreescontrolplane/NAME), but got %d",
 			len(references))
 	}
 	return references[0].target()

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -18,7 +19,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// verification is what came of verifying a token. Nothing of the token is in it.
+// verification is the result of "token verify". It contains no part of the token.
 type verification struct {
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
@@ -26,27 +27,37 @@ type verification struct {
 	CASecret  string `json:"caSecret"`
 	Endpoint  string `json:"endpoint,omitempty"`
 
-	// Valid reports whether machines can join with what the Secrets hold.
+	// Valid reports whether machines can join with the token and the CA in the Secrets.
 	Valid bool `json:"valid"`
 
-	// Reason is acceptedReason, or says why the token isn't valid, as the conditions of the control plane do.
+	// Reason is acceptedReason, otherCAReason, or the control plane condition reason that describes the failure.
 	Reason  string `json:"reason"`
 	Message string `json:"message"`
 }
 
 func (v *verification) text(w io.Writer) error {
-	_, err := fmt.Fprintf(w, "Cluster %s/%s: %s: %s.\n", v.Namespace, v.Cluster, v.Reason, v.Message)
+	_, err := fmt.Fprintf(w, "Cluster %s/%s: %s: %s.\n", v.Namespace, v.Cluster, v.Reason, strings.TrimSuffix(v.Message, "."))
 	return err
 }
 
 func (c *command) verify() *cobra.Command {
-	cmd := c.about("verify", "Check that the servers accept the token",
-		`Check that the servers accept the server token and the agent token in the cluster's Secret, and
-that their CA is the one in the CA's Secret. The control plane endpoint must be reachable from
-here. The token is not sent to a server with a different CA.
+	cmd := c.controlPlaneCommand("verify", "Check that the servers accept the token",
+		`Check that the servers accept the server token and the agent token in the Secret CLUSTER-token, and that their CA matches the
+Secret CLUSTER-ca. The control plane endpoint must be reachable from this computer. The token is not sent to a server with a
+different CA.
 
-Exit code: 0 if machines can join, 1 if they cannot, 2 if the check failed.`,
-		func(ctx context.Context, s *subject) error {
+The exit code is 0 if machines can join (reason Accepted). It is 2 if the check could not run, for example because no server
+is reachable or you cannot read the Secrets. It is 1 for these reasons:
+
+  TokenDrifted               The servers reject the token.
+  OtherCA                    The servers use a different CA.
+  EndpointNotInCertificates  The servers' certificates lack the endpoint,
+                             so no new server can join.
+  TokenLost                  The token Secret does not exist.
+  CertificatesLost           The CA Secret does not exist.
+  TokenInvalid               The token Secret is empty or unusable.
+  CertificatesInvalid        The CA Secret is empty or unusable.`,
+		func(ctx context.Context, s *clusterScope) error {
 			result, err := s.verification(ctx)
 			if err != nil {
 				return err
@@ -55,7 +66,7 @@ Exit code: 0 if machines can join, 1 if they cannot, 2 if the check failed.`,
 				return err
 			}
 			if !result.Valid {
-				return errNo
+				return errNegativeResult
 			}
 			return nil
 		})
@@ -67,8 +78,8 @@ Exit code: 0 if machines can join, 1 if they cannot, 2 if the check failed.`,
 	return cmd
 }
 
-// verification tells what the user must know of the token from what failed.
-func (s *subject) verification(ctx context.Context) (*verification, error) {
+// verification verifies the token and returns the result. It returns an error only if the check could not be completed.
+func (s *clusterScope) verification(ctx context.Context) (*verification, error) {
 	v := &verification{
 		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name,
 		Secret: token.SecretName(s.cluster.Name), CASecret: certs.ServerCA.SecretName(s.cluster.Name),
@@ -77,42 +88,42 @@ func (s *subject) verification(ctx context.Context) (*verification, error) {
 		v.Endpoint = k3s.EndpointOf(s.cluster).String()
 	}
 	err := s.verify(ctx)
-	switch no := refusal.In(err); {
+	switch refused := refusal.In(err); {
 	case err == nil:
 		v.Valid, v.Reason = true, acceptedReason
-		v.Message = fmt.Sprintf("the servers at %s accept the token in Secret %s, and their CA is the one in Secret %s", v.Endpoint, v.Secret, v.CASecret)
-	case no != nil:
-		v.Reason, v.Message = no.Reason, no.Message
+		v.Message = fmt.Sprintf("The servers at %s accept the token in Secret %s, and their CA matches Secret %s", v.Endpoint, v.Secret, v.CASecret)
+	case refused != nil:
+		v.Reason, v.Message = refused.Reason, refused.Message
 	default:
-		return nil, fmt.Errorf("the token of Cluster %s/%s couldn't be verified: %w", v.Namespace, v.Cluster, err)
+		return nil, fmt.Errorf("cannot verify the token of Cluster %s/%s: %w", v.Namespace, v.Cluster, err)
 	}
 	return v, nil
 }
 
-// Reasons besides those of the control plane's conditions.
+// These reasons appear only in the result of "token verify", not in the control plane's conditions.
 const (
 	acceptedReason = "Accepted"
 	otherCAReason  = "OtherCA"
 )
 
-var errNoEndpoint = errors.New("the Cluster has no control plane endpoint yet (spec.controlPlaneEndpoint), so there is no server to ask")
+var errNoEndpoint = errors.New("the Cluster has no control plane endpoint yet (spec.controlPlaneEndpoint), so no server can be contacted")
 
-// verify returns nil when machines can join with what the Secrets hold, a [*refusal.Error] when they can't, and any
-// other error when it couldn't be found out.
-func (s *subject) verify(ctx context.Context) error {
+// verify returns nil if machines can join with the token and the CA in the Secrets, and a [*refusal.Error] if they cannot. Any other error
+// means that the check could not be completed.
+func (s *clusterScope) verify(ctx context.Context) error {
 	key := client.ObjectKeyFromObject(s.cluster)
 	stored, err := token.Stored(ctx, s.client, key)
 	if err != nil {
-		return s.orLost(err, controlplanev1.TokenLostReason, token.SecretName(s.cluster.Name))
+		return s.lostIfNotFound(err, controlplanev1.TokenLostReason, token.SecretName(s.cluster.Name))
 	}
 	ca, err := certs.LookupPair(ctx, s.client, key, certs.ServerCA)
 	if err != nil {
-		return s.orLost(err, controlplanev1.CertificatesLostReason, certs.ServerCA.SecretName(s.cluster.Name))
+		return s.lostIfNotFound(err, controlplanev1.CertificatesLostReason, certs.ServerCA.SecretName(s.cluster.Name))
 	}
 	if !s.cluster.Spec.ControlPlaneEndpoint.IsValid() {
 		return errNoEndpoint
 	}
-	// First, so that the token is sent to no other server.
+	// Verify the CA first, so that the token is never sent to a server of a different cluster.
 	if err := s.verifyCA(ctx, ca.Cert); err != nil {
 		return err
 	}
@@ -120,21 +131,21 @@ func (s *subject) verify(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return s.ask(ctx, serverCAs, stored)
+	return s.verifyTokens(ctx, serverCAs, stored)
 }
 
-// orLost says of a Secret that isn't there what it means; other errors stay as they are.
-func (s *subject) orLost(err error, reason, secret string) error {
+// lostIfNotFound converts the NotFound error for a Secret into a refusal with the given reason. Other errors are returned unchanged.
+func (s *clusterScope) lostIfNotFound(err error, reason, secret string) error {
 	if !apierrors.IsNotFound(err) {
 		return err
 	}
 	return refusal.New(reason,
-		"there is no Secret %s. The control plane makes it for a new cluster and puts a lost one back; why it hasn't is in the conditions that %s shows",
+		"Secret %s does not exist. The operator normally creates or restores it. To see why it has not, run: %s",
 		secret, s.command("status"))
 }
 
-// verifyCA compares the CAs by what the tokens of joining machines name them with.
-func (s *subject) verifyCA(ctx context.Context, bundle []byte) error {
+// verifyCA checks that the server's CA has the same hash as bundle. Joining machines verify the server with this hash from their token.
+func (s *clusterScope) verifyCA(ctx context.Context, bundle []byte) error {
 	endpoint := k3s.EndpointOf(s.cluster)
 	served, err := k3s.FetchCACerts(ctx, endpoint)
 	if err != nil {
@@ -146,14 +157,15 @@ func (s *subject) verifyCA(ctx context.Context, bundle []byte) error {
 	}
 	if found, err := k3s.CAHash(served); err != nil || found != wanted {
 		return refusal.New(otherCAReason,
-			"the server at %s has another CA than the one in Secret %s, so it wasn't sent the token, and machines would refuse to join it. Either spec.controlPlaneEndpoint leads to another cluster, or the Secret holds an older CA: put the one that the servers use into it",
+			"The CA of the server at %s does not match Secret %s, so machines cannot join. The token was not sent. "+
+				"Check that spec.controlPlaneEndpoint points to this cluster. If it does, back up the Secret, then replace its contents with the servers' CA",
 			endpoint, certs.ServerCA.SecretName(s.cluster.Name))
 	}
 	return nil
 }
 
-// ask asks the servers about what servers and what workers join with.
-func (s *subject) ask(ctx context.Context, serverCAs []byte, stored *token.Token) error {
+// verifyTokens checks that the servers accept the server token and the agent token, and that their certificates include the endpoint.
+func (s *clusterScope) verifyTokens(ctx context.Context, serverCAs []byte, stored *token.Token) error {
 	endpoint := k3s.EndpointOf(s.cluster)
 	servers, err := k3s.NewSupervisor(endpoint, serverCAs, tls.Certificate{})
 	if err != nil {
@@ -169,7 +181,7 @@ func (s *subject) ask(ctx context.Context, serverCAs []byte, stored *token.Token
 			return token.Refusal(s.cluster, user)
 		}
 	}
-	// With an external datastore, servers do not join through the endpoint.
+	// Skip the endpoint name check with an external datastore, because servers then do not join through the endpoint.
 	if !k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) && servers.LacksEndpointName(ctx) {
 		return refusal.New(controlplanev1.EndpointNotInCertificatesReason, "%s", endpoint.MissingNameMessage())
 	}
@@ -177,5 +189,5 @@ func (s *subject) ask(ctx context.Context, serverCAs []byte, stored *token.Token
 }
 
 func unreachable(endpoint k3s.Endpoint, err error) error {
-	return fmt.Errorf("no server at %s could be asked; the control plane endpoint must be reachable from here, and K3s must run behind it: %w", endpoint, err)
+	return fmt.Errorf("no server responded at %s. Check that the control plane endpoint is reachable from this computer and that K3s is running: %w", endpoint, err)
 }

@@ -19,16 +19,16 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// How far the upgrade of a cluster is.
+// These are the states of a cluster's upgrade.
 const (
-	upgradePending = "Pending" // nothing was changed yet
+	upgradePending = "Pending" // The cluster has not been changed yet.
 	upgradeRunning = "Upgrading"
 	upgradeDone    = "UpToDate"
 	upgradeRefused = "Refused"
 	upgradeFailed  = "Failed"
 )
 
-// fleetUpgrade is the upgrade of many clusters.
+// fleetUpgrade is the result of "upgrade": the state of each selected cluster.
 type fleetUpgrade struct {
 	Version  string            `json:"version"`
 	Clusters []*clusterUpgrade `json:"clusters"`
@@ -38,11 +38,11 @@ type clusterUpgrade struct {
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
 
-	// From is the lowest version that a server ran when the command began.
+	// From is the lowest server version at the start of the command.
 	From  string `json:"from"`
 	State string `json:"state"`
 
-	// Message says why the cluster isn't upgraded, or what its upgrade waits for.
+	// Message says why the cluster is not upgraded, or what the upgrade is waiting for.
 	Message string `json:"message,omitempty"`
 }
 
@@ -55,12 +55,12 @@ func (u *fleetUpgrade) text(w io.Writer) error {
 	return table.Flush()
 }
 
-// in reports whether a cluster is in one of the states.
-func (u *fleetUpgrade) in(states ...string) bool {
+// anyInState reports whether any cluster is in one of the given states.
+func (u *fleetUpgrade) anyInState(states ...string) bool {
 	return slices.ContainsFunc(u.Clusters, func(c *clusterUpgrade) bool { return slices.Contains(states, c.State) })
 }
 
-// upgradeOptions are the arguments and flags of the command.
+// upgradeOptions holds the arguments and flags of "upgrade".
 type upgradeOptions struct {
 	names                  []string
 	selector, version      string
@@ -73,14 +73,15 @@ func (c *command) upgrade() *cobra.Command {
 	o := upgradeOptions{}
 	cmd := &cobra.Command{
 		Use: "upgrade (NAME... | --selector LABELS) --version VERSION", Short: "Upgrade one or more clusters, a few at a time",
-		Long: `Upgrade the named clusters, or the clusters whose Cluster has the labels. The control plane gets the version first, and the
-MachineDeployments and MachinePools get it after the servers were replaced. For a Cluster with a topology, spec.topology.version is
-changed. The next cluster starts when the previous one is healthy again. After --stop-after failures, no further cluster starts.
+		Long: `Upgrade the named clusters, or the clusters that match --selector. The command sets the version of the control plane, waits
+until the servers are replaced, and then sets the version of the MachineDeployments and MachinePools. For a Cluster with a
+topology, it sets spec.topology.version instead. The next cluster starts when the previous cluster is healthy again. After
+--stop-after failures, no further cluster starts.
 
 You can interrupt the command at any time: rollouts that have started continue, and the same command resumes the upgrade.
 
-The exit code is 0 if all clusters run the version, 1 if some do not, and 2 after an error. With --dry-run it is 1 only if a cluster
-would be refused.`,
+The exit code is 0 if all clusters run the version, 1 if some do not, and 2 after an error. With --dry-run it is 1 only if a
+cluster would be refused.`,
 		Example: `  # Upgrade one cluster
   clusterctl k3s upgrade my-cluster --version v1.36.3+k3s1
 
@@ -93,12 +94,12 @@ would be refused.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&o.selector, "selector", "l", "", "The labels of the Clusters, as in kubectl: env=staging,region!=eu.")
+	flags.StringVarP(&o.selector, "selector", "l", "", "Upgrade the Clusters that match this label selector, such as env=staging,region!=eu.")
 	flags.StringVar(&o.version, "version", "", "The K3s version to upgrade to.")
-	flags.IntVar(&o.maxParallel, "max-parallel", 1, "The number of clusters that are upgraded at the same time.")
+	flags.IntVar(&o.maxParallel, "max-parallel", 1, "The maximum number of clusters to upgrade at the same time.")
 	flags.IntVar(&o.stopAfter, "stop-after", 1, "Stop starting upgrades after this many clusters have failed.")
-	flags.DurationVar(&o.timeout, "timeout", time.Hour, "A cluster has failed if it is not upgraded and healthy after this time.")
-	flags.BoolVar(&o.dryRun, "dry-run", false, "Only list what would happen.")
+	flags.DurationVar(&o.timeout, "timeout", time.Hour, "Count a cluster as failed if it is not upgraded and healthy within this time.")
+	flags.BoolVar(&o.dryRun, "dry-run", false, "Check which clusters can be upgraded, without changing them.")
 	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "With --selector: select Clusters in all namespaces.")
 	return cmd
 }
@@ -121,7 +122,7 @@ func (o *upgradeOptions) check() (labels.Selector, error) {
 	return selector, err
 }
 
-// findNamedClusters returns the Clusters that the arguments name, in their order and each once. It fails if any is missing.
+// findNamedClusters returns the Clusters that the arguments name, in order and without duplicates. It fails if a Cluster is missing.
 func (a access) findNamedClusters(ctx context.Context, args []string) (*management, []clusterv1.Cluster, error) {
 	m, references, err := a.selectObjects(ctx, args, "")
 	if err != nil {
@@ -160,31 +161,31 @@ func (c *command) runUpgrade(ctx context.Context, progress io.Writer, o upgradeO
 		return err
 	}
 	if len(clusters) == 0 {
-		return fmt.Errorf("no Cluster with a control plane of K3s has the labels %s: choose another namespace with -n, or all with -A", selector)
+		return fmt.Errorf("no Cluster with a KThreesControlPlane has the labels %s: choose a different namespace with -n, or all namespaces with -A", selector)
 	}
 	result := &fleetUpgrade{Version: o.version}
 	for i := range clusters {
 		result.Clusters = append(result.Clusters, m.planClusterUpgrade(ctx, client.ObjectKeyFromObject(&clusters[i]), o.version))
 	}
 	if !o.dryRun {
-		m.carryOut(ctx, result, o, progress)
+		m.upgradeFleet(ctx, result, o, progress)
 	}
 	if err := c.print(result); err != nil {
 		return err
 	}
 	switch {
 	case ctx.Err() != nil:
-		return errors.New("interrupted: what has begun goes on, and the same command continues with the other clusters")
-	case result.in(upgradeRefused, upgradeFailed), !o.dryRun && result.in(upgradePending, upgradeRunning):
-		return errNo
+		return errors.New("interrupted: rollouts that have started continue. Run the same command again to resume the upgrade")
+	case result.anyInState(upgradeRefused, upgradeFailed), !o.dryRun && result.anyInState(upgradePending, upgradeRunning):
+		return errNegativeResult
 	case o.dryRun && slices.ContainsFunc(result.Clusters, func(c *clusterUpgrade) bool { return c.State == upgradePending && c.Message != "" }):
-		return errors.New("some clusters couldn't be checked: their messages say why")
+		return errors.New("some clusters could not be checked: see the message for each cluster in the output")
 	}
 	return nil
 }
 
-// carryOut upgrades the clusters until too many have failed, and writes down what becomes of each of them.
-func (m *management) carryOut(ctx context.Context, fleet *fleetUpgrade, o upgradeOptions, progress io.Writer) {
+// upgradeFleet upgrades the clusters until --stop-after of them have failed, and records each cluster's state in fleet.
+func (m *management) upgradeFleet(ctx context.Context, fleet *fleetUpgrade, o upgradeOptions, progress io.Writer) {
 	var mutex sync.Mutex
 	failures := 0
 	for _, c := range fleet.Clusters {
@@ -205,7 +206,7 @@ func (m *management) carryOut(ctx context.Context, fleet *fleetUpgrade, o upgrad
 		defer mutex.Unlock()
 		return ctx.Err() != nil || failures >= o.stopAfter
 	}
-	// What an interrupted command has begun comes first: it may show that the version is broken.
+	// Finish the upgrades that an interrupted run started before starting new upgrades, because they may reveal a broken version.
 	for _, state := range []string{upgradeRunning, upgradePending} {
 		wave := errgroup.Group{}
 		wave.SetLimit(o.maxParallel)
@@ -217,7 +218,7 @@ func (m *management) carryOut(ctx context.Context, fleet *fleetUpgrade, o upgrad
 				if !stopped() {
 					m.upgradeCluster(ctx, c, o, report)
 				}
-				return nil // What fails is in the result.
+				return nil // Failures are recorded in the cluster's state.
 			})
 		}
 		_ = wave.Wait()

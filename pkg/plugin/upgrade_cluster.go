@@ -21,11 +21,12 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// upgradeLooks are the times between two looks at a cluster: an upgrade takes minutes to hours.
-var upgradeLooks = wait.Backoff{Duration: lookInterval, Factor: 1.5, Steps: 10, Cap: 15 * time.Second}
+// upgradeBackoff slows down the polling of a cluster over time, because an upgrade takes minutes to hours.
+var upgradeBackoff = wait.Backoff{Duration: pollInterval, Factor: 1.5, Steps: 10, Cap: 15 * time.Second}
 
-// versioned is an object whose spec says which version its machines have.
-type versioned struct {
+// versionedObject is an object whose spec sets the version of Machines: a control plane, MachineDeployment, MachinePool or Cluster with a
+// topology.
+type versionedObject struct {
 	object interface {
 		client.Object
 		conditions.Getter
@@ -33,36 +34,36 @@ type versioned struct {
 	kind    string
 	version *string
 
-	// managed reports that the topology controller writes the version.
+	// managed is true if the topology controller sets the object's version, so the plugin must not.
 	managed bool
 
-	// What its controller reports: nil replicas where conditions tell enough.
+	// These fields come from the object. The replica counts are nil for kinds whose conditions already cover readiness.
 	observedGeneration int64
 	running            []clusterv1.StatusVersion
 	desired, ready     *int32
 }
 
-// healthy are the conditions of what is upgraded and healthy, where they exist.
-var healthy = []metav1.Condition{
+// healthyConditions lists the condition statuses of an upgraded, healthy object. Conditions that an object lacks are ignored.
+var healthyConditions = []metav1.Condition{
 	{Type: clusterv1.ClusterTopologyReconciledCondition, Status: metav1.ConditionTrue},
 	{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionFalse},
 	{Type: clusterv1.AvailableCondition, Status: metav1.ConditionTrue},
 }
 
-// waitsFor says what is missing until all machines run the version and are healthy; empty if nothing is.
-func (v *versioned) waitsFor(version string) string {
+// waitsFor returns why the object's Machines are not all healthy at version yet, or "" if they are.
+func (v *versionedObject) waitsFor(version string) string {
 	name := v.kind + " " + v.object.GetName()
 	if *v.version != version {
 		return fmt.Sprintf("%s has version %s", name, *v.version)
 	}
-	for _, want := range healthy {
-		// That a topology is paused says nothing about its versions, which are looked at one by one.
+	for _, want := range healthyConditions {
+		// Ignore a paused topology. The versions of its control plane and workers are checked separately.
 		if c := conditions.Get(v.object, want.Type); c != nil && c.Status != want.Status && c.Reason != clusterv1.ClusterTopologyReconcilePausedReason {
 			return fmt.Sprintf("%s: %s is %s: %s", name, c.Type, c.Status, c.Message)
 		}
 	}
 	if v.observedGeneration < v.object.GetGeneration() {
-		return name + ": the change isn't reconciled yet"
+		return name + ": the change is not reconciled yet"
 	}
 	for _, running := range v.running {
 		if running.Version != version {
@@ -75,26 +76,26 @@ func (v *versioned) waitsFor(version string) string {
 	return ""
 }
 
-// upgradeSteps lists what gets the version, step by step.
-func (s *subject) upgradeSteps(ctx context.Context) ([][]*versioned, error) {
+// upgradeSteps returns the cluster's versioned objects in upgrade order. The objects within one step are upgraded together.
+func (s *clusterScope) upgradeSteps(ctx context.Context) ([][]*versionedObject, error) {
 	managed := s.cluster.Spec.Topology.IsDefined()
-	servers := &versioned{
+	servers := &versionedObject{
 		object: s.controlPlane, kind: controlplanev1.KThreesControlPlaneKind, version: &s.controlPlane.Spec.Version, managed: managed,
 		observedGeneration: s.controlPlane.Status.ObservedGeneration, running: s.controlPlane.Status.Versions,
 		desired: s.controlPlane.Spec.Replicas, ready: s.controlPlane.Status.ReadyReplicas,
 	}
 	workers, err := s.workers(ctx, managed)
 	if err != nil || !managed {
-		return [][]*versioned{{servers}, workers}, err
+		return [][]*versionedObject{{servers}, workers}, err
 	}
-	topology := &versioned{object: s.cluster, kind: "Cluster", version: &s.cluster.Spec.Topology.Version}
+	topology := &versionedObject{object: s.cluster, kind: "Cluster", version: &s.cluster.Spec.Topology.Version}
 	if c := conditions.Get(s.cluster, clusterv1.ClusterTopologyReconciledCondition); c != nil {
 		topology.observedGeneration = c.ObservedGeneration
 	}
-	return [][]*versioned{{topology}, {servers}, workers}, nil
+	return [][]*versionedObject{{topology}, {servers}, workers}, nil
 }
 
-func (s *subject) workers(ctx context.Context, managed bool) ([]*versioned, error) {
+func (s *clusterScope) workers(ctx context.Context, managed bool) ([]*versionedObject, error) {
 	options := []client.ListOption{client.InNamespace(s.cluster.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: s.cluster.Name}}
 	if managed {
 		options = append(options, client.HasLabels{clusterv1.ClusterTopologyOwnedLabel})
@@ -105,17 +106,17 @@ func (s *subject) workers(ctx context.Context, managed bool) ([]*versioned, erro
 			return nil, fmt.Errorf("listing the workers of Cluster %s: %w", s.cluster.Name, err)
 		}
 	}
-	var workers []*versioned
+	var workers []*versionedObject
 	for i := range deployments.Items {
 		d := &deployments.Items[i]
-		workers = append(workers, &versioned{
+		workers = append(workers, &versionedObject{
 			object: d, kind: "MachineDeployment", version: &d.Spec.Template.Spec.Version, managed: managed,
 			observedGeneration: d.Status.ObservedGeneration, running: d.Status.Versions,
 		})
 	}
 	for i := range pools.Items {
 		p := &pools.Items[i]
-		workers = append(workers, &versioned{
+		workers = append(workers, &versionedObject{
 			object: p, kind: "MachinePool", version: &p.Spec.Template.Spec.Version, managed: managed,
 			observedGeneration: p.Status.ObservedGeneration, running: p.Status.Versions,
 			desired: p.Spec.Replicas, ready: p.Status.ReadyReplicas,
@@ -124,11 +125,11 @@ func (s *subject) workers(ctx context.Context, managed bool) ([]*versioned, erro
 	return workers, nil
 }
 
-func (v *versioned) setVersion(ctx context.Context, c client.Client, version string, options ...client.PatchOption) error {
+func (v *versionedObject) setVersion(ctx context.Context, c client.Client, version string, options ...client.PatchOption) error {
 	return patch(ctx, c, v.object, &change{Kind: v.kind, Field: "the version"}, func() { *v.version = version }, options...)
 }
 
-// planClusterUpgrade says how far the upgrade of a cluster is, and whether it may begin. It changes nothing.
+// planClusterUpgrade returns the current state of a cluster's upgrade, including whether the upgrade is refused. It changes nothing.
 func (m *management) planClusterUpgrade(ctx context.Context, key client.ObjectKey, version string) *clusterUpgrade {
 	plan := &clusterUpgrade{Namespace: key.Namespace, Cluster: key.Name, State: upgradePending}
 	s, steps, err := m.readUpgrade(ctx, key)
@@ -145,38 +146,38 @@ func (m *management) planClusterUpgrade(ctx context.Context, key client.ObjectKe
 		if *steps[0][0].version == version {
 			plan.State, plan.Message = upgradeRunning, waitsFor
 		}
-		err = s.mayUpgrade(ctx, steps, version, false)
+		err = s.checkUpgrade(ctx, steps, version, false)
 	}
 	if refused := refusal.In(err); refused != nil {
-		// One that is being deleted now may have got the version long ago.
-		plan.leave(refused, plan.State == upgradeRunning && s.cluster.DeletionTimestamp.IsZero())
+		// A cluster that is being deleted does not count as failed, because its version may have been set long ago.
+		plan.markRefused(refused, plan.State == upgradeRunning && s.cluster.DeletionTimestamp.IsZero())
 	} else if err != nil {
-		plan.Message = err.Error() // The next look may succeed.
+		plan.Message = err.Error() // The error may be transient, so the state does not change.
 	}
 	return plan
 }
 
-// leave notes that a cluster isn't upgraded any further. Once its upgrade has begun that is a failure: somebody may have paused it
-// because the version is broken.
-func (c *clusterUpgrade) leave(refused *refusal.Error, begun bool) {
+// markRefused records that the cluster's upgrade cannot proceed. If the upgrade has started, it counts as failed, because a user may have
+// paused the cluster after finding the version broken.
+func (c *clusterUpgrade) markRefused(refused *refusal.Error, started bool) {
 	c.State, c.Message = upgradeRefused, refused.Message
-	if begun {
+	if started {
 		c.State = upgradeFailed
 	}
 }
 
-// mayUpgrade refuses a cluster that can't get a version, or that nobody looks after any more since the upgrade has begun. The API
-// server has the rules about versions, and is asked.
-func (s *subject) mayUpgrade(ctx context.Context, steps [][]*versioned, version string, begun bool) error {
+// checkUpgrade returns a refusal if the cluster is paused or being deleted. Before the upgrade starts, it also checks that the control
+// plane is available, that the upgrade is safe for etcd, and that the API server accepts the version in a dry run.
+func (s *clusterScope) checkUpgrade(ctx context.Context, steps [][]*versionedObject, version string, started bool) error {
 	switch {
 	case !s.cluster.DeletionTimestamp.IsZero():
-		return refusal.New(upgradeRefused, "it is being deleted")
+		return refusal.New(upgradeRefused, "the Cluster is being deleted")
 	case annotations.IsPaused(s.cluster, s.controlPlane):
-		return refusal.New(upgradeRefused, "it is paused")
-	case begun || *steps[0][0].version == version:
+		return refusal.New(upgradeRefused, "the Cluster or its control plane is paused")
+	case started || *steps[0][0].version == version:
 		return nil
 	case !conditions.IsTrue(s.controlPlane, controlplanev1.AvailableCondition):
-		return refusal.New(upgradeRefused, "its control plane isn't available: see %s", s.command("status"))
+		return refusal.New(upgradeRefused, "the control plane is not available. For details, run: %s", s.command("status"))
 	}
 	if err := s.checkEtcdUpgrade(ctx, version); err != nil {
 		return err
@@ -188,7 +189,7 @@ func (s *subject) mayUpgrade(ctx context.Context, steps [][]*versioned, version 
 		}
 		err := v.setVersion(ctx, s.client, version, client.DryRunAll)
 		*v.version = before
-		if isFinal(err) {
+		if isTerminal(err) {
 			return refusal.New(upgradeRefused, "%s", err)
 		}
 		if err != nil {
@@ -198,16 +199,16 @@ func (s *subject) mayUpgrade(ctx context.Context, steps [][]*versioned, version 
 	return nil
 }
 
-// errChangedBack says that somebody doesn't want the version, for example since no server starts with it.
-var errChangedBack = errors.New("somebody else has changed the version again")
+// errVersionReverted means that a different client overwrote the version, for example because servers fail to start with it.
+var errVersionReverted = errors.New("a different client changed the version during the upgrade")
 
-// isFinal reports that another try would fail, too.
-func isFinal(err error) bool {
-	return apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || errors.Is(err, errChangedBack) || refusal.In(err) != nil
+// isTerminal reports whether err would recur on a retry.
+func isTerminal(err error) bool {
+	return apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || errors.Is(err, errVersionReverted) || refusal.In(err) != nil
 }
 
-func (m *management) readUpgrade(ctx context.Context, key client.ObjectKey) (*subject, [][]*versioned, error) {
-	s := &subject{client: m, cluster: &clusterv1.Cluster{}, controlPlane: &controlplanev1.KThreesControlPlane{}}
+func (m *management) readUpgrade(ctx context.Context, key client.ObjectKey) (*clusterScope, [][]*versionedObject, error) {
+	s := &clusterScope{client: m, cluster: &clusterv1.Cluster{}, controlPlane: &controlplanev1.KThreesControlPlane{}}
 	if err := s.byCluster(ctx, key); apierrors.IsNotFound(err) {
 		return nil, nil, refusal.New(upgradeRefused, "%s", err)
 	} else if err != nil {
@@ -221,19 +222,19 @@ func (m *management) readUpgrade(ctx context.Context, key client.ObjectKey) (*su
 func (m *management) upgradeCluster(ctx context.Context, c *clusterUpgrade, o upgradeOptions, report func(*clusterUpgrade)) {
 	defer func() { report(c) }()
 	key := client.ObjectKey{Namespace: c.Namespace, Name: c.Cluster}
-	begun := c.State == upgradeRunning
+	started := c.State == upgradeRunning
 	c.State, c.Message = upgradeRunning, "from "+c.From+" to "+o.version
 	report(c)
 	limited, cancel := context.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	upgraded := map[string]bool{}
-	err := upgradeLooks.DelayFunc().Until(limited, true, true, func(ctx context.Context) (bool, error) {
+	err := upgradeBackoff.DelayFunc().Until(limited, true, true, func(ctx context.Context) (bool, error) {
 		waitsFor, err := m.continueUpgrade(ctx, key, o.version, upgraded)
 		switch {
-		case isFinal(err):
+		case isTerminal(err):
 			return false, err
 		case ctx.Err() != nil:
-			return false, nil // What was last waited for says more.
+			return false, nil // Keep the last wait message, which is more useful than the cancellation error.
 		case err != nil:
 			if c.Message != err.Error() {
 				c.Message = err.Error()
@@ -248,8 +249,8 @@ func (m *management) upgradeCluster(ctx context.Context, c *clusterUpgrade, o up
 	case err == nil:
 		c.State = upgradeDone
 	case refusal.In(err) != nil:
-		c.leave(refusal.In(err), begun || len(upgraded) > 0)
-	case isFinal(err):
+		c.markRefused(refusal.In(err), started || len(upgraded) > 0)
+	case isTerminal(err):
 		c.State, c.Message = upgradeFailed, err.Error()
 	case ctx.Err() == nil:
 		c.State, c.Message = upgradeFailed, fmt.Sprintf("not healthy after %s: %s", o.timeout, c.Message)
@@ -258,15 +259,15 @@ func (m *management) upgradeCluster(ctx context.Context, c *clusterUpgrade, o up
 	}
 }
 
-// continueUpgrade sets the version where it is due, once for each object, and says what the next step waits for; empty if the
-// cluster is upgraded and healthy.
+// continueUpgrade sets the version on the objects of the current step, at most once per object. It returns what the step is waiting for, or
+// "" if the whole cluster is upgraded and healthy.
 func (m *management) continueUpgrade(ctx context.Context, key client.ObjectKey, version string, upgraded map[string]bool) (string, error) {
 	s, steps, err := m.readUpgrade(ctx, key)
 	if err != nil {
 		return "", err
 	}
-	// Since the first look the cluster may have changed.
-	if err := s.mayUpgrade(ctx, steps, version, len(upgraded) > 0); err != nil {
+	// Check again, because the cluster may have changed since the upgrade was planned.
+	if err := s.checkUpgrade(ctx, steps, version, len(upgraded) > 0); err != nil {
 		return "", err
 	}
 	for _, step := range steps {
@@ -275,7 +276,7 @@ func (m *management) continueUpgrade(ctx context.Context, key client.ObjectKey, 
 			name := v.kind + " " + v.object.GetName()
 			if !v.managed && *v.version != version {
 				if upgraded[name] {
-					return "", fmt.Errorf("%s: %w", name, errChangedBack)
+					return "", fmt.Errorf("%s: %w", name, errVersionReverted)
 				}
 				if err := v.setVersion(ctx, m, version); err != nil {
 					return "", err

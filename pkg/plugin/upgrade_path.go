@@ -13,7 +13,7 @@ import (
 )
 
 // checkEtcdUpgrade refuses an upgrade if one of its steps is unsafe for the embedded etcd.
-func (s *subject) checkEtcdUpgrade(ctx context.Context, version string) error {
+func (s *clusterScope) checkEtcdUpgrade(ctx context.Context, version string) error {
 	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
 		return nil
 	}
@@ -25,7 +25,7 @@ func (s *subject) checkEtcdUpgrade(ctx context.Context, version string) error {
 		}
 	}
 	if class.Spec.Upgrade.External.GenerateUpgradePlanExtension != "" {
-		return nil // Only the extension knows the steps. The operator checks each of them.
+		return nil // The runtime extension chooses the steps, and the operator checks each step.
 	}
 	var running []string
 	for _, v := range s.controlPlane.Status.Versions {
@@ -45,8 +45,8 @@ func (s *subject) checkEtcdUpgrade(ctx context.Context, version string) error {
 	return nil
 }
 
-// upgradePath returns the versions that the control plane gets in turn, ending with to. Cluster API takes the last listed version of each
-// minor version between from and to. Listed is spec.kubernetesVersions of a ClusterClass, which is in ascending order and may be empty.
+// upgradePath returns the versions that the control plane passes through, ending with to. Like Cluster API, it takes the last listed
+// version of each intermediate minor version. Listed is a ClusterClass's spec.kubernetesVersions, which is ascending and may be empty.
 func upgradePath(listed []string, from, to string) []string {
 	var path []string
 	for _, version := range listed {

@@ -27,7 +27,7 @@ import (
 
 const older, newer = "v1.35.5+k3s1", "v1.36.3+k3s1"
 
-// upgrade is what the command prints as JSON.
+// upgrade is the JSON output of "upgrade".
 type upgrade struct {
 	Clusters []struct{ Cluster, From, State, Message string }
 }
@@ -49,12 +49,12 @@ func (u *upgrade) message(cluster string) string {
 	return ""
 }
 
-// fleet are clusters in a namespace, with the label fleet=a.
+// fleet is a set of clusters in one namespace with the label fleet=a.
 type fleet struct {
 	*fixture
 	members map[string]*member
 
-	// broken is the cluster whose servers don't start with another version.
+	// broken names the cluster whose servers fail to start with a new version.
 	broken string
 }
 
@@ -73,7 +73,7 @@ func newFleet(t *testing.T, names ...string) *fleet {
 	return f
 }
 
-// add makes a healthy cluster.
+// add creates a healthy cluster.
 func (f *fleet) add(t *testing.T, name, version string, change ...func(*clusterv1.Cluster)) *member {
 	t.Helper()
 	m := &member{cluster: envtest.Cluster(f.cluster.Namespace, name, change...)}
@@ -92,7 +92,7 @@ func (f *fleet) add(t *testing.T, name, version string, change ...func(*clusterv
 	return m
 }
 
-// startControllers looks after the clusters as Cluster API and the operator do, until the test ends.
+// startControllers simulates Cluster API and the operator until the test ends.
 func (f *fleet) startControllers(t *testing.T) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -148,7 +148,7 @@ func (f *fleet) reconcile(ctx context.Context, m *member) error {
 	return nil
 }
 
-// versions are those in the specs of a cluster's servers and workers.
+// versions returns the versions in the specs of a cluster's servers and workers.
 func (f *fleet) versions(t *testing.T, name string) []string {
 	t.Helper()
 	controlPlane := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name + "-control-plane"}}
@@ -173,8 +173,8 @@ func TestUpgrade_StopsWhenTooManyClustersFail(t *testing.T) {
 	assert.Equal(t, []string{older, older}, f.versions(t, "c4"))
 }
 
-// Argo CD does that, too, and so does who sees that no server starts with it.
-func TestUpgrade_AcceptsThatSomebodyChangesTheVersionBack(t *testing.T) {
+// Argo CD reverts the version, and so does a user who sees that servers fail to start with it.
+func TestUpgrade_DoesNotOverwriteARevertedVersion(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, "c1")
 	done := make(chan struct{})
@@ -190,12 +190,12 @@ func TestUpgrade_AcceptsThatSomebodyChangesTheVersionBack(t *testing.T) {
 	result, r := runJSON[upgrade](t, f.fixture, "upgrade", "--selector", "fleet=a", "--version", newer, "--timeout", "30s")
 	<-done
 	assert.Equal(t, 1, r.code, r.err)
-	assert.Equal(t, "KThreesControlPlane c1-control-plane: somebody else has changed the version again", result.message("c1"))
+	assert.Equal(t, "KThreesControlPlane c1-control-plane: a different client changed the version during the upgrade", result.message("c1"))
 	assert.Equal(t, []string{older, older}, f.versions(t, "c1"))
 }
 
-// Each repetition would spread a broken version.
-func TestUpgrade_BeginsNothingBeforeWhatWasBegunIsHealthy(t *testing.T) {
+// Otherwise each rerun of the command would spread a broken version to more clusters.
+func TestUpgrade_FinishesStartedUpgradesFirst(t *testing.T) {
 	// Not parallel: the command must finish its requests within its short --timeout.
 	f := newFleet(t, "c1", "c2", "c3")
 	f.broken = "c3"
@@ -222,7 +222,7 @@ func TestUpgrade_ContinuesAfterAnInterruption(t *testing.T) {
 	require.Eventually(t, func() bool { return f.versions(t, "c1")[0] == newer }, 20*time.Second, 50*time.Millisecond)
 	interrupt()
 	assert.Equal(t, 2, <-code)
-	assert.Contains(t, errOut.String(), "the same command continues")
+	assert.Contains(t, errOut.String(), "Run the same command again")
 	result := upgrade{}
 	require.NoError(t, json.Unmarshal(out.Bytes(), &result))
 	assert.Equal(t, map[string]string{"c1": "Upgrading", "c2": "Pending", "c3": "Pending"}, result.states())
@@ -242,7 +242,7 @@ func TestUpgrade_ChangesOnlyTheClusterOfATopology(t *testing.T) {
 	m := f.add(t, "c1", older, topologyOf(older))
 	_, r := runJSON[upgrade](t, f.fixture, "upgrade", "-l", "fleet=a", "--version", newer, "--timeout", "2s")
 	assert.Equal(t, 1, r.code, "nobody reconciles the topology")
-	assert.Contains(t, r.err, "Cluster c1: the change isn't reconciled yet")
+	assert.Contains(t, r.err, "Cluster c1: the change is not reconciled yet")
 	env.Refresh(t, m.cluster)
 	assert.Equal(t, newer, m.cluster.Spec.Topology.Version)
 	assert.Equal(t, []string{older, older}, f.versions(t, "c1"), "the topology controller writes these")
@@ -277,7 +277,7 @@ func TestUpgrade_DryRunListsWhatWouldHappen(t *testing.T) {
 		"next": "Pending", "done": "UpToDate", "two-steps": "Refused", "newer": "Refused", "etcd": "Refused", "paused": "Refused", "down": "Refused",
 	}, result.states())
 	for name, says := range map[string]string{
-		"two-steps": "one minor version at a time", "newer": "can't go down", "etcd": "upgrade to v1.33.7+k3s3 first", "paused": "paused", "down": "isn't available",
+		"two-steps": "one minor version at a time", "newer": "can't go down", "etcd": "upgrade to v1.33.7+k3s3 first", "paused": "paused", "down": "is not available",
 	} {
 		assert.Contains(t, result.message(name), says)
 	}
@@ -287,7 +287,7 @@ func TestUpgrade_DryRunListsWhatWouldHappen(t *testing.T) {
 	assert.Regexp(t, `/next +v1\.35\.5\+k3s1 +v1\.36\.3\+k3s1 +Pending`, text.out)
 }
 
-func TestUpgrade_LeavesClustersThatAreDeletedOrPausedMeanwhile(t *testing.T) {
+func TestUpgrade_FailsClustersDeletedOrPausedDuringTheUpgrade(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, "paused", "deleted", "gone")
 	f.members["deleted"].cluster.Finalizers = []string{"test/keep"}
@@ -312,8 +312,8 @@ func TestUpgrade_LeavesClustersThatAreDeletedOrPausedMeanwhile(t *testing.T) {
 	assert.Contains(t, result.message("gone"), "there is no Cluster gone")
 }
 
-// Who pauses a cluster to see what is wrong with it doesn't want the version in the next one.
-func TestUpgrade_BeginsNoOtherWhenABrokenClusterIsPaused(t *testing.T) {
+// A user who pauses a broken cluster to investigate does not want the next cluster upgraded.
+func TestUpgrade_StopsWhenABrokenClusterIsPaused(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, "c1", "c2")
 	f.broken = "c1"
@@ -330,11 +330,11 @@ func TestUpgrade_BeginsNoOtherWhenABrokenClusterIsPaused(t *testing.T) {
 		<-done
 		assert.Equal(t, 1, r.code, r.err)
 		assert.Equal(t, map[string]string{"c1": "Failed", "c2": "Pending"}, result.states())
-		assert.Equal(t, "it is paused", result.message("c1"))
+		assert.Equal(t, "the Cluster or its control plane is paused", result.message("c1"))
 	}
 }
 
-func TestUpgrade_APausedTopologyHasFailedOnlyInTheMiddle(t *testing.T) {
+func TestUpgrade_PausedTopologyFailsOnlyIfPartlyUpgraded(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t)
 	for name, tc := range map[string]struct{ runs, state string }{
@@ -355,7 +355,7 @@ func TestUpgrade_APausedTopologyHasFailedOnlyInTheMiddle(t *testing.T) {
 	}
 }
 
-func TestUpgrade_TriesOutTheWorkersFirst(t *testing.T) {
+func TestUpgrade_DryRunsTheWorkersBeforeStarting(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, "c1")
 	f.fixture = f.limited(t,

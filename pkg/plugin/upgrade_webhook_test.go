@@ -37,8 +37,8 @@ func TestUpgrade_SurvivesAnOutage(t *testing.T) {
 	assert.Zero(t, r.code, r.err+r.out)
 }
 
-// Some policy engines deny without a code, of which the API server makes a bad request.
-func TestUpgrade_TakesTheNoOfAWebhook(t *testing.T) {
+// Some policy engines deny without a status code, which the API server reports as BadRequest.
+func TestUpgrade_DoesNotRetryAWebhookDenial(t *testing.T) {
 	f := newFleet(t, "c1")
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		review := &admissionapi.AdmissionReview{}
@@ -56,7 +56,7 @@ func TestUpgrade_TakesTheNoOfAWebhook(t *testing.T) {
 	}, time.Minute, 100*time.Millisecond)
 }
 
-// createWebhook has a webhook judge the changes of control planes in the fleet's namespace.
+// createWebhook registers an admission webhook for control plane changes in the fleet's namespace.
 func (f *fleet) createWebhook(t *testing.T, at admissionv1.WebhookClientConfig) *admissionv1.ValidatingWebhookConfiguration {
 	t.Helper()
 	webhook := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: f.cluster.Namespace}, Webhooks: []admissionv1.ValidatingWebhook{{

@@ -10,13 +10,13 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// verification is what "token verify" prints as JSON.
+// verification is the JSON output of "token verify".
 type verification struct {
 	Namespace, Cluster, Secret, CASecret, Endpoint, Reason, Message string
 	Valid                                                           bool
 }
 
-func TestVerify_AsksTheServers(t *testing.T) {
+func TestVerify_ChecksTheTokenAgainstTheServers(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
 		change func(t *testing.T, f *fixture, s *servers)
@@ -66,7 +66,7 @@ func TestVerify_AsksTheServers(t *testing.T) {
 		},
 		"lost": {
 			change: func(t *testing.T, f *fixture, _ *servers) { f.remove(t, "c-token") },
-			code:   1, reason: "TokenLost", says: "there is no Secret c-token",
+			code:   1, reason: "TokenLost", says: "Secret c-token does not exist",
 		},
 		"empty": {
 			change: func(t *testing.T, f *fixture, _ *servers) {
@@ -76,7 +76,7 @@ func TestVerify_AsksTheServers(t *testing.T) {
 		},
 		"the CA is lost": {
 			change: func(t *testing.T, f *fixture, _ *servers) { f.remove(t, "c-ca") },
-			code:   1, reason: "CertificatesLost", says: "there is no Secret c-ca",
+			code:   1, reason: "CertificatesLost", says: "Secret c-ca does not exist",
 		},
 		"the CA is broken": {
 			change: func(t *testing.T, f *fixture, _ *servers) {
@@ -86,7 +86,7 @@ func TestVerify_AsksTheServers(t *testing.T) {
 		},
 		"another CA": {
 			change: func(_ *testing.T, _ *fixture, s *servers) { s.files = nil },
-			code:   1, reason: "OtherCA", says: "another CA than the one in Secret c-ca",
+			code:   1, reason: "OtherCA", says: "does not match Secret c-ca",
 		},
 		"a server that shows our CA and has another": {
 			change: func(_ *testing.T, _ *fixture, s *servers) { s.impostor = true },
@@ -95,11 +95,11 @@ func TestVerify_AsksTheServers(t *testing.T) {
 		"no server": {
 			change: func(t *testing.T, _ *fixture, s *servers) { require.NoError(t, s.listener.Close()) },
 			down:   true,
-			code:   2, says: "the control plane endpoint must be reachable from here",
+			code:   2, says: "the control plane endpoint is reachable from this computer",
 		},
 		"the certificates lack the endpoint": {
 			change: func(t *testing.T, f *fixture, _ *servers) {
-				// Another address of the test's own listener.
+				// This is a different address of the test's own listener.
 				f.cluster.Spec.ControlPlaneEndpoint.Host = "0.0.0.0"
 				require.NoError(t, env.Client.Update(context.Background(), f.cluster))
 			},

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// release is the version of the plugin. The build of a release sets it; otherwise it is empty.
+// release is the plugin's version. Release builds set it through the linker; in other builds it is empty.
 var release string
 
 func pluginVersion() string {
@@ -22,7 +22,7 @@ func pluginVersion() string {
 	return versionOf(release, info)
 }
 
-// versionOf prefers the version that the linker set to the module version, which "go install" records. Info may be nil.
+// versionOf returns the version set by the linker, else the module version that "go install" records, else "devel". Info may be nil.
 func versionOf(linked string, info *debug.BuildInfo) string {
 	if linked == "" && info != nil && info.Main.Version != "(devel)" {
 		linked = info.Main.Version
@@ -30,7 +30,7 @@ func versionOf(linked string, info *debug.BuildInfo) string {
 	return cmp.Or(linked, "devel")
 }
 
-// versions are those of the plugin and of what runs in the management cluster.
+// versions is the result of "version": the plugin's version and the providers in the management cluster.
 type versions struct {
 	Plugin    string     `json:"plugin"`
 	Providers []provider `json:"providers"`
@@ -68,7 +68,7 @@ func (c *command) version() *cobra.Command {
 			result := &versions{Plugin: pluginVersion()}
 			var err error
 			result.Providers, err = c.providers(cmd.Context())
-			// The plugin's own version needs no management cluster.
+			// Print the plugin's version even if the management cluster is unreachable.
 			if err := c.print(result); err != nil {
 				return err
 			}
@@ -77,7 +77,7 @@ func (c *command) version() *cobra.Command {
 	}
 }
 
-// providers looks at what runs, however it was installed.
+// providers lists the installed providers. It reads their Deployments, so it also finds providers that clusterctl did not install.
 func (c *command) providers(ctx context.Context) ([]provider, error) {
 	found := []provider{}
 	m, err := c.access.connect()
@@ -90,7 +90,7 @@ func (c *command) providers(ctx context.Context) ([]provider, error) {
 	}
 	for _, d := range deployments.Items {
 		for _, container := range d.Spec.Template.Spec.Containers {
-			// Cluster API asks for this name.
+			// The Cluster API provider contract requires this container name.
 			if container.Name == "manager" {
 				found = append(found, provider{Name: d.Labels[clusterv1.ProviderNameLabel], Namespace: d.Namespace, Image: container.Image})
 			}

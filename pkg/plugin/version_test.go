@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-func TestVersion_ShowsTheProvidersThatRun(t *testing.T) {
+func TestVersion_ShowsTheInstalledProviders(t *testing.T) {
 	f := newFixture(t)
 	labels := map[string]string{"cluster.x-k8s.io/provider": "control-plane-k3s"}
 	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: "manager", Labels: labels}}

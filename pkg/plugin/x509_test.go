@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// newAuthority makes a CA that expires then.
+// newAuthority generates a CA with the given expiry time.
 func newAuthority(t *testing.T, expiry time.Time) tls.Certificate {
 	t.Helper()
 	template := &x509.Certificate{
@@ -31,7 +31,7 @@ func newAuthority(t *testing.T, expiry time.Time) tls.Certificate {
 	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key, Leaf: leaf}
 }
 
-// bundleOf is a certificate in PEM.
+// bundleOf returns a certificate in PEM format.
 func bundleOf(certificate tls.Certificate) []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate.Certificate[0]})
 }

@@ -1,4 +1,4 @@
-// Command clusterctl-k3s is a plugin of clusterctl: on PATH, it is called as "clusterctl k3s".
+// Command clusterctl-k3s is a clusterctl plugin. When it is on PATH, clusterctl runs it for "clusterctl k3s".
 package main
 
 import (

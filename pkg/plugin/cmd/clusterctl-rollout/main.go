@@ -1,4 +1,4 @@
-// Command clusterctl-rollout is a plugin of clusterctl: on PATH, it is called as "clusterctl rollout".
+// Command clusterctl-rollout is a clusterctl plugin. When it is on PATH, clusterctl runs it for "clusterctl rollout".
 package main
 
 import (

@@ -18,28 +18,30 @@ import (
 	"github.com/capk3s/capk3s/config/crd"
 )
 
-// rules are those of a kind, by which the API server judges an object that is created.
-type rules struct {
+// crdValidator validates objects of one CRD offline, as the API server does on creation.
+type crdValidator struct {
 	schema      *schema.Structural
 	validator   validation.SchemaValidator
 	expressions *cel.Validator
 }
 
-// The rules of this operator's kinds, which aren't installed yet when a takeover is planned.
+// The validators use the embedded CRDs, because "takeover plan" runs before this operator's CRDs are installed.
 var (
-	controlPlaneRules = sync.OnceValues(func() (*rules, error) { return readRules("controlplane.cluster.x-k8s.io_kthreescontrolplanes") })
-	configRules       = sync.OnceValues(func() (*rules, error) { return readRules("bootstrap.cluster.x-k8s.io_kthreesconfigs") })
+	controlPlaneValidator = sync.OnceValues(func() (*crdValidator, error) {
+		return newCRDValidator("controlplane.cluster.x-k8s.io_kthreescontrolplanes")
+	})
+	configValidator = sync.OnceValues(func() (*crdValidator, error) { return newCRDValidator("bootstrap.cluster.x-k8s.io_kthreesconfigs") })
 )
 
-// readRules reads them from a definition in [crd.Bases].
-func readRules(definition string) (*rules, error) {
+// newCRDValidator returns a validator for the storage version of the named CRD in [crd.Bases].
+func newCRDValidator(definition string) (*crdValidator, error) {
 	content, err := crd.Bases.ReadFile("bases/" + definition + ".yaml")
 	if err != nil {
-		return nil, fmt.Errorf("reading the definition of the API: %w", err)
+		return nil, fmt.Errorf("reading the embedded CRD %s: %w", definition, err)
 	}
 	kind := &apiextensionsv1.CustomResourceDefinition{}
 	if err := yaml.Unmarshal(content, kind); err != nil {
-		return nil, fmt.Errorf("decoding the definition of the API: %w", err)
+		return nil, fmt.Errorf("decoding the embedded CRD %s: %w", definition, err)
 	}
 	properties := &apiextensions.JSONSchemaProps{}
 	for _, version := range kind.Spec.Versions {
@@ -49,7 +51,7 @@ func readRules(definition string) (*rules, error) {
 			}
 		}
 	}
-	r := &rules{}
+	r := &crdValidator{}
 	if r.schema, err = schema.NewStructural(properties); err != nil {
 		return nil, fmt.Errorf("reading the schema in %s: %w", definition, err)
 	}
@@ -60,8 +62,8 @@ func readRules(definition string) (*rules, error) {
 	return r, nil
 }
 
-// refused says what the API server would refuse in an object if it were created.
-func (r *rules) refused(ctx context.Context, object any) ([]string, error) {
+// validate returns the errors that the API server would report when creating object, each as "FIELD: DETAIL".
+func (r *crdValidator) validate(ctx context.Context, object any) ([]string, error) {
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object)
 	if err != nil {
 		return nil, fmt.Errorf("encoding a %T: %w", object, err)
