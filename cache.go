@@ -24,7 +24,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// managementCacheOptions restricts the cache to what the controllers read, since each cluster costs memory for as long as it exists.
+// managementCacheOptions limits the management cluster cache to the objects and fields that the controllers read, to keep the memory per
+// cluster low.
 func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, error) {
 	secrets, err := secretSelector(o)
 	if err != nil {
@@ -34,22 +35,23 @@ func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, 
 		SyncPeriod:       &o.syncPeriod,
 		DefaultTransform: keepAppliedFields,
 		ByObject: map[client.Object]cache.ByObject{
-			// The fields of Secrets tell whether cluster-api-k3s has written their data.
+			// Keep all managedFields of Secrets. They show whether cluster-api-k3s wrote a Secret's data.
 			&corev1.Secret{}: {Label: secrets, Transform: func(secret any) (any, error) { return secret, nil }},
 		},
 		NewInformer: capicontrollerutil.NewInformerFunc(scheme, managerName),
 	}
 	if o.namespace != "" {
-		// With DefaultNamespaces, a controller that is built with Cluster API's library can't find out how old the cache is.
+		// Use a field selector instead of DefaultNamespaces, with which Cluster API's controller library cannot check whether the cache is
+		// stale.
 		cacheOptions.DefaultFieldSelector = fields.OneTermEqualSelector("metadata.namespace", o.namespace)
-		// These are in no namespace.
+		// CRDs are cluster-scoped, so the namespace selector must not apply to them.
 		cacheOptions.ByObject[&apiextensionsv1.CustomResourceDefinition{}] = cache.ByObject{Field: fields.Everything()}
 	}
 	return cacheOptions, nil
 }
 
-// secretSelector leaves out foreign Secrets, of which there may be thousands, and the bootstrap data, which only the
-// bootstrap provider needs all the time.
+// secretSelector selects the Secrets to cache. It excludes Secrets without a cluster name label, of which there may be thousands. It also
+// excludes bootstrap data Secrets unless the bootstrap provider runs.
 func secretSelector(o *options) (labels.Selector, error) {
 	labelled, err := labels.NewRequirement(clusterv1.ClusterNameLabel, selection.Exists, nil)
 	if err != nil {
@@ -66,12 +68,12 @@ func secretSelector(o *options) (labels.Selector, error) {
 	return selector.Add(*noBootstrapData), nil
 }
 
-// keepAppliedFields drops all managed fields but those of server-side apply, and those that the API server guessed. These tell which
-// labels and annotations to remove.
+// keepAppliedFields is a cache transform that drops managedFields entries to save memory. It keeps the entries of server-side apply and
+// those that the API server inferred, which the controllers need to remove stale labels and annotations.
 func keepAppliedFields(object any) (any, error) {
 	accessor, err := meta.Accessor(object)
 	if err != nil {
-		return object, nil //nolint:nilerr // It says that an object was deleted, and has no fields of its own.
+		return object, nil //nolint:nilerr // The object is a deletion tombstone, which has no managedFields.
 	}
 	var applied []metav1.ManagedFieldsEntry
 	for _, entry := range accessor.GetManagedFields() {
@@ -83,8 +85,8 @@ func keepAppliedFields(object any) (any, error) {
 	return object, nil
 }
 
-// clusterCacheOptions restricts the cache to the Nodes of servers, and refuses kubeconfigs that name files or programs: a tenant
-// could turn them against the operator.
+// clusterCacheOptions limits each workload cluster's cache to the server Nodes. It rejects kubeconfigs that reference files or commands,
+// because a tenant could use them to read the operator's files or run code in its Pod.
 func clusterCacheOptions(secrets client.Reader, o *options) (clustercache.Options, error) {
 	servers, err := labels.NewRequirement(k3s.ControlPlaneLabel, selection.Exists, nil)
 	if err != nil {

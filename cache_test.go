@@ -17,7 +17,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-func TestSecretSelector_CachesWhatTheControllersRead(t *testing.T) {
+func TestSecretSelector_SelectsOnlySecretsThatTheControllersRead(t *testing.T) {
 	foreign, ofCluster := labels.Set{"app": "shop"}, labels.Set{clusterv1.ClusterNameLabel: "c1"}
 	bootstrapData := labels.Merge(ofCluster, labels.Set{bootstrapv1.DataSecretLabel: ""})
 	for _, tc := range []struct {
@@ -40,7 +40,7 @@ func TestSecretSelector_CachesWhatTheControllersRead(t *testing.T) {
 }
 
 // Without a [toolscache.SharedIndexInformer], Cluster API's controllers stop after their first write.
-func TestManagementCache_OfOneNamespace(t *testing.T) {
+func TestManagementCache_WithNamespaceFlagCachesOneNamespace(t *testing.T) {
 	t.Cleanup(toolscache.ResetInformerNamesForTesting)
 	ours, others := envtest.Cluster(env.Namespace(t), "ours"), envtest.Cluster(env.Namespace(t), "others")
 	env.Create(t, ours, others)
@@ -66,7 +66,7 @@ func TestManagementCache_OfOneNamespace(t *testing.T) {
 	assert.NotEmpty(t, crds.Items)
 }
 
-func TestKeepAppliedFields_DropsThoseOfOtherWrites(t *testing.T) {
+func TestKeepAppliedFields_DropsUpdateEntries(t *testing.T) {
 	applied := metav1.ManagedFieldsEntry{Manager: "capk3s", Operation: metav1.ManagedFieldsOperationApply}
 	updated := metav1.ManagedFieldsEntry{Manager: "manager", Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "status"}
 	for name, tc := range map[string]struct{ had, want []metav1.ManagedFieldsEntry }{

@@ -91,7 +91,7 @@ func TestManager_LeavesTheV1Beta3OfClusterAPIK3sUnchanged(t *testing.T) {
 		read(object)
 	}
 
-	// The remaining object counts as one of v0.1.0.
+	// The remaining object is treated as an object of v0.1.0.
 	for _, object := range foreign {
 		require.NoError(t, e.Client.Delete(ctx, object))
 	}
@@ -100,7 +100,7 @@ func TestManager_LeavesTheV1Beta3OfClusterAPIK3sUnchanged(t *testing.T) {
 	require.Eventually(t, reconciling.Load, time.Minute, 100*time.Millisecond)
 }
 
-// foreignCRDs stand for those of cluster-api-k3s: they store any object in v1beta3, with the status that it is created with.
+// foreignCRDs imitate the CRDs of cluster-api-k3s. They store any object in v1beta3, including the status that it is created with.
 func foreignCRDs(ours []apiextensionsv1.CustomResourceDefinition) []*apiextensionsv1.CustomResourceDefinition {
 	var crds []*apiextensionsv1.CustomResourceDefinition
 	for i := range ours {
@@ -117,7 +117,7 @@ func foreignCRDs(ours []apiextensionsv1.CustomResourceDefinition) []*apiextensio
 	return crds
 }
 
-// setVersions gives an installed CRD the versions of another one, as clusterctl upgrade does.
+// setVersions replaces the versions of an installed CRD, as clusterctl upgrade does.
 func setVersions(t *testing.T, e *envtest.Env, wanted *apiextensionsv1.CustomResourceDefinition) {
 	t.Helper()
 	crd := &apiextensionsv1.CustomResourceDefinition{}

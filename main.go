@@ -38,17 +38,17 @@ import (
 	"github.com/capk3s/capk3s/pkg/eventlog"
 )
 
-// managerName names the program in logs, events and user agents.
+// managerName identifies the manager in logs, events and user agents.
 const managerName = "capk3s-manager"
 
-// gcPercent is lower than Go's default of 100: with many clusters, more than half of the memory would be garbage that waits to
-// be collected. GOGC changes it.
+// gcPercent is the garbage collection target unless GOGC is set. With Go's default of 100 and many clusters, more than half of the
+// manager's memory would be uncollected garbage.
 const gcPercent = 50
 
-// connectRetry is how soon a workload cluster that didn't answer is tried again.
+// connectRetry is the interval between attempts to connect to an unreachable workload cluster.
 const connectRetry = 5 * time.Second
 
-// options are the program's flags.
+// options holds the manager's command-line flags.
 type options struct {
 	controllers       []string
 	leaderElect       bool
@@ -72,7 +72,8 @@ type options struct {
 	remoteConditionsGracePeriod time.Duration
 	restoreGracePeriod          time.Duration
 
-	// webhookRequested reports that a flag of the webhook was given, and verbosityCapped that a log level was lowered.
+	// webhookRequested is true if --webhook-port or --webhook-cert-dir was set. verbosityCapped is true if a log level was lowered to
+	// maxVerbosity.
 	webhookRequested, verbosityCapped bool
 }
 
@@ -124,28 +125,28 @@ func parseFlags(args []string) (*options, error) {
 	fs := pflag.NewFlagSet(managerName, pflag.ContinueOnError)
 	fs.StringSliceVar(&o.controllers, "controllers", []string{bootstrapControllers, controlPlaneControllers},
 		"The providers to run: bootstrap, controlplane, or both.")
-	fs.BoolVar(&o.leaderElect, "leader-elect", false, "Enable leader election, so that one of several managers is active.")
-	fs.StringVar(&o.leaderElectionID, "leader-election-id", "controller-leader-election-capk3s", "The name of the lease of the leader.")
-	// The defaults are KubeadmControlPlane's: the leader survives a short outage of the API server.
+	fs.BoolVar(&o.leaderElect, "leader-elect", false, "Enable leader election, so that only one replica is active at a time.")
+	fs.StringVar(&o.leaderElectionID, "leader-election-id", "controller-leader-election-capk3s", "The name of the Lease that is used for leader election.")
+	// The leader election defaults match KubeadmControlPlane's, so the leader survives a short API server outage.
 	fs.DurationVar(&o.leaseDuration, "leader-elect-lease-duration", time.Minute, "How long other managers wait before they take over a lease that is not renewed.")
 	fs.DurationVar(&o.renewDeadline, "leader-elect-renew-deadline", 40*time.Second, "How long the leader tries to renew its lease before it exits.")
 	fs.DurationVar(&o.retryPeriod, "leader-elect-retry-period", 5*time.Second, "The interval between attempts to acquire or renew the lease.")
-	fs.StringVar(&o.namespace, "namespace", "", "The namespace to watch. Empty: all namespaces.")
-	fs.StringVar(&o.watchFilter, "watch-filter", "", "Reconcile only objects with this value of the label "+clusterv1.WatchLabel+". Empty: all objects.")
-	fs.StringVar(&o.healthAddr, "health-addr", ":9440", "The address of the health probes.")
-	fs.IntVar(&o.webhookPort, "webhook-port", 9443, "The port of the webhook that converts objects between the API versions. 0: none, for CRDs with the current version alone.")
+	fs.StringVar(&o.namespace, "namespace", "", "The namespace to watch. If empty, all namespaces are watched.")
+	fs.StringVar(&o.watchFilter, "watch-filter", "", "Reconcile only objects with this value of the label "+clusterv1.WatchLabel+". If empty, all objects are reconciled.")
+	fs.StringVar(&o.healthAddr, "health-addr", ":9440", "The address that the health and readiness endpoints bind to.")
+	fs.IntVar(&o.webhookPort, "webhook-port", 9443, "The port of the conversion webhook. Set to 0 to disable the webhook if the CRDs have only the current API version.")
 	fs.StringVar(&o.webhookCertDir, "webhook-cert-dir", "/tmp/k8s-webhook-server/serving-certs/",
-		"The directory of the webhook's certificate, as tls.crt and tls.key. The webhook starts when both exist.")
-	fs.IntVar(&o.concurrency, "concurrency", 10, "The number of objects of a kind that are reconciled at once.")
-	fs.Float32Var(&o.clusterCacheQPS, "clustercache-client-qps", 20, "Queries per second to each workload cluster.")
-	fs.IntVar(&o.clusterCacheBurst, "clustercache-client-burst", 30, "Burst of queries to each workload cluster.")
-	fs.DurationVar(&o.syncPeriod, "sync-period", 10*time.Minute, "The period after which all objects are reconciled again.")
+		"The directory with the webhook's tls.crt and tls.key. The webhook starts when both files exist.")
+	fs.IntVar(&o.concurrency, "concurrency", 10, "The maximum number of objects of each kind to reconcile at the same time.")
+	fs.Float32Var(&o.clusterCacheQPS, "clustercache-client-qps", 20, "The maximum queries per second to each workload cluster.")
+	fs.IntVar(&o.clusterCacheBurst, "clustercache-client-burst", 30, "The maximum burst of queries to each workload cluster.")
+	fs.DurationVar(&o.syncPeriod, "sync-period", 10*time.Minute, "The interval at which all objects are reconciled again.")
 	fs.DurationVar(&o.remoteConditionsGracePeriod, "remote-conditions-grace-period", controlplanecontrollers.DefaultRemoteConditionsGracePeriod,
-		"How long conditions keep their last known state while a workload cluster is unreachable. At least 2m.")
+		"How long conditions keep their last known state while a workload cluster is unreachable, before they become Unknown. At least 2m; 0 selects the default.")
 	fs.DurationVar(&o.restoreGracePeriod, "restore-grace-period", controlplanecontrollers.DefaultRestoreGracePeriod,
-		"How long a workload cluster must be unreachable before a requested restore from a snapshot starts. At least 1m.")
-	fs.Float32Var(&o.qps, "kube-api-qps", 100, "Queries per second to the management cluster.")
-	fs.IntVar(&o.burst, "kube-api-burst", 200, "Burst of queries to the management cluster.")
+		"How long a workload cluster must be unreachable before a requested restore from a snapshot starts. At least 1m; 0 selects the default.")
+	fs.Float32Var(&o.qps, "kube-api-qps", 100, "The maximum queries per second to the management cluster.")
+	fs.IntVar(&o.burst, "kube-api-burst", 200, "The maximum burst of queries to the management cluster.")
 	flags.AddManagerOptions(fs, &o.manager)
 	feature.MutableGates.AddFlag(fs)
 	logsv1.AddFlags(o.logs, fs)
@@ -205,12 +206,12 @@ func newManager(o *options) (ctrl.Manager, error) {
 		Cache:                      cacheOptions,
 		Client: client.Options{Cache: &client.CacheOptions{
 			DisableFor: []client.Object{&corev1.ConfigMap{}},
-			// Infrastructure machines and templates are only known as unstructured objects.
+			// Cache unstructured objects, because infrastructure machines and templates are read as unstructured.
 			Unstructured: true,
 		}},
 	})
 	if err != nil {
-		return nil, fmt.Errorf("making the manager: %w", err)
+		return nil, fmt.Errorf("creating the manager: %w", err)
 	}
 	webhookServer.crds = mgr.GetAPIReader()
 	for _, add := range []func(string, healthz.Checker) error{mgr.AddHealthzCheck, mgr.AddReadyzCheck} {
@@ -221,7 +222,8 @@ func newManager(o *options) (ctrl.Manager, error) {
 	return mgr, nil
 }
 
-// serverOptions are Cluster API's for the webhook and for diagnostics, with the limit of the log level.
+// serverOptions returns Cluster API's TLS and diagnostics options. The diagnostics endpoint that sets the log level is limited to
+// maxVerbosity.
 func serverOptions(o *options) ([]func(*tls.Config), *metricsserver.Options, error) {
 	tlsOptions, diagnostics, err := flags.GetManagerOptions(o.manager)
 	if err != nil {
@@ -269,7 +271,7 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	return nil
 }
 
-// newClusterCache gives access to the workload clusters of K3s control planes.
+// newClusterCache returns the ClusterCache that connects to the workload clusters with a KThreesControlPlane.
 func newClusterCache(ctx context.Context, mgr ctrl.Manager, o *options) (clustercache.ClusterCache, error) {
 	cacheOptions, err := clusterCacheOptions(mgr.GetClient(), o)
 	if err != nil {
@@ -279,7 +281,7 @@ func newClusterCache(ctx context.Context, mgr ctrl.Manager, o *options) (cluster
 	if err != nil {
 		return nil, fmt.Errorf("setting up access to workload clusters: %w", err)
 	}
-	// The default of 30 s would leave a control plane that has just come up unseen for as long.
+	// Shorten the default retry interval of 30s, which would delay noticing that a new control plane is reachable.
 	if c, ok := clusterCache.(interface{ SetConnectionCreationRetryInterval(time.Duration) }); ok {
 		c.SetConnectionCreationRetryInterval(connectRetry)
 	}

@@ -31,7 +31,7 @@ import (
 	"github.com/capk3s/capk3s/hack/release"
 )
 
-func TestParseFlags_TakesWhatTheManifestsSay(t *testing.T) {
+func TestParseFlags_AcceptsTheDeploymentArguments(t *testing.T) {
 	files, err := release.Repository(release.Options{Version: "v0.6.0", Image: "image"})
 	require.NoError(t, err)
 	for name, want := range map[string]options{
@@ -49,7 +49,7 @@ func TestParseFlags_TakesWhatTheManifestsSay(t *testing.T) {
 	}
 }
 
-func TestParseFlags_NamesTheProvidersThereAre(t *testing.T) {
+func TestParseFlags_RejectsAnUnknownProvider(t *testing.T) {
 	_, err := parseFlags([]string{"--controllers=bootstrap,worker"})
 	require.ErrorContains(t, err, `"worker" is unknown; use bootstrap or controlplane`)
 }
@@ -77,7 +77,7 @@ func TestParseFlags_CapsLogLevelsThatShowSecrets(t *testing.T) {
 	}
 }
 
-func TestManager_KeepsItsLogLevelBelowThoseThatShowSecrets(t *testing.T) {
+func TestManager_CapsTheLogLevelAtRuntime(t *testing.T) {
 	o, err := parseFlags(nil)
 	require.NoError(t, err)
 	_, diagnostics, err := serverOptions(o)
@@ -106,7 +106,7 @@ func TestManager_KeepsItsLogLevelBelowThoseThatShowSecrets(t *testing.T) {
 	assert.Empty(t, diagnostics.ExtraHandlers)
 }
 
-// Whoever may write a Secret could have the operator's own token sent to a server of theirs.
+// A user who can write the kubeconfig Secret could otherwise send the operator's own token to a server of their choice.
 func TestClusterCache_ReadsNoFilesForAKubeconfig(t *testing.T) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant", Name: "c-kubeconfig"}, Data: map[string][]byte{
 		"value": []byte("{kind: Config, users: [{name: u, user: {tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token}}]}"),

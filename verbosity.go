@@ -10,10 +10,10 @@ import (
 )
 
 const (
-	// maxVerbosity is the highest log level. At higher ones, client-go logs requests and responses, with tokens and keys.
+	// maxVerbosity is the highest allowed log level. Above it, client-go logs request and response bodies, which contain tokens and keys.
 	maxVerbosity = 7
 
-	// verbosityPath is where the diagnostics endpoint changes the log level.
+	// verbosityPath is the path of the diagnostics endpoint that changes the log level.
 	verbosityPath = "/debug/flags/v"
 )
 

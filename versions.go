@@ -21,8 +21,8 @@ import (
 // addFunc adds controllers to the manager.
 type addFunc func(context.Context, ctrl.Manager, *options) error
 
-// addVersions serves the older versions of the API. It adds the migration of stored objects and the other controllers as soon
-// as no object can belong to the different v1beta3 of cluster-api-k3s.
+// addVersions adds the conversion webhook, the storage version migration and the controllers from addOthers. The migration and the
+// controllers start only after a check that no stored object uses the incompatible v1beta3 of cluster-api-k3s.
 func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers addFunc) error {
 	if err := addWebhook(mgr, o); err != nil {
 		return err
@@ -40,7 +40,7 @@ func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers ad
 	if len(kinds) == 0 {
 		return addAll()
 	}
-	// The check needs the webhook, so it runs after the manager has started.
+	// The v1beta3 check needs the conversion webhook, so it runs after the manager has started.
 	recorder := eventlog.Recorder(mgr.GetEventRecorder("crdmigrator"), mgr.GetLogger())
 	guard := &v1beta3.Guard{Reader: mgr.GetAPIReader(), Recorder: recorder, Kinds: kinds, Namespace: o.namespace}
 	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
@@ -65,26 +65,26 @@ func usedKinds(o *options) []schema.GroupKind {
 	return kinds
 }
 
-// addWebhook serves the conversion between the API versions.
+// addWebhook registers the conversion webhook and its readiness check, unless --webhook-port is 0.
 func addWebhook(mgr ctrl.Manager, o *options) error {
 	if o.webhookPort == 0 {
 		return nil
 	}
 	server := mgr.GetWebhookServer()
 	server.Register(conversion.Path, conversion.Webhook())
-	// Ready only with the webhook: a pod that isn't gets no requests from it.
+	// Keep the Pod unready until the webhook has started, so that the Service sends it no conversion requests before then.
 	if err := mgr.AddReadyzCheck("webhook", server.StartedChecker()); err != nil {
 		return fmt.Errorf("adding the webhook's probe: %w", err)
 	}
 	return nil
 }
 
-// addMigration migrates stored objects to the current API version. That needs the webhook.
+// addMigration adds the controller that migrates stored objects to the current API version. It is skipped if the webhook is disabled.
 func addMigration(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if o.webhookPort == 0 {
 		return nil
 	}
-	// Through the status, where there is one: the current version may refuse the spec of an old object.
+	// Migrate through the status subresource where a kind has one, because the current API version may reject the spec of an old object.
 	byStatus := crdmigrator.ByObjectConfig{UseStatusForStorageVersionMigration: true}
 	kinds := map[client.Object]crdmigrator.ByObjectConfig{}
 	if o.runs(bootstrapControllers) {

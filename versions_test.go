@@ -34,7 +34,7 @@ var env *envtest.Env
 func TestMain(m *testing.M) { envtest.Main(m, &env) }
 
 // cluster-api-k3s stored its objects in v1beta2.
-func TestManager_ConvertsAndMigratesWhatIsStoredInAnOlderVersion(t *testing.T) {
+func TestManager_ConvertsAndMigratesObjectsOfOlderVersions(t *testing.T) {
 	env.Require(t)
 	ctx, port := context.Background(), freePort(t)
 	storeIn(t, "v1beta2", nil)
@@ -69,14 +69,14 @@ func requireMigrated(t *testing.T, env *envtest.Env) {
 	}, 2*time.Minute, 250*time.Millisecond)
 }
 
-// startManager starts the manager with the versions and the given controllers, and returns what ends it.
+// startManager starts the manager with the webhook, the migration and the given controllers, and returns a function that stops it.
 func startManager(t *testing.T, env *envtest.Env, port int, addOthers addFunc) (stop func()) {
 	t.Helper()
 	dir := t.TempDir()
 	kubeconfig := filepath.Join(dir, "kubeconfig")
 	require.NoError(t, os.WriteFile(kubeconfig, env.KubeConfig, 0o600))
 	t.Setenv("KUBECONFIG", kubeconfig)
-	// The one that the CRDs trust here.
+	// Use the certificate that the test's CRDs trust.
 	server := httptest.NewTLSServer(nil)
 	server.Close()
 	key, err := x509.MarshalPKCS8PrivateKey(server.TLS.Certificates[0].PrivateKey)
@@ -104,7 +104,7 @@ func startManager(t *testing.T, env *envtest.Env, port int, addOthers addFunc) (
 	}
 }
 
-// storeIn has the API server store our objects in a version. The URL is that of the conversion, if it changes.
+// storeIn changes the storage version of this project's CRDs. If a URL is given, it becomes the URL of the conversion webhook.
 func storeIn(t *testing.T, version string, url *string) {
 	t.Helper()
 	for _, crd := range ourCRDs(t, env) {

@@ -25,11 +25,11 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// certificatePoll is the interval at which a missing webhook certificate is looked for.
+// certificatePoll is the interval between checks for a missing webhook certificate.
 const certificatePoll = time.Second
 
-// webhookServer starts the webhook once its certificate exists, and lets the manager run until then. The Deployment of v0.1.0
-// has no certificate.
+// webhookServer delays the webhook until its certificate exists, without blocking the manager. This keeps the manager working in the
+// Deployment of v0.1.0, which mounts no certificate.
 type webhookServer struct {
 	webhook.Server
 
@@ -60,7 +60,7 @@ func (s *webhookServer) Start(ctx context.Context) error {
 	return s.Server.Start(ctx)
 }
 
-// hasCertificate is false while a file is missing or empty. Other problems are left to the server, which reports them.
+// hasCertificate returns false if tls.crt or tls.key is missing or empty. The webhook server reports all other problems with the files.
 func (s *webhookServer) hasCertificate() bool {
 	for _, name := range []string{corev1.TLSCertKey, corev1.TLSPrivateKeyKey} {
 		info, err := os.Stat(filepath.Join(s.options.webhookCertDir, name))
@@ -71,7 +71,8 @@ func (s *webhookServer) hasCertificate() bool {
 	return true
 }
 
-// StartedChecker returns a readiness check that passes if the webhook serves, or if it has no certificate and is not needed.
+// StartedChecker returns a readiness check. The check passes if the webhook is serving, or if the certificate is missing and the webhook is
+// not needed.
 func (s *webhookServer) StartedChecker() healthz.Checker {
 	serves := s.Server.StartedChecker()
 	return func(request *http.Request) error {
