@@ -18,19 +18,18 @@ import (
 	"github.com/capk3s/capk3s/test/environment"
 )
 
-// sample is what the demo applies: what a user of Cluster API would write. Only the Sandbox kinds are those of the test
-// environment.
+// sample is the manifest that the demo applies. It is an ordinary Cluster API manifest, except for the Sandbox infrastructure kinds.
 const sample = "docs/samples/cluster.yaml"
 
-// name of the Cluster and its control plane in the sample, and of the namespace that they are applied to.
+// name is the name of the sample's Cluster and control plane, and of their namespace.
 const name = "example"
 
 const workers = 2
 
-// patience is how long any one step may take.
-const patience = 15 * time.Minute
+// stepTimeout limits each step of the demo.
+const stepTimeout = 15 * time.Minute
 
-// demo is one run of the demo.
+// demo holds the state of one demo run.
 type demo struct {
 	*report
 	env  *environment.Env
@@ -39,12 +38,12 @@ type demo struct {
 	management *environment.Management
 	workload   *environment.Workload
 	machines   follower
-	// digest of the token's value, as first seen.
+	// digest is a short hash of the token when it was first read.
 	digest string
 }
 
 func (d *demo) run(ctx context.Context) error {
-	d.step("setting up a management cluster")
+	d.step("Setting up a management cluster")
 	var err error
 	d.management, err = d.env.StartManagement(ctx, environment.ManagementOptions{
 		Progress: func(what string) { d.detail("%s", what) },
@@ -59,7 +58,7 @@ func (d *demo) run(ctx context.Context) error {
 	if err := d.scale(ctx, 1); err != nil {
 		return err
 	}
-	// Each server takes about a minute to replace, so the restart comes while there is only one.
+	// Restart while there is only one server, because each replacement takes about a minute.
 	if err := d.restart(ctx, 1); err != nil {
 		return err
 	}
@@ -70,28 +69,28 @@ func (d *demo) run(ctx context.Context) error {
 		return err
 	}
 	if d.keep {
-		return d.leave(ctx)
+		return d.detach(ctx)
 	}
 	return d.delete(ctx)
 }
 
 // createCluster applies the manifests and waits for the whole cluster.
 func (d *demo) createCluster(ctx context.Context) error {
-	d.step("applying %s: Cluster %s with 3 servers and %d workers", sample, name, workers)
+	d.step("Applying %s: Cluster %s with 3 servers and %d workers", sample, name, workers)
 	if err := d.management.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}); err != nil {
 		return fmt.Errorf("creating the namespace: %w", err)
 	}
 	if _, err := d.management.Kubectl(ctx, "apply", "--namespace="+name, "-f", filepath.Join(checkout.Root(), sample)); err != nil {
 		return err
 	}
-	if err := d.wait(ctx, "the cluster", goal{servers: 3}.reached); err != nil {
+	if err := d.wait(ctx, "the cluster to be ready", goal{servers: 3}.reached); err != nil {
 		return err
 	}
 	return d.checkToken(ctx)
 }
 
 func (d *demo) scale(ctx context.Context, servers int32) error {
-	d.step("scaling the control plane to %d", servers)
+	d.step("Scaling the control plane to replicas=%d", servers)
 	controlPlane := &controlplanev1.KThreesControlPlane{}
 	if err := d.get(ctx, controlPlane); err != nil {
 		return err
@@ -101,29 +100,29 @@ func (d *demo) scale(ctx context.Context, servers int32) error {
 	if err := d.management.Client.Patch(ctx, controlPlane, client.MergeFrom(before)); err != nil {
 		return fmt.Errorf("scaling the control plane: %w", err)
 	}
-	if err := d.wait(ctx, "the control plane", goal{servers: servers}.reached); err != nil {
+	if err := d.wait(ctx, "the control plane to be ready", goal{servers: servers}.reached); err != nil {
 		return err
 	}
 	return d.checkToken(ctx)
 }
 
-// delete deletes the Cluster and checks that nothing of it is left.
+// delete deletes the Cluster and waits until all of its objects and machines are deleted.
 func (d *demo) delete(ctx context.Context) error {
-	d.step("deleting Cluster %s", name)
+	d.step("Deleting Cluster %s", name)
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name}}
 	if err := d.management.Client.Delete(ctx, cluster); err != nil {
 		return fmt.Errorf("deleting the cluster: %w", err)
 	}
 	d.workload.Close()
-	if err := d.wait(ctx, "the end of the cluster", gone); err != nil {
+	if err := d.wait(ctx, "the cluster to be deleted", clusterDeleted); err != nil {
 		return err
 	}
-	d.step("done: nothing of the cluster is left")
+	d.step("Done: all objects and machines of the cluster were deleted")
 	return nil
 }
 
-// gone is reached when no object and no machine of the cluster is left.
-func gone(ctx context.Context, d *demo) (string, error) {
+// clusterDeleted counts the cluster's remaining objects and machines in a message, or returns "" if none remain.
+func clusterDeleted(ctx context.Context, d *demo) (string, error) {
 	objects, err := d.management.Leftovers(ctx, name)
 	if err != nil {
 		return "", err
@@ -138,9 +137,9 @@ func gone(ctx context.Context, d *demo) (string, error) {
 	return "", nil
 }
 
-// leave lets the environment go on without the terminal.
-func (d *demo) leave(ctx context.Context) error {
-	d.step("left running: \"make demo-shell\" opens a shell in its environment, \"make demo-down\" ends it")
+// detach keeps the environment running in the background until ctx is cancelled.
+func (d *demo) detach(ctx context.Context) error {
+	d.step("The cluster keeps running. Run \"make demo-shell\" to open a shell, or \"make demo-down\" to stop the demo")
 	if err := d.env.Detach(); err != nil {
 		return err
 	}
@@ -148,14 +147,13 @@ func (d *demo) leave(ctx context.Context) error {
 	return nil
 }
 
-// wait follows the machines until missing returns an empty text, which
-// otherwise says what is missing.
+// wait prints Machine state changes until missing returns "". A non-empty result describes what the step is still waiting for.
 func (d *demo) wait(ctx context.Context, what string, missing func(context.Context, *demo) (string, error)) error {
-	d.detail("waiting for %s", what)
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	d.detail("Waiting for %s", what)
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	for {
-		d.machines.look(ctx, d)
+		d.machines.poll(ctx, d)
 		text, err := missing(ctx, d)
 		if err == nil && text == "" {
 			return nil
@@ -164,7 +162,7 @@ func (d *demo) wait(ctx context.Context, what string, missing func(context.Conte
 			text = err.Error()
 		}
 		if d.silent() > 15*time.Second {
-			d.detail("still waiting for %s: %s", what, text)
+			d.detail("Still waiting for %s: %s", what, text)
 		}
 		select {
 		case <-ctx.Done():
@@ -174,7 +172,7 @@ func (d *demo) wait(ctx context.Context, what string, missing func(context.Conte
 	}
 }
 
-// get reads the object that has the demo's name.
+// get reads the sample's object of the same type as obj.
 func (d *demo) get(ctx context.Context, obj client.Object) error {
 	if err := d.management.Client.Get(ctx, client.ObjectKey{Namespace: name, Name: name}, obj); err != nil {
 		return fmt.Errorf("reading %T %s: %w", obj, name, err)
@@ -182,14 +180,14 @@ func (d *demo) get(ctx context.Context, obj client.Object) error {
 	return nil
 }
 
-// open opens the workload cluster once it can be.
+// open connects to the workload cluster, unless it is already connected. It fails until the kubeconfig Secret exists.
 func (d *demo) open(ctx context.Context) error {
 	if d.workload != nil {
 		return nil
 	}
 	workload, err := d.management.Workload(ctx, name, name)
 	if apierrors.IsNotFound(err) {
-		return errors.New("there is no kubeconfig yet")
+		return errors.New("the kubeconfig Secret does not exist yet")
 	}
 	if err != nil {
 		return err

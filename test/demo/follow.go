@@ -16,40 +16,40 @@ import (
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 )
 
-// follower tells what becomes of each machine: one line for every change.
-type follower struct{ told map[string]string }
+// follower prints one line for each change in a Machine's state.
+type follower struct{ printed map[string]string }
 
-func (f *follower) look(ctx context.Context, d *demo) {
+func (f *follower) poll(ctx context.Context, d *demo) {
 	machines, sandboxes := &clusterv1.MachineList{}, &infrav1.SandboxMachineList{}
 	for _, list := range []client.ObjectList{machines, sandboxes} {
 		if d.management.Client.List(ctx, list, client.InNamespace(name)) != nil {
-			return // the next look will do
+			return // The next poll retries.
 		}
 	}
 	var nodes []corev1.Node
 	if d.workload != nil {
-		nodes, _ = d.workload.Nodes(ctx) // none while the API is away
+		nodes, _ = d.workload.Nodes(ctx) // The list is empty while the workload API server is unreachable.
 	}
-	if f.told == nil {
-		f.told = map[string]string{}
+	if f.printed == nil {
+		f.printed = map[string]string{}
 	}
 	seen := map[string]bool{}
 	for _, machine := range machines.Items {
 		seen[machine.Name] = true
 		text := state(&machine, find(sandboxes.Items, machine.Spec.InfrastructureRef.Name), findNode(nodes, machine.Spec.ProviderID))
-		f.tell(d, machine.Name, role(&machine)+" "+text)
+		f.printChange(d, machine.Name, role(&machine)+" "+text)
 	}
-	for gone := range f.told {
-		if !seen[gone] {
-			d.detail("%-24s is gone", gone)
-			delete(f.told, gone)
+	for machine := range f.printed {
+		if !seen[machine] {
+			d.detail("%-24s was deleted", machine)
+			delete(f.printed, machine)
 		}
 	}
 }
 
-func (f *follower) tell(d *demo, machine, text string) {
-	if f.told[machine] != text {
-		f.told[machine] = text
+func (f *follower) printChange(d *demo, machine, text string) {
+	if f.printed[machine] != text {
+		f.printed[machine] = text
 		d.detail("%-24s %s", machine, text)
 	}
 }
@@ -61,18 +61,18 @@ func role(machine *clusterv1.Machine) string {
 	return "worker"
 }
 
-// state says in a few words how far a machine is.
+// state describes a Machine's progress in a few words.
 func state(machine *clusterv1.Machine, sandbox *infrav1.SandboxMachine, node *corev1.Node) string {
 	if !machine.DeletionTimestamp.IsZero() {
-		return leaveState(machine)
+		return deletionState(machine)
 	}
 	if sandbox == nil || len(sandbox.Status.Addresses) == 0 {
-		return "waits for " + waitsFor(machine)
+		return "is waiting for " + waitsFor(machine)
 	}
 	if node == nil {
 		return bootState(sandbox)
 	}
-	text := "has joined, is not Ready yet"
+	text := "has joined, but is not Ready yet"
 	if k3s.NodeReady(node) == metav1.ConditionTrue {
 		text = "is Ready"
 	}
@@ -81,19 +81,19 @@ func state(machine *clusterv1.Machine, sandbox *infrav1.SandboxMachine, node *co
 	}
 	for _, condition := range node.Status.Conditions {
 		if condition.Type == "EtcdIsVoter" && condition.Status == corev1.ConditionTrue {
-			return text + ", votes in etcd"
+			return text + " (etcd voter)"
 		}
 	}
-	return text + ", doesn't vote in etcd yet"
+	return text + " (not an etcd voter yet)"
 }
 
-// leaveState says what a machine that is being deleted is waiting for.
-func leaveState(machine *clusterv1.Machine) string {
+// deletionState describes the current deletion step of a Machine.
+func deletionState(machine *clusterv1.Machine) string {
 	steps := map[string]string{
-		clusterv1.MachineDeletingDrainingNodeReason:                     "is drained",
-		clusterv1.MachineDeletingWaitingForPreTerminateHookReason:       "leaves etcd",
-		clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason: "is switched off",
-		clusterv1.MachineDeletingDeletingNodeReason:                     "loses its Node",
+		clusterv1.MachineDeletingDrainingNodeReason:                     "draining the Node",
+		clusterv1.MachineDeletingWaitingForPreTerminateHookReason:       "removing the etcd member",
+		clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason: "deleting the infrastructure",
+		clusterv1.MachineDeletingDeletingNodeReason:                     "deleting the Node",
 	}
 	deleting := meta.FindStatusCondition(machine.Status.Conditions, clusterv1.MachineDeletingCondition)
 	if deleting == nil || steps[deleting.Reason] == "" {
@@ -114,7 +114,7 @@ func bootState(sandbox *infrav1.SandboxMachine) string {
 	booted := meta.FindStatusCondition(sandbox.Status.Conditions, infrav1.BootstrapSucceededCondition)
 	switch {
 	case booted == nil || booted.Reason == "Bootstrapping":
-		return fmt.Sprintf("boots at %s: cloud-init installs and starts K3s", address)
+		return fmt.Sprintf("is booting at %s: cloud-init is installing and starting K3s", address)
 	case booted.Status == metav1.ConditionTrue:
 		return fmt.Sprintf("has booted at %s", address)
 	default:

@@ -15,18 +15,18 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// goal is the cluster that the demo waits for; it has two workers.
+// goal is the cluster size that the demo waits for. The number of workers is fixed.
 type goal struct{ servers int32 }
 
-// reached says what is missing, from the Nodes, etcd and the control plane's
-// status; nothing more than the goal may be there either.
+// reached returns "" if the Nodes, the etcd members and the control plane's status match the goal exactly, and otherwise describes the
+// difference.
 func (g goal) reached(ctx context.Context, d *demo) (string, error) {
 	if err := d.open(ctx); err != nil {
 		return "", err
 	}
 	nodes, err := d.workload.Nodes(ctx)
 	if err != nil {
-		return "", errors.New("the workload API doesn't answer yet")
+		return "", errors.New("the workload API server is not reachable yet")
 	}
 	var servers, agents int32
 	for _, node := range nodes {
@@ -40,7 +40,7 @@ func (g goal) reached(ctx context.Context, d *demo) (string, error) {
 	}
 	members, err := d.workload.Members(ctx)
 	if err != nil {
-		return "", errors.New("etcd doesn't answer yet")
+		return "", errors.New("etcd is not reachable yet")
 	}
 	var voters int32
 	for _, member := range members {
@@ -63,22 +63,21 @@ func (g goal) reached(ctx context.Context, d *demo) (string, error) {
 	return "", nil
 }
 
-// checkToken makes sure that the token's Secret has one controller, the control
-// plane, and the value that it had when it was first seen.
+// checkToken verifies that the token is unchanged, and that the control plane is the only controller of the token Secret.
 func (d *demo) checkToken(ctx context.Context) error {
 	secret := &corev1.Secret{}
 	key := client.ObjectKey{Namespace: name, Name: name + "-token"}
 	if err := d.management.Client.Get(ctx, key, secret); err != nil {
 		return fmt.Errorf("reading the token's Secret: %w", err)
 	}
-	var keepers []string
+	var controllers []string
 	for _, reference := range secret.OwnerReferences {
 		if ptr.Deref(reference.Controller, false) {
-			keepers = append(keepers, reference.Kind)
+			controllers = append(controllers, reference.Kind)
 		}
 	}
-	if len(keepers) != 1 || keepers[0] != "KThreesControlPlane" {
-		return fmt.Errorf("the token's Secret is controlled by %v, want one KThreesControlPlane", keepers)
+	if len(controllers) != 1 || controllers[0] != "KThreesControlPlane" {
+		return fmt.Errorf("the token's Secret is controlled by %v, want one KThreesControlPlane", controllers)
 	}
 	digest := sha256.Sum256(secret.Data["value"])
 	short := hex.EncodeToString(digest[:6])
@@ -89,6 +88,6 @@ func (d *demo) checkToken(ctx context.Context) error {
 	if d.digest != short {
 		return errors.New("the token has changed")
 	}
-	d.detail("token %s: controlled by %s %s alone, digest of its value %s", state, keepers[0], secret.OwnerReferences[0].Name, short)
+	d.detail("Join token %s: its Secret is controlled only by %s %s, SHA-256 prefix %s", state, controllers[0], secret.OwnerReferences[0].Name, short)
 	return nil
 }

@@ -1,10 +1,9 @@
-// Command demo shows the operator at work: in an environment of its own it sets up a
-// management cluster, initializes a K3s cluster with three servers and two workers,
-// scales its control plane down, restarts it, scales it up again, and deletes it.
+// Command demo demonstrates the operator. In an isolated environment it sets up a management cluster and creates a K3s cluster with three
+// servers and two workers. It then scales the control plane down, restarts it, scales it up again, and deletes the cluster.
 //
-//	demo         run it; with KEEP=1 in the environment the cluster is left running
-//	demo shell   open a shell in the environment of a demo that runs
-//	demo down    end a demo that was left running
+//	demo         run the demo; with KEEP=1 the cluster keeps running
+//	demo shell   open a shell in the environment of a running demo
+//	demo down    stop a running demo
 package main
 
 import (
@@ -49,12 +48,11 @@ func run(args []string) error {
 	return errors.New("usage: demo [shell | down]")
 }
 
-// demonstrate runs the demo in an environment of its own. Its logs outlive it, until
-// the next one.
+// demonstrate runs the demo in an isolated environment. The logs are kept until the next run.
 func demonstrate(pidFile, logs string) error {
 	if os.Getenv("CAPK3S_LOGS") == "" {
 		if err := os.Setenv("CAPK3S_LOGS", logs); err != nil {
-			return fmt.Errorf("setting the log folder: %w", err)
+			return fmt.Errorf("setting the log directory: %w", err)
 		}
 	}
 	w := environment.Enter(environment.PIDFile(pidFile))
@@ -68,9 +66,9 @@ func demonstrate(pidFile, logs string) error {
 	d := &demo{report: newReport(os.Stdout), env: w, keep: os.Getenv("KEEP") != "" && os.Getenv("KEEP") != "0"}
 	if err := d.run(ctx); err != nil {
 		if ctx.Err() != nil {
-			return errors.New("interrupted; nothing is left running")
+			return errors.New("interrupted; all processes were stopped")
 		}
-		return fmt.Errorf("%w\nThe logs of all programs and machines are in %s", err, w.LogDir)
+		return fmt.Errorf("%w\nThe logs of all processes and machines are in %s", err, w.LogDir)
 	}
 	return nil
 }

@@ -16,9 +16,9 @@ import (
 	"github.com/capk3s/capk3s/test/programs"
 )
 
-// restart replaces the servers with the commands of the documentation, and checks that the token is unchanged.
+// restart replaces the servers with the documented clusterctl commands, and checks that the token is unchanged.
 func (d *demo) restart(ctx context.Context, servers int32) error {
-	d.step("rolling restart of the control plane")
+	d.step("Performing a rolling restart of the control plane")
 	before, err := d.serverNames(ctx)
 	if err != nil {
 		return err
@@ -27,7 +27,7 @@ func (d *demo) restart(ctx context.Context, servers int32) error {
 	if err := d.clusterctl(ctx, "rollout", "restart", controlPlane, "-n", name); err != nil {
 		return err
 	}
-	if err := d.clusterctl(ctx, "rollout", "status", controlPlane, "-n", name, "--timeout", patience.String()); err != nil {
+	if err := d.clusterctl(ctx, "rollout", "status", controlPlane, "-n", name, "--timeout", stepTimeout.String()); err != nil {
 		return err
 	}
 	after, err := d.serverNames(ctx)
@@ -37,8 +37,8 @@ func (d *demo) restart(ctx context.Context, servers int32) error {
 	if slices.ContainsFunc(after, func(server string) bool { return slices.Contains(before, server) }) {
 		return fmt.Errorf("the restart did not replace all servers: %v before, %v after", before, after)
 	}
-	d.detail("replaced %s by %s", strings.Join(before, ", "), strings.Join(after, ", "))
-	if err := d.wait(ctx, "the control plane", goal{servers: servers}.reached); err != nil {
+	d.detail("Replaced %s with %s", strings.Join(before, ", "), strings.Join(after, ", "))
+	if err := d.wait(ctx, "the control plane to be ready", goal{servers: servers}.reached); err != nil {
 		return err
 	}
 	return d.checkToken(ctx)

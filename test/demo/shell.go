@@ -13,13 +13,12 @@ import (
 	"github.com/capk3s/capk3s/test/programs"
 )
 
-// greeting explains the shell and starts it; the shell's own files aren't read,
-// so that the prompt and the path stay.
+// greeting is the rc file of the demo shell. It replaces the user's rc files, so that they cannot change the prompt or PATH.
 const greeting = `
 echo "This shell is in the demo's environment."
 echo "  kubectl get cluster,kthreescontrolplane,machine     the management cluster"
 echo "  workload get nodes                                  the workload cluster"
-echo "  clusterctl describe cluster example                 all of it at a glance"
+echo "  clusterctl describe cluster example                 an overview of the cluster"
 echo "  clusterctl rollout restart k3cp/example             replace the servers"
 echo "  ip netns exec example_MACHINE ...                   the network of a machine"
 kubectl config set-context --current --namespace=example >/dev/null
@@ -27,7 +26,7 @@ workload() { kubectl --kubeconfig=/run/environment/management/example_example.ku
 PS1='demo \w \$ '
 `
 
-// shell opens a shell in the environment of a demo that runs.
+// shell opens a shell in the environment of a running demo.
 func shell(pidFile string) error {
 	cache, err := programs.CacheDir()
 	if err != nil {
@@ -55,7 +54,7 @@ func shell(pidFile string) error {
 	}
 	cmd.Env = append(os.Environ(),
 		"KUBECONFIG=/run/environment/management/admin.kubeconfig", "CLUSTERCTL_DISABLE_VERSIONCHECK=true",
-		// All demos have the same address. What kubectl remembers of the API of one is wrong for the next.
+		// Use a separate kubectl cache for each run. All runs share one API server address, so cached discovery data would be stale.
 		"KUBECACHEDIR=/run/environment/management/kubectl-cache",
 		"PATH="+strings.Join(path, ":"))
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
@@ -63,5 +62,5 @@ func shell(pidFile string) error {
 	if err := cmd.Run(); err != nil && !errors.As(err, &exit) {
 		return fmt.Errorf("opening the shell: %w", err)
 	}
-	return nil // how the last command in the shell ended is no error of ours
+	return nil // The exit status of the user's last command is not an error of the demo.
 }

@@ -7,9 +7,9 @@ import (
 	"text/tabwriter"
 )
 
-// summary shows the cluster as kubectl does, and where to look further.
+// summary prints the cluster's objects, Nodes and etcd members, and the paths of the kubeconfigs and logs.
 func (d *demo) summary(ctx context.Context) error {
-	d.step("this is the cluster")
+	d.step("Cluster summary")
 	for _, kinds := range []string{"clusters", "kthreescontrolplanes", "machinedeployments", "machines"} {
 		table, err := d.management.Kubectl(ctx, "get", kinds, "--namespace="+name)
 		if err != nil {
@@ -41,6 +41,6 @@ func (d *demo) summary(ctx context.Context) error {
 	}
 	d.text("Etcd members (workload cluster)", table.String())
 	d.text("Kubeconfigs, inside the environment", fmt.Sprintf("management cluster: %s\nworkload cluster:   %s\n", d.management.Kubeconfig, d.workload.Kubeconfig))
-	d.text("Logs of programs and machines", d.env.LogDir+"\n\n")
+	d.text("Logs of processes and machines", d.env.LogDir+"\n\n")
 	return nil
 }
