@@ -1,27 +1,28 @@
-# Code, manifests and the API reference made from the Go types and their markers, and templates made of common parts.
+# Generates code, CRDs, RBAC roles, cluster templates and reference pages.
 
 API := paths=./bootstrap/api/... paths=./controlplane/api/...
 SANDBOX_API := paths=./test/sandbox/api/...
 
 .PHONY: generate
-generate: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Generate deepcopy code, CRDs, RBAC roles, templates, the API reference and the tables of versions
+generate: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Generate deepcopy code, CRDs, RBAC roles, templates, the reference pages and the version tables
 	$(CONTROLLER_GEN) object $(API) $(SANDBOX_API)
 	$(CONTROLLER_GEN) crd $(API) output:crd:artifacts:config=config/crd/bases
 	$(CONTROLLER_GEN) crd $(SANDBOX_API) output:crd:artifacts:config=test/sandbox/config/crd/bases
 	go run ./hack/crdgen config/crd/bases
 	go run ./hack/templates
-	$(CONTROLLER_GEN) rbac:roleName=system-manager paths=./bootstrap/controllers/... \
+	$(CONTROLLER_GEN) rbac:roleName=system-manager paths=./bootstrap/controllers/... paths=./bootstrap/internal/... \
 		output:rbac:artifacts:config=config/rbac/bootstrap
-	$(CONTROLLER_GEN) rbac:roleName=system-manager paths=./controlplane/controllers/... \
+	$(CONTROLLER_GEN) rbac:roleName=system-manager paths=./controlplane/controllers/... paths=./controlplane/internal/... \
 		output:rbac:artifacts:config=config/rbac/controlplane
 	go run ./hack/versions
+	go run ./hack/reference
 	$(call api_reference,bootstrap,bootstrap)
 	$(call api_reference,controlplane,control-plane)
 
-# $(call api_reference,FOLDER,NAME): describes the API in a directory.
+# $(call api_reference,DIRECTORY,NAME) writes docs/api/NAME.md from the Go types in DIRECTORY/api/v1beta4.
 api_reference = $(CRD_REF_DOCS) --config=hack/tools/crd-ref-docs.yaml --renderer=markdown --log-level=ERROR \
 	--source-path=./$(1)/api/v1beta4 --output-path=docs/api/$(2).md
 
 .PHONY: generate-check
-generate-check: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Fail if generated files differ from what generate makes
+generate-check: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Fail if a generated file is out of date
 	@hack/make/generate-check.sh
