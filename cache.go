@@ -24,8 +24,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// managementCacheOptions limits the management cluster cache to the objects and fields that the controllers read, to keep the memory per
-// cluster low.
+// managementCacheOptions limits the management cluster cache to the objects and fields that the controllers read, to save memory.
 func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, error) {
 	secrets, err := secretSelector(o)
 	if err != nil {
@@ -41,8 +40,7 @@ func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, 
 		NewInformer: capicontrollerutil.NewInformerFunc(scheme, managerName),
 	}
 	if o.namespace != "" {
-		// Use a field selector instead of DefaultNamespaces, with which Cluster API's controller library cannot check whether the cache is
-		// stale.
+		// Use a field selector, because with DefaultNamespaces Cluster API's controller library cannot detect a stale cache.
 		cacheOptions.DefaultFieldSelector = fields.OneTermEqualSelector("metadata.namespace", o.namespace)
 		// CRDs are cluster-scoped, so the namespace selector must not apply to them.
 		cacheOptions.ByObject[&apiextensionsv1.CustomResourceDefinition{}] = cache.ByObject{Field: fields.Everything()}

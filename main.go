@@ -72,8 +72,7 @@ type options struct {
 	remoteConditionsGracePeriod time.Duration
 	restoreGracePeriod          time.Duration
 
-	// webhookRequested is true if --webhook-port or --webhook-cert-dir was set. verbosityCapped is true if a log level was lowered to
-	// maxVerbosity.
+	// webhookRequested is true if a --webhook-* flag was set. verbosityCapped is true if a log level was lowered to maxVerbosity.
 	webhookRequested, verbosityCapped bool
 }
 
@@ -222,8 +221,7 @@ func newManager(o *options) (ctrl.Manager, error) {
 	return mgr, nil
 }
 
-// serverOptions returns Cluster API's TLS and diagnostics options. The diagnostics endpoint that sets the log level is limited to
-// maxVerbosity.
+// serverOptions returns Cluster API's TLS and diagnostics options, with the log level endpoint limited to maxVerbosity.
 func serverOptions(o *options) ([]func(*tls.Config), *metricsserver.Options, error) {
 	tlsOptions, diagnostics, err := flags.GetManagerOptions(o.manager)
 	if err != nil {

@@ -71,8 +71,7 @@ func (s *webhookServer) hasCertificate() bool {
 	return true
 }
 
-// StartedChecker returns a readiness check. The check passes if the webhook is serving, or if the certificate is missing and the webhook is
-// not needed.
+// StartedChecker returns a readiness check that passes if the webhook is serving, or if it has no certificate and is not needed.
 func (s *webhookServer) StartedChecker() healthz.Checker {
 	serves := s.Server.StartedChecker()
 	return func(request *http.Request) error {

@@ -165,8 +165,7 @@ func (k *backupKey) unlockWithPassphrase(ctx context.Context, file *backupfile.F
 	return errors.New("the passphrase is wrong. If v0.6.0 or earlier wrote the backup with --passphrase-file, pass that file unchanged")
 }
 
-// passphrase returns the contents of --passphrase-file. Without that flag, it shows each prompt on the terminal and requires identical
-// input for all prompts.
+// passphrase returns the contents of --passphrase-file, or shows each prompt on the terminal and requires the same input for all.
 func (k *backupKey) passphrase(ctx context.Context, prompts ...string) ([]byte, error) {
 	if err := backupfile.CheckPassphraseMemory(); err != nil {
 		return nil, err

@@ -64,8 +64,7 @@ func (s *clusterScope) objects(ctx context.Context) ([]unstructured.Unstructured
 	return found, nil
 }
 
-// candidates lists the Secrets, ConfigMaps, Cluster API objects and provider objects in the cluster's namespace. Like Velero, it omits
-// objects that are being deleted.
+// candidates lists the namespace's Secrets, ConfigMaps, Cluster API and provider objects, except objects that are being deleted.
 func (s *clusterScope) candidates(ctx context.Context) ([]unstructured.Unstructured, error) {
 	kinds, err := s.kinds(ctx)
 	if err != nil {
@@ -83,8 +82,7 @@ func (s *clusterScope) candidates(ctx context.Context) ([]unstructured.Unstructu
 	return slices.DeleteFunc(all, func(object unstructured.Unstructured) bool { return object.GetDeletionTimestamp() != nil }), nil
 }
 
-// checkBackupComplete returns an error if the Cluster, its control plane, its infrastructure cluster or the servers' machine template
-// exists but is not in objects.
+// checkBackupComplete returns an error if objects lacks the Cluster, its control plane, or an infrastructure object that they reference.
 func (s *clusterScope) checkBackupComplete(ctx context.Context, objects []unstructured.Unstructured) error {
 	for _, ref := range []clusterv1.ContractVersionedObjectReference{
 		{APIGroup: clusterv1.GroupVersion.Group, Kind: clusterv1.ClusterKind, Name: s.cluster.Name},

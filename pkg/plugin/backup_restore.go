@@ -225,8 +225,7 @@ func restoreClusterRefs(ctx context.Context, m *management, object *unstructured
 	return nil
 }
 
-// create creates an object and restores its managedFields, so that the original field managers can still remove fields by server-side
-// apply.
+// create creates an object and restores its managedFields, so that server-side apply can still remove the fields that it set.
 func create(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	managers := object.GetManagedFields()
 	object.SetManagedFields(nil)
@@ -241,8 +240,7 @@ func create(ctx context.Context, m *management, object *unstructured.Unstructure
 	return nil
 }
 
-// restoreRecords copies the initialization and snapshot annotations from the backup to a control plane that was applied from Git. Existing
-// values are kept.
+// restoreRecords copies missing initialization and snapshot annotations from the backup to a control plane that was applied from Git.
 func restoreRecords(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	controlPlane := &controlplanev1.KThreesControlPlane{}
 	if err := m.Get(ctx, client.ObjectKeyFromObject(object), controlPlane); err != nil {

@@ -133,8 +133,7 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 	return nil
 }
 
-// compareTemplate compares a template that the cluster uses. Changing a template in place replaces no Machine, because rollouts depend only
-// on the template's name.
+// compareTemplate compares a template that the cluster uses. Only a new template name replaces Machines; a change in place does not.
 func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
 	before, after, err := c.dryRun(ctx, wanted)
 	switch {
@@ -170,8 +169,7 @@ func (c *comparison) workerWarnings(object *unstructured.Unstructured) []string 
 	return speccheck.Worker(&template.Spec.Template.Spec, c.controlPlane.Spec.Version)
 }
 
-// compareUnpredictable compares an object, such as a MachinePool, for which the effect of a change depends on its controller. Any change is
-// reported as undetermined.
+// compareUnpredictable reports any change to an object, such as a MachinePool, as undetermined, because its controller decides the effect.
 func (c *comparison) compareUnpredictable(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
 	before, after, err := c.dryRunMerged(ctx, wanted)
 	if apierrors.IsNotFound(err) {
@@ -188,8 +186,7 @@ func (c *comparison) compareUnpredictable(ctx context.Context, source manifest.O
 	return nil
 }
 
-// useTemplates records that the cluster uses the referenced templates. It returns a warning for each template that is neither in the input
-// nor in the namespace.
+// useTemplates records that the cluster uses the templates, and warns about those that are neither in the input nor in the namespace.
 func (c *comparison) useTemplates(ctx context.Context, refs ...clusterv1.ContractVersionedObjectReference) (warnings []string, err error) {
 	for _, ref := range slices.DeleteFunc(refs, func(ref clusterv1.ContractVersionedObjectReference) bool { return !ref.IsDefined() }) {
 		if c.templates.Insert(refTo(ref)); c.given.Has(refTo(ref)) {

@@ -112,8 +112,7 @@ func (c *comparison) nothingCompared(inputName string) error {
 	return err
 }
 
-// readLive records the cluster's live MachineDeployments and MachinePools, and the objects that they reference. A kind that the user cannot
-// list is reported as skipped.
+// readLive records the cluster's live workers and the objects that they reference. Kinds that the user cannot list are skipped.
 func (c *comparison) readLive(ctx context.Context) error {
 	clusters, deployments, pools := &clusterv1.ClusterList{}, &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}
 	for _, list := range []struct {

@@ -82,8 +82,7 @@ Superseded (the request was changed or the control plane was deleted) or Restori
 	})
 }
 
-// restoreSnapshots requests and follows a restore for each cluster. A cluster that cannot be restored causes an error, but does not stop
-// the other restores.
+// restoreSnapshots requests and follows a restore for each cluster. An error for one cluster does not stop the other restores.
 func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *restoreFlags, scopes []*clusterScope) error {
 	var failed error
 	var restores []*restoreTracker
@@ -103,8 +102,7 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 				fmt.Fprintf(cmd.ErrOrStderr(), "%s: a different restore is in progress: %s\n", client.ObjectKeyFromObject(s.cluster),
 					oneLine(conditions.GetMessage(s.controlPlane, controlplanev1.RestoredCondition)))
 			}
-			// Prompt despite --yes if the same restore just finished. The user may only want to see its progress, and a repeat would
-			// discard data again.
+			// Prompt despite --yes if the same restore just finished, because an accidental rerun would discard data again.
 			prompt = prompt || f.discard && last.Status == metav1.ConditionTrue && c.now().Sub(last.LastTransitionTime.Time) < time.Hour
 		}
 	}

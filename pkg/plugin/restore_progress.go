@@ -107,8 +107,7 @@ func (r *restoreTracker) poll(ctx context.Context) {
 	}
 }
 
-// retryCommand returns a restore command that sets the spec.restore fields named in the operator's message, or "" if the message names no
-// such field.
+// retryCommand returns a restore command that sets the spec.restore fields named in the operator's message, or "" if none is named.
 func (r *restoreTracker) retryCommand() string {
 	names := func(field string) bool { return strings.Contains(r.result.Message, "spec.restore."+field) }
 	if !names("requestedAt") && !names("discardCurrentData") && !names("ignoreTokenHash") {

@@ -136,8 +136,7 @@ func (c *command) withRolloutArgs(cmd *cobra.Command, run func(context.Context, 
 	return cmd
 }
 
-// selectObjects connects to the management cluster and returns the objects that the arguments name. With a selector, the only argument is a
-// list of kinds.
+// selectObjects returns a client and the objects that the arguments name. With a selector, the only argument is a list of kinds.
 func (a access) selectObjects(ctx context.Context, args []string, selector string) (*management, []reference, error) {
 	if selector != "" {
 		return a.selectByLabels(ctx, args, selector)

@@ -141,8 +141,7 @@ func (s *clusterScope) readRollout(ctx context.Context) (*rolloutState, error) {
 
 		observedGeneration: cp.Status.ObservedGeneration,
 	}
-	// Treat a due CA rotation like rollout.after. It replaces the servers, but the conditions show that only after the new CAs are
-	// generated.
+	// Treat a due CA rotation like rollout.after, because the conditions show its rollout only after the new CAs are generated.
 	if rotation := cp.Spec.Rollout.RotateCAsAfter.Time; rotation.Before(time.Now()) {
 		state.after = latest(state.after, rotation)
 	}

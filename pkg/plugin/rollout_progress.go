@@ -50,8 +50,7 @@ type rolloutState struct {
 	machines []clusterv1.Machine
 }
 
-// rolloutCounts holds the Machine counts of a rollout. Old includes all Machines that are being deleted, and Available counts only updated
-// Machines.
+// rolloutCounts holds a rollout's Machine counts. Old includes Machines that are being deleted. Available counts only updated Machines.
 type rolloutCounts struct {
 	Desired   int32 `json:"desired"`
 	Updated   int32 `json:"updated"`
@@ -150,8 +149,7 @@ func (r *rolloutState) waitsForTopology() string {
 	return ""
 }
 
-// detailConditions lists the conditions whose messages explain a running or blocked rollout. Status is the healthy status, in which the
-// message is not printed.
+// detailConditions lists the conditions that explain a running or blocked rollout. A message is printed unless the status matches.
 var detailConditions = []metav1.Condition{
 	{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionFalse},
 	{Type: clusterv1.ScalingUpCondition, Status: metav1.ConditionFalse},

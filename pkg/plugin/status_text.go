@@ -123,8 +123,7 @@ func row(w io.Writer, cells ...string) {
 	fmt.Fprintln(w, strings.Join(cells, "\t"))
 }
 
-// oneLine collapses white space so that s fits into one table cell. It also removes control characters, because some text comes from the
-// untrusted workload cluster.
+// oneLine collapses white space to fit s into a table cell, and removes control characters, which a workload cluster could inject.
 func oneLine(s string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) {

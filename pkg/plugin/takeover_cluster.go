@@ -110,8 +110,7 @@ func (s *clusterScope) getReferenced(ctx context.Context, ref clusterv1.Contract
 	return object, nil
 }
 
-// getConverted reads the referenced object in any served version, including those of cluster-api-k3s, and converts it to the current API
-// version.
+// getConverted reads the referenced object, which may have an API version of cluster-api-k3s, and converts it to the current version.
 func (s *clusterScope) getConverted(ctx context.Context, ref clusterv1.ContractVersionedObjectReference, into client.Object) error {
 	object, err := s.getReferenced(ctx, ref)
 	if err != nil {

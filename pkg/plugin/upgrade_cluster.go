@@ -24,8 +24,7 @@ import (
 // upgradeBackoff slows down the polling of a cluster over time, because an upgrade takes minutes to hours.
 var upgradeBackoff = wait.Backoff{Duration: pollInterval, Factor: 1.5, Steps: 10, Cap: 15 * time.Second}
 
-// versionedObject is an object whose spec sets the version of Machines: a control plane, MachineDeployment, MachinePool or Cluster with a
-// topology.
+// versionedObject is an object with a version in its spec: a control plane, MachineDeployment, MachinePool or Cluster with a topology.
 type versionedObject struct {
 	object interface {
 		client.Object
