@@ -1,8 +1,8 @@
-# A cluster of three K3s servers and two workers. "make demo" creates it. The
-# infrastructure is that of this project's test environment. For yours, put the kinds of
-# your infrastructure provider in place of the Sandbox kinds, and remove both providerID
-# fields, unless your machines have this instance data. docs/templates.md says what else
-# your provider needs to find the Node of a machine.
+# A cluster with three servers and two workers, as "make demo" creates it on this
+# project's test infrastructure. To use it elsewhere, replace the Sandbox kinds with
+# those of your infrastructure provider, and remove both providerID fields unless your
+# machines have this instance data. docs/templates.md lists each provider's source of
+# provider IDs.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:

@@ -1,5 +1,5 @@
-# A control plane with settings of K3s, files and commands, and the Secrets that it
-# reads: with this label, clusterctl move takes them along. See cluster.yaml for the infrastructure.
+# A control plane with K3s settings, files and commands, and the Secrets that it reads.
+# Their label makes clusterctl move include them. cluster.yaml has the infrastructure.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -78,7 +78,7 @@ spec:
   kthreesConfigSpec:
     serverConfig:
       disableCloudController: true
-      # Immutable, as all that K3s compares when a server joins.
+      # Immutable, like every setting that K3s compares when a server joins.
       clusterCidr: [10.100.0.0/16]
       serviceCidr: [10.101.0.0/16]
       tlsSan: [api.example.org]

@@ -92,7 +92,7 @@ func configCondition(reason string) reporter {
 
 // configWarning reports through a warning event. The data is created.
 func configWarning(reason string) reporter {
-	return reporter{"event `" + reason + "`; the data are created", func(t *testing.T, in input) string {
+	return reporter{"event `" + reason + "`; the data is created", func(t *testing.T, in input) string {
 		_, data, recorded := reconcileWorker(t, in)
 		require.NotEmpty(t, data, recorded)
 		_, message, found := strings.Cut(recorded, "Warning "+reason+" ")

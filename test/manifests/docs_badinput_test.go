@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// badInput is a row of the table "Bad input" in docs/bootstrap.md. It has one mistake for each message in the row.
+// badInput is a row of the table in docs/configuration-errors.md. It has one mistake for each message in the row.
 type badInput struct {
 	description string
 	mistakes    []mistake
@@ -26,39 +26,39 @@ type mistake struct {
 }
 
 var badInputs = []badInput{
-	{"a Secret doesn't exist", []mistake{{
+	{"a missing Secret", []mistake{{
 		waitingForSecret, "spec.files[1].contentFrom.secret: waiting for Secret content",
 		input{spec: `files: [{path: /a, content: a}, {path: /b, contentFrom: {secret: {name: content, key: key}}}]`},
 	}}},
-	{"a Secret has no such key", []mistake{{
+	{"a missing Secret key", []mistake{{
 		waitingForSecret, "waiting for key key of Secret content",
 		input{spec: `files: [{path: /a, contentFrom: {secret: {name: content, key: key}}}]`, secret: map[string]string{"other": "a"}},
 	}}},
-	{"a Secret holds keys of a cluster", []mistake{{
+	{"a Secret with cluster credentials", []mistake{{
 		invalidConfig, "holds keys of a cluster",
 		input{spec: `files: [{path: /a, contentFrom: {secret: {name: example-token, key: value}}}]`},
 	}}},
-	{"YAML of `registries` that K3s cannot read", []mistake{{
+	{"invalid `registries` YAML", []mistake{{
 		invalidConfig, "spec.agentConfig.registries: line 2 isn't what K3s expects",
 		input{spec: `agentConfig: {registries: {content: "mirrors:\n  a: b"}}`},
 	}}},
-	{"a key in `registries` that K3s skips", []mistake{{
+	{"an unknown `registries` key", []mistake{{
 		settingsIgnored, "line 2 has an unknown or repeated key, which K3s skips",
 		input{spec: `agentConfig: {registries: {content: "mirrors:\n  a: {endpoints: [b]}"}}`},
 	}}},
-	{"`privateRegistry` is a path where no file can be written", []mistake{{
+	{"an invalid `privateRegistry` path", []mistake{{
 		invalidConfig, "spec.agentConfig.privateRegistry must be an absolute path",
 		input{spec: `agentConfig: {registries: {content: "mirrors: {}"}, privateRegistry: registries.yaml}`},
 	}}},
-	{"a key of `extraConfig` that the operator decides", []mistake{{
+	{"an operator-managed `extraConfig` key", []mistake{{
 		apiServer, "Secret CLUSTER-token",
 		input{spec: `serverConfig: {extraConfig: {token: a}}`},
 	}}},
-	{"a key of `extraConfig` that belongs in a field", []mistake{{
+	{"an `extraConfig` key that has a field", []mistake{{
 		apiServer, "write serverConfig.clusterCidr instead of cluster-cidr",
 		input{spec: `serverConfig: {extraConfig: {cluster-cidr: [10.0.0.0/16]}}`},
 	}}},
-	{"a server's key in `agentConfig.extraConfig`", []mistake{{
+	{"a server key in `agentConfig.extraConfig`", []mistake{{
 		apiServer, "an agent doesn't start with it",
 		input{spec: `agentConfig: {extraConfig: {tls-san: [a]}}`},
 	}}},
@@ -66,27 +66,27 @@ var badInputs = []badInput{
 		apiServer, "remove datastore-endpoint, or name a datastore",
 		input{spec: `serverConfig: {extraConfig: {datastore-endpoint: ""}}`},
 	}}},
-	{"a key that no agent knows, on a worker", []mistake{{
+	{"an unknown key on a worker", []mistake{{
 		invalidConfig, "spec.agentConfig.extraConfig: an agent that doesn't know snapshoter doesn't start",
 		input{spec: `agentConfig: {extraConfig: {snapshoter: native}}`},
 	}}},
-	{"a key that no server knows", []mistake{{
+	{"an unknown key on a server", []mistake{{
 		settingsIgnored, "K3s has no setting snapshoter (did you mean snapshotter?)",
 		input{spec: `serverConfig: {extraConfig: {snapshoter: native}}`},
 	}}},
-	{"an unknown name in `disableComponents` that is like a known one", []mistake{{
+	{"a misspelled `disableComponents` entry", []mistake{{
 		settingsIgnored, "K3s has no component trafik (did you mean traefik?)",
 		input{spec: `serverConfig: {disableComponents: [trafik]}`},
 	}}},
-	{"a key that isn't written as in `config.yaml`", []mistake{{
+	{"a malformed key", []mistake{{
 		invalidConfig, "isn't a key of config.yaml",
 		input{spec: `agentConfig: {extraConfig: {--debug: true}}`},
 	}}},
-	{"a value of another type", []mistake{{
+	{"a wrong value type", []mistake{{
 		invalidConfig, "spec.agentConfig.extraConfig: the value of debug must be true or false",
 		input{spec: `agentConfig: {extraConfig: {debug: perhaps}}`},
 	}}},
-	{"the token, or a text that looks like one, in a setting that is visible on the Node", []mistake{{
+	{"token-like text in a setting visible on the Node", []mistake{{
 		invalidConfig, "spec.agentConfig.nodeLabels[1] holds the cluster's token",
 		input{spec: `agentConfig: {nodeLabels: [a=b, t=` + agentTokenPlaceholder + `]}`},
 	}}},
@@ -97,33 +97,33 @@ var badInputs = []badInput{
 		apiServer, "doesn't start with labels",
 		input{spec: `agentConfig: {nodeLabels: [app.kubernetes.io/name=a]}`},
 	}}},
-	{"a path twice", []mistake{{
+	{"a duplicate path", []mistake{{
 		apiServer, "no two files may have the same path",
 		input{spec: `files: [{path: /a, content: a}, {path: /a, content: b}]`},
 	}}},
-	{"a relative path, or one that isn't a file's", []mistake{{
+	{"a relative or directory path", []mistake{{
 		apiServer, "must be absolute",
 		input{spec: `files: [{path: a, content: a}]`},
 	}, {
 		apiServer, "must be that of a file",
 		input{spec: `files: [{path: /a/, content: a}]`},
 	}}},
-	{"the path of a file that the operator writes", []mistake{{
+	{"an operator-managed file", []mistake{{
 		apiServer, "the operator writes this file",
 		input{spec: `files: [{path: /etc/rancher/k3s/config.yaml, content: a}]`},
 	}, {
 		invalidConfig, "is written by the operator: remove it",
 		input{spec: `{files: [{path: /etc/rancher/k3s/registries.yaml, content: a}], agentConfig: {registries: {content: "mirrors: {}"}}}`},
 	}}},
-	{"a path in a directory of the operator, `/run/cluster-api` among them", []mistake{{
+	{"an operator-managed directory, such as `/run/cluster-api`", []mistake{{
 		invalidConfig, "is in a directory of the operator",
 		input{spec: `files: [{path: /run/cluster-api/a, content: a}]`},
 	}}},
-	{"a file with the path of another file's directory", []mistake{{
+	{"a file at another file's directory", []mistake{{
 		invalidConfig, "spec.files[0].path: /opt/a is the directory of /opt/a/b",
 		input{spec: `files: [{path: /opt/a, content: a}, {path: /opt/a/b, content: a}]`},
 	}}},
-	{"a name in a path that is too long", []mistake{{
+	{"an overlong path component", []mistake{{
 		invalidConfig, "files[0].path: a name in it has more than 255 bytes, or a zero byte",
 		input{spec: `files: [{path: /` + strings.Repeat("a", 256) + `, content: a}]`},
 	}}},
@@ -131,64 +131,64 @@ var badInputs = []badInput{
 		apiServer, "supported values",
 		input{spec: `files: [{path: /a, content: a, encoding: zip}]`},
 	}}},
-	{"content that isn't encoded as it says", []mistake{{
+	{"wrongly encoded content", []mistake{{
 		invalidConfig, "spec.files[0]: the content of file /f isn't base64, as its encoding says",
 		input{spec: `files: [{path: /f, content: "!", encoding: base64}]`},
 	}}},
-	{"`cloudConfig.additionalConfig` that can't be added", []mistake{{
+	{"invalid `cloudConfig.additionalConfig`", []mistake{{
 		invalidConfig, "cloudConfig.additionalConfig: line 1 can't be used",
 		input{spec: `cloudConfig: {additionalConfig: text}`},
 	}, {
 		invalidConfig, "write_files is written by the operator: write files instead",
 		input{spec: `cloudConfig: {additionalConfig: "write_files: [{path: /a}]"}`},
 	}}},
-	{"with Ignition: an expression over instance data", []mistake{{
+	{"Ignition: a Jinja expression", []mistake{{
 		invalidConfig, "holds an expression over cloud-init's instance data",
 		input{spec: `{format: ignition, agentConfig: {nodeName: "{{ ds.meta_data.hostname }}"}}`},
 	}}},
-	{"with Ignition: a file in `/run`, `/tmp`, `/dev`, `/proc` or `/sys`", []mistake{{
+	{"Ignition: a file in `/run`, `/tmp`, `/dev`, `/proc` or `/sys`", []mistake{{
 		invalidConfig, "spec.files[0].path: Ignition writes /run/a before the machine has its /run/",
 		input{spec: `{format: ignition, files: [{path: /run/a, content: a}]}`},
 	}}},
-	{"with Ignition: setuid, setgid or sticky bits", []mistake{{
+	{"Ignition: setuid, setgid or sticky bits", []mistake{{
 		invalidConfig, "Ignition knows neither setuid",
 		input{spec: `{format: ignition, files: [{path: /a, content: a, permissions: "4755"}]}`},
 	}}},
-	{"`ignition.additionalConfig` that can't be merged", []mistake{{
+	{"invalid `ignition.additionalConfig`", []mistake{{
 		invalidConfig, "ignition.additionalConfig isn't a config that Ignition takes",
 		input{spec: `{format: ignition, ignition: {additionalConfig: text}}`},
 	}}},
-	{"no version, or one that isn't K3s'", []mistake{{
+	{"a missing or non-K3s version", []mistake{{
 		waitingForVersion, "Waiting for spec.version",
 		input{version: ptr.To("")},
 	}, {
 		invalidConfig, "isn't the version of a K3s release: write it as v1.36.3+k3s1",
 		input{version: ptr.To("v1.36.3")},
 	}}},
-	{"data larger than a cloud accepts", []mistake{{
+	{"data above a cloud's limit", []mistake{{
 		largeData, "more than these take as user data: Amazon EC2 (16384)",
 		input{spec: `files: [{path: /a, contentFrom: {secret: {name: content, key: key}}}]`, secret: incompressible(20 << 10)},
 	}}},
-	{"data larger than a Secret can be, 1 MiB", []mistake{{
+	{"data above 1 MiB", []mistake{{
 		invalidConfig, "spec.files: the bootstrap data have ",
 		input{
 			spec:   `files: [{path: /a, contentFrom: {secret: {name: content, key: key}}}, {path: /b, contentFrom: {secret: {name: content, key: key}}}]`,
 			secret: incompressible(500 << 10),
 		},
 	}}},
-	{"an owner that isn't `user:group`", []mistake{{
+	{"an owner other than `user:group`", []mistake{{
 		invalidConfig, "spec.files[0]: the owner of file /f must be user:group",
 		input{spec: `files: [{path: /f, content: a, owner: root root}]`},
 	}}},
-	{"an owner that the machine doesn't know", []mistake{{
+	{"an unknown owner", []mistake{{
 		machineLog, "can't be given to nobody-of-that-name",
 		input{spec: `files: [{path: /root/a, content: a, owner: nobody-of-that-name}]`},
 	}}},
-	{"`install.caFile`, and the machine has no program that takes it", []mistake{{
+	{"`install.caFile` without curl or GNU wget", []mistake{{
 		machineLog, "install.caFile needs curl",
 		input{spec: `install: {caFile: /etc/ssl/mirror.pem}`, busyBox: true},
 	}}},
-	{"instance data that the machine doesn't have, in settings or commands", []mistake{{
+	{"missing instance data in settings or commands", []mistake{{
 		machineLog, "has an expression over instance data that this machine doesn't have",
 		input{spec: `agentConfig: {nodeName: "{{ ds.meta_data.missing }}"}`},
 	}}},
@@ -207,19 +207,19 @@ func TestBadInput_IsReportedAsDocumented(t *testing.T) {
 }
 
 // The table on the page must equal badInputs, whose messages TestBadInput_IsReportedAsDocumented provokes.
-func TestDocs_BadInputIsWhatTestsSee(t *testing.T) {
+func TestDocs_ConfigurationErrorsMatchTheTestedMessages(t *testing.T) {
 	tested, err := os.ReadFile("../../docs/" + testedBehaviours)
 	require.NoError(t, err)
-	want := []string{"| what is wrong | reported by | message |", "|---|---|---|"}
+	want := []string{"| mistake | reported by | message |", "|---|---|---|"}
 	for _, row := range badInputs {
 		want = append(want, row.markdown())
 		assert.Truef(t, strings.Contains(string(tested), "\n| "+row.description+" | `Test"),
 			"%s names no test for %q", testedBehaviours, row.description)
 	}
 
-	page, err := os.ReadFile("../../docs/bootstrap.md")
+	page, err := os.ReadFile("../../docs/configuration-errors.md")
 	require.NoError(t, err)
-	_, section, found := strings.Cut(string(page), "## Bad input\n")
+	_, section, found := strings.Cut(string(page), "## Messages\n")
 	require.True(t, found)
 	section, _, _ = strings.Cut(section, "\n## ")
 	table := slices.DeleteFunc(strings.Split(section, "\n"), func(line string) bool { return !strings.HasPrefix(line, "|") })

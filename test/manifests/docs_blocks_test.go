@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// block is a fenced block of a page.
+// block is a fenced code block in a Markdown page.
 type block struct {
 	page, language, text string
 	line                 int
@@ -19,7 +19,7 @@ type block struct {
 
 func (b block) String() string { return fmt.Sprintf("%s:%d", b.page, b.line) }
 
-// pages are the paths of all pages of the documentation.
+// pages returns the paths of all documentation pages.
 func pages(t *testing.T) []string {
 	t.Helper()
 	var all []string
@@ -47,18 +47,18 @@ func blocksOf(t *testing.T, page string) []block {
 			current.text += line + "\n"
 		}
 	}
-	require.Nil(t, current, "%s has a block without an end", page)
+	require.Nil(t, current, "%s has an unterminated code block", page)
 	return blocks
 }
 
 var (
 	link = regexp.MustCompile(`\]\(([^()\s]+)\)`)
 
-	// notInAnchor is what GitHub leaves out of a heading to make the anchor.
+	// notInAnchor matches the characters that GitHub omits from the anchor of a heading.
 	notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
 )
 
-func TestDocs_LinksLeadSomewhere(t *testing.T) {
+func TestDocs_LinksResolve(t *testing.T) {
 	followed := 0
 	for _, page := range pages(t) {
 		for _, line := range readLines(t, page) {

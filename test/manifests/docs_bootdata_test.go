@@ -25,12 +25,12 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// What the API server can't judge, such as K3s' registries file, the bootstrap provider does: it makes data of every
-// configuration in the documentation, unless that names a Secret which the page doesn't show.
+// The bootstrap provider validates content that the API server cannot, such as K3s' registries file. Every documented
+// configuration must render, unless it references a Secret that the page does not show.
 func TestDocs_ConfigsBecomeBootstrapData(t *testing.T) {
 	t.Parallel()
 	env.Require(t)
-	made := 0
+	rendered := 0
 	for _, page := range pages(t) {
 		for _, b := range blocksOf(t, page) {
 			if b.language != "yaml" || strings.HasPrefix(b.text, "providers:") {
@@ -58,16 +58,17 @@ func TestDocs_ConfigsBecomeBootstrapData(t *testing.T) {
 					require.NotNil(t, available)
 					assert.Contains(t, []string{bootstrapv1.AvailableReason, bootstrapv1.WaitingForSecretReason}, available.Reason, available.Message)
 					if available.Status == metav1.ConditionTrue {
-						made++
+						rendered++
 					}
 				}
 			})
 		}
 	}
-	require.Greater(t, made, 3)
+	require.Greater(t, rendered, 3)
 }
 
-// bootstrap has the bootstrap provider make the data of a machine, if it does.
+// bootstrap runs the bootstrap provider for a new Machine. It returns the KThreesConfig and the bootstrap data, which is
+// nil if the provider created none.
 func bootstrap(t *testing.T, cluster *clusterv1.Cluster, name string, spec bootstrapv1.KThreesConfigSpec, change ...func(*clusterv1.Machine)) (*bootstrapv1.KThreesConfig, []byte) {
 	t.Helper()
 	return bootstrapWithEvents(t, events.NewFakeRecorder(100), cluster, name, spec, change...)
@@ -83,7 +84,7 @@ func bootstrapWithEvents(t *testing.T, recorder events.EventRecorder, cluster *c
 	config := envtest.Config(machine, func(config *bootstrapv1.KThreesConfig) { config.Spec = spec })
 	env.Create(t, config)
 	reconciler := &controllers.Reconciler{Client: env.Client, APIReader: env.Client, Recorder: recorder}
-	for range 2 { // The first pass only says that the config isn't paused.
+	for range 2 { // The first pass only sets the Paused condition.
 		_, err := reconciler.Reconcile(context.Background(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(config)})
 		require.NoError(t, err)
 	}
@@ -96,7 +97,7 @@ func bootstrapWithEvents(t *testing.T, recorder events.EventRecorder, cluster *c
 	return config, secret.Data["value"]
 }
 
-// runningCluster is one that machines can join, as far as the management cluster knows.
+// runningCluster creates an initialized Cluster with a token and CAs, so that Machines get bootstrap data.
 func runningCluster(t *testing.T) *clusterv1.Cluster {
 	t.Helper()
 	ctx := context.Background()

@@ -12,16 +12,16 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// The command that rotates the token on a machine changes the token in the config.yaml of this project, and nothing else.
-func TestDocs_TheTokenIsRotatedInTheConfigOfAMachine(t *testing.T) {
+// The documented rotation command must change only the token in the config.yaml that the operator renders.
+func TestDocs_RotationCommandChangesOnlyTheToken(t *testing.T) {
 	var command string
-	for _, b := range blocksOf(t, "../../docs/join-token-and-certificates.md") {
+	for _, b := range blocksOf(t, "../../docs/join-token.md") {
 		if strings.Contains(b.text, "sudo sed -i") {
 			command = b.text
 		}
 	}
 	require.NotEmpty(t, command)
-	const newToken = "0123456789abcdef" // runShell's TOKEN
+	const newToken = "0123456789abcdef" // runShell sets TOKEN to this value.
 	full := func(user, password string) string {
 		return "K10" + strings.Repeat("0a", 32) + "::" + user + ":" + password
 	}

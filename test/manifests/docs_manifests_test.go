@@ -21,23 +21,23 @@ import (
 	"github.com/capk3s/capk3s/test/programs"
 )
 
-// foreignKinds are those of programs that aren't Cluster API's, which the API server doesn't know, and those that
-// [TestDocs_ThePolicyKeepsTenantsFromKubeconfigs] applies.
+// foreignKinds are the kinds that this test skips. The test API server does not serve them, or
+// [TestDocs_PolicyRejectsKubeconfigsFromTenants] applies them.
 var foreignKinds = []string{
 	"kind.x-k8s.io/v1alpha4 Cluster", "velero.io/v1 Backup", "velero.io/v1 Restore", "kustomize.toolkit.fluxcd.io/v1 Kustomization",
 	"operator.cluster.x-k8s.io/v1alpha2 BootstrapProvider", "operator.cluster.x-k8s.io/v1alpha2 ControlPlaneProvider",
 	"admissionregistration.k8s.io/v1 ValidatingAdmissionPolicy", "admissionregistration.k8s.io/v1 ValidatingAdmissionPolicyBinding",
 }
 
-// Every manifest in the documentation is checked as a user's would be, unknown fields included. One that this test
-// doesn't know where to put fails it.
+// The API server must accept every manifest in the documentation with strict field validation. A YAML block that is not a
+// manifest, a control plane fragment or a clusterctl configuration fails the test.
 func TestDocs_ManifestsAreAccepted(t *testing.T) {
 	tested := 0
 	for _, page := range pages(t) {
 		for _, b := range blocksOf(t, page) {
-			assert.Containsf(t, []string{"mermaid", "sh", "text", "yaml"}, b.language, "%s: no test looks at blocks of this language", b)
+			assert.Containsf(t, []string{"mermaid", "sh", "text", "yaml"}, b.language, "%s: no test checks blocks in this language", b)
 			if b.language != "yaml" {
-				assert.NotContainsf(t, b.text, "apiVersion:", "%s: a manifest is tested only in a block of yaml", b)
+				assert.NotContainsf(t, b.text, "apiVersion:", "%s: a manifest must be in a yaml block to be tested", b)
 				continue
 			}
 			tested++
@@ -63,8 +63,8 @@ func requireManifest(t *testing.T, text string) {
 	requireAccepted(t, namespace, objs)
 }
 
-// objectsOf returns the objects of a manifest. A part of one becomes that of a control plane: below its spec if it says
-// so, else below the configuration of its servers.
+// objectsOf returns the objects of a manifest. A fragment without a kind is merged into a control plane: into spec if
+// the fragment has the key "spec", and otherwise into spec.kthreesConfigSpec.
 func objectsOf(t *testing.T, text string) []*unstructured.Unstructured {
 	t.Helper()
 	part := map[string]any{}
@@ -87,7 +87,7 @@ func objectsOf(t *testing.T, text string) []*unstructured.Unstructured {
 	return []*unstructured.Unstructured{obj}
 }
 
-// requireProviders lets clusterctl read its configuration, which has to name both providers.
+// requireProviders checks that clusterctl finds both providers in the configuration.
 func requireProviders(t *testing.T, config string) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "clusterctl.yaml")
@@ -97,11 +97,11 @@ func requireProviders(t *testing.T, config string) {
 	assert.Regexp(t, `(?m)^k3s +ControlPlaneProvider +https://\S+/ +`+release.ControlPlaneComponents, known)
 }
 
-// generation is a command that makes a cluster of a template, without what is done with the result.
-var generation = regexp.MustCompile(`(?m)^clusterctl generate cluster [^|>\n]+`)
+// generateCommand matches a "clusterctl generate cluster" command up to the first pipe or redirection.
+var generateCommand = regexp.MustCompile(`(?m)^clusterctl generate cluster [^|>\n]+`)
 
-// The commands run as they stand there, where the templates of a release are.
-func TestDocs_ClusterctlGeneratesWhatIsAccepted(t *testing.T) {
+// The documented commands run unchanged in the directory of the released templates.
+func TestDocs_GeneratedClustersAreAccepted(t *testing.T) {
 	variables := []string{pathWith(t, "clusterctl"), "XDG_CONFIG_HOME=" + templateRepositories(t)}
 	for name, value := range templateVariables {
 		variables = append(variables, name+"="+value)
@@ -109,7 +109,7 @@ func TestDocs_ClusterctlGeneratesWhatIsAccepted(t *testing.T) {
 	tested := 0
 	for _, page := range pages(t) {
 		for _, b := range blocksOf(t, page) {
-			for _, command := range generation.FindAllString(strings.ReplaceAll(b.text, "\\\n", ""), -1) {
+			for _, command := range generateCommand.FindAllString(strings.ReplaceAll(b.text, "\\\n", ""), -1) {
 				tested++
 				t.Run(b.String(), func(t *testing.T) {
 					namespace := env.Namespace(t)
@@ -122,11 +122,11 @@ func TestDocs_ClusterctlGeneratesWhatIsAccepted(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, 5, tested, "a command was added or doesn't begin its line")
+	require.Equal(t, 5, tested, "a command was added, or does not start its line")
 }
 
-// templateRepositories returns the directory of clusterctl's configuration, as docs/templates.md has it: this project is a
-// repository of templates, and the provider for AWS has the flavor k3s because of a file that overrides its release.
+// templateRepositories writes the clusterctl configuration that docs/templates.md describes, and returns its directory.
+// This project is a template repository there, and an override adds the flavor k3s to the AWS provider.
 func templateRepositories(t *testing.T) string {
 	t.Helper()
 	home := t.TempDir()

@@ -15,11 +15,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// The policy for tenants refuses the kubeconfig of a cluster, and nothing else, and nobody else.
-func TestDocs_ThePolicyKeepsTenantsFromKubeconfigs(t *testing.T) {
+// The documented policy must reject only kubeconfig Secrets, and only from tenants.
+func TestDocs_PolicyRejectsKubeconfigsFromTenants(t *testing.T) {
 	env.Require(t)
 	ctx := context.Background()
-	for _, b := range blocksOf(t, "../../docs/operations.md") {
+	for _, b := range blocksOf(t, "../../docs/multi-tenancy.md") {
 		if strings.Contains(b.text, "ValidatingAdmissionPolicy") {
 			for _, obj := range decode(t, []byte(b.text)) {
 				require.NoError(t, env.Client.Create(ctx, obj))
@@ -52,7 +52,7 @@ func TestDocs_ThePolicyKeepsTenantsFromKubeconfigs(t *testing.T) {
 	require.Eventually(t, func() bool {
 		err := create("tenant", "c-kubeconfig")
 		return apierrors.IsInvalid(err) && strings.Contains(err.Error(), "only administrators and providers")
-	}, time.Minute, 100*time.Millisecond, "a policy takes a moment to work")
+	}, time.Minute, 100*time.Millisecond, "the policy did not take effect")
 	require.NoError(t, create("tenant", "mine"))
 	require.NoError(t, create("provider", "c-kubeconfig"))
 }

@@ -51,9 +51,9 @@ func TestDocs_ExplainEveryLabelAndAnnotation(t *testing.T) {
 	require.Greater(t, explained, 10)
 }
 
-// The documents list everything that the hardening switch sets.
-func TestDocs_ListWhatTheProfileSets(t *testing.T) {
-	doc, err := os.ReadFile("../../docs/bootstrap.md")
+// The hardening page must list every setting of the cis profile.
+func TestDocs_ListEveryCISProfileSetting(t *testing.T) {
+	doc, err := os.ReadFile("../../docs/hardening.md")
 	require.NoError(t, err)
 	kernel, err := os.ReadFile("../../bootstrap/internal/bootdata/hardening/sysctl.conf")
 	require.NoError(t, err)
@@ -79,8 +79,8 @@ func TestDocs_ListWhatTheProfileSets(t *testing.T) {
 	}
 }
 
-// constantsOf returns the values of the constants in a file. Where one is another package's constant, its value is
-// taken to be its own name without the suffix; where it begins with one, it is the rest.
+// constantsOf returns the values of the constants in a file. For a reference to a constant of a different package, it
+// derives the value from the name. For a concatenation, it uses the last operand.
 func constantsOf(t *testing.T, path string) []string {
 	t.Helper()
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
@@ -112,7 +112,7 @@ func constantsOf(t *testing.T, path string) []string {
 	return values
 }
 
-// The API server checks the samples as it would check a user's, unknown fields included.
+// The API server must accept the samples with strict field validation.
 func TestSamples_AreAcceptedByTheAPIServer(t *testing.T) {
 	t.Parallel()
 	env.Require(t)

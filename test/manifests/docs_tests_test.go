@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// testedBehaviours is the page for contributors that names tests. No other page does.
+// testedBehaviours is the only page that may name tests.
 const testedBehaviours = "tested-behaviours.md"
 
 var (
-	// quoted is a name in the docs: of a directory, or of a test, whose beginning "..." may stand for.
+	// quoted matches a name in backticks. In a test name, "..." stands for the prefix of the previous test.
 	quoted = regexp.MustCompile("`([^` ]+)`")
 
 	testName = regexp.MustCompile(`^(Test[A-Z]\w*|\.\.\._\w+)$`)
@@ -24,7 +24,7 @@ var (
 	testFunc = regexp.MustCompile(`(?m)^func (Test\w+)\(t \*testing\.T\)`)
 )
 
-// A name of a test in the docs promises that the test is there, in the directory that is named before it.
+// Every test that the docs name must exist, in the directory that precedes the name.
 func TestDocs_NameOnlyTestsThatExist(t *testing.T) {
 	directories := directoriesOfTests(t)
 	docs, err := filepath.Glob("../../docs/*.md")
@@ -34,7 +34,7 @@ func TestDocs_NameOnlyTestsThatExist(t *testing.T) {
 		for _, line := range readLines(t, doc) {
 			for name, in := range testsNamedIn(line) {
 				named++
-				assert.Equalf(t, testedBehaviours, filepath.Base(doc), "%s belongs there", name)
+				assert.Equalf(t, testedBehaviours, filepath.Base(doc), "only this page may name %s", name)
 				if len(in) == 0 {
 					assert.NotEmptyf(t, directories[name], "%s, named in %s", name, filepath.Base(doc))
 				}
@@ -47,7 +47,7 @@ func TestDocs_NameOnlyTestsThatExist(t *testing.T) {
 	require.Greater(t, named, 100)
 }
 
-// Every row of the tables names a test, or says why there is none.
+// Every table row must name a test, or explain why it has none.
 func TestDocs_NameATestForEachRow(t *testing.T) {
 	for _, heading := range []string{"feature", "behaviour", "fault", "bad input"} {
 		rows, table := 0, ""
@@ -60,25 +60,25 @@ func TestDocs_NameATestForEachRow(t *testing.T) {
 				table = strings.Trim(line, "| ")
 			case !strings.Contains(line, "---") && strings.Contains(table, heading):
 				rows++
-				says := strings.Contains(line, "doesn't apply") || strings.Contains(line, "every case looks")
-				assert.True(t, len(testsNamedIn(line)) > 0 || says, line)
+				exempt := strings.Contains(line, "does not apply")
+				assert.True(t, len(testsNamedIn(line)) > 0 || exempt, line)
 			}
 		}
 		require.Greaterf(t, rows, 10, heading)
 	}
 }
 
-// testsNamedIn returns the tests that a line names, each with the directories that were named last before it. Several
-// directories with nothing but commas between them have the same tests.
+// testsNamedIn maps each test that a line names to the directories that precede it. A comma-separated list of directories
+// applies to the same tests.
 func testsNamedIn(line string) map[string][]string {
 	tests := map[string][]string{}
 	var directories []string
-	beginning, end, wasDirectory := "", 0, false
+	prefix, end, wasDirectory := "", 0, false
 	for _, at := range quoted.FindAllStringSubmatchIndex(line, -1) {
 		name, gap := line[at[2]:at[3]], line[end:at[0]]
 		end = at[1]
 		if !testName.MatchString(name) {
-			if !isFolder(name) {
+			if !isDirectory(name) {
 				wasDirectory = false
 				continue
 			}
@@ -90,20 +90,20 @@ func testsNamedIn(line string) map[string][]string {
 		}
 		wasDirectory = false
 		if rest, short := strings.CutPrefix(name, "..."); short {
-			name = beginning + rest
+			name = prefix + rest
 		}
-		beginning, _, _ = strings.Cut(name, "_")
+		prefix, _, _ = strings.Cut(name, "_")
 		tests[name] = directories
 	}
 	return tests
 }
 
-func isFolder(name string) bool {
+func isDirectory(name string) bool {
 	info, err := os.Stat(filepath.Join("../..", name))
 	return err == nil && info.IsDir()
 }
 
-// directoriesOfTests are all tests of the project, each with the directories that have one of that name.
+// directoriesOfTests maps each test name in the repository to the directories that define it.
 func directoriesOfTests(t *testing.T) map[string][]string {
 	t.Helper()
 	directories := map[string][]string{}
@@ -115,7 +115,7 @@ func directoriesOfTests(t *testing.T) map[string][]string {
 	return directories
 }
 
-// testFiles are all files with tests, by their paths from the top of the repository.
+// testFiles returns the contents of all test files, keyed by their paths relative to the repository root.
 func testFiles(t *testing.T) map[string][]byte {
 	t.Helper()
 	files := map[string][]byte{}
