@@ -7,7 +7,7 @@ import "log/slog"
 // Deprecated: Compare the event's reason with "KubeconfigRenewed".
 const KubeconfigRenewedEvent = "KubeconfigRenewed"
 
-// GoString returns a placeholder.
+// GoString returns a placeholder instead of the key pair.
 //
 // Deprecated: Use [KeyPair.String]. [KeyPair.Format] redacts every verb.
 func (KeyPair) GoString() string { return redacted }

@@ -53,8 +53,8 @@ func TestKubeconfigExpiry(t *testing.T) {
 	require.Zero(t, expiry(), "it has no certificate")
 }
 
-// CAs of every kind that users bring are used as they are, and give the hash that K3s computes: of the file's bytes for
-// one certificate, of the root's DER for a chain.
+// Supplied CAs are used unchanged, and their hash matches the K3s hash: of the file's bytes for a single certificate, and of the
+// root's DER for a chain.
 func TestReconcile_UsesEveryKindOfCA(t *testing.T) {
 	t.Parallel()
 	for name, newKey := range map[string]func(testing.TB) crypto.Signer{
@@ -97,7 +97,7 @@ func TestReconcile_UsesEveryKindOfCA(t *testing.T) {
 	}
 }
 
-// hashOf is K3s' hash of a CA with so many certificates.
+// hashOf returns the K3s hash of a CA bundle with the given number of certificates.
 func hashOf(ca *authority.CA, links int) string {
 	data := ca.Cert
 	if links > 1 {

@@ -21,7 +21,7 @@ var env *envtest.Env
 
 func TestMain(m *testing.M) { envtest.Main(m, &env) }
 
-// fixture is a cluster named c and the surroundings that Reconcile asks.
+// fixture is a cluster named c, with fakes for the callbacks of Reconcile.
 type fixture struct {
 	Input
 	cached, live *envtest.Counter
@@ -29,7 +29,7 @@ type fixture struct {
 	onServer     map[Purpose]KeyPair
 	recovered    int
 
-	// answer is what the servers say about other keys than those on record.
+	// answer is the result of verifying keys that differ from the recorded fingerprints.
 	answer   error
 	verified int
 }
@@ -60,7 +60,7 @@ func newFixture(t *testing.T) *fixture {
 
 func (f *fixture) reconcile() (*Set, error) { return Reconcile(context.Background(), f.Input) }
 
-// initializedFixture returns a fixture whose set was generated and whose cluster was initialized then.
+// initializedFixture returns a fixture for an initialized cluster with generated CAs.
 func initializedFixture(t *testing.T) (*fixture, *Set) {
 	f := newFixture(t)
 	set, err := f.reconcile()
@@ -71,7 +71,7 @@ func initializedFixture(t *testing.T) (*fixture, *Set) {
 	return f, set
 }
 
-// provide makes Secrets as a user would who has a CA of one certificate for each purpose.
+// provide creates user-supplied Secrets, with a self-signed CA for each purpose.
 func (f *fixture) provide(t *testing.T, change func(*corev1.Secret), purposes ...Purpose) map[Purpose]KeyPair {
 	pairs := map[Purpose]KeyPair{}
 	for _, purpose := range purposes {
@@ -128,7 +128,7 @@ func requireReason(t *testing.T, err error, reason string, mentions ...string) {
 
 func asIs(*corev1.Secret) {}
 
-// keysMade reads the operator's own metric.
+// keysMade returns the value of the metric that counts generated keys.
 func keysMade(t *testing.T) float64 {
 	t.Helper()
 	families, err := metrics.Registry.Gather()

@@ -16,7 +16,7 @@ import (
 
 var now = time.Now().Truncate(time.Second)
 
-func TestNewCA_MakesALeafAndRootLikeK3s(t *testing.T) {
+func TestNewCA_GeneratesACAAndRootLikeK3s(t *testing.T) {
 	root, err := newCA(rootProfile.commonName, now, KeyPair{})
 	require.NoError(t, err)
 	leaf, err := newCA("k3s-server-ca", now, root)
@@ -43,7 +43,7 @@ func TestNewCA_MakesALeafAndRootLikeK3s(t *testing.T) {
 	require.NoError(t, err)
 }
 
-func TestNewClientCertificate_IsAcceptedByWhoTrustsTheClientCA(t *testing.T) {
+func TestNewClientCertificate_VerifiesAgainstTheClientCA(t *testing.T) {
 	root, err := newCA(rootProfile.commonName, now, KeyPair{})
 	require.NoError(t, err)
 	clientCA, err := newCA("k3s-client-ca", now, root)
@@ -69,7 +69,7 @@ func TestNewClientCertificate_IsAcceptedByWhoTrustsTheClientCA(t *testing.T) {
 	require.Error(t, err, "never self-signed")
 }
 
-func TestChecked_RefusesWhatK3sCouldNotUse(t *testing.T) {
+func TestValidated_RejectsUnusableKeyPairs(t *testing.T) {
 	root, err := newCA(rootProfile.commonName, now, KeyPair{})
 	require.NoError(t, err)
 	other, err := newCA(rootProfile.commonName, now, KeyPair{})
@@ -130,7 +130,7 @@ func TestFingerprint_StaysWhenTheCertificateIsRenewedWithItsKey(t *testing.T) {
 	require.Error(t, err)
 }
 
-func TestKeyPair_ShowsNothing(t *testing.T) {
+func TestKeyPair_IsRedacted(t *testing.T) {
 	pair := KeyPair{Cert: []byte("certificate"), Key: []byte("5ec2e7")}
 	numbers := fmt.Sprintf("%d", []byte("5ec2e7"))
 	for _, verb := range []string{"%v", "%+v", "%#v", "%s", "%q", "%d", "%x"} {

@@ -38,13 +38,13 @@ type KeyPair struct {
 
 const redacted = "[redacted key pair]"
 
-// String returns a placeholder.
+// String returns a placeholder instead of the key pair.
 func (KeyPair) String() string { return redacted }
 
-// Format writes a placeholder for every verb.
+// Format writes a placeholder instead of the key pair, for every verb.
 func (KeyPair) Format(f fmt.State, _ rune) { _, _ = io.WriteString(f, redacted) }
 
-// MarshalJSON returns a placeholder.
+// MarshalJSON returns a placeholder instead of the key pair.
 func (KeyPair) MarshalJSON() ([]byte, error) { return []byte(`"` + redacted + `"`), nil }
 
 // data returns the pair as Secret data.

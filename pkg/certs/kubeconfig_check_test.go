@@ -14,8 +14,8 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// A tenant who may write Secrets must not get at the operator's files by way of a kubeconfig.
-func TestKubeconfig_OfAUserMayNameNeitherFilesNorPrograms(t *testing.T) {
+// A tenant who can write Secrets must not be able to read the operator's files through a kubeconfig.
+func TestKubeconfig_RejectsLocalFilesAndCredentialPlugins(t *testing.T) {
 	t.Parallel()
 	for field, tc := range map[string]struct{ cluster, user string }{
 		"":                      {cluster: "certificate-authority-data: eA==", user: "token: mine"},
@@ -35,7 +35,7 @@ contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}`
 					s.Type = secretType
 				}))
 				reconcileErr := f.reconcile()
-				// As a ClusterCache reads it.
+				// Read the Secret as a ClusterCache does.
 				read, readErr := capikubeconfig.FromSecret(context.Background(), NewKubeconfigReader(env.Client), client.ObjectKeyFromObject(f.KubeconfigInput.Cluster))
 				if field == "" {
 					require.NoError(t, reconcileErr)

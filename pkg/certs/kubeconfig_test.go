@@ -45,7 +45,7 @@ func (f *kubeconfigFixture) config(t *testing.T) *clientcmdapi.Config {
 	return config
 }
 
-func TestReconcileKubeconfig_MakesTheSecretOfTheContract(t *testing.T) {
+func TestReconcileKubeconfig_CreatesTheContractSecret(t *testing.T) {
 	t.Parallel()
 	f := newKubeconfigFixture(t)
 	require.NoError(t, f.reconcile())
@@ -74,7 +74,7 @@ func pool(bundle []byte) *x509.CertPool {
 	return pool
 }
 
-func TestReconcileKubeconfig_WritesNothingAndMakesNoKeyTheSecondTime(t *testing.T) {
+func TestReconcileKubeconfig_SecondRunWritesAndGeneratesNothing(t *testing.T) {
 	f := newKubeconfigFixture(t)
 	require.NoError(t, f.reconcile())
 	f.cached.Reset()
@@ -171,7 +171,7 @@ func TestReconcileKubeconfig_RenewsByPatch(t *testing.T) {
 	}
 }
 
-// The old endpoint may work on until a server answers at the new one, whose name the certificates may lack.
+// The kubeconfig keeps the previous endpoint until a server responds at the new endpoint, whose name the certificates may lack.
 func TestReconcileKubeconfig_FollowsTheServersToANewEndpoint(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
@@ -212,7 +212,7 @@ func TestReconcileKubeconfig_FollowsTheServersToANewEndpoint(t *testing.T) {
 	}
 }
 
-// replace gives the fixture another CA for a purpose, signed by nobody.
+// replace replaces the fixture's CA for a purpose with a self-signed CA.
 func (f *kubeconfigFixture) replace(t *testing.T, purpose Purpose) {
 	pair, err := newCA(rootProfile.commonName, now, KeyPair{})
 	require.NoError(t, err)
@@ -232,7 +232,7 @@ func (f *kubeconfigFixture) overwrite(t *testing.T, value string) {
 	require.NoError(t, env.Client.Update(context.Background(), secret))
 }
 
-func TestReconcileKubeconfig_LeavesTheUsersAlone(t *testing.T) {
+func TestReconcileKubeconfig_IgnoresAUserSecret(t *testing.T) {
 	t.Parallel()
 	for name, owns := range map[string]bool{"without owner": false, "to be deleted with the control plane": true} {
 		t.Run(name, func(t *testing.T) {
@@ -253,8 +253,8 @@ func TestReconcileKubeconfig_LeavesTheUsersAlone(t *testing.T) {
 	}
 }
 
-// Of Cluster API's type it is deleted with the cluster, but what is in it stays the user's.
-func TestReconcileKubeconfig_KeepsTheContentOfTheUsersOwn(t *testing.T) {
+// A supplied kubeconfig with the Cluster API type is deleted with the cluster, but its data is never changed.
+func TestReconcileKubeconfig_KeepsTheDataOfASuppliedKubeconfig(t *testing.T) {
 	t.Parallel()
 	f := newKubeconfigFixture(t)
 	const mine = `{kind: Config, clusters: [{name: c, cluster: {server: "https://bastion.example.org"}}], users: [{name: u, user: {token: mine}}],
@@ -269,8 +269,8 @@ contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}`
 	}
 }
 
-// The existing provider's kubeconfig has no type and one year to live.
-func TestReconcileKubeconfig_InheritsAnOlderProvidersSecret(t *testing.T) {
+// The kubeconfig of cluster-api-k3s lacks the Cluster API type and expires after one year.
+func TestReconcileKubeconfig_AdoptsAClusterAPIK3sSecret(t *testing.T) {
 	t.Parallel()
 	f := newKubeconfigFixture(t)
 	require.NoError(t, f.reconcile())
@@ -298,7 +298,7 @@ func TestReconcileKubeconfig_InheritsAnOlderProvidersSecret(t *testing.T) {
 	require.NotEqual(t, made.Data, renewed.Data)
 }
 
-func TestReconcileKubeconfig_DoesNotOverwriteWhatIsNoKubeconfigAndNotOurs(t *testing.T) {
+func TestReconcileKubeconfig_DoesNotOverwriteForeignData(t *testing.T) {
 	t.Parallel()
 	f := newKubeconfigFixture(t)
 	env.Create(t, envtest.Secret(f.KubeconfigInput.Cluster, "c-kubeconfig", map[string]string{"value": "no: [kubeconfig"}))
@@ -306,7 +306,7 @@ func TestReconcileKubeconfig_DoesNotOverwriteWhatIsNoKubeconfigAndNotOurs(t *tes
 	require.Equal(t, "no: [kubeconfig", string(f.read(t, "c-kubeconfig").Data["value"]))
 }
 
-func TestReconcileKubeconfig_PutsBackTheOwnerThatARestoreDropped(t *testing.T) {
+func TestReconcileKubeconfig_RestoresAMissingOwnerReference(t *testing.T) {
 	t.Parallel()
 	f := newKubeconfigFixture(t)
 	require.NoError(t, f.reconcile())
@@ -321,7 +321,7 @@ func TestReconcileKubeconfig_PutsBackTheOwnerThatARestoreDropped(t *testing.T) {
 	require.Equal(t, before.Data, after.Data)
 }
 
-func TestReconcileKubeconfig_MakesItAgainWhenItWasDeleted(t *testing.T) {
+func TestReconcileKubeconfig_RecreatesADeletedSecret(t *testing.T) {
 	t.Parallel()
 	f := newKubeconfigFixture(t)
 	require.NoError(t, f.reconcile())

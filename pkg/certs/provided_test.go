@@ -57,7 +57,7 @@ func TestReconcile_UsesTheUsersSet(t *testing.T) {
 	}
 }
 
-func TestReconcile_RefusesAnIncompleteSetBeforeTheCluster(t *testing.T) {
+func TestReconcile_RejectsAnIncompleteSetForANewCluster(t *testing.T) {
 	t.Parallel()
 	for name, purposes := range map[string][]Purpose{
 		"one":                  {ServerCA},
@@ -76,7 +76,7 @@ func TestReconcile_RefusesAnIncompleteSetBeforeTheCluster(t *testing.T) {
 	}
 }
 
-func TestReconcile_RefusesAUsersSecretAmongOurs(t *testing.T) {
+func TestReconcile_RejectsAMixOfSuppliedAndGeneratedSecrets(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.provide(t, func(s *corev1.Secret) { s.Labels[controlplanev1.ManagedLabel] = "" }, Root, ServerCA)
@@ -86,7 +86,7 @@ func TestReconcile_RefusesAUsersSecretAmongOurs(t *testing.T) {
 	require.Len(t, f.secrets(t), 3)
 }
 
-// A Secret of another operator that wants the same name.
+// A different operator's Secret has the name that a CA needs.
 func TestReconcile_LeavesAForeignSecretByteForByte(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(*corev1.Secret){
@@ -115,7 +115,7 @@ func TestReconcile_LeavesAForeignSecretByteForByte(t *testing.T) {
 	}
 }
 
-func TestReconcile_SaysWhichSecretIsInvalid(t *testing.T) {
+func TestReconcile_NamesTheInvalidSecret(t *testing.T) {
 	t.Parallel()
 	for name, data := range map[string]map[string]string{
 		"empty":            {},
@@ -133,7 +133,7 @@ func TestReconcile_SaysWhichSecretIsInvalid(t *testing.T) {
 	}
 }
 
-// Some programs want the certificate and its key in one file. K3s would show the key to everybody.
+// Some tools put a certificate and its key in one file. K3s would serve that key to unauthenticated clients.
 func TestReconcile_RefusesAPrivateKeyAmongTheCertificates(t *testing.T) {
 	t.Parallel()
 	for _, purpose := range requiredPurposes {

@@ -24,7 +24,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-func TestReconcile_MakesTheSetOfANewCluster(t *testing.T) {
+func TestReconcile_GeneratesTheCAsOfANewCluster(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	set, err := f.reconcile()
@@ -78,7 +78,7 @@ func TestSet_SeedsTheFirstServerWithoutTheRootKey(t *testing.T) {
 	require.Equal(t, f.read(t, "c-ca").Data["tls.crt"], set.ServerCABundle())
 }
 
-func TestReconcile_WritesNothingAndMakesNoKeyTheSecondTime(t *testing.T) {
+func TestReconcile_SecondRunWritesAndGeneratesNothing(t *testing.T) {
 	for name, initialized := range map[string]bool{"before the cluster is initialized": false, "afterwards": true} {
 		t.Run(name, func(t *testing.T) {
 			f, set := initializedFixture(t)
@@ -172,7 +172,7 @@ func TestReconcile_FinishesASetAfterACrashBetweenAnyTwoWrites(t *testing.T) {
 	}
 }
 
-func TestReconcile_MakesNothingForAnInitializedCluster(t *testing.T) {
+func TestReconcile_GeneratesNothingForAnInitializedCluster(t *testing.T) {
 	for name, tc := range map[string]struct {
 		drop   []Purpose
 		reason string
@@ -207,7 +207,7 @@ func TestReconcile_MakesNothingForAnInitializedCluster(t *testing.T) {
 	}
 }
 
-func TestReconcile_PutsBackWhatALiveServerHolds(t *testing.T) {
+func TestReconcile_RestoresCAsFromARunningServer(t *testing.T) {
 	t.Parallel()
 	f, set := initializedFixture(t)
 	f.drop(t, ServerCA, ServiceAccount)
@@ -228,7 +228,7 @@ func TestReconcile_PutsBackWhatALiveServerHolds(t *testing.T) {
 	require.Empty(t, f.cached.Writes())
 }
 
-func TestReconcile_RefusesWhatAServerGivesIfItIsNotTheClusters(t *testing.T) {
+func TestReconcile_RejectsRecoveredKeysThatDifferFromTheRecord(t *testing.T) {
 	t.Parallel()
 	f, set := initializedFixture(t)
 	f.drop(t, ServerCA, ClientCA)
@@ -243,7 +243,7 @@ func TestReconcile_RefusesWhatAServerGivesIfItIsNotTheClusters(t *testing.T) {
 	require.NotContains(t, f.secrets(t), "c-cca")
 }
 
-func TestReconcile_ReportsTheLossWhenNoServerCanBeAsked(t *testing.T) {
+func TestReconcile_ReportsTheLossWhenNoServerIsReachable(t *testing.T) {
 	t.Parallel()
 	f, _ := initializedFixture(t)
 	f.drop(t, EtcdCA)
@@ -273,7 +273,7 @@ func TestReconcile_TakesOverFromAKThreesConfigAndAStaleOwner(t *testing.T) {
 	require.Len(t, f.cached.Writes(), 2)
 }
 
-func TestReconcile_ReturnsTheSetThatAnotherControllerContests(t *testing.T) {
+func TestReconcile_ReturnsTheSetWhileASecretIsContested(t *testing.T) {
 	t.Parallel()
 	f, _ := initializedFixture(t)
 	for range 2 {
@@ -293,7 +293,7 @@ func TestReconcile_ReturnsTheSetThatAnotherControllerContests(t *testing.T) {
 	require.Fail(t, "the second time must be contested")
 }
 
-func TestReconcile_LeavesTheSecretsOfAnotherControlPlane(t *testing.T) {
+func TestReconcile_IgnoresTheSecretsOfADifferentControlPlane(t *testing.T) {
 	t.Parallel()
 	f, _ := initializedFixture(t)
 	f.Cluster.Spec.ControlPlaneRef.Name = "other"

@@ -18,7 +18,7 @@ import (
 
 var authorities = []Purpose{ServerCA, ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA}
 
-// rotatingFixture is of a cluster with a set that is older than what is asked for.
+// rotatingFixture returns a fixture whose CAs are due for rotation.
 func rotatingFixture(t *testing.T) (*fixture, *Set) {
 	f, set := initializedFixture(t)
 	later := time.Now().Add(time.Hour)
@@ -97,7 +97,7 @@ func TestRotation_BothSetsAcceptEachOther(t *testing.T) {
 	}
 }
 
-func TestReconcile_GoesOnWithAnInterruptedRotation(t *testing.T) {
+func TestReconcile_ResumesAnInterruptedRotation(t *testing.T) {
 	t.Parallel()
 	f, _ := rotatingFixture(t)
 	counting := f.Client
@@ -115,7 +115,7 @@ func TestReconcile_GoesOnWithAnInterruptedRotation(t *testing.T) {
 	require.Zero(t, f.verified)
 }
 
-func TestReconcile_RotatesOnlyWhatIsDue(t *testing.T) {
+func TestReconcile_RotatesOnlyDueCAs(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(f *fixture){
 		"nothing is asked for":                      func(f *fixture) { f.RotateBefore = time.Time{} },
@@ -132,8 +132,8 @@ func TestReconcile_RotatesOnlyWhatIsDue(t *testing.T) {
 	}
 }
 
-// Without its label it isn't in the cache.
-func TestReconcile_FindsARootThatWasPutBackByHand(t *testing.T) {
+// A root Secret without the cluster label is not in the cache.
+func TestReconcile_FindsAManuallyRestoredRoot(t *testing.T) {
 	t.Parallel()
 	f, set := initializedFixture(t)
 	root, _ := set.Pair(Root)
@@ -153,7 +153,7 @@ func TestReconcile_FindsARootThatWasPutBackByHand(t *testing.T) {
 	require.True(t, found)
 }
 
-func TestReconcile_SaysWhyTheCAsCanNotBeRotated(t *testing.T) {
+func TestReconcile_ExplainsARefusedRotation(t *testing.T) {
 	t.Parallel()
 	unmark := func(name string) func(*testing.T, *fixture) {
 		return func(t *testing.T, f *fixture) {

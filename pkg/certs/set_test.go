@@ -10,7 +10,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// The token is sent to whoever shows a certificate of these.
+// The token is sent to any server whose certificate verifies against the trusted CAs.
 func TestSet_TrustsARootOnlyIfItIsTheClustersOwn(t *testing.T) {
 	root, err := newCA("company", time.Now(), KeyPair{})
 	require.NoError(t, err)
@@ -34,7 +34,7 @@ func sumOf(t *testing.T, pair KeyPair) string {
 	return fingerprint
 }
 
-func TestFromServerBootstrap_KnowsTheNamesOfK3s(t *testing.T) {
+func TestFromServerBootstrap_ReadsTheK3sEntryNames(t *testing.T) {
 	bootstrap := k3s.Bootstrap{}
 	for _, name := range []string{
 		"ServerCA", "ServerCAKey", "ClientCA", "ClientCAKey", "ETCDServerCA", "ETCDServerCAKey", "ETCDPeerCA", "ETCDPeerCAKey",

@@ -13,11 +13,12 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// cluster-api-k3s made two or three CAs, and K3s the rest.
-func TestReconcile_CopiesWhatOnlyTheServersOfClusterAPIK3sHave(t *testing.T) {
+// cluster-api-k3s generated two or three CAs, and K3s generated the rest.
+func TestReconcile_CopiesMissingKeysFromClusterAPIK3sServers(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		// etcd says what is in the Secret for etcd's CA, given the one that the servers use; no key: there is none.
+		// etcd maps the servers' etcd CA to the content of the Secret. A pair without a key means that the Secret does not
+		// exist.
 		etcd    func(t *testing.T, used KeyPair) KeyPair
 		manager string
 		reason  string

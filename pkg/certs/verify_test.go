@@ -22,9 +22,8 @@ import (
 	"github.com/capk3s/capk3s/test/envtest/authority"
 )
 
-// After a rotation, or the restore of an old backup, the Secrets hold other keys than the ones that the cluster was
-// initialized with.
-func TestReconcile_GivesOtherKeysToNobodyUntilTheServersUseThem(t *testing.T) {
+// After a manual rotation or the restore of an old backup, the keys in the Secrets differ from the recorded fingerprints.
+func TestReconcile_WithholdsChangedKeysUntilVerified(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		changed Purpose
@@ -56,7 +55,7 @@ func TestReconcile_GivesOtherKeysToNobodyUntilTheServersUseThem(t *testing.T) {
 			require.Error(t, err)
 			require.Empty(t, f.cached.Writes())
 
-			// What was lost comes back from a server.
+			// A deleted Secret is restored from a server.
 			f.drop(t, tc.changed)
 			pair, _ := before.Pair(tc.changed)
 			f.onServer = map[Purpose]KeyPair{tc.changed: pair}
@@ -67,8 +66,8 @@ func TestReconcile_GivesOtherKeysToNobodyUntilTheServersUseThem(t *testing.T) {
 	}
 }
 
-// A restore after the loss of everything has only copies of the Secrets.
-func TestReconcile_TakesTheKeysAsTheyAreForARestore(t *testing.T) {
+// After a total loss, a snapshot restore has only backups of the Secrets and no server to verify them.
+func TestReconcile_UsesUnverifiedKeysForASnapshotRestore(t *testing.T) {
 	t.Parallel()
 	f, _ := initializedFixture(t)
 	f.Fingerprints, f.answer, f.Unverifiable = nil, errors.New("no server"), true
@@ -79,7 +78,7 @@ func TestReconcile_TakesTheKeysAsTheyAreForARestore(t *testing.T) {
 	requireReason(t, err, controlplanev1.CertificatesMismatchReason, "c-ca")
 }
 
-func TestReconcile_HoldsBackTheServerCAOfAnOldBackup(t *testing.T) {
+func TestReconcile_WithholdsTheServerCAOfAnOldBackup(t *testing.T) {
 	t.Parallel()
 	f, _ := initializedFixture(t)
 	backup := f.read(t, "c-ca")
@@ -96,7 +95,7 @@ func TestReconcile_HoldsBackTheServerCAOfAnOldBackup(t *testing.T) {
 	requireReason(t, err, controlplanev1.CertificatesUnverifiedReason, "c-ca")
 }
 
-func TestReconcile_AsksNoServerAboutKeysThatAreOnRecordOrUnused(t *testing.T) {
+func TestReconcile_SkipsVerificationOfRecordedOrUnusedKeys(t *testing.T) {
 	t.Parallel()
 	for name, arrange := range map[string]func(f *fixture){
 		"on record":           func(*fixture) {},
@@ -113,7 +112,7 @@ func TestReconcile_AsksNoServerAboutKeysThatAreOnRecordOrUnused(t *testing.T) {
 	}
 }
 
-// replace puts a CA of its own, or another key of the service account, into a Secret.
+// replace writes a new self-signed CA, or a new service account key, to a Secret.
 func (f *fixture) replace(t *testing.T, purpose Purpose) {
 	pair, err := newCA("other", now, KeyPair{})
 	require.NoError(t, err)
@@ -122,7 +121,7 @@ func (f *fixture) replace(t *testing.T, purpose Purpose) {
 	require.NoError(t, env.Client.Update(context.Background(), secret))
 }
 
-func TestVerifyWith_TellsOtherKeysFromNoAnswer(t *testing.T) {
+func TestVerifyWith_DistinguishesKeyMismatchFromUnreachable(t *testing.T) {
 	set := setWithout(t, nil)
 	with := func(purposes ...Purpose) *Set { return setWithout(t, set, purposes...) }
 	reencoded := with()
@@ -167,7 +166,7 @@ func TestVerifyWith_TellsOtherKeysFromNoAnswer(t *testing.T) {
 	}
 }
 
-// setWithout returns a set that has the keys of another one, but for some purposes.
+// setWithout returns a copy of a set with different keys for the given purposes.
 func setWithout(t *testing.T, other *Set, purposes ...Purpose) *Set {
 	t.Helper()
 	pairs := map[Purpose]KeyPair{}
@@ -217,7 +216,7 @@ func serveWith(t *testing.T, set *Set, status int) k3s.Endpoint {
 	return k3s.Endpoint{Host: "127.0.0.1", Port: int32(server.Listener.Addr().(*net.TCPAddr).Port)}
 }
 
-func TestVerifications_AskAgainInTime(t *testing.T) {
+func TestVerifications_CachedResultsExpire(t *testing.T) {
 	set := &Set{fingerprints: map[string]string{"ca": "one"}}
 	other := &Set{fingerprints: map[string]string{"ca": "other"}}
 	clock, asked, answer := now, 0, error(nil)

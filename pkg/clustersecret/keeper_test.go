@@ -65,7 +65,7 @@ func foreignController(secret *corev1.Secret) {
 	}}
 }
 
-func TestKeep_PatchesMetadataOnceAndThenNothing(t *testing.T) {
+func TestEnsureMetadata_PatchesOnlyOnce(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t, func(s *corev1.Secret) { s.Labels = map[string]string{"team": "a"} })
@@ -85,7 +85,7 @@ func TestKeep_PatchesMetadataOnceAndThenNothing(t *testing.T) {
 	require.Empty(t, f.live.Calls())
 }
 
-func TestKeep_AnnotatesInTheSamePatch(t *testing.T) {
+func TestEnsureMetadata_AnnotatesInTheSamePatch(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t, func(s *corev1.Secret) { s.Annotations = map[string]string{"team": "a", "old": "x"} })
@@ -99,7 +99,7 @@ func TestKeep_AnnotatesInTheSamePatch(t *testing.T) {
 	}
 }
 
-func TestKeep_OnlyLabelsASecretOfAnotherType(t *testing.T) {
+func TestEnsureMetadata_OnlyLabelsASecretOfADifferentType(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t, foreignController, func(s *corev1.Secret) { s.Type = corev1.SecretTypeOpaque; s.Labels = nil })
@@ -111,7 +111,7 @@ func TestKeep_OnlyLabelsASecretOfAnotherType(t *testing.T) {
 	require.Contains(t, f.read(t).Labels, "clusterctl.cluster.x-k8s.io/move")
 }
 
-func TestKeep_LeavesTheSecretOfAnotherCluster(t *testing.T) {
+func TestEnsureMetadata_RejectsTheSecretOfADifferentCluster(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t, func(s *corev1.Secret) { s.Labels[clusterv1.ClusterNameLabel] = "other" })
@@ -123,8 +123,8 @@ func TestKeep_LeavesTheSecretOfAnotherCluster(t *testing.T) {
 	require.Empty(t, f.requests.Writes())
 }
 
-// A cluster may be made again under the name of a deleted one before the garbage collector has come to its Secrets.
-func TestKeep_LeavesTheKeysOfADeletedClusterOfTheSameName(t *testing.T) {
+// A cluster can be recreated with the same name before the garbage collector has deleted the previous cluster's Secrets.
+func TestEnsureMetadata_RejectsLeftoversOfADeletedCluster(t *testing.T) {
 	t.Parallel()
 	ownedBy := func(name string) func(*corev1.Secret) {
 		return func(secret *corev1.Secret) {
@@ -137,7 +137,7 @@ func TestKeep_LeavesTheKeysOfADeletedClusterOfTheSameName(t *testing.T) {
 	for name, tc := range map[string]struct {
 		arrange []func(*corev1.Secret)
 		new     bool
-		left    string // what is said of it
+		left    string // Part of the expected error, or empty if the Secret is adopted.
 	}{
 		"made for the deleted cluster":                      {[]func(*corev1.Secret){marked, dead}, true, "Waiting for the garbage collector"},
 		"made for one of a ClusterClass":                    {[]func(*corev1.Secret){marked, ownedBy("c-x7k2p")}, true, "belongs to KThreesControlPlane c-x7k2p"},
@@ -160,7 +160,7 @@ func TestKeep_LeavesTheKeysOfADeletedClusterOfTheSameName(t *testing.T) {
 	}
 }
 
-func TestKeep_PlansAnewAfterAConflict(t *testing.T) {
+func TestEnsureMetadata_RetriesAfterAConflict(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	secret := f.secret(t)
@@ -176,7 +176,7 @@ func TestKeep_PlansAnewAfterAConflict(t *testing.T) {
 	require.Equal(t, []metav1.OwnerReference{human, clustersecret.Reference(f.ControlPlane)}, f.read(t).OwnerReferences)
 }
 
-func TestKeep_WritesNothingWhenTheStaleCacheIsBehindItsOwnPatch(t *testing.T) {
+func TestEnsureMetadata_ChangesNothingFromAStaleCache(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	stale := f.secret(t)
@@ -189,8 +189,8 @@ func TestKeep_WritesNothingWhenTheStaleCacheIsBehindItsOwnPatch(t *testing.T) {
 	require.Equal(t, version, f.read(t).ResourceVersion)
 }
 
-// A foreign controller that takes the Secret back, with or without our annotation.
-func TestKeep_WritesAtMostOnceInTenMinutesAgainstAnotherController(t *testing.T) {
+// A foreign controller makes itself the controller again, and may also remove the operator's metadata.
+func TestEnsureMetadata_TakesOverAtMostOnceInTenMinutes(t *testing.T) {
 	t.Parallel()
 	for name, takeBack := range map[string]func(*corev1.Secret){
 		"that keeps our annotation":      func(*corev1.Secret) {},
@@ -231,7 +231,7 @@ func TestKeep_WritesAtMostOnceInTenMinutesAgainstAnotherController(t *testing.T)
 	}
 }
 
-func TestGet_AsksTheAPIServerBeforeItBelievesAbsence(t *testing.T) {
+func TestGet_ConfirmsNotFoundWithTheAPIServer(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	_, err := f.Get(context.Background(), "s")
@@ -300,7 +300,7 @@ func TestMayGenerate(t *testing.T) {
 	}
 }
 
-// annotate changes the live object only: what the Keeper holds stays as a stale cache would have it.
+// annotate changes only the object in the API server, so the Keeper's copy is stale.
 func (f *fixture) annotate(t *testing.T, key, value string) {
 	live := f.ControlPlane.DeepCopy()
 	env.Refresh(t, live)

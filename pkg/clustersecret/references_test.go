@@ -75,9 +75,8 @@ func TestPlanReferences(t *testing.T) {
 	}
 }
 
-// For any references: afterwards ours is the only controller and there once, no KThreesConfig and no older life of
-// our control plane is left, all foreign owners that don't control stay in their order, and a second pass changes
-// nothing.
+// For any input, the control plane ends up as the only controller and is listed once. No KThreesConfig or stale control plane
+// reference remains, other non-controlling owners keep their order, and a second pass changes nothing.
 func TestPlanReferences_HoldsForAnyReferences(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 20000 {
@@ -111,7 +110,7 @@ func randomReferences(random *rand.Rand) []metav1.OwnerReference {
 	return refs
 }
 
-// foreigners are the owners, each once, whose references must stay.
+// foreigners returns the distinct owners whose references must be kept.
 func foreigners(refs []metav1.OwnerReference) []types.UID {
 	var found []types.UID
 	for _, r := range refs {

@@ -85,7 +85,7 @@ func (k *Keeper) wrapped() *clustersecret.Keeper {
 	return &clustersecret.Keeper{
 		Client: k.Client, APIReader: k.APIReader, Recorder: k.Recorder, Cluster: k.Cluster,
 		ControlPlane: (*controlplanev1.KThreesControlPlane)(k.ControlPlane),
-		// As in v0.1.0, a Secret with a stale owner UID is adopted. Callers cannot say that the cluster is new.
+		// Initialized is always true so that, as in v0.1.0, a Secret with a stale owner UID is adopted.
 		Initialized: true,
 	}
 }

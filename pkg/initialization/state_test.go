@@ -36,7 +36,7 @@ func allowed(f *initialization.Facts) {
 	metav1.SetMetaDataAnnotation(&f.ControlPlane.ObjectMeta, controlplanev1.AllowInitAnnotation, "true")
 }
 
-// restore asks for a restore.
+// restore sets a restore request in the spec.
 func restore(f *initialization.Facts) {
 	f.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "s", RequestedAt: metav1.Now()}
 }
@@ -62,7 +62,7 @@ func machine(name string, isNew bool, labels map[string]string) func(*initializa
 	return func(f *initialization.Facts) { f.Machines.Insert(m) }
 }
 
-// late gives a deleting Machine its Node.
+// late sets the Node reference of a Machine that is being deleted.
 func late(name string) func(*initialization.Facts) {
 	return func(f *initialization.Facts) {
 		f.Machines[name].DeletionTimestamp = ptr.To(metav1.Now())
@@ -121,7 +121,7 @@ func TestOf(t *testing.T) {
 	}
 }
 
-// It becomes a condition, which each other reason would change.
+// The reason becomes part of a condition, so it must be stable to avoid status writes.
 func TestOf_GivesTheSameReasonEachTime(t *testing.T) {
 	first := initialization.Of(facts(worker("w0"), worker("w1"), worker("w2"))).Reason
 	for range 20 {
@@ -129,7 +129,7 @@ func TestOf_GivesTheSameReasonEachTime(t *testing.T) {
 	}
 }
 
-func TestRestore_SettlesWhatWasAskedForBefore(t *testing.T) {
+func TestRestore_SettlesEarlierRequests(t *testing.T) {
 	decided := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 	at := func(minutes int) metav1.Time {
 		return metav1.NewTime(decided.Add(time.Duration(minutes) * time.Minute))
@@ -153,8 +153,9 @@ func TestRestore_SettlesWhatWasAskedForBefore(t *testing.T) {
 	}
 }
 
-// The operator may be stopped between the note that it gives up the first server and the deletion, and the server comes up.
-func TestRecord_AServerThatServedWasntGivenUp(t *testing.T) {
+// The operator can stop after it marks the first server as abandoned but before it deletes the Machine, and the server then
+// starts.
+func TestRecord_GaveUpIsFalseOnceTheServerResponded(t *testing.T) {
 	abandoned := initialization.Record{Machine: "m1", Abandoned: true}
 	require.True(t, abandoned.GaveUp(nil))
 	abandoned.Served = true

@@ -37,7 +37,7 @@ func file(storage, node, name, tokenHash string, created time.Time) unstructured
 	return object
 }
 
-// workload is a cluster with these files.
+// workload returns a workload cluster that contains the given snapshot files.
 func workload(files ...unstructured.Unstructured) client.Reader {
 	objects := make([]client.Object, len(files))
 	for i := range files {
@@ -46,14 +46,14 @@ func workload(files ...unstructured.Unstructured) client.Reader {
 	return fake.NewClientBuilder().WithObjects(objects...).Build()
 }
 
-func TestList_FindsWhatCouldBeRestored(t *testing.T) {
+func TestList_ReturnsRestorableSnapshots(t *testing.T) {
 	failed := file("local", "s1", "failed", "ba7816bf8f01", noon)
 	require.NoError(t, unstructured.SetNestedField(failed.Object, false, "status", "readyToUse"))
 	found, err := snapshot.List(context.Background(), workload(
 		failed,
-		file("s3", "s3", "family.jpg", "", noon), // Not K3s' own.
+		file("s3", "s3", "family.jpg", "", noon), // K3s did not upload this object.
 		file("local", "s1", "old", "ba7816bf8f01", noon.Add(-time.Hour)),
-		// K3s notes the token that it started with on the copy in the bucket.
+		// For the S3 copy, K3s records the token from its startup.
 		file("s3", "s1", "both", "ba7816bf8f01", noon), file("local", "s1", "both", "cb8379ac2098", noon),
 	))
 	require.NoError(t, err)
@@ -64,7 +64,7 @@ func TestList_FindsWhatCouldBeRestored(t *testing.T) {
 	}, found)
 }
 
-func TestAnnotation_RecordsTheNewestOfBucketAndDisks(t *testing.T) {
+func TestAnnotation_RecordsTheNewestS3AndLocalSnapshots(t *testing.T) {
 	var all []snapshot.Snapshot
 	for i := range 100 {
 		all = append(all, snapshot.Snapshot{Name: fmt.Sprint(i), Location: map[bool]string{true: "s3://b/s", false: "file:///s"}[i > 50]})

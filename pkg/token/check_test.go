@@ -15,7 +15,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-func TestReconcile_LetsTheClusterJudgeAnotherValue(t *testing.T) {
+func TestReconcile_VerifiesAChangedServerToken(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		accepted *token.Token
@@ -46,11 +46,11 @@ func TestReconcile_LetsTheClusterJudgeAnotherValue(t *testing.T) {
 	}
 }
 
-func TestReconcile_LetsTheClusterJudgeAnotherTokenOfWorkers(t *testing.T) {
+func TestReconcile_VerifiesAChangedAgentToken(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		secret map[string]string
-		agent  string // The workers' token that the servers accept; none of them answers if it is empty.
+		agent  string // The agent token that the servers accept. If it is empty, no server is reachable.
 		reason string
 		says   string
 		asked  string
@@ -99,7 +99,7 @@ func TestReconcile_LetsTheClusterJudgeAnotherTokenOfWorkers(t *testing.T) {
 	}
 }
 
-func TestReconcile_KeepsMachinesFromATokenThatTheServersRefuse(t *testing.T) {
+func TestReconcile_WithholdsARejectedToken(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
@@ -109,7 +109,7 @@ func TestReconcile_KeepsMachinesFromATokenThatTheServersRefuse(t *testing.T) {
 		reason   string
 		writes   int
 	}{
-		{nil, controlplanev1.TokenUnverifiedReason, 1}, // Of the owner.
+		{nil, controlplanev1.TokenUnverifiedReason, 1}, // The write sets the owner reference.
 		{nil, controlplanev1.TokenUnverifiedReason, 0},
 		{&token.Token{Server: oldToken}, controlplanev1.TokenDriftedReason, 0},
 	} {
@@ -135,8 +135,8 @@ func TestReconcile_KeepsMachinesFromATokenThatTheServersRefuse(t *testing.T) {
 	require.True(t, got.Server == newToken)
 }
 
-// A value that somebody writes reaches no machine before the control plane has seen it.
-func TestReconcile_KeepsMachinesFromATokenThatNobodyCheckedYet(t *testing.T) {
+// No Machine gets a changed token before the control plane has verified it.
+func TestReconcile_WithholdsAnUnverifiedToken(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
@@ -162,8 +162,8 @@ func TestReconcile_KeepsMachinesFromATokenThatNobodyCheckedYet(t *testing.T) {
 	}
 }
 
-// The Secret stays as it is, and so do all bootstrap data.
-func TestReconcile_NoticesARotationOnTheServersWithinTenMinutes(t *testing.T) {
+// A rotation on the servers changes neither the Secret nor any bootstrap data.
+func TestReconcile_DetectsARotationOnTheServersWithinTenMinutes(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
@@ -189,7 +189,7 @@ func TestReconcile_NoticesARotationOnTheServersWithinTenMinutes(t *testing.T) {
 	require.Empty(t, f.read(t).Annotations)
 }
 
-func TestReconcile_GoesOnWithAVerifiedTokenWhileNoServerAnswers(t *testing.T) {
+func TestReconcile_KeepsAVerifiedTokenWhileServersAreUnreachable(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.create(t, map[string]string{"value": oldToken})
@@ -237,7 +237,7 @@ func TestReconcile_VerifiesATokenForOneServerCA(t *testing.T) {
 	require.NoError(t, err)
 }
 
-func TestReconcile_KeepsMachinesFromARefusedTokenOfTheUsersSecretToo(t *testing.T) {
+func TestReconcile_WithholdsARejectedTokenInAUserSecret(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
@@ -256,8 +256,8 @@ func TestReconcile_KeepsMachinesFromARefusedTokenOfTheUsersSecretToo(t *testing.
 	require.Empty(t, f.read(t).OwnerReferences)
 }
 
-// The restore of an older backup puts it back.
-func TestReconcile_LetsTheClusterJudgeATokenFromBeforeARotation(t *testing.T) {
+// Restoring an older backup brings back the token from before a rotation.
+func TestReconcile_VerifiesATokenFromBeforeARotation(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true

@@ -13,7 +13,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// GoString returns a placeholder.
+// GoString returns a placeholder instead of the token.
 //
 // Deprecated: Use [Token.String]. [Token.Format] redacts every verb.
 func (Token) GoString() string { return redacted }

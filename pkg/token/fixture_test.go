@@ -27,7 +27,7 @@ var env *envtest.Env
 
 func TestMain(m *testing.M) { envtest.Main(m, &env) }
 
-// The tokens of the tests have one part in common, which no message may contain.
+// All test tokens contain secretPart, which must not appear in any message.
 const (
 	oldToken   = "5ec2e7-old"
 	newToken   = "5ec2e7-new"
@@ -35,18 +35,18 @@ const (
 	secretPart = "5ec2e7"
 )
 
-// serverCA has a key that signs nothing but tokens here.
+// serverCA has a fake key, which is only used to sign tokens.
 var serverCA = certs.KeyPair{Key: []byte("key of the server CA")}
 
-// fixture is a cluster named c and the surroundings that Reconcile asks.
+// fixture is a cluster named c, with fakes for the callbacks of Reconcile.
 type fixture struct {
 	token.Input
 	cached, live *envtest.Counter
 	recorder     *events.FakeRecorder
 
 	copies    []token.Token
-	accepted  *token.Token // By the servers; nil while none answers.
-	asked     []string     // As user:token.
+	accepted  *token.Token // The token that the servers accept, or nil if no server is reachable.
+	asked     []string     // The checked tokens, as user:token.
 	onServer  *token.Token
 	recovered int
 }
@@ -90,7 +90,7 @@ func (f *fixture) reconcile() (*token.Token, error) {
 	return token.Reconcile(context.Background(), f.Input)
 }
 
-// create makes the token Secret as somebody else would.
+// create creates the token Secret as a user would.
 func (f *fixture) create(t *testing.T, data map[string]string, change ...func(*corev1.Secret)) *corev1.Secret {
 	secret := envtest.Secret(f.Cluster, "c-token", data, change...)
 	env.Create(t, secret)
@@ -109,7 +109,7 @@ func (f *fixture) requireAbsent(t *testing.T) {
 	require.True(t, apierrors.IsNotFound(err), "the Secret exists: %v", err)
 }
 
-// requireReason checks the reason of an error and that it gives nothing away.
+// requireReason checks an error's reason, and that the error contains no token.
 func (f *fixture) requireReason(t *testing.T, err error, reason string) {
 	t.Helper()
 	var typed *refusal.Error

@@ -19,7 +19,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// References as they were found in the field, and what must be there afterwards.
+// Each case lists owner references seen in real clusters, and the references expected after a reconcile.
 func TestReconcile_KeepsTheOwnerReferences(t *testing.T) {
 	t.Parallel()
 	const configV1, configV3 = "bootstrap.cluster.x-k8s.io/v1beta1", "bootstrap.cluster.x-k8s.io/v1beta4"
@@ -116,7 +116,7 @@ func TestReconcile_DoesNotFightAnotherController(t *testing.T) {
 	require.Empty(t, f.cached.Writes())
 }
 
-func TestReconcile_LeavesTheSecretOfAnotherControlPlane(t *testing.T) {
+func TestReconcile_IgnoresTheSecretOfADifferentControlPlane(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(*clusterv1.Cluster){
 		"another name":     func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "other" },
@@ -147,7 +147,7 @@ func TestReconcile_TheTokenOutlivesEveryKThreesConfig(t *testing.T) {
 	_, err := f.reconcile()
 	require.NoError(t, err)
 
-	// The probe depends on the config as the token did: once it is gone, so would be the token.
+	// The probe has the owner that the token had, so its deletion shows that the garbage collector has run.
 	probe := envtest.Secret(f.Cluster, "probe", nil, ownedBy(*metav1.NewControllerRef(config,
 		bootstrapv1.GroupVersion.WithKind("KThreesConfig"))))
 	env.Create(t, probe)

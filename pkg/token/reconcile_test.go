@@ -21,7 +21,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-func TestReconcile_MakesATokenForANewCluster(t *testing.T) {
+func TestReconcile_GeneratesATokenForANewCluster(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	made, err := f.reconcile()
@@ -80,7 +80,7 @@ func TestReconcile_ParallelReconcilersAgreeOnOneToken(t *testing.T) {
 	}
 }
 
-func TestReconcile_NeverMakesATokenForAnInitializedCluster(t *testing.T) {
+func TestReconcile_NeverGeneratesATokenForAnInitializedCluster(t *testing.T) {
 	t.Parallel()
 	for name, arrange := range map[string]func(f *fixture){
 		"no copy":                                func(*fixture) {},
@@ -105,7 +105,7 @@ func TestReconcile_NeverMakesATokenForAnInitializedCluster(t *testing.T) {
 	}
 }
 
-func TestReconcile_MakesNoTokenWhileTheAPIServerKnowsMoreThanTheCache(t *testing.T) {
+func TestReconcile_GeneratesNoTokenFromAStaleCache(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	env.Create(t, envtest.Machine(f.Cluster, "m", func(m *clusterv1.Machine) { m.Spec.Bootstrap.DataSecretName = ptr.To("m") }))
@@ -114,7 +114,7 @@ func TestReconcile_MakesNoTokenWhileTheAPIServerKnowsMoreThanTheCache(t *testing
 	f.requireAbsent(t)
 }
 
-func TestReconcile_PutsTheTokenOfTheBootstrapDataBack(t *testing.T) {
+func TestReconcile_RestoresTheTokenFromBootstrapData(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
@@ -135,7 +135,7 @@ func TestReconcile_PutsTheTokenOfTheBootstrapDataBack(t *testing.T) {
 	require.NotContains(t, events, secretPart)
 }
 
-func TestReconcile_WaitsForAServerBeforeItPutsATokenBack(t *testing.T) {
+func TestReconcile_WaitsForAServerBeforeRestoringAToken(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
@@ -151,8 +151,8 @@ func TestReconcile_WaitsForAServerBeforeItPutsATokenBack(t *testing.T) {
 	require.NotContains(t, f.read(t).Data, "agent-token")
 }
 
-// There is none before the snapshot was read, which takes the right token.
-func TestReconcile_WaitsForNoServerDuringARestore(t *testing.T) {
+// No server runs until the snapshot is restored, and the restore needs the token.
+func TestReconcile_SkipsVerificationDuringASnapshotRestore(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized, f.Unverifiable = true, true
@@ -163,7 +163,7 @@ func TestReconcile_WaitsForNoServerDuringARestore(t *testing.T) {
 	require.Empty(t, f.asked)
 }
 
-func TestReconcile_PutsBackTheTokenThatALiveServerHolds(t *testing.T) {
+func TestReconcile_RestoresTheServerTokenFromARunningServer(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
@@ -177,7 +177,7 @@ func TestReconcile_PutsBackTheTokenThatALiveServerHolds(t *testing.T) {
 	require.Equal(t, newToken, string(f.read(t).Data["value"]))
 }
 
-func TestReconcile_PutsBackTheWorkersTokenThatALiveServerHolds(t *testing.T) {
+func TestReconcile_RestoresTheAgentTokenFromARunningServer(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.Initialized = true
@@ -249,7 +249,7 @@ func TestReconcile_UsesTheUsersSecret(t *testing.T) {
 
 func notFound() error { return apierrors.NewNotFound(corev1.Resource("secrets"), "c-token") }
 
-// An error is not an absence: it comes back, and nothing is written.
+// A read error must not be treated as NotFound: Reconcile returns it and writes nothing.
 func TestReconcile_ReturnsErrorsAndWritesNothing(t *testing.T) {
 	t.Parallel()
 	broken := apierrors.NewInternalError(errors.New("etcd is on fire"))
@@ -285,7 +285,7 @@ func TestReconcile_ReturnsErrorsAndWritesNothing(t *testing.T) {
 	}
 }
 
-func TestReconcile_CarriesOnAfterAFailedPatch(t *testing.T) {
+func TestReconcile_RecoversFromAFailedPatch(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.create(t, map[string]string{"value": oldToken})
@@ -300,7 +300,7 @@ func TestReconcile_CarriesOnAfterAFailedPatch(t *testing.T) {
 	require.Equal(t, []metav1.OwnerReference{clustersecret.Reference(f.ControlPlane)}, f.read(t).OwnerReferences)
 }
 
-func TestReconcile_UsesWhatAConcurrentWriterLeft(t *testing.T) {
+func TestReconcile_UsesTheDataOfAConcurrentWriter(t *testing.T) {
 	t.Parallel()
 	t.Run("value changed before our patch", func(t *testing.T) {
 		f := newFixture(t)

@@ -112,7 +112,7 @@ func TestReconcile_ChecksTheCAHashOfAFullToken(t *testing.T) {
 	f.write(t, own+"server:"+oldToken, foreign+"node:"+agentToken)
 	requireRefused("key agent-token: the CA hash in the token")
 
-	// A rotation to a different root.
+	// Rotate the server CA to a different root.
 	f.write(t, own+"server:"+oldToken, own+"node:"+agentToken)
 	ca := &corev1.Secret{}
 	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKey{Namespace: f.Cluster.Namespace, Name: "c-ca"}, ca))

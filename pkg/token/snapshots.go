@@ -71,7 +71,7 @@ func withCurrent(stored map[string][]byte, current *Token) map[string][]byte {
 	return data
 }
 
-// Kept is the content of the Secret that [SnapshotSecretName] names.
+// Kept is a cluster's token history, as stored in the Secret <cluster>-snapshot-tokens.
 type Kept struct {
 	// ByHash holds the tokens, keyed by the [k3s.TokenHash] of the server token. Earlier releases stored no agent token.
 	ByHash map[string]Token

@@ -14,7 +14,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// olderData is what cluster-api-k3s gave to a server, abridged.
+// olderData is abridged bootstrap data that cluster-api-k3s generated for a server.
 const olderData = `## template: jinja
 #cloud-config
 
@@ -51,8 +51,8 @@ func TestFromCopy_ReadsTheBootstrapDataOfClusterAPIK3s(t *testing.T) {
 	}
 }
 
-// cluster-api-k3s makes a new token when the Secret is lost.
-func TestReconcile_CorrectsOnlyTheTokenThatClusterAPIK3sMadeAnew(t *testing.T) {
+// cluster-api-k3s generates a new token when the Secret is lost.
+func TestReconcile_ReplacesOnlyATokenThatClusterAPIK3sRegenerated(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		arrange func(*fixture)

@@ -60,13 +60,13 @@ func (t Token) Of(user string) string {
 
 const redacted = "[redacted token]"
 
-// String returns a placeholder.
+// String returns a placeholder instead of the token.
 func (Token) String() string { return redacted }
 
-// Format writes a placeholder for every verb.
+// Format writes a placeholder instead of the token, for every verb.
 func (Token) Format(f fmt.State, _ rune) { _, _ = io.WriteString(f, redacted) }
 
-// MarshalJSON returns a placeholder.
+// MarshalJSON returns a placeholder instead of the token.
 func (Token) MarshalJSON() ([]byte, error) { return []byte(`"` + redacted + `"`), nil }
 
 // Lookup returns the token that a cluster's Machines join with, and never writes. If the Secret is missing, the error satisfies

@@ -20,7 +20,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-func TestToken_ShowsNothing(t *testing.T) {
+func TestToken_IsRedacted(t *testing.T) {
 	secret := token.Token{Server: oldToken, Agent: agentToken}
 	for _, verb := range []string{"%v", "%+v", "%#v", "%s", "%q", "%d", "%x", "%t"} {
 		require.NotContains(t, fmt.Sprintf(verb, secret), secretPart, verb)
@@ -66,7 +66,7 @@ func TestLookup(t *testing.T) {
 	require.Empty(t, requests.Writes())
 }
 
-func TestSignature_FitsOneTokenAndOneKey(t *testing.T) {
+func TestSignature_DependsOnTokenAndKey(t *testing.T) {
 	seen := map[string]bool{}
 	for _, key := range []string{"a key", "another key"} {
 		ca := certs.KeyPair{Key: []byte(key)}
@@ -80,7 +80,7 @@ func TestSignature_FitsOneTokenAndOneKey(t *testing.T) {
 	require.Empty(t, token.Token{Server: "ab"}.Signature(certs.KeyPair{}), "anybody could make one without a key")
 }
 
-func TestCopy_IsReadBack(t *testing.T) {
+func TestCopy_RoundTrips(t *testing.T) {
 	for _, of := range []token.Token{{Server: oldToken}, {Server: oldToken, Agent: agentToken}} {
 		data := of.Copy()
 		require.NotContains(t, data, "value", "where the bootstrap data are")
