@@ -5,7 +5,7 @@ body:
 - type: markdown
   attributes:
     value: |
-      [Troubleshooting](https://github.com/capk3s/capk3s/blob/main/docs/conditions.md) explains the conditions and reasons. Report vulnerabilities [privately](https://github.com/capk3s/capk3s/security/advisories/new).
+      [Troubleshooting](https://github.com/capk3s/capk3s/blob/main/docs/troubleshooting.md) covers common problems. Report vulnerabilities [privately](https://github.com/capk3s/capk3s/security/advisories/new).
 - type: textarea
   id: what
   attributes:

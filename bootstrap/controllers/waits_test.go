@@ -148,7 +148,7 @@ func TestReconcile_RejectsSpecThatCannotBeRendered(t *testing.T) {
 	}{
 		"version": {
 			func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) { m.Spec.Version = "v1.36.3" },
-			`spec.version of Machine m: "v1.36.3" isn't the version of a K3s release: write it as v1.36.3+k3s1`,
+			`spec.version of Machine m: "v1.36.3" is not a valid K3s version: write it as v1.36.3+k3s1`,
 		},
 		"content": {
 			func(_ *clusterv1.Machine, c *bootstrapv1.KThreesConfig) {
@@ -172,7 +172,7 @@ func TestReconcile_RejectsSpecThatCannotBeRendered(t *testing.T) {
 			func(_ *clusterv1.Machine, c *bootstrapv1.KThreesConfig) {
 				c.Spec.AgentConfig.ExtraConfig = bootstrapv1.ExtraConfig{"snapshoter": apiextensionsv1.JSON{Raw: []byte(`"native"`)}}
 			},
-			"spec.agentConfig.extraConfig: an agent that doesn't know snapshoter doesn't start",
+			"spec.agentConfig.extraConfig: snapshoter is not a known setting, so the K3s agent would not start",
 		},
 	}
 	for name, tt := range tests {

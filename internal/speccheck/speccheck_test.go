@@ -58,7 +58,7 @@ func TestCheck(t *testing.T) {
 
 		"a file that K3s cannot read":       {spec: dropIn("a: ["), servers: []string{""}, errors: "is not a YAML map"},
 		"a server runs with that same file": {spec: dropIn("a: ["), servers: []string{dropIn("a: [")}, warnings: "is not a YAML map"},
-		"Jinja that is not rendered":        {spec: `agentConfig: {nodeName: "{{ name }}"}`, warnings: "agentConfig.nodeName has braces"},
+		"Jinja that is not rendered":        {spec: `agentConfig: {nodeName: "{{ name }}"}`, warnings: "agentConfig.nodeName contains braces"},
 		"a surplus key in registries":       {spec: `agentConfig: {registries: {content: "configs: {a: {endpoint: [b]}}"}}`, warnings: "which K3s skips"},
 
 		"inherited range":             {inherited: pods, cluster: pods, servers: []string{""}},

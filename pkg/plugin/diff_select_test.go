@@ -89,7 +89,7 @@ func TestDiff_ComparesOrNamesEveryObject(t *testing.T) {
 		"a different namespace":          {[]string{servers, strings.Replace(workers, "{name:", "{namespace: x, name:", 1)}, 0, "in a different namespace"},
 		"a second cluster":               {[]string{workers, clusterManifest("d", "renamed"), renamed, deploymentManifest("d", "d", next)}, 0, "it belongs to Cluster d"},
 		"a template alone":               {[]string{template}, 0, "only new machines get the change"},
-		"a template with a server's key": {[]string{strings.Replace(template, "preK3sCommands: [a]", workerDropIn, 1)}, 0, "a K3s agent does not know"},
+		"a template with a server's key": {[]string{strings.Replace(template, "preK3sCommands: [a]", workerDropIn, 1)}, 0, "a K3s agent does not support"},
 		"a missing template":             {[]string{servers}, 0, "GenericInfrastructureMachineTemplate c does not exist"},
 		"a new topology":                 {[]string{servers, strings.Replace(cluster, "spec: {", "spec: {topology: {version: v1},", 1)}, 2, "it adds a topology"},
 		"a changed Machine":              {[]string{"{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: w0}, spec: {clusterName: c, version: v2.0.0}}"}, 2, "these fields change: spec.version"},

@@ -71,11 +71,11 @@ func TestTakeoverPlan_ReportsTheOperatorsActions(t *testing.T) {
 		}, servers: 1, says: "KThreesConfigTemplate workers: spec.preK3sCommands[0]"},
 		"a command that changes its meaning": {change: func(_, _, workers map[string]any, _ *clusterv1.Machine) {
 			workers["preK3sCommands"] = []any{"true", "{% include 'a' %}"}
-		}, servers: 1, says: "KThreesConfigTemplate workers: spec.template.spec.preK3sCommands[1] has Jinja"},
+		}, servers: 1, says: "KThreesConfigTemplate workers: spec.template.spec.preK3sCommands[1] contains Jinja"},
 		"a file that changes its meaning": {change: func(controlPlane, config, _ map[string]any, _ *clusterv1.Machine) {
 			config["files"] = []any{map[string]any{"path": "/{{ v1.region }}"}}
 			controlPlane["kthreesConfigSpec"] = config
-		}, servers: 1, says: "spec.kthreesConfigSpec.files[0].path has Jinja"},
+		}, servers: 1, says: "spec.kthreesConfigSpec.files[0].path contains Jinja"},
 		"a Machine in deletion": {change: func(_, _, _ map[string]any, machine *clusterv1.Machine) {
 			machine.Finalizers = []string{clusterv1.MachineFinalizer}
 		}, says: "the Machine is being deleted"},

@@ -43,19 +43,19 @@ func TestVerify_ChecksTheTokenAgainstTheServers(t *testing.T) {
 		},
 		"rotated, but the servers run on": {
 			change: func(_ *testing.T, _ *fixture, s *servers) { s.token = "the-old-one" },
-			code:   1, reason: "TokenDrifted", says: "write the new one into token: of /etc/rancher/k3s/config.yaml on every server", sent: true,
+			code:   1, reason: "TokenDrifted", says: "update token in /etc/rancher/k3s/config.yaml", sent: true,
 		},
 		"the workers' is mistyped": {
 			change: func(t *testing.T, f *fixture, _ *servers) {
 				f.change(t, "c-token", func(s *corev1.Secret) { s.Data["agent-token"] = []byte("mistyped") })
 			},
-			code: 1, reason: "TokenDrifted", says: "refuse the workers' token in Secret c-token", sent: true,
+			code: 1, reason: "TokenDrifted", says: "reject the agent token in Secret c-token", sent: true,
 		},
 		"the workers' is missing": {
 			change: func(t *testing.T, f *fixture, _ *servers) {
 				f.change(t, "c-token", func(s *corev1.Secret) { delete(s.Data, "agent-token") })
 			},
-			code: 1, reason: "TokenDrifted", says: "into its key agent-token: it is in /var/lib/rancher/k3s/server/agent-token", sent: true,
+			code: 1, reason: "TokenDrifted", says: "key agent-token to the content of /var/lib/rancher/k3s/server/agent-token", sent: true,
 		},
 		"one token for all": {
 			change: func(t *testing.T, f *fixture, servers *servers) {
@@ -72,7 +72,7 @@ func TestVerify_ChecksTheTokenAgainstTheServers(t *testing.T) {
 			change: func(t *testing.T, f *fixture, _ *servers) {
 				f.change(t, "c-token", func(s *corev1.Secret) { s.Data["value"] = nil })
 			},
-			code: 1, reason: "TokenInvalid", says: "Secret c-token, key value: token is empty",
+			code: 1, reason: "TokenInvalid", says: "Secret c-token, key value is invalid: token is empty",
 		},
 		"the CA is lost": {
 			change: func(t *testing.T, f *fixture, _ *servers) { f.remove(t, "c-ca") },
@@ -82,7 +82,7 @@ func TestVerify_ChecksTheTokenAgainstTheServers(t *testing.T) {
 			change: func(t *testing.T, f *fixture, _ *servers) {
 				f.change(t, "c-ca", func(s *corev1.Secret) { s.Data["tls.crt"] = []byte("x") })
 			},
-			code: 1, reason: "CertificatesInvalid", says: "Secret c-ca can't be used",
+			code: 1, reason: "CertificatesInvalid", says: "Secret c-ca is invalid",
 		},
 		"another CA": {
 			change: func(_ *testing.T, _ *fixture, s *servers) { s.files = nil },
@@ -114,7 +114,7 @@ func TestVerify_ChecksTheTokenAgainstTheServers(t *testing.T) {
 		},
 		"a server that starts": {
 			change: func(_ *testing.T, _ *fixture, s *servers) { s.starting = true },
-			code:   2, says: "answered 503", sent: true,
+			code:   2, says: "returned 503", sent: true,
 		},
 	}
 	for name, tc := range cases {

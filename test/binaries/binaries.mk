@@ -1,7 +1,7 @@
-# The programs that the tests and the demo run, and the manifests that go with
+# Provides the binaries that the tests and the demo run, and the manifests for
 # them. The Go modules here pin their versions. Kubernetes and etcd are
 # downloaded if possible (download.mk); everything else is built. The results
-# are kept outside the checkout, so that a clean clone finds them again.
+# are cached outside the checkout, so that a fresh clone can reuse them.
 #
 # Targets: demo-binaries, test-binaries, deps.
 
@@ -20,14 +20,14 @@ KUBERNETES_VERSION := $(call pinned,k8s.io/kubernetes,kubernetes)
 OLDEST_KUBERNETES_VERSION := $(call pinned,k8s.io/kubernetes,kubernetes-oldest)
 ETCD_VERSION := $(call pinned,go.etcd.io/etcd/server/v3,etcd)
 CAPI_VERSION := $(call pinned,sigs.k8s.io/cluster-api,capi)
-# Velero has a module with code of this project, outside this folder.
+# Velero's version is pinned in test/velero, which also has this project's Velero tests.
 VELERO_VERSION := $(call pinned,github.com/vmware-tanzu/velero,../velero)
 CERT_MANAGER_VERSION := $(call pinned,github.com/cert-manager/cert-manager,certmanager)
 GOLANGCI_LINT_VERSION := $(call pinned,github.com/golangci/golangci-lint/v2,../../hack/lint)
 
 include $(BINARIES)/download.mk
 
-# Without a version set at link time the server calls itself v0.0.0-master, and
+# Without a version set at link time the API server reports v0.0.0-master, and
 # clusterctl refuses to work with it.
 version_flags = -X $(1).gitVersion=$(2) -X $(1).gitMajor=1 -X $(1).gitMinor=$(call minor,$(2)) \
 	-X $(1).gitTreeState=clean
@@ -40,17 +40,17 @@ KUBERNETES_STAMP := $(TEST_STAMPS)/kubernetes-$(KUBERNETES_VERSION)
 ETCD_STAMP := $(TEST_STAMPS)/etcd-$(ETCD_VERSION)
 CAPI_STAMP := $(TEST_STAMPS)/cluster-api-$(CAPI_VERSION)
 CAPI_COMPONENTS := $(TEST_MANIFESTS)/cluster-api/$(CAPI_VERSION)/core-components.yaml
-# The docker provider's, as Cluster API's releases call them.
+# The docker provider's components, with the file name that Cluster API's releases use.
 DOCKER_COMPONENTS := $(TEST_MANIFESTS)/cluster-api/$(CAPI_VERSION)/infrastructure-components-development.yaml
 VELERO_STAMP := $(TEST_STAMPS)/velero-$(VELERO_VERSION)
 VELERO_CRDS := $(TEST_MANIFESTS)/velero/$(VELERO_VERSION)/crds.yaml
 CERT_MANAGER_CRDS := $(TEST_MANIFESTS)/cert-manager/$(CERT_MANAGER_VERSION)/crds.yaml
 
-# $(call built,NAME-PREFIX,STAMP): leaves this version's stamp alone in its family.
+# $(call built,NAME-PREFIX,STAMP): creates this version's stamp, and deletes the stamps of other versions.
 built = mkdir -p $(TEST_STAMPS) && rm -f $(TEST_STAMPS)/$(1)-v* && touch $(2)
 
-# KUBEBUILDER_ASSETS is a folder with some of these already built; only what it
-# lacks is downloaded or built here.
+# KUBEBUILDER_ASSETS may already contain some of these binaries. Only those that it
+# lacks are downloaded or built.
 missing_asset = $(if $(wildcard $(KUBEBUILDER_ASSETS)/$(1)),,$(1))
 ifeq ($(KUBEBUILDER_ASSETS),)
 KUBERNETES_PROGRAMS := kube-apiserver kube-controller-manager kubectl
@@ -66,13 +66,13 @@ demo-binaries: $(if $(KUBERNETES_PROGRAMS),$(KUBERNETES_STAMP)) $(if $(ETCD_PROG
 demo-binaries: $(CAPI_STAMP) $(CAPI_COMPONENTS) $(CERT_MANAGER_CRDS) demo-binaries-repo
 
 .PHONY: test-binaries
-test-binaries: demo-binaries $(DOCKER_COMPONENTS) $(VELERO_STAMP) $(VELERO_CRDS) test-binaries-repo ## Build the programs that the tests run (cached outside the checkout)
+test-binaries: demo-binaries $(DOCKER_COMPONENTS) $(VELERO_STAMP) $(VELERO_CRDS) test-binaries-repo ## Build the binaries that the tests run (cached outside the checkout)
 
-# $(call build,FOLDER,NAME,OUTPUT,FLAGS AND PACKAGES): builds programs from the module in a folder.
+# $(call build,FOLDER,NAME,OUTPUT,FLAGS AND PACKAGES): builds binaries from the module in a folder.
 build = @$(build_command)
 build_command = mkdir -p $(BIN) && cd $(1) && $(CURDIR)/$(BINARIES)/build.sh '$(2)' $(BIN)/$(3) $(4)
 
-# Of this repository: small, and left to the Go build cache to skip.
+# This repository's own binaries need no stamps, because the Go build cache skips unchanged ones.
 .PHONY: demo-binaries-repo release-test-inputs test-binaries-repo
 demo-binaries-repo:
 	$(call build,test/k3s,the K3s emulator,,./cmd/...)
@@ -104,7 +104,7 @@ $(CAPI_STAMP):
 	@$(call built,cluster-api,$@)
 
 # $(call rendered,MODULE,FOLDER,CONFIG): writes the manifests that a module has in its folder CONFIG. The folder's own
-# path has an @, which kustomize would take for a repository's.
+# path has an @, which kustomize would parse as a Git URL, so the folder is copied first.
 rendered = source=$(call moduledir,$(1),$(2)) && work=$$(mktemp -d) && \
 	cp -r $$source/$(3) $$work/config && chmod -R u+w $$work && \
 	$(KUBECTL) kustomize $$work/config/default > $@.tmp && mv $@.tmp $@; \
@@ -124,9 +124,9 @@ $(CERT_MANAGER_CRDS):
 	@source=$(call moduledir,github.com/cert-manager/cert-manager,certmanager) && \
 		for crd in $$source/deploy/crds/*.yaml; do echo ---; cat $$crd; done > $@.tmp && mv $@.tmp $@
 
-# A cold build takes about 12 CPU minutes, most of it clients of clouds. What it
-# compiles serves the plugin's build and the linters too, so that no flag may differ
-# that the compiler sees.
+# A cold build takes about 12 CPU minutes, mostly for cloud SDKs. The Velero plugin and
+# the linters reuse the compiled packages, so all three must use the same
+# compiler flags.
 $(VELERO_STAMP):
 	$(call build,test/velero,Velero,velero,-ldflags '-s -w' github.com/vmware-tanzu/velero/cmd/velero)
 	@$(call built,velero,$@)
@@ -139,10 +139,10 @@ $(VELERO_CRDS):
 include $(BINARIES)/oldest.mk
 
 .PHONY: deps test-deps demo-deps
-deps: ## Check for the system programs that all suites need; install them with apt when root
+deps: ## Check for the system binaries that all suites need; as root, install them with apt
 	@$(BINARIES)/deps.sh all
 
-test-deps: ## The same for "make test" and .ci/run, which need no PostgreSQL
+test-deps: ## Check for the system binaries that "make test" and .ci/run need; as root, install them with apt
 	@$(BINARIES)/deps.sh test
 
 demo-deps:

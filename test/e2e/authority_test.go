@@ -26,7 +26,7 @@ type userCAs struct {
 	hash string
 }
 
-// createUserCAs creates the Secrets that docs/join-token-and-certificates.md asks for.
+// createUserCAs creates the Secrets that docs/certificates.md asks for.
 func (c *cluster) createUserCAs() userCAs {
 	c.t.Helper()
 	expiry := time.Now().AddDate(5, 0, 0)

@@ -54,7 +54,7 @@ func TestControlPlane_OutlivesABadVersionAndTheLossOfAllServers(t *testing.T) {
 		assert.Equal(t, []string{lost.Name}, c.serverNames())
 	})
 	t.Run("after all servers are lost the user lets the cluster be initialized again", func(t *testing.T) {
-		c.t = t // as docs/operations.md says
+		c.t = t // See "Delete all servers" in docs/deletion.md.
 		c.killServer(lost.Name)
 		require.NoError(t, c.at.Client.Delete(t.Context(), &lost))
 		c.eventually("a replacement", func(context.Context) error {
@@ -91,7 +91,7 @@ func TestControlPlane_OutlivesABadVersionAndTheLossOfAllServers(t *testing.T) {
 }
 
 // releaseBootingServer is a user who knows that K3s can't start on the server that has no Node. Once it is being deleted, it
-// is released as docs/operations.md says.
+// is released as docs/deletion.md describes.
 func (c *cluster) releaseBootingServer() {
 	c.t.Helper()
 	machines := c.machines()

@@ -46,7 +46,7 @@ var rarePermissions = map[string]map[permission]string{
 
 var migrateCRDs = permission{"patch", "customresourcedefinitions.apiextensions.k8s.io/status"}
 
-const storedObjects = "TestManager_ConvertsAndMigratesWhatIsStoredInAnOlderVersion"
+const storedObjects = "TestManager_ConvertsAndMigratesObjectsOfOlderVersions"
 
 const migrationConflict = "the migration of stored objects reads one again that somebody else has just changed"
 

@@ -39,7 +39,7 @@ func TestRename_AnotherControlPlaneTakesTheServersOver(t *testing.T) {
 
 	commands := documentedCommands(t, "gitops.md")
 	require.Len(t, commands, 1)
-	_, err := c.at.Shell(ctx, strings.NewReplacer("kubectl", "kubectl --namespace="+c.namespace, "example", c.name, "OLD", c.name).Replace(commands[0]))
+	_, err := c.at.Shell(ctx, strings.NewReplacer("kubectl", "kubectl --namespace="+c.namespace, "my-cluster", c.name, "OLD", c.name).Replace(commands[0]))
 	require.NoError(t, err)
 
 	c.patch(get(c, &clusterv1.MachineDeployment{}), `{"spec":{"replicas":2}}`)

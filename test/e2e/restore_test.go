@@ -87,23 +87,23 @@ func (c *cluster) awaitWrites() {
 	})
 }
 
-// loseTheManagementCluster destroys it with all servers, and follows docs/restore.md. The cluster ends with the test.
+// loseTheManagementCluster destroys it with all servers, and follows docs/disaster-recovery.md. The cluster ends with the test.
 func (c *cluster) loseTheManagementCluster(t *testing.T) {
 	t.Helper()
-	page, err := os.ReadFile(filepath.Join(checkout.Root(), "docs", "restore.md"))
+	page, err := os.ReadFile(filepath.Join(checkout.Root(), "docs", "disaster-recovery.md"))
 	require.NoError(t, err)
-	_, section, _ := strings.Cut(string(page), "## If the management cluster is lost, too\n")
+	_, section, _ := strings.Cut(string(page), "## Recover the management cluster\n")
 	directory := t.TempDir()
 	file, passphrase := filepath.Join(directory, "example.age"), filepath.Join(directory, "passphrase")
 	require.NoError(t, os.WriteFile(passphrase, []byte("correct horse"), 0o600))
 	snapshotName, followed := "", 0
-	for line := range strings.Lines(section) {
+	for line := range strings.Lines(strings.Split(section, "\n## ")[0]) {
 		command, is := strings.CutPrefix(strings.TrimSpace(line), "clusterctl k3s ")
 		if !is {
 			continue
 		}
 		followed++
-		args := strings.Fields(strings.NewReplacer("example.age", file, "SNAPSHOT", snapshotName).Replace(command))
+		args := strings.Fields(strings.NewReplacer("my-cluster.age", file, "my-cluster", c.name, "SNAPSHOT", snapshotName).Replace(command))
 		switch followed {
 		case 1:
 			c.clusterctl(append(args, "--file", file, "--passphrase-file", passphrase)...)

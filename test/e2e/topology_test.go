@@ -127,7 +127,7 @@ func (c *cluster) takeBackVersion(mistaken string) {
 		}
 		return nil
 	})
-	commands := documentedCommands(c.t, "operations.md")
+	commands := documentedCommands(c.t, "upgrades.md")
 	i := slices.IndexFunc(commands, func(block string) bool {
 		return strings.Contains(block, clusterv1.ClusterTopologyUnsafeUpdateVersionAnnotation)
 	})

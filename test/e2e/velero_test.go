@@ -13,7 +13,7 @@ import (
 	"github.com/capk3s/capk3s/test/environment"
 )
 
-// What docs/join-token-and-certificates.md has users apply, for the namespace of the test.
+// What docs/backup.md has users apply, for the namespace of the test.
 const (
 	backup = `apiVersion: velero.io/v1
 kind: Backup

@@ -23,36 +23,36 @@ import (
 // compares with K3s.
 const onServer = "# on a server"
 
-// The commands in the page about the join token run as they stand there, one after the other, in a namespace with a cluster
-// named example. What they delete or need besides is what the page tells of.
+// The kubectl commands for the token, backups and recovery run as documented, in order, in a namespace with a cluster
+// named my-cluster. The test deletes the token Secret before each command that recovers it.
 func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	cluster := envtest.Cluster(env.Namespace(t), "example")
-	env.Create(t, cluster, envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Name = "example-control-plane" }))
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "example-token"}}
+	cluster := envtest.Cluster(env.Namespace(t), "my-cluster")
+	env.Create(t, cluster, envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Name = "my-cluster-control-plane" }))
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "my-cluster-token"}}
 	directory := t.TempDir()
 
-	commands := shellBlocks(t, "../../docs/join-token-and-certificates.md")
+	commands := append(append(shellBlocks(t, "../../docs/join-token.md"), shellBlocks(t, "../../docs/backup.md")...), shellBlocks(t, "../../docs/disaster-recovery.md")...)
 	require.Len(t, commands, 7, "a command was added: what does it need here?")
 	for i, command := range commands {
 		switch i {
-		case 5, 6: // The Secret was lost.
+		case 4, 5: // The Secret was lost.
 			require.NoError(t, env.Client.Delete(ctx, secret.DeepCopy()))
 		}
 		output := runShell(t, cluster.Namespace, directory, command)
 		t.Logf("%s\n%s", command, output)
 		switch i {
-		case 0, 5, 6:
+		case 0, 4, 5:
 			env.Refresh(t, secret)
 			require.Equal(t, clusterv1.ClusterSecretType, secret.Type)
-			require.Equal(t, "example", secret.Labels[clusterv1.ClusterNameLabel])
+			require.Equal(t, cluster.Name, secret.Labels[clusterv1.ClusterNameLabel])
 			require.NotEmpty(t, secret.Data["value"])
 		case 1:
 			env.Refresh(t, secret)
 			require.Equal(t, "0123456789abcdef", string(secret.Data["value"]))
-		case 2:
-			cp := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "example-control-plane"}}
+		case 6:
+			cp := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "my-cluster-control-plane"}}
 			env.Refresh(t, cp)
 			require.Equal(t, "true", cp.Annotations[controlplanev1.AllowInitAnnotation])
 		}
@@ -64,10 +64,10 @@ func TestDocs_CommandsThatChangeAClusterRun(t *testing.T) {
 	t.Parallel()
 	for page, tt := range map[string]struct{ controlPlane, from, to string }{
 		"quick-start.md": {"example-control-plane", "v1.35.1+k3s1", "v1.36.3+k3s1"},
-		"operations.md":  {"my-cluster-control-plane", "v1.34.2+k3s1", "v1.35.1+k3s1"},
+		"upgrades.md":    {"my-cluster-control-plane", "v1.34.2+k3s1", "v1.35.1+k3s1"},
 	} {
 		t.Run(page, func(t *testing.T) {
-			cluster := envtest.Cluster(env.Namespace(t), "example")
+			cluster := envtest.Cluster(env.Namespace(t), "my-cluster")
 			controlPlane := envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) {
 				cp.Name, cp.Spec.Version = tt.controlPlane, tt.from
 			})
@@ -91,12 +91,12 @@ func TestDocs_CommandsThatChangeAClusterRun(t *testing.T) {
 	}
 }
 
-// shellBlocks returns the blocks of shell commands in a page, without those for a server.
+// shellBlocks returns the shell blocks of a page that start with kubectl, except those that run on a server.
 func shellBlocks(t *testing.T, path string) []string {
 	t.Helper()
 	var commands []string
 	for _, b := range blocksOf(t, path) {
-		if b.language == "sh" && !strings.Contains(b.text, onServer) {
+		if b.language == "sh" && strings.HasPrefix(strings.TrimSpace(b.text), "kubectl") && !strings.Contains(b.text, onServer) {
 			commands = append(commands, b.text)
 		}
 	}

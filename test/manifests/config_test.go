@@ -25,7 +25,7 @@ var configCases = []configCase{
 	{"file with content from a Secret", withFile(bootstrapv1.File{Path: "/etc/a", ContentFrom: fromSecret}), refusal{}},
 	{
 		"file with content twice", withFile(bootstrapv1.File{Path: "/etc/a", Content: "x", ContentFrom: fromSecret}),
-		refusal{"files[]", "either content or contentFrom"},
+		refusal{"files[]", "content and contentFrom are mutually exclusive"},
 	},
 	{"inline gzip+base64", withFile(bootstrapv1.File{Path: "/etc/a", Content: "eA==", Encoding: bootstrapv1.GzipBase64}), refusal{}},
 	{"gzip from a Secret", withFile(bootstrapv1.File{Path: "/etc/a", ContentFrom: fromSecret, Encoding: bootstrapv1.Gzip}), refusal{}},
@@ -38,10 +38,10 @@ var configCases = []configCase{
 		refusal{"files[].encoding", "supported values"},
 	},
 	{"relative path", withFile(bootstrapv1.File{Path: "etc/a"}), refusal{"files[].path", "must be absolute"}},
-	{"directory", withFile(bootstrapv1.File{Path: "/etc/"}), refusal{"files[].path", "must be that of a file"}},
-	{"path with parent", withFile(bootstrapv1.File{Path: "/etc/../a"}), refusal{"files[].path", "must be that of a file"}},
-	{"path that ends in parent", withFile(bootstrapv1.File{Path: "/etc/.."}), refusal{"files[].path", "must be that of a file"}},
-	{"double slash", withFile(bootstrapv1.File{Path: "//etc/a"}), refusal{"files[].path", "must be that of a file"}},
+	{"directory", withFile(bootstrapv1.File{Path: "/etc/"}), refusal{"files[].path", "must not contain //"}},
+	{"path with parent", withFile(bootstrapv1.File{Path: "/etc/../a"}), refusal{"files[].path", "must not contain //"}},
+	{"path that ends in parent", withFile(bootstrapv1.File{Path: "/etc/.."}), refusal{"files[].path", "must not contain //"}},
+	{"double slash", withFile(bootstrapv1.File{Path: "//etc/a"}), refusal{"files[].path", "must not contain //"}},
 	{"dots within a name", withFile(bootstrapv1.File{Path: "/etc/..a./b.."}), refusal{}},
 	{"drop-in", withFile(bootstrapv1.File{Path: "/etc/rancher/k3s/config.yaml.d/a.yaml"}), refusal{}},
 	{
@@ -57,7 +57,7 @@ var configCases = []configCase{
 	{"node labels", agent(func(a *bootstrapv1.AgentConfig) { a.NodeLabels = []string{"a=b", "kubernetes.io/os=linux"} }), refusal{}},
 	{
 		"node role label", agent(func(a *bootstrapv1.AgentConfig) { a.NodeLabels = []string{"a=b", "node-role.kubernetes.io/x="} }),
-		refusal{"agentConfig.nodeLabels", "may not give itself a role"},
+		refusal{"agentConfig.nodeLabels", "cannot set node-role.kubernetes.io labels"},
 	},
 
 	{"bind address", server(func(s *bootstrapv1.ServerConfig) { s.BindAddress = "::" }), refusal{}},
@@ -97,11 +97,11 @@ var configCases = []configCase{
 	{"services with bad prefix", cidrs(nil, []string{"10.2.0.0/33"}), refusal{"serverConfig.serviceCidr", "must be a CIDR"}},
 	{
 		"pods twice of one family", cidrs([]string{"10.1.0.0/16", "10.3.0.0/16"}, []string{"10.2.0.0/16", "fd00:2::/112"}),
-		refusal{"serverConfig.clusterCidr", "different IP families"},
+		refusal{"serverConfig.clusterCidr", "at most one IPv4 CIDR and one IPv6 CIDR"},
 	},
 	{
 		"services twice of one family", cidrs([]string{"10.1.0.0/16", "fd00:1::/56"}, []string{"10.2.0.0/16", "10.3.0.0/16"}),
-		refusal{"serverConfig.serviceCidr", "different IP families"},
+		refusal{"serverConfig.serviceCidr", "at most one IPv4 CIDR and one IPv6 CIDR"},
 	},
 	{"one family and two", cidrs([]string{"10.1.0.0/16", "fd00:1::/56"}, []string{"10.2.0.0/16"}), refusal{"serverConfig", "same IP families"}},
 	{
@@ -136,8 +136,8 @@ var configCases = []configCase{
 	{"label without an equals sign", labels("a"), refusal{"agentConfig.nodeLabels", "must be key=value"}},
 	{"label with a space", labels("a=b c"), refusal{"agentConfig.nodeLabels", "must be key=value"}},
 	{"label of the topology", labels("topology.kubernetes.io/zone=a", "node.kubernetes.io/instance-type=b", "example.com/a=b"), refusal{}},
-	{"label of another component", labels("app.kubernetes.io/name=a"), refusal{"agentConfig.nodeLabels", "doesn't start with labels"}},
-	{"label that restricts", labels("node-restriction.kubernetes.io/a=b"), refusal{"agentConfig.nodeLabels", "doesn't start with labels"}},
+	{"label of another component", labels("app.kubernetes.io/name=a"), refusal{"agentConfig.nodeLabels", "cannot set this kubernetes.io or k8s.io label"}},
+	{"label that restricts", labels("node-restriction.kubernetes.io/a=b"), refusal{"agentConfig.nodeLabels", "cannot set this kubernetes.io or k8s.io label"}},
 	{"taint", taints("a=b:NoSchedule", "example.com/a:NoExecute", "a=:PreferNoSchedule"), refusal{}},
 	{"taints in one entry", taints("a=b:NoSchedule,c:NoExecute"), refusal{}},
 	{"taint without an effect", taints("a=b"), refusal{"agentConfig.nodeTaints", "with the effect NoSchedule"}},
@@ -182,7 +182,7 @@ var configCases = []configCase{
 	{
 		"registries twice", agent(func(a *bootstrapv1.AgentConfig) {
 			a.Registries = bootstrapv1.RegistriesSpec{Content: "mirrors: {}", ContentFrom: fromSecret}
-		}), refusal{"agentConfig.registries", "either content or contentFrom"},
+		}), refusal{"agentConfig.registries", "exactly one of content and contentFrom"},
 	},
 
 	{"snapshots to S3", server(func(s *bootstrapv1.ServerConfig) {
@@ -202,39 +202,39 @@ var configCases = []configCase{
 	},
 	{
 		"two install scripts", install(bootstrapv1.InstallSpec{ScriptURL: "https://m/install.sh", ScriptPath: "/root/install.sh"}),
-		refusal{"install", "either scriptURL or scriptPath"},
+		refusal{"install", "scriptURL and scriptPath are mutually exclusive"},
 	},
 	{
 		"install without a network from a mirror",
 		install(bootstrapv1.InstallSpec{AirGapped: ptr.To(true), ArtifactURL: "https://m/download"}),
-		refusal{"install", "airGapped downloads nothing"},
+		refusal{"install", "cannot be set when airGapped is true"},
 	},
 	{"mirror", install(bootstrapv1.InstallSpec{ArtifactURL: "https://m/k3s"}), refusal{"install.artifactURL", "must end with /download"}},
 	{
 		"setting in the environment",
 		install(bootstrapv1.InstallSpec{Environment: map[string]bootstrapv1.EnvironmentValue{"K3S_TOKEN": "x"}}),
-		refusal{"install.environment", "must be variables of the install script"},
+		refusal{"install.environment", "keys must start with INSTALL_K3S_"},
 	},
 	{
 		"version in the environment",
 		install(bootstrapv1.InstallSpec{Environment: map[string]bootstrapv1.EnvironmentValue{"INSTALL_K3S_VERSION": "x"}}),
-		refusal{"install.environment", "the operator decides version"},
+		refusal{"install.environment", "must not set INSTALL_K3S_VERSION"},
 	},
 
 	{"compression", func(s *bootstrapv1.KThreesConfigSpec) { s.Compression = bootstrapv1.CompressionGzip }, refusal{}},
 	{"compressed ignition", func(s *bootstrapv1.KThreesConfigSpec) {
 		s.Format, s.Compression = bootstrapv1.Ignition, bootstrapv1.CompressionGzip
-	}, refusal{"", "compression is for the format cloud-config"}},
+	}, refusal{"", "compression can only be set when format is cloud-config"}},
 	{"additional cloud-config", func(s *bootstrapv1.KThreesConfigSpec) { s.CloudConfig.AdditionalConfig = "ntp: {}" }, refusal{}},
 	{"cloud-config in ignition", func(s *bootstrapv1.KThreesConfigSpec) {
 		s.Format, s.CloudConfig.AdditionalConfig = bootstrapv1.Ignition, "ntp: {}"
-	}, refusal{"", "cloudConfig is for the format cloud-config"}},
+	}, refusal{"", "cloudConfig can only be set when format is cloud-config"}},
 	{"ignition", func(s *bootstrapv1.KThreesConfigSpec) {
 		s.Format, s.Ignition.AdditionalConfig = bootstrapv1.Ignition, "{}"
 	}, refusal{}},
 	{"ignition in a cloud-config", func(s *bootstrapv1.KThreesConfigSpec) {
 		s.Ignition.AdditionalConfig = "{}"
-	}, refusal{"", "ignition is for the format ignition"}},
+	}, refusal{"", "ignition can only be set when format is ignition"}},
 
 	{
 		"unknown backend", server(func(s *bootstrapv1.ServerConfig) { s.FlannelBackend = "ipsec" }),
@@ -247,21 +247,21 @@ var datastoreConfigCases = []configCase{
 	{"datastore", datastore(bootstrapv1.DatastoreSpec{EndpointFrom: fromSecret, TLSSecret: bootstrapv1.SecretReference{Name: "s"}}), refusal{}},
 	{
 		"datastore twice", datastore(bootstrapv1.DatastoreSpec{Endpoint: "e", EndpointFrom: fromSecret}),
-		refusal{"serverConfig.datastore", "either endpoint or endpointFrom"},
+		refusal{"serverConfig.datastore", "exactly one of endpoint and endpointFrom"},
 	},
 	{
 		"datastore without a place", datastore(bootstrapv1.DatastoreSpec{TLSSecret: bootstrapv1.SecretReference{Name: "s"}}),
-		refusal{"serverConfig.datastore", "either endpoint or endpointFrom"},
+		refusal{"serverConfig.datastore", "exactly one of endpoint and endpointFrom"},
 	},
 	{
 		"empty datastore among further settings", server(func(s *bootstrapv1.ServerConfig) {
 			s.ExtraConfig = bootstrapv1.ExtraConfig{"datastore-endpoint": apiextensionsv1.JSON{Raw: []byte(`""`)}}
-		}), refusal{"serverConfig.extraConfig.datastore-endpoint", "remove datastore-endpoint, or name a datastore"},
+		}), refusal{"serverConfig.extraConfig.datastore-endpoint", "datastore-endpoint must not be empty"},
 	},
 	{
 		"datastore and etcd", server(func(s *bootstrapv1.ServerConfig) {
 			s.Datastore.Endpoint, s.EtcdSnapshots.Disabled = "e", ptr.To(true)
-		}), refusal{"serverConfig", "are about the embedded etcd"},
+		}), refusal{"serverConfig", "apply only to the embedded etcd"},
 	},
 }
 

@@ -34,7 +34,7 @@ var controlPlaneCases = []controlPlaneCase{
 
 	{"surge", surge(3, intstr.FromInt32(1)), refusal{}},
 	{"no surge", surge(3, intstr.FromInt32(0)), refusal{}},
-	{"no surge with one replica", surge(1, intstr.FromInt32(0)), refusal{"spec", "needs 3 or more replicas"}},
+	{"no surge with one replica", surge(1, intstr.FromInt32(0)), refusal{"spec", "requires at least 3 replicas"}},
 	{"surge of two", surge(3, intstr.FromInt32(2)), refusal{maxSurgePath, "must be the number 0 or 1"}},
 	{"surge in percent", surge(3, intstr.FromString("50%")), refusal{maxSurgePath, "must be the number 0 or 1"}},
 	{"surge as text", surge(3, intstr.FromString("1")), refusal{maxSurgePath, "must be the number 0 or 1"}},
@@ -66,7 +66,7 @@ var controlPlaneCases = []controlPlaneCase{
 	{"snapshot with a folder", restore("folder/snapshot"), refusal{"spec.restore.snapshot", "without the folder"}},
 
 	{"node name of the instance", nodeName("cp-{{ ds.meta_data.local_hostname }}"), refusal{}},
-	{"one node name for all", nodeName("server"), refusal{"spec", "a name of its own"}},
+	{"one node name for all", nodeName("server"), refusal{"spec", "must be unique per machine"}},
 
 	{
 		"taint that Cluster API manages", func(c *controlplanev1.KThreesControlPlane) {
@@ -91,7 +91,7 @@ const (
 	maxSurgePath = "spec.rollout.strategy.rollingUpdate.maxSurge"
 	versionForm  = "for example v1.36.3+k3s1"
 	namingPath   = "spec.machineNaming.template"
-	hostNames    = "must make host names"
+	hostNames    = "must produce valid host names"
 )
 
 func replicas(n int32) func(*controlplanev1.KThreesControlPlane) {
@@ -203,7 +203,7 @@ var templateCases = []struct {
 	}, refusal{"spec.template." + namingPath, hostNames}},
 	{"one node name for all", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.KThreesConfigSpec.AgentConfig.NodeName = "server"
-	}, refusal{"spec.template.spec", "a name of its own"}},
+	}, refusal{"spec.template.spec", "must be unique per machine"}},
 }
 
 func TestControlPlaneTemplate_IsCheckedOnCreateAndUpdate(t *testing.T) {
@@ -221,7 +221,7 @@ func TestControlPlaneTemplate_IsCheckedOnCreateAndUpdate(t *testing.T) {
 }
 
 // configTemplateRefusal is what a template for workers refuses besides configCases.
-var configTemplateRefusal = refusal{"spec.template", "a name of its own"}
+var configTemplateRefusal = refusal{"spec.template", "must be unique per machine"}
 
 func TestConfigTemplate_RefusesOneNodeNameForAll(t *testing.T) {
 	t.Parallel()
@@ -255,7 +255,7 @@ var scaleCases = []struct {
 	{"to an even number with an external datastore", externalDatastore, 2, refusal{}},
 	{"to zero with an external datastore", externalDatastore, 0, refusal{"spec.replicas", "replicas must be 1 or more"}},
 	{"down without surge", surge(5, intstr.FromInt32(0)), 3, refusal{}},
-	{"down to one without surge", surge(3, intstr.FromInt32(0)), 1, refusal{"spec", "needs 3 or more replicas"}},
+	{"down to one without surge", surge(3, intstr.FromInt32(0)), 1, refusal{"spec", "requires at least 3 replicas"}},
 }
 
 func TestControlPlane_IsCheckedOnScale(t *testing.T) {
@@ -283,14 +283,14 @@ var datastoreCases = []struct {
 	given, change func(*controlplanev1.KThreesControlPlane)
 	want          refusal
 }{
-	{"to an external datastore", nothing, externalDatastore, refusal{"spec", "can't move between"}},
+	{"to an external datastore", nothing, externalDatastore, refusal{"spec", "cannot switch between"}},
 	{"to the embedded etcd", externalDatastore, func(c *controlplanev1.KThreesControlPlane) {
 		c.Spec.KThreesConfigSpec.ServerConfig.Datastore = bootstrapv1.DatastoreSpec{}
-	}, refusal{"spec", "can't move between"}},
+	}, refusal{"spec", "cannot switch between"}},
 	{"to another endpoint", externalDatastore, func(c *controlplanev1.KThreesControlPlane) {
 		c.Spec.KThreesConfigSpec.ServerConfig.Datastore = bootstrapv1.DatastoreSpec{EndpointFrom: fromSecret}
 	}, refusal{}},
-	{"to an external datastore in extraConfig", nothing, extraDatastore, refusal{"spec", "can't move between"}},
+	{"to an external datastore in extraConfig", nothing, extraDatastore, refusal{"spec", "cannot switch between"}},
 	{"from extraConfig to the field", extraDatastore, func(c *controlplanev1.KThreesControlPlane) {
 		c.Spec.KThreesConfigSpec.ServerConfig.ExtraConfig = nil
 		externalDatastore(c)

@@ -96,7 +96,7 @@ var criticalCases = []struct {
 }
 
 func criticalRefusal(field string) refusal {
-	return refusal{"spec.kthreesConfigSpec.serverConfig." + field, field + " can't change"}
+	return refusal{"spec.kthreesConfigSpec.serverConfig." + field, field + " is immutable"}
 }
 
 func TestControlPlane_KeepsItsCriticalSettings(t *testing.T) {
@@ -220,7 +220,7 @@ func TestControlPlane_AcceptsChangesThatOnlyTheControllerCanJudge(t *testing.T) 
 			want: criticalRefusal("clusterDNS"),
 		},
 		"datastore from a drop-in file to the field": {from: dropIn("datastore-endpoint: postgres://db"), to: datastore, replicas: 2},
-		"datastore beside another drop-in file":      {from: dropIn("debug: true"), to: datastore, want: refusal{"spec", "can't move between"}},
+		"datastore beside another drop-in file":      {from: dropIn("debug: true"), to: datastore, want: refusal{"spec", "cannot switch between"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			obj := controlPlane(namespace)

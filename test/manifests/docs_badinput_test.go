@@ -27,19 +27,19 @@ type mistake struct {
 
 var badInputs = []badInput{
 	{"a missing Secret", []mistake{{
-		waitingForSecret, "spec.files[1].contentFrom.secret: waiting for Secret content",
+		waitingForSecret, "Waiting for Secret content, referenced by spec.files[1].contentFrom.secret",
 		input{spec: `files: [{path: /a, content: a}, {path: /b, contentFrom: {secret: {name: content, key: key}}}]`},
 	}}},
 	{"a missing Secret key", []mistake{{
-		waitingForSecret, "waiting for key key of Secret content",
+		waitingForSecret, "Waiting for key key of Secret content",
 		input{spec: `files: [{path: /a, contentFrom: {secret: {name: content, key: key}}}]`, secret: map[string]string{"other": "a"}},
 	}}},
 	{"a Secret with cluster credentials", []mistake{{
-		invalidConfig, "holds keys of a cluster",
+		invalidConfig, "contains cluster credentials",
 		input{spec: `files: [{path: /a, contentFrom: {secret: {name: example-token, key: value}}}]`},
 	}}},
 	{"invalid `registries` YAML", []mistake{{
-		invalidConfig, "spec.agentConfig.registries: line 2 isn't what K3s expects",
+		invalidConfig, "spec.agentConfig.registries: line 2 is not valid in a K3s registries file",
 		input{spec: `agentConfig: {registries: {content: "mirrors:\n  a: b"}}`},
 	}}},
 	{"an unknown `registries` key", []mistake{{
@@ -55,19 +55,19 @@ var badInputs = []badInput{
 		input{spec: `serverConfig: {extraConfig: {token: a}}`},
 	}}},
 	{"an `extraConfig` key that has a field", []mistake{{
-		apiServer, "write serverConfig.clusterCidr instead of cluster-cidr",
+		apiServer, "use serverConfig.clusterCidr instead of cluster-cidr",
 		input{spec: `serverConfig: {extraConfig: {cluster-cidr: [10.0.0.0/16]}}`},
 	}}},
 	{"a server key in `agentConfig.extraConfig`", []mistake{{
-		apiServer, "an agent doesn't start with it",
+		apiServer, "keeps an agent from starting",
 		input{spec: `agentConfig: {extraConfig: {tls-san: [a]}}`},
 	}}},
 	{"an empty `datastore-endpoint` in `extraConfig`", []mistake{{
-		apiServer, "remove datastore-endpoint, or name a datastore",
+		apiServer, "datastore-endpoint must not be empty",
 		input{spec: `serverConfig: {extraConfig: {datastore-endpoint: ""}}`},
 	}}},
 	{"an unknown key on a worker", []mistake{{
-		invalidConfig, "spec.agentConfig.extraConfig: an agent that doesn't know snapshoter doesn't start",
+		invalidConfig, "spec.agentConfig.extraConfig: snapshoter is not a known setting, so the K3s agent would not start",
 		input{spec: `agentConfig: {extraConfig: {snapshoter: native}}`},
 	}}},
 	{"an unknown key on a server", []mistake{{
@@ -79,7 +79,7 @@ var badInputs = []badInput{
 		input{spec: `serverConfig: {disableComponents: [trafik]}`},
 	}}},
 	{"a malformed key", []mistake{{
-		invalidConfig, "isn't a key of config.yaml",
+		invalidConfig, "is not a valid config.yaml key",
 		input{spec: `agentConfig: {extraConfig: {--debug: true}}`},
 	}}},
 	{"a wrong value type", []mistake{{
@@ -87,14 +87,14 @@ var badInputs = []badInput{
 		input{spec: `agentConfig: {extraConfig: {debug: perhaps}}`},
 	}}},
 	{"token-like text in a setting visible on the Node", []mistake{{
-		invalidConfig, "spec.agentConfig.nodeLabels[1] holds the cluster's token",
+		invalidConfig, "spec.agentConfig.nodeLabels[1] appears to contain a join token",
 		input{spec: `agentConfig: {nodeLabels: [a=b, t=` + agentTokenPlaceholder + `]}`},
 	}}},
 	{"a label that a kubelet may not set", []mistake{{
-		apiServer, "may not give itself a role",
+		apiServer, "cannot set node-role.kubernetes.io labels",
 		input{spec: `agentConfig: {nodeLabels: [node-role.kubernetes.io/a=b]}`},
 	}, {
-		apiServer, "doesn't start with labels",
+		apiServer, "cannot set this kubernetes.io or k8s.io label",
 		input{spec: `agentConfig: {nodeLabels: [app.kubernetes.io/name=a]}`},
 	}}},
 	{"a duplicate path", []mistake{{
@@ -105,26 +105,26 @@ var badInputs = []badInput{
 		apiServer, "must be absolute",
 		input{spec: `files: [{path: a, content: a}]`},
 	}, {
-		apiServer, "must be that of a file",
+		apiServer, "must not contain //",
 		input{spec: `files: [{path: /a/, content: a}]`},
 	}}},
 	{"an operator-managed file", []mistake{{
 		apiServer, "the operator writes this file",
 		input{spec: `files: [{path: /etc/rancher/k3s/config.yaml, content: a}]`},
 	}, {
-		invalidConfig, "is written by the operator: remove it",
+		invalidConfig, "is written by the operator. Remove this entry",
 		input{spec: `{files: [{path: /etc/rancher/k3s/registries.yaml, content: a}], agentConfig: {registries: {content: "mirrors: {}"}}}`},
 	}}},
 	{"an operator-managed directory, such as `/run/cluster-api`", []mistake{{
-		invalidConfig, "is in a directory of the operator",
+		invalidConfig, "is in a directory that is reserved for the operator",
 		input{spec: `files: [{path: /run/cluster-api/a, content: a}]`},
 	}}},
 	{"a file at another file's directory", []mistake{{
-		invalidConfig, "spec.files[0].path: /opt/a is the directory of /opt/a/b",
+		invalidConfig, "spec.files[0].path: /opt/a is a parent directory of /opt/a/b",
 		input{spec: `files: [{path: /opt/a, content: a}, {path: /opt/a/b, content: a}]`},
 	}}},
 	{"an overlong path component", []mistake{{
-		invalidConfig, "files[0].path: a name in it has more than 255 bytes, or a zero byte",
+		invalidConfig, "files[0].path: a path element is longer than 255 bytes or contains a NUL byte",
 		input{spec: `files: [{path: /` + strings.Repeat("a", 256) + `, content: a}]`},
 	}}},
 	{"an unknown encoding", []mistake{{
@@ -132,45 +132,45 @@ var badInputs = []badInput{
 		input{spec: `files: [{path: /a, content: a, encoding: zip}]`},
 	}}},
 	{"wrongly encoded content", []mistake{{
-		invalidConfig, "spec.files[0]: the content of file /f isn't base64, as its encoding says",
+		invalidConfig, "spec.files[0]: the content of file /f is not valid base64",
 		input{spec: `files: [{path: /f, content: "!", encoding: base64}]`},
 	}}},
 	{"invalid `cloudConfig.additionalConfig`", []mistake{{
-		invalidConfig, "cloudConfig.additionalConfig: line 1 can't be used",
+		invalidConfig, "cloudConfig.additionalConfig: line 1 is invalid",
 		input{spec: `cloudConfig: {additionalConfig: text}`},
 	}, {
-		invalidConfig, "write_files is written by the operator: write files instead",
+		invalidConfig, "write_files is written by the operator. Use files instead",
 		input{spec: `cloudConfig: {additionalConfig: "write_files: [{path: /a}]"}`},
 	}}},
 	{"Ignition: a Jinja expression", []mistake{{
-		invalidConfig, "holds an expression over cloud-init's instance data",
+		invalidConfig, "contains a cloud-init instance data expression",
 		input{spec: `{format: ignition, agentConfig: {nodeName: "{{ ds.meta_data.hostname }}"}}`},
 	}}},
 	{"Ignition: a file in `/run`, `/tmp`, `/dev`, `/proc` or `/sys`", []mistake{{
-		invalidConfig, "spec.files[0].path: Ignition writes /run/a before the machine has its /run/",
+		invalidConfig, "spec.files[0].path: /run/a would be lost, because Ignition writes it before /run/ is mounted",
 		input{spec: `{format: ignition, files: [{path: /run/a, content: a}]}`},
 	}}},
 	{"Ignition: setuid, setgid or sticky bits", []mistake{{
-		invalidConfig, "Ignition knows neither setuid",
+		invalidConfig, "Ignition does not support setuid",
 		input{spec: `{format: ignition, files: [{path: /a, content: a, permissions: "4755"}]}`},
 	}}},
 	{"invalid `ignition.additionalConfig`", []mistake{{
-		invalidConfig, "ignition.additionalConfig isn't a config that Ignition takes",
+		invalidConfig, "ignition.additionalConfig must be a valid Ignition config",
 		input{spec: `{format: ignition, ignition: {additionalConfig: text}}`},
 	}}},
 	{"a missing or non-K3s version", []mistake{{
 		waitingForVersion, "Waiting for spec.version",
 		input{version: ptr.To("")},
 	}, {
-		invalidConfig, "isn't the version of a K3s release: write it as v1.36.3+k3s1",
+		invalidConfig, "is not a valid K3s version: write it as v1.36.3+k3s1",
 		input{version: ptr.To("v1.36.3")},
 	}}},
 	{"data above a cloud's limit", []mistake{{
-		largeData, "more than these take as user data: Amazon EC2 (16384)",
+		largeData, "exceeds the user data limit of Amazon EC2 (16384)",
 		input{spec: `files: [{path: /a, contentFrom: {secret: {name: content, key: key}}}]`, secret: incompressible(20 << 10)},
 	}}},
 	{"data above 1 MiB", []mistake{{
-		invalidConfig, "spec.files: the bootstrap data have ",
+		invalidConfig, "spec.files: the bootstrap data is ",
 		input{
 			spec:   `files: [{path: /a, contentFrom: {secret: {name: content, key: key}}}, {path: /b, contentFrom: {secret: {name: content, key: key}}}]`,
 			secret: incompressible(500 << 10),

@@ -149,6 +149,6 @@ func requireOnCreateAndUpdate(t *testing.T, want refusal, object func() client.O
 func requireOnlyImmutable(t *testing.T, err *apierrors.StatusError) {
 	t.Helper()
 	for _, cause := range err.ErrStatus.Details.Causes {
-		require.Contains(t, cause.Message, "can't change")
+		require.Contains(t, cause.Message, "is immutable")
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	downgrade = refusal{"spec.version", "can't go down"}
+	downgrade = refusal{"spec.version", "cannot be downgraded"}
 	skip      = refusal{"spec.version", "one minor version at a time"}
 )
 

@@ -85,7 +85,7 @@ spec:
 		c.Spec.MachineTemplate.ObjectMeta.Labels = map[string]string{"a": "b"}
 	}))
 	require.ErrorContains(t, change(func(c *controlplanev1.KThreesControlPlane) { *c.Spec.Replicas = 4 }), "replicas must be odd")
-	require.ErrorContains(t, change(func(c *controlplanev1.KThreesControlPlane) { c.Spec.Version = "v1.34" }), "version must be that of a K3s release")
+	require.ErrorContains(t, change(func(c *controlplanev1.KThreesControlPlane) { c.Spec.Version = "v1.34" }), "version must be a K3s release")
 	require.NoError(t, change(func(c *controlplanev1.KThreesControlPlane) { c.Spec.Version, *c.Spec.Replicas = "v1.34.1+k3s1", 3 }))
 }
 

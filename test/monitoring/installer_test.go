@@ -12,7 +12,7 @@ import (
 
 // The example for cluster-api-operator has its fields, and the addresses that clusterctl is given.
 func TestInstallation_ByClusterAPIOperatorIsThatOfClusterctl(t *testing.T) {
-	page := string(read(t, "docs/clusterctl.md"))
+	page := string(read(t, "docs/installation.md"))
 	_, example, found := strings.Cut(page, "```yaml\napiVersion: operator.cluster.x-k8s.io")
 	require.True(t, found)
 	example, _, _ = strings.Cut("apiVersion: operator.cluster.x-k8s.io"+example, "```")

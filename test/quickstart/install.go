@@ -76,7 +76,7 @@ func (u *User) reportProvidersAvailable(t *testing.T) {
 // configure writes clusterctl's configuration as its page has it. The test environment replaces cert-manager.
 func (u *User) configure(t *testing.T) {
 	t.Helper()
-	for _, block := range blocksOf(t, "clusterctl.md") {
+	for _, block := range blocksOf(t, "installation.md") {
 		if strings.HasPrefix(block[2], "providers:") {
 			u.Run(t, `mkdir -p $XDG_CONFIG_HOME/cluster-api; cat >$XDG_CONFIG_HOME/cluster-api/clusterctl.yaml <<'END'
 cert-manager: {externallyProvisioned: "true"}
@@ -84,5 +84,5 @@ cert-manager: {externallyProvisioned: "true"}
 			return
 		}
 	}
-	require.Fail(t, "clusterctl.md has no configuration")
+	require.Fail(t, "installation.md has no configuration")
 }

@@ -89,7 +89,7 @@ type KThreesConfigSpec struct {
 	// +optional
 	Ignition IgnitionSpec `json:"ignition,omitempty,omitzero"`
 
-	// profile selects predefined settings. The cis profile applies the K3s CIS hardening guide; docs/bootstrap.md lists its settings.
+	// profile selects predefined settings. The cis profile applies the K3s CIS hardening guide; docs/hardening.md lists its settings.
 	// Explicit settings in the spec take precedence.
 	// +optional
 	Profile Profile `json:"profile,omitempty"`

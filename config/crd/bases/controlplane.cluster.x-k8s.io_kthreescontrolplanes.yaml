@@ -4871,7 +4871,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   profile:
                     description: |-
-                      profile selects predefined settings. The cis profile applies the K3s CIS hardening guide; docs/bootstrap.md lists its settings.
+                      profile selects predefined settings. The cis profile applies the K3s CIS hardening guide; docs/hardening.md lists its settings.
                       Explicit settings in the spec take precedence.
                     enum:
                     - cis
