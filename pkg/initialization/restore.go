@@ -49,12 +49,13 @@ func (r *Record) Restores() bool {
 
 // RequestedRestore returns a control plane's pending restore request, or nil if there is no request or it was already handled.
 func RequestedRestore(controlPlane *controlplanev1.KThreesControlPlane) *controlplanev1.RestoreSpec {
-	if controlPlane.Spec.Restore.Snapshot == "" {
-		return nil
-	}
+	return Parse(controlPlane).RequestedRestore(controlPlane)
+}
+
+// RequestedRestore is the function [RequestedRestore] for the parsed record of controlPlane.
+func (p Parsed) RequestedRestore(controlPlane *controlplanev1.KThreesControlPlane) *controlplanev1.RestoreSpec {
 	requested := &controlPlane.Spec.Restore
-	record, err := RecordOf(controlPlane)
-	if err != nil || record != nil && record.Restore != nil && record.Restore.Settles(requested.RequestedAt) {
+	if requested.Snapshot == "" || p.Err != nil || p.Record != nil && p.Record.Restore != nil && p.Record.Restore.Settles(requested.RequestedAt) {
 		return nil
 	}
 	return requested

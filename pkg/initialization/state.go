@@ -66,10 +66,26 @@ type Facts struct {
 }
 
 // Of returns a cluster's initialization state. It checks metadata and specs as well as status, because backups drop the status.
-func Of(facts Facts) State {
-	record, err := RecordOf(facts.ControlPlane)
-	if err != nil {
-		return servedOrLost(facts, err.Error())
+func Of(facts Facts) State { return Parse(facts.ControlPlane).State(facts) }
+
+// Parsed is the result of [RecordOf], for callers that evaluate one record many times.
+type Parsed struct {
+	// Record is nil if the annotation is missing or invalid. Err is set if it is invalid.
+	Record *Record
+	Err    error
+}
+
+// Parse decodes a control plane's record.
+func Parse(controlPlane *controlplanev1.KThreesControlPlane) Parsed {
+	record, err := RecordOf(controlPlane)
+	return Parsed{Record: record, Err: err}
+}
+
+// State is [Of] for the parsed record of facts.ControlPlane.
+func (p Parsed) State(facts Facts) State {
+	record := p.Record
+	if p.Err != nil {
+		return p.servedOrLost(facts, p.Err.Error())
 	}
 	if record != nil && record.Restores() && !record.Served {
 		return State{
@@ -77,8 +93,8 @@ func Of(facts Facts) State {
 			Reason: "Machine " + record.Machine + " is restoring the cluster from snapshot " + record.Restore.Snapshot,
 		}
 	}
-	if reason := initializationEvidence(facts, record); reason != "" {
-		return servedOrLost(facts, reason)
+	if reason := p.initializationEvidence(facts); reason != "" {
+		return p.servedOrLost(facts, reason)
 	}
 	switch {
 	case record == nil:
@@ -89,15 +105,15 @@ func Of(facts Facts) State {
 		return State{Phase: NotStarted}
 	}
 	// The recorded Machine is missing. These objects may come from a backup taken before that Machine initialized the cluster.
-	return servedOrLost(facts, "annotation "+controlplanev1.InitializedAnnotation+" names Machine "+record.Machine)
+	return p.servedOrLost(facts, "annotation "+controlplanev1.InitializedAnnotation+" names Machine "+record.Machine)
 }
 
-func servedOrLost(facts Facts, reason string) State {
+func (p Parsed) servedOrLost(facts Facts, reason string) State {
 	servers := facts.Machines.Filter(collections.ControlPlaneMachines(facts.Cluster.Name), hasBootstrapData)
 	switch {
 	case len(servers) > 0:
 		return State{Phase: Served, Reason: reason}
-	case !facts.EndpointAnswers && ReinitAllowed(facts.ControlPlane) && RequestedRestore(facts.ControlPlane) == nil:
+	case !facts.EndpointAnswers && ReinitAllowed(facts.ControlPlane) && p.RequestedRestore(facts.ControlPlane) == nil:
 		return State{Phase: NotStarted}
 	}
 	return State{Phase: Lost, Reason: reason}
@@ -115,7 +131,8 @@ func hasBootstrapData(machine *clusterv1.Machine) bool {
 
 // initializationEvidence describes the evidence that the control plane has responded at least once, or returns "" if there is
 // none.
-func initializationEvidence(facts Facts, record *Record) string {
+func (p Parsed) initializationEvidence(facts Facts) string {
+	record := p.Record
 	switch {
 	case record != nil && record.Served:
 		return "according to annotation " + controlplanev1.InitializedAnnotation
@@ -126,7 +143,7 @@ func initializationEvidence(facts Facts, record *Record) string {
 		return "according to the status of the Cluster"
 	case facts.EndpointAnswers:
 		return "a K3s server responds at the control plane endpoint"
-	case RequestedRestore(facts.ControlPlane) != nil:
+	case p.RequestedRestore(facts.ControlPlane) != nil:
 		return "spec.restore requests a snapshot restore"
 	}
 	for _, machine := range facts.Machines.SortedByCreationTimestamp() {
