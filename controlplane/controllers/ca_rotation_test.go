@@ -14,6 +14,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/backoff"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
@@ -28,13 +29,13 @@ func newRotation(t *testing.T) *scope {
 	in.Now = testTime.Add(time.Hour)
 	in.RotateBefore = testTime.Add(time.Minute)
 
-	s := newScope(3)
-	record(t, s, &initialization.Record{Machine: "m0", Served: true, Certificates: former.Fingerprints()})
+	s := testScope(3)
+	setRecord(t, s, &initialization.Record{Machine: "m0", Served: true, Certificates: former.Fingerprints()})
 	for range 2 {
-		s.certificates, err = certs.Reconcile(context.Background(), in)
+		s.credentials.Certificates, err = certs.Reconcile(context.Background(), in)
 		require.NoError(t, err)
 	}
-	require.NotEqual(t, former.Fingerprints(), s.certificates.Fingerprints())
+	require.NotEqual(t, former.Fingerprints(), s.credentials.Certificates.Fingerprints())
 	return s
 }
 
@@ -43,57 +44,57 @@ func replaceServers(s *scope) {
 	for _, name := range []string{"m0", "m1", "m2"} {
 		addServer(s, "new-"+name)
 		removeMemberOf(s, name)
-		delete(s.machines, name)
-		delete(s.workload.nodes, name)
+		delete(s.Machines, name)
+		delete(s.workload.Nodes, name)
 	}
 }
 
 func TestDecide_RotatesTheCAsStepByStep(t *testing.T) {
 	s := newRotation(t)
 	p := decide(s)
-	require.True(t, p.giveCAs, "K3s gets them before a server is replaced")
+	require.True(t, p.uploadCAs, "K3s gets them before a server is replaced")
 	assert.Nil(t, p.create)
 	assert.Equal(t, []string{"m0", "m1", "m2"}, p.record.FormerCAs)
-	assert.Equal(t, s.certificates.Fingerprints(), p.record.Certificates)
-	assert.Equal(t, controlplanev1.CertificatesRotatingReason, certificatesCondition(s).Reason)
-	record(t, s, p.record)
+	assert.Equal(t, s.credentials.Certificates.Fingerprints(), p.record.Certificates)
+	assert.Equal(t, controlplanev1.CertificatesRotatingReason, s.credentialsReport().CertificatesCondition().Reason)
+	setRecord(t, s, p.record)
 
 	p = decide(s)
-	assert.False(t, p.giveCAs, "once")
+	assert.False(t, p.uploadCAs, "once")
 	require.NotNil(t, p.create, "then the servers are replaced")
 	assert.Len(t, s.outdated(), 3)
-	assert.Contains(t, certificatesCondition(s).Message, "Machine m0, m1, m2")
+	assert.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Machines m0, m1, m2")
 
 	replaceServers(s)
-	s.workload.formerCAs = true
+	s.workload.PreviousCAs = true
 	p = decide(s)
 	assert.Empty(t, s.outdated())
 	assert.Nil(t, p.record, "a server has joined with the former ones all the same")
-	assert.Equal(t, pollUnreachable, p.requeueAfter)
-	assert.Contains(t, certificatesCondition(s).Message, "when K3s restarts there")
+	assert.Equal(t, slowPoll, p.requeueAfter)
+	assert.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Restart K3s")
 
-	s.workload.formerCAs = false
+	s.workload.PreviousCAs = false
 	p = decide(s)
 	require.NotNil(t, p.record)
 	assert.Empty(t, p.record.FormerCAs)
-	record(t, s, p.record)
-	assert.Equal(t, clusterv1.AvailableReason, certificatesCondition(s).Reason)
+	setRecord(t, s, p.record)
+	assert.Equal(t, clusterv1.AvailableReason, s.credentialsReport().CertificatesCondition().Reason)
 	assert.Nil(t, decide(s).record)
 }
 
 func TestDecide_GivesK3sNewCAsOnlyWhenItCanBeReachedAfterwards(t *testing.T) {
 	for name, change := range map[string]func(*scope){
 		"the cluster doesn't answer":    loseAPI,
-		"the kubeconfig is the old one": func(s *scope) { s.kubeconfigErr = errors.New("conflict") },
+		"the kubeconfig is the old one": func(s *scope) { s.credentials.KubeconfigErr = errors.New("conflict") },
 		"K3s has just refused them": func(s *scope) {
-			s.retries = map[string]try{newCAs: {next: s.now.Add(time.Minute), message: "no"}}
+			s.retries = map[string]backoff.Retry{uploadCAsOperation: {Next: s.now.Add(time.Minute), Cause: "no"}}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newRotation(t)
 			change(s)
 			p := decide(s)
-			assert.False(t, p.giveCAs)
+			assert.False(t, p.uploadCAs)
 			assert.Nil(t, p.record, "what the servers use stays on record")
 			assert.Empty(t, s.outdated())
 		})
@@ -119,19 +120,19 @@ func TestDecide_SendsNewCAsOnlyToTheRecordedOrAcceptedCluster(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newRotation(t)
-			s.workload.clusterUID = "a"
-			recorded := s.record()
+			s.workload.ClusterUID = "a"
+			recorded := *s.draftRecord()
 			if tc.sentBefore {
 				recorded = *decide(s).record
 			}
 			recorded.ClusterUID = "a"
-			record(t, s, &recorded)
-			s.workload.clusterUID, s.workload.membersErr = tc.uid, tc.membersErr
+			setRecord(t, s, &recorded)
+			s.workload.ClusterUID, s.workload.MembersErr = tc.uid, tc.membersErr
 			if tc.accepted {
 				setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 			}
 			p := decide(s)
-			require.Equal(t, tc.sends, p.giveCAs)
+			require.Equal(t, tc.sends, p.uploadCAs)
 			if tc.sends {
 				assert.Equal(t, tc.uid, p.record.ClusterUID)
 				assert.Equal(t, tc.accepted, p.endReinit)
@@ -147,11 +148,11 @@ func TestDecide_GoesOnWithARotationAfterARestore(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newRotation(t)
 			if given {
-				record(t, s, decide(s).record)
+				setRecord(t, s, decide(s).record)
 			}
-			before := s.record()
+			before := *s.draftRecord()
 			loseAPI(s)
-			s.workload.silent = testTime.Add(-time.Hour)
+			s.unreachableSince = testTime.Add(-time.Hour)
 			requestRestore(s, testTime)
 			p := decide(s)
 			require.NotNil(t, p.record)
@@ -165,41 +166,22 @@ func TestDecide_GoesOnWithARotationAfterARestore(t *testing.T) {
 func TestDecide_GivesK3sTheCAsAgainThatASnapshotLacks(t *testing.T) {
 	s := newRotation(t)
 	restored := &initialization.Record{
-		Machine: "m0", Served: true, Certificates: s.certificates.Fingerprints(),
+		Machine: "m0", Served: true, Certificates: s.credentials.Certificates.Fingerprints(),
 		Restore: &initialization.Restore{RequestedAt: metav1.NewTime(testTime), Snapshot: "s"},
 	}
-	record(t, s, restored)
-	assert.False(t, decide(s).giveCAs, "the snapshot has them")
+	setRecord(t, s, restored)
+	assert.False(t, decide(s).uploadCAs, "the snapshot has them")
 
-	s.workload.formerCAs = true
+	s.workload.PreviousCAs = true
 	p := decide(s)
-	require.True(t, p.giveCAs)
+	require.True(t, p.uploadCAs)
 	assert.Equal(t, initialization.RestoreCompleted, p.record.Restore.Result)
 	assert.Equal(t, []string{"m0", "m1", "m2"}, p.record.FormerCAs)
 
-	s.retries = map[string]try{newCAs: {next: s.now.Add(time.Minute), message: "no"}}
+	s.retries = map[string]backoff.Retry{uploadCAsOperation: {Next: s.now.Add(time.Minute), Cause: "no"}}
 	p = decide(s)
 	assert.Nil(t, p.record, "the restore isn't over before")
-	assert.Contains(t, joined(p), "K3s didn't take the new certificate authorities: no")
-}
-
-func TestRotateBefore_IsForTheControlPlanesThatServe(t *testing.T) {
-	passed := testTime.Add(-time.Minute)
-	for name, tc := range map[string]struct {
-		scope       *scope
-		after, want time.Time
-	}{
-		"asked for":              {newScope(1), passed, passed},
-		"not asked for":          {newScope(1), time.Time{}, time.Time{}},
-		"asked for soon":         {newScope(1), testTime.Add(time.Minute), time.Time{}},
-		"the first server boots": {newFirstServer(1), passed, time.Time{}},
-		"the servers are lost":   {newScope(0), passed, time.Time{}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			tc.scope.controlPlane.Spec.Rollout.RotateCAsAfter = metav1.NewTime(tc.after)
-			assert.Equal(t, tc.want, tc.scope.rotateBefore())
-		})
-	}
+	assert.Contains(t, joined(p), "upload the new CAs to K3s: no")
 }
 
 // No server has the key of the root, so that only a backup helps, for as long as there is one.
@@ -207,17 +189,17 @@ func TestCertificatesCondition_SaysThatTheRootIsLost(t *testing.T) {
 	in := newCertificatesInput(t)
 	set, err := certs.Reconcile(context.Background(), in)
 	require.NoError(t, err)
-	s := newScope(1)
-	record(t, s, &initialization.Record{Machine: "m0", Served: true, Certificates: set.Fingerprints()})
-	s.certificates = set
-	require.Empty(t, certificatesCondition(s).Message)
+	s := testScope(1)
+	setRecord(t, s, &initialization.Record{Machine: "m0", Served: true, Certificates: set.Fingerprints()})
+	s.credentials.Certificates = set
+	require.Empty(t, s.credentialsReport().CertificatesCondition().Message)
 
 	root := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: in.Cluster.Namespace, Name: certs.Root.SecretName("c1")}}
 	require.NoError(t, env.Client.Delete(context.Background(), root))
 	in.Initialized, in.Fingerprints = true, set.Fingerprints()
-	s.certificates, err = certs.Reconcile(context.Background(), in)
+	s.credentials.Certificates, err = certs.Reconcile(context.Background(), in)
 	require.NoError(t, err)
 	require.Nil(t, decide(s).record, "the root stays on record")
-	require.Contains(t, certificatesCondition(s).Message, "Secret c1-root is missing")
-	require.Equal(t, metav1.ConditionTrue, certificatesCondition(s).Status)
+	require.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Secret c1-root is missing")
+	require.Equal(t, metav1.ConditionTrue, s.credentialsReport().CertificatesCondition().Status)
 }

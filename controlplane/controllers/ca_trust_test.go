@@ -24,17 +24,17 @@ import (
 
 // A cluster whose CAs were rotated once under the shared root has workers and snapshots with the CAs from before.
 func TestSeparation_RespectsWorkersAndSnapshotsFromBeforeAnEarlierRotation(t *testing.T) {
-	ctx, s, scheme := context.Background(), newScope(1), runtime.NewScheme()
+	ctx, s, scheme := context.Background(), testScope(1), runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, clusterv1.AddToScheme, controlplanev1.AddToScheme, bootstrapv1.AddToScheme} {
 		require.NoError(t, add(scheme))
 	}
 	rotated := time.Now().Add(-48 * time.Hour).Truncate(time.Second)
-	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(s.cluster, s.controlPlane).Build()
-	for _, secret := range authority.SharedRootSecrets(t, s.cluster.Namespace, s.cluster.Name, rotated.Add(-48*time.Hour), rotated) {
+	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(s.Cluster, s.ControlPlane).Build()
+	for _, secret := range authority.SharedRootSecrets(t, s.Cluster.Namespace, s.Cluster.Name, rotated.Add(-48*time.Hour), rotated) {
 		require.NoError(t, c.Create(ctx, secret))
 	}
 	// The worker was moved here, so only its KThreesConfig shows its age.
-	worker := envtest.Machine(s.cluster, "worker")
+	worker := envtest.Machine(s.Cluster, "worker")
 	worker.CreationTimestamp = metav1.Now()
 	config := envtest.Config(worker)
 	config.Annotations = map[string]string{
@@ -46,32 +46,32 @@ func TestSeparation_RespectsWorkersAndSnapshotsFromBeforeAnEarlierRotation(t *te
 	r := &Reconciler{Client: c, APIReader: c, Recorder: &events.FakeRecorder{}}
 	reconcile := func(rotateBefore time.Time) {
 		for range 3 {
-			in := r.certificatesInput(s)
+			in := certificatesInput(r, s)
 			in.Now, in.RotateBefore, in.Initialized = time.Now(), rotateBefore, false
-			if s.certificates != nil {
-				in.Fingerprints = s.certificates.Fingerprints()
+			if s.credentials.Certificates != nil {
+				in.Fingerprints = s.credentials.Certificates.Fingerprints()
 			}
 			var err error
-			s.certificates, err = certs.Reconcile(ctx, in)
+			s.credentials.Certificates, err = certs.Reconcile(ctx, in)
 			require.NoError(t, err)
 		}
 	}
 	restores := func(age time.Duration) string {
 		s.snapshots = []snapshot.Snapshot{{Name: "wanted", Created: metav1.NewTime(time.Now().Add(-age))}}
-		s.controlPlane.Spec.Restore.Snapshot = "wanted"
-		return snapshotHasCompatibleCAs(s)
+		s.ControlPlane.Spec.Restore.Snapshot = "wanted"
+		return messageOf(s.catalog().CheckCAs(s.credentials.Certificates))
 	}
 
 	reconcile(time.Time{})
-	require.Contains(t, isolationCondition(s).Message, "port 2379 or 2380")
-	require.Contains(t, isolationCondition(s).Message, "replace the workers that were created before "+rotated.UTC().Format(time.RFC3339))
+	require.Contains(t, s.credentialsReport().IsolationCondition().Message, "port 2379 or 2380")
+	require.Contains(t, s.credentialsReport().IsolationCondition().Message, "replace the workers that were created before "+rotated.UTC().Format(time.RFC3339))
 	require.Empty(t, restores(72*time.Hour), "the shared root still vouches for its CAs")
 
 	reconcile(time.Now().Add(-time.Hour))
 	reconcile(time.Time{})
-	require.Equal(t, []certs.Purpose{certs.ClientCA}, s.certificates.SharedTrust())
-	require.Equal(t, controlplanev1.CertificatesShareRootReason, isolationCondition(s).Reason)
-	require.NotContains(t, isolationCondition(s).Message, "2379")
+	require.Equal(t, []certs.Purpose{certs.ClientCA}, s.credentials.Certificates.SharedTrust())
+	require.Equal(t, controlplanev1.CertificatesShareRootReason, s.credentialsReport().IsolationCondition().Reason)
+	require.NotContains(t, s.credentialsReport().IsolationCondition().Message, "2379")
 	require.Contains(t, restores(72*time.Hour), "incompatible")
 	require.Empty(t, restores(24*time.Hour))
 }

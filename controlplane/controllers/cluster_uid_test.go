@@ -20,39 +20,40 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
 func TestDecide_KnowsTheClusterByItsUID(t *testing.T) {
-	s := newScope(1)
-	s.workload.clusterUID = "a"
+	s := testScope(1)
+	s.workload.ClusterUID = "a"
 	p := decide(s)
 	require.NotNil(t, p.record)
 	assert.Equal(t, types.UID("a"), p.record.ClusterUID)
-	record(t, s, p.record)
+	setRecord(t, s, p.record)
 	assert.Nil(t, decide(s).record)
 
-	s.workload.clusterUID = "b"
+	s.workload.ClusterUID = "b"
 	assert.Nil(t, decide(s).record, "a server has lost its disk")
 	assert.NotEmpty(t, dataKept(s))
 
 	restoring := &plan{}
-	restoring.restoreTo(s, initialization.Restore{Snapshot: "latest"})
+	restoring.startRestore(s, initialization.Restore{Snapshot: "latest"})
 	assert.Equal(t, types.UID("a"), restoring.record.ClusterUID, "the snapshot may be one of the wrong cluster")
 
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
-	s.workload.clusterUID = ""
+	s.workload.ClusterUID = ""
 	p = decide(s)
 	require.NotNil(t, p.record, "the permission is used up, although nobody knows which cluster answers")
 	assert.Empty(t, p.record.ClusterUID)
 
-	s.workload.clusterUID = "b"
+	s.workload.ClusterUID = "b"
 	p = decide(s)
 	require.NotNil(t, p.record)
 	assert.True(t, p.endReinit)
-	record(t, s, p.record)
+	setRecord(t, s, p.record)
 	assert.Empty(t, dataKept(s), "the user goes on without the data")
 }
 
@@ -60,7 +61,7 @@ func TestDecide_KnowsTheClusterByItsUID(t *testing.T) {
 func TestDecide_DeletesNoServerWhileAnotherClusterMayAnswer(t *testing.T) {
 	for cause, change := range map[string]func(*scope){
 		"remediation": func(s *scope) { markUnhealthy(s, "m1"); markUnhealthy(s, "m2") },
-		"scale down":  func(s *scope) { s.controlPlane.Spec.Replicas = ptr.To[int32](1) },
+		"scale down":  func(s *scope) { s.ControlPlane.Spec.Replicas = ptr.To[int32](1) },
 	} {
 		for name, tt := range map[string]struct {
 			answers types.UID
@@ -68,15 +69,15 @@ func TestDecide_DeletesNoServerWhileAnotherClusterMayAnswer(t *testing.T) {
 			requeue time.Duration
 		}{
 			"the same cluster":   {answers: "a"},
-			"another cluster":    {answers: "b", waits: "another cluster answers"},
-			"an unknown cluster": {waits: "kube-system can't be read", requeue: pollUnreachable},
+			"another cluster":    {answers: "b", waits: "serves a different cluster"},
+			"an unknown cluster": {waits: "read Namespace kube-system", requeue: slowPoll},
 		} {
 			t.Run(cause+" in "+name, func(t *testing.T) {
-				s := newScope(3)
+				s := testScope(3)
 				setAnnotation(s, controlplanev1.InitializedAnnotation, `{"served":true,"clusterUID":"a"}`)
-				s.workload.clusterUID = tt.answers
+				s.workload.ClusterUID = tt.answers
 				for _, machine := range []string{"m1", "m2"} {
-					delete(s.workload.nodes, machine)
+					delete(s.workload.Nodes, machine)
 					removeMemberOf(s, machine)
 				}
 				change(s)
@@ -100,10 +101,10 @@ func TestDecide_HoldsADeletingMachineWhileADifferentClusterMayBeReachable(t *tes
 		"an unknown cluster":  {waits: "kube-system"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScope(3)
+			s := testScope(3)
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"served":true,"clusterUID":"a"}`)
-			s.workload.clusterUID = tc.uid
-			delete(s.workload.nodes, "m1")
+			s.workload.ClusterUID = tc.uid
+			delete(s.workload.Nodes, "m1")
 			removeMemberOf(s, "m1")
 			markDeleting(s, "m1")
 			p := decide(s)
@@ -117,18 +118,18 @@ func TestDecide_HoldsADeletingMachineWhileADifferentClusterMayBeReachable(t *tes
 // cluster cache stays connected to it until its Machine is released, and that needs the UID.
 func TestReadWorkload_ReadsTheUIDWhileTheClusterCacheUsesARemovedServer(t *testing.T) {
 	t.Parallel()
-	s := newScope(1)
+	s := testScope(1)
 	readClusterWithUIDA(t, s)
-	require.NoError(t, s.workload.membersErr)
-	assert.EqualValues(t, "a", s.workload.clusterUID)
+	require.NoError(t, s.workload.MembersErr)
+	assert.EqualValues(t, "a", s.workload.ClusterUID)
 }
 
 func TestReadWorkload_ReadsTheUIDWithExternalDatastore(t *testing.T) {
 	t.Parallel()
-	s := newScope(1)
-	s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
+	s := testScope(1)
+	s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
 	readClusterWithUIDA(t, s)
-	assert.EqualValues(t, "a", s.workload.clusterUID)
+	assert.EqualValues(t, "a", s.workload.ClusterUID)
 }
 
 func TestDecide_ChangesNoServerOfAnEmptiedExternalDatastore(t *testing.T) {
@@ -142,14 +143,14 @@ func TestDecide_ChangesNoServerOfAnEmptiedExternalDatastore(t *testing.T) {
 			"an unknown cluster": {waits: "kube-system"},
 		} {
 			t.Run(change+" in "+name, func(t *testing.T) {
-				s := newScope(2)
-				s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
-				for _, config := range s.configs {
+				s := testScope(2)
+				s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
+				for _, config := range s.Configs {
 					config.Spec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
 				}
-				s.controlPlane.Spec.Replicas = ptr.To(replicas)
+				s.ControlPlane.Spec.Replicas = ptr.To(replicas)
 				setAnnotation(s, controlplanev1.InitializedAnnotation, `{"served":true,"clusterUID":"a"}`)
-				s.workload.members, s.workload.clusterUID = nil, tc.uid
+				s.workload.Members, s.workload.ClusterUID = nil, tc.uid
 				p := decide(s)
 				assert.Equal(t, tc.waits == "", p.create != nil || p.delete != nil, "whether a server is added or deleted")
 				assert.Contains(t, joined(p), tc.waits)
@@ -166,16 +167,16 @@ func readClusterWithUIDA(t *testing.T, s *scope) {
 	require.NoError(t, err)
 	input := newCertificatesInput(t)
 	s.now, input.Now = time.Now(), time.Now()
-	s.certificates, err = certs.Reconcile(t.Context(), input)
+	s.credentials.Certificates, err = certs.Reconcile(t.Context(), input)
 	require.NoError(t, err)
-	s.cluster.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "127.0.0.1", Port: int32(listener.Addr().(*net.TCPAddr).Port)} //nolint:gosec // a port
+	s.Cluster.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "127.0.0.1", Port: int32(listener.Addr().(*net.TCPAddr).Port)} //nolint:gosec // a port
 
 	api := http.NewServeMux()
 	api.HandleFunc("GET /api/v1/namespaces/kube-system", func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, `{"metadata":{"uid":"a"}}`)
 	})
 	servers, files := fakek3s.New(fakek3s.Options{API: api}), fakek3s.Files{}
-	for _, file := range s.certificates.SeedFiles() {
+	for _, file := range s.credentials.Certificates.SeedFiles() {
 		files[strings.TrimPrefix(file.Path, "server/tls/")] = file.Content
 	}
 	require.NoError(t, servers.Init(fakek3s.Config{Name: "m0", Token: "token", Files: files}))
@@ -186,7 +187,7 @@ func readClusterWithUIDA(t *testing.T, s *scope) {
 			return context.DeadlineExceeded
 		},
 	}).Build()
-	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(removed, client.ObjectKeyFromObject(s.cluster), controllerName+"-nodes")}
-	s.workload = workload{}
-	r.readWorkload(t.Context(), s)
+	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(removed, client.ObjectKeyFromObject(s.Cluster), controllerName+"-nodes")}
+	s.workload = workload.Observation{}
+	connect(r, s).readWorkload(t.Context(), s)
 }

@@ -7,21 +7,28 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// computeConditions are the conditions of a control plane that is not being deleted.
+func condition(conditionType string, status metav1.ConditionStatus, reason, message string) metav1.Condition {
+	return metav1.Condition{Type: conditionType, Status: status, Reason: reason, Message: message}
+}
+
+// computeConditions returns the conditions of a control plane that is not being deleted.
 func computeConditions(s *scope, p *plan) []metav1.Condition {
+	credentials := s.credentialsReport()
 	return []metav1.Condition{
 		initializedCondition(s),
-		tokenCondition(s),
-		certificatesCondition(s),
-		isolationCondition(s),
+		credentials.TokenCondition(),
+		credentials.CertificatesCondition(),
+		credentials.IsolationCondition(),
 		etcdCondition(s),
 		snapshotsCondition(s),
 		machinesCondition(s, clusterv1.MachineReadyCondition, controlplanev1.MachinesReadyCondition,
@@ -32,127 +39,63 @@ func computeConditions(s *scope, p *plan) []metav1.Condition {
 		scalingUpCondition(s, p),
 		scalingDownCondition(s, p),
 		remediatingCondition(s, p),
-		{Type: controlplanev1.DeletingCondition, Status: metav1.ConditionFalse, Reason: clusterv1.NotDeletingReason},
+		condition(controlplanev1.DeletingCondition, metav1.ConditionFalse, clusterv1.NotDeletingReason, ""),
 		availableCondition(s),
 	}
 }
 
 func initializedCondition(s *scope) metav1.Condition {
-	if s.served() || s.state().Phase == initialization.Restoring && s.initializedInStatus() {
-		return metav1.Condition{Type: controlplanev1.InitializedCondition, Status: metav1.ConditionTrue, Reason: controlplanev1.InitializedReason}
+	if s.initialized() || s.state().Phase == initialization.Restoring && s.initializedInStatus() {
+		return condition(controlplanev1.InitializedCondition, metav1.ConditionTrue, controlplanev1.InitializedReason, "")
 	}
-	return metav1.Condition{
-		Type: controlplanev1.InitializedCondition, Status: metav1.ConditionFalse, Reason: controlplanev1.NotInitializedReason,
-		Message: notServedMessage(s),
-	}
+	return condition(controlplanev1.InitializedCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason, notInitializedMessage(s))
 }
 
-// notServedMessage is all that there is to say until the first server answers.
-func notServedMessage(s *scope) string {
+// notInitializedMessage describes the progress of a cluster whose first or restored server does not accept requests yet.
+func notInitializedMessage(s *scope) string {
+	if booting, ok := s.workload.NodesErr.(*bootingError); ok {
+		return booting.Error()
+	}
 	if state := s.state(); state.Machine != "" {
-		if s.workload.nodesErr != nil {
-			return s.workload.nodesErr.Error()
-		}
 		return bootingMessage(state)
 	}
-	return "no server has accepted requests yet"
+	return "Waiting for the first server to accept requests"
 }
 
-func tokenCondition(s *scope) metav1.Condition {
-	return secretsCondition(controlplanev1.TokenAvailableCondition, s.tokenErr)
-}
-
-// certificatesCondition also reports a kubeconfig that the user must correct, though nothing waits for that.
-func certificatesCondition(s *scope) metav1.Condition {
-	err := s.certificatesErr
-	if err == nil && transient(s.kubeconfigErr) == nil {
-		err = s.kubeconfigErr
-	}
-	if message := endpointInCertificates(s); err == nil && message != "" {
-		err = refusal.New(controlplanev1.EndpointNotInCertificatesReason, "%s", message)
-	}
-	c := withCARotation(s, secretsCondition(controlplanev1.CertificatesAvailableCondition, err))
-	if c.Reason != clusterv1.AvailableReason {
-		return c
-	}
-	if s.certificates != nil && s.lostRoot() != "" {
-		c.Message = fmt.Sprintf("Secret %s is missing, and no server has the key in it: restore it from a backup, or the certificate authorities can't be rotated",
-			certs.Root.SecretName(s.cluster.Name))
-	}
-	if soon := s.expireSoon(); len(soon) > 0 {
-		c.Reason, c.Message = controlplanev1.CertificatesExpireSoonReason, bullets(soon)
-	}
-	return c
-}
-
-// secretsCondition is true without an error, false with one that the user must see, and unknown with any other.
-func secretsCondition(conditionType string, err error) metav1.Condition {
-	switch known := refusal.In(err); {
-	case err == nil:
-		return metav1.Condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: clusterv1.AvailableReason}
-	case known != nil:
-		return metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: known.Reason, Message: known.Message}
-	default:
-		return metav1.Condition{
-			Type: conditionType, Status: metav1.ConditionUnknown, Reason: clusterv1.InternalErrorReason,
-			Message: "the Secrets could not be read or written: " + apiMessage(err),
-		}
-	}
+func snapshotsCondition(s *scope) metav1.Condition {
+	return s.catalog().Condition(s.etcd(), s.isOutdated, notInitializedMessage(s))
 }
 
 func etcdCondition(s *scope) metav1.Condition {
-	c := metav1.Condition{Type: controlplanev1.EtcdClusterHealthyCondition}
-	switch {
-	case !s.embeddedEtcd():
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "the servers use an external datastore"
-	case !s.served():
-		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason, notServedMessage(s)
-	case membersKnown(s) != "":
-		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason, membersKnown(s)
-	default:
-		messages := etcdProblems(s)
-		c.Status, c.Reason = metav1.ConditionTrue, controlplanev1.EtcdHealthyReason
-		if len(messages) > 0 {
-			c.Status, c.Reason, c.Message = metav1.ConditionFalse, controlplanev1.EtcdNotHealthyReason, bullets(messages)
-		}
+	const healthy = controlplanev1.EtcdClusterHealthyCondition
+	view := s.etcd()
+	switch unknown := view.MembersKnown(); {
+	case view.External:
+		return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "The servers use an external datastore")
+	case !view.Initialized:
+		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason, notInitializedMessage(s))
+	case unknown != nil:
+		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason, unknown.Message)
 	}
-	return c
+	if problems := view.Problems(); len(problems) > 0 {
+		return condition(healthy, metav1.ConditionFalse, controlplanev1.EtcdNotHealthyReason, text.Bullets(problems))
+	}
+	return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "")
 }
 
-func etcdProblems(s *scope) []string {
-	var messages []string
-	for _, name := range sortedNames(s.machines) {
-		if s.starting(s.machines[name]) {
-			continue
-		}
-		if status, message := s.memberHealth(s.machines[name]); status != metav1.ConditionTrue {
-			messages = append(messages, fmt.Sprintf("Machine %s: %s", name, message))
-		}
-	}
-	remedy := "restore the Machine, or delete the Node, and stop the server when K3s has removed its member"
-	if len(s.machines.Filter(func(machine *clusterv1.Machine) bool { return s.workload.memberOf(machine) != nil })) == 0 {
-		// The management cluster was restored from an old backup.
-		remedy = "restore the Machine from a newer backup of the management cluster, and don't delete the Node: no server with a Machine is left"
-	}
-	for _, orphan := range s.orphans() {
-		messages = append(messages, orphan+" has no Machine: "+remedy)
-	}
-	return messages
-}
-
-// machinesCondition aggregates a condition of the Machines.
+// machinesCondition aggregates a condition of the Machines into a condition of the control plane.
 func machinesCondition(s *scope, from, to, issue, unknown, good string) metav1.Condition {
-	if len(s.machines) == 0 {
-		return metav1.Condition{Type: to, Status: metav1.ConditionTrue, Reason: clusterv1.NoReplicasReason}
+	if len(s.Machines) == 0 {
+		return condition(to, metav1.ConditionTrue, clusterv1.NoReplicasReason, "")
 	}
-	c, err := conditions.NewAggregateCondition(s.machines.SortedByCreationTimestamp(), from,
+	c, err := conditions.NewAggregateCondition(s.Machines.SortedByCreationTimestamp(), from,
 		conditions.TargetConditionType(to),
 		conditions.CustomMergeStrategy{MergeStrategy: conditions.DefaultMergeStrategy(
 			conditions.ComputeReasonFunc(conditions.GetDefaultComputeMergeReasonFunc(issue, unknown, good)),
 		)},
 	)
 	if err != nil {
-		return metav1.Condition{Type: to, Status: metav1.ConditionUnknown, Reason: clusterv1.InternalErrorReason, Message: err.Error()}
+		return condition(to, metav1.ConditionUnknown, clusterv1.InternalErrorReason, err.Error())
 	}
 	return *c
 }
@@ -160,164 +103,157 @@ func machinesCondition(s *scope, from, to, issue, unknown, good string) metav1.C
 func rollingOutCondition(s *scope, p *plan) metav1.Condition {
 	outdated := s.outdated()
 	if len(outdated) == 0 {
-		return metav1.Condition{Type: controlplanev1.RollingOutCondition, Status: metav1.ConditionFalse, Reason: clusterv1.NotRollingOutReason}
+		return condition(controlplanev1.RollingOutCondition, metav1.ConditionFalse, clusterv1.NotRollingOutReason, "")
 	}
-	var messages []string
-	for _, name := range sortedNames(outdated) {
-		messages = append(messages, fmt.Sprintf("Machine %s: %s", name, strings.Join(s.outdatedReasons(outdated[name]), ", ")))
+	var reasons []string
+	for _, name := range machines.Names(outdated) {
+		reasons = append(reasons, fmt.Sprintf("Machine %s: %s", name, strings.Join(s.outdatedReasons(outdated[name]), ", ")))
 	}
-	return metav1.Condition{
-		Type: controlplanev1.RollingOutCondition, Status: metav1.ConditionTrue, Reason: clusterv1.RollingOutReason,
-		Message: withPreflightFailures(fmt.Sprintf("Rolling out %d not up-to-date replicas\n%s", len(outdated), bullets(messages)), p, scaleUp, scaleDown),
-	}
+	message := fmt.Sprintf("Rolling out %d not up-to-date replicas\n%s", len(outdated), text.Bullets(reasons))
+	return condition(controlplanev1.RollingOutCondition, metav1.ConditionTrue, clusterv1.RollingOutReason, p.withWaits(message, scaleUp, scaleDown))
 }
 
 func scalingUpCondition(s *scope, p *plan) metav1.Condition {
-	if !s.lacksServer() {
-		return metav1.Condition{Type: controlplanev1.ScalingUpCondition, Status: metav1.ConditionFalse, Reason: clusterv1.NotScalingUpReason}
+	if !s.LacksServer() {
+		return condition(controlplanev1.ScalingUpCondition, metav1.ConditionFalse, clusterv1.NotScalingUpReason, "")
 	}
-	return metav1.Condition{
-		Type: controlplanev1.ScalingUpCondition, Status: metav1.ConditionTrue, Reason: clusterv1.ScalingUpReason,
-		Message: withPreflightFailures(fmt.Sprintf("Scaling up from %d to %d replicas", len(s.active()), s.replicas()), p, scaleUp),
-	}
+	message := fmt.Sprintf("Scaling up from %d to %d replicas", len(s.Active()), s.Replicas())
+	return condition(controlplanev1.ScalingUpCondition, metav1.ConditionTrue, clusterv1.ScalingUpReason, p.withWaits(message, scaleUp))
 }
 
 func scalingDownCondition(s *scope, p *plan) metav1.Condition {
-	if len(s.machines) <= s.replicas() && len(s.deleting()) == 0 {
-		return metav1.Condition{Type: controlplanev1.ScalingDownCondition, Status: metav1.ConditionFalse, Reason: clusterv1.NotScalingDownReason}
+	deleting := s.Deleting()
+	if len(s.Machines) <= s.Replicas() && len(deleting) == 0 {
+		return condition(controlplanev1.ScalingDownCondition, metav1.ConditionFalse, clusterv1.NotScalingDownReason, "")
 	}
-	message := fmt.Sprintf("Scaling down from %d to %d replicas", len(s.machines), s.replicas())
-	if deleting := s.deleting(); len(deleting) > 0 {
-		message += "\n" + bullets([]string{"Machine " + strings.Join(sortedNames(deleting), ", ") + " is being deleted"})
+	message := fmt.Sprintf("Scaling down from %d to %d replicas", len(s.Machines), s.Replicas())
+	if len(deleting) > 0 {
+		message += "\n* Deleting " + text.Machines(deleting)
 	}
-	return metav1.Condition{
-		Type: controlplanev1.ScalingDownCondition, Status: metav1.ConditionTrue, Reason: clusterv1.ScalingDownReason,
-		Message: withPreflightFailures(message, p, scaleDown, removeMember),
-	}
+	return condition(controlplanev1.ScalingDownCondition, metav1.ConditionTrue, clusterv1.ScalingDownReason, p.withWaits(message, scaleDown, removeMember))
 }
 
-// withPreflightFailures adds to a message what the changes wait for.
-func withPreflightFailures(message string, p *plan, changes ...change) string {
+// withWaits appends the failed checks of the given changes to a message.
+func (p *plan) withWaits(message string, changes ...change) string {
+	for _, blocked := range p.waiting {
+		if slices.Contains(changes, blocked.change) {
+			message += "\n" + text.Bullets([]string{blocked.message})
+		}
+	}
+	return message
+}
+
+// remediatingCondition lists the unhealthy Machines and the state of their remediation.
+func remediatingCondition(s *scope, p *plan) metav1.Condition {
 	var messages []string
-	for _, failure := range p.waiting {
-		if slices.Contains(changes, failure.change) {
-			messages = append(messages, failure.message)
+	for _, name := range machines.Names(s.Unhealthy()) {
+		switch {
+		case !s.Machines[name].DeletionTimestamp.IsZero(), p.remediate != nil && p.remediate.Machine == name:
+			messages = append(messages, "Machine "+name+" is being deleted and will be replaced")
+		case p.refused != nil && p.refused.machine.Name == name:
+			messages = append(messages, "Machine "+name+": "+p.refused.Message)
+		default:
+			messages = append(messages, "Machine "+name+": Waiting for the remediation of another Machine")
 		}
 	}
-	if len(messages) == 0 {
-		return message
+	if pending := s.PendingRemediation(); pending != nil && !p.remediated && s.Machines[pending.Machine] == nil {
+		messages = append(messages, "Waiting to create the replacement for Machine "+pending.Machine)
 	}
-	return message + "\n" + bullets(messages)
+	if len(messages) > 0 {
+		return condition(controlplanev1.RemediatingCondition, metav1.ConditionTrue, clusterv1.RemediatingReason, text.Bullets(messages))
+	}
+	c := condition(controlplanev1.RemediatingCondition, metav1.ConditionFalse, clusterv1.NotRemediatingReason, "")
+	for _, name := range machines.Names(s.Machines.Filter(collections.IsUnhealthy)) {
+		messages = append(messages, "Machine "+name+" is unhealthy, but its MachineHealthCheck has not requested remediation by the control plane")
+		c.Message = text.Bullets(messages)
+	}
+	return c
 }
 
-// availableCondition is true when the API can be used: the CAs, the token and the data are there, a server is ready and
-// etcd has its quorum.
+// availableCondition is true if the token, the CAs and the cluster's data exist, a server is ready, and etcd has its quorum.
 func availableCondition(s *scope) metav1.Condition {
-	c := metav1.Condition{Type: controlplanev1.AvailableCondition, Status: metav1.ConditionFalse, Reason: clusterv1.NotAvailableReason}
-	if !s.served() {
-		c.Reason, c.Message = controlplanev1.NotInitializedReason, notServedMessage(s)
-		return c
+	const available = controlplanev1.AvailableCondition
+	view := s.etcd()
+	if !view.Initialized {
+		return condition(available, metav1.ConditionFalse, controlplanev1.NotInitializedReason, notInitializedMessage(s))
 	}
-	if s.workload.nodesErr != nil && s.onlyHeldServers() {
+	if view.NodesErr != nil && s.onlyHeldServers() {
 		// The cause is known, so the grace period for unreachable clusters does not apply.
-		c.Message = "All servers are being deleted, and the endpoint is unreachable. See the condition ScalingDown"
-		return c
+		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason,
+			"All servers are being deleted, and the endpoint is unreachable. See the ScalingDown condition")
 	}
-	messages := failed(s, tokenAvailable, certificatesAvailable, dataKept, anyServerReady, etcdHasQuorum)
-	switch {
-	case len(messages) == 0:
-		c.Status, c.Reason = metav1.ConditionTrue, clusterv1.AvailableReason
-	case s.workload.nodesErr != nil || membersKnown(s) != "" && s.token != nil && s.certificates != nil:
-		c.Status, c.Reason = metav1.ConditionUnknown, controlplanev1.ConnectionDownReason
-		c.Message = bullets(messages)
+	failures := failed(s, tokenAvailable, certificatesAvailable, dataKept, anyServerReady, func(*scope) *refusal.Error { return view.HasQuorum() })
+	switch message := text.Bullets(messagesOf(failures)); {
+	case len(failures) == 0:
+		return condition(available, metav1.ConditionTrue, clusterv1.AvailableReason, "")
+	case view.NodesErr != nil || view.MembersKnown() != nil && s.credentials.Token != nil && s.credentials.Certificates != nil:
+		return condition(available, metav1.ConditionUnknown, controlplanev1.ConnectionDownReason, message)
 	default:
-		c.Message = bullets(messages)
+		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason, message)
 	}
-	return c
 }
 
-func anyServerReady(s *scope) string {
-	if message := apiReachable(s); message != "" {
-		return message
+func anyServerReady(s *scope) *refusal.Error {
+	if s.workload.NodesErr != nil || len(s.Machines.Filter(s.etcd().NodeReady)) > 0 {
+		return apiReachable(s)
 	}
-	if len(s.machines.Filter(s.workload.serverReady)) > 0 {
-		return ""
-	}
-	return "no server is ready"
+	return refusal.New(serverNotReadyReason, "No server has a ready Node")
 }
 
-func etcdHasQuorum(s *scope) string {
-	if !s.embeddedEtcd() {
-		return ""
+func messagesOf(failures []*refusal.Error) []string {
+	messages := make([]string, len(failures))
+	for i, failure := range failures {
+		messages[i] = failure.Message
 	}
-	if message := membersKnown(s); message != "" {
-		return message
-	}
-	// A voter that is new isn't known to be healthy yet.
-	healthy := s.workload.voters()
-	for _, machine := range s.machines {
-		member := s.workload.memberOf(machine)
-		if status, _ := s.memberHealth(machine); status != metav1.ConditionTrue && member != nil && !member.IsLearner && !s.starting(machine) {
-			healthy--
-		}
-	}
-	if need := quorum(s.workload.voters()); healthy < need {
-		return fmt.Sprintf("etcd has %d healthy voters of %d and needs %d", healthy, s.workload.voters(), need)
-	}
-	return ""
+	return messages
 }
 
-// setCondition sets a condition of the control plane or a Machine. While the workload cluster has been silent for a
-// short time only, what was last known of it stays.
-func (s *scope) setCondition(object conditions.Setter, c metav1.Condition) {
-	if last := conditions.Get(object, c.Type); c.Status == metav1.ConditionUnknown && s.lastKnown() && last != nil &&
-		last.Status != metav1.ConditionUnknown && last.Reason != controlplanev1.NotInitializedReason {
-		return
+// restoredCondition returns the progress or the result of the last restore. It returns false if there is no restore to report.
+func restoredCondition(s *scope, p *plan) (metav1.Condition, bool) {
+	const restored = controlplanev1.RestoredCondition
+	record, requested := s.record, &s.ControlPlane.Spec.Restore
+	if p.record != nil {
+		record = p.record
 	}
-	// Some of it is what a server says, and the API takes no more.
-	const longest = 32 << 10
-	c.Message = strings.ToValidUTF8(c.Message[:min(len(c.Message), longest)], "")
-	conditions.Set(object, c)
+	restoring := func(name string) metav1.Condition {
+		return condition(restored, metav1.ConditionFalse, controlplanev1.RestoringReason, p.withWaits("Restoring snapshot "+name, restoreSnapshot))
+	}
+	switch last := record.Restore; {
+	case requested.Snapshot == "" && !record.Restores():
+		return metav1.Condition{}, false
+	case last == nil || requested.Snapshot != "" && !last.Settles(requested.RequestedAt):
+		return restoring(requested.Snapshot), true
+	case last.Result == "":
+		return restoring(last.Snapshot), true
+	case last.Result == initialization.RestoreRefused:
+		return condition(restored, metav1.ConditionFalse, controlplanev1.RestoreRefusedReason, last.Message), true
+	default:
+		return condition(restored, metav1.ConditionTrue, controlplanev1.RestoredReason, "Restored snapshot "+last.Snapshot), true
+	}
 }
 
-// machineConditions are the conditions of a Machine that the control plane answers for.
+// machineConditions returns the conditions that the control plane sets on a Machine.
 func machineConditions(s *scope, machine *clusterv1.Machine) []metav1.Condition {
-	computed := []metav1.Condition{upToDateCondition(s, machine)}
-	if s.embeddedEtcd() {
-		computed = append(computed, memberCondition(s, machine))
+	view, reasons := s.etcd(), s.outdatedReasons(machine)
+	if running := view.RunningVersion(machine); running != "" && running != machine.Spec.Version {
+		reasons = append(reasons, fmt.Sprintf("The Node runs version %s, but the Machine specifies %s", running, machine.Spec.Version))
 	}
-	return computed
-}
-
-func upToDateCondition(s *scope, machine *clusterv1.Machine) metav1.Condition {
-	reasons := s.outdatedReasons(machine)
-	if kubelet := runningVersion(s, machine); kubelet != "" && kubelet != machine.Spec.Version {
-		reasons = append(reasons, fmt.Sprintf("Node runs version %s, Machine asks for %s", kubelet, machine.Spec.Version))
+	upToDate := condition(controlplanev1.MachineUpToDateCondition, metav1.ConditionTrue, clusterv1.MachineUpToDateReason, "")
+	if len(reasons) > 0 {
+		upToDate = condition(upToDate.Type, metav1.ConditionFalse, clusterv1.MachineNotUpToDateReason, text.Bullets(reasons))
 	}
-	if len(reasons) == 0 {
-		return metav1.Condition{Type: controlplanev1.MachineUpToDateCondition, Status: metav1.ConditionTrue, Reason: clusterv1.MachineUpToDateReason}
+	if view.External {
+		return []metav1.Condition{upToDate}
 	}
-	return metav1.Condition{
-		Type: controlplanev1.MachineUpToDateCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineNotUpToDateReason,
-		Message: bullets(reasons),
+	status, message := view.MemberHealth(machine)
+	member := condition(controlplanev1.MachineEtcdMemberHealthyCondition, status, controlplanev1.EtcdUnknownReason, message)
+	switch {
+	case status == metav1.ConditionTrue:
+		member.Reason, member.Message = controlplanev1.EtcdHealthyReason, ""
+	case status == metav1.ConditionFalse:
+		member.Reason = controlplanev1.EtcdNotHealthyReason
+	case !view.Initialized:
+		member.Message = notInitializedMessage(s)
 	}
-}
-
-func memberCondition(s *scope, machine *clusterv1.Machine) metav1.Condition {
-	status, message := s.memberHealth(machine)
-	c := metav1.Condition{Type: controlplanev1.MachineEtcdMemberHealthyCondition, Status: status, Message: message}
-	switch status {
-	case metav1.ConditionTrue:
-		c.Reason, c.Message = controlplanev1.EtcdHealthyReason, ""
-	case metav1.ConditionFalse:
-		c.Reason = controlplanev1.EtcdNotHealthyReason
-	default:
-		c.Reason = controlplanev1.EtcdUnknownReason
-	}
-	return c
-}
-
-// bullets lists messages as Cluster API does.
-func bullets(messages []string) string {
-	return "* " + strings.Join(messages, "\n* ")
+	return []metav1.Condition{upToDate, member}
 }

@@ -45,62 +45,62 @@ func TestConditions_SayWhatIsTrue(t *testing.T) {
 			controlplanev1.RemediatingCondition: no, controlplanev1.DeletingCondition: no,
 		}},
 		{name: "no server is ready", change: func(s *scope) {
-			for name := range s.workload.nodes {
+			for name := range s.workload.Nodes {
 				setNode(s, name, corev1.NodeReady, corev1.ConditionFalse)
 			}
-		}, want: map[string]metav1.ConditionStatus{available: no}, message: "no server is ready"},
+		}, want: map[string]metav1.ConditionStatus{available: no}, message: "No server has a ready Node"},
 		{name: "one server is down: etcd isn't healthy but has its quorum", change: func(s *scope) {
 			setNode(s, "m0", corev1.NodeReady, corev1.ConditionUnknown)
 		}, want: map[string]metav1.ConditionStatus{available: yes, etcd: no}, message: "m0"},
 		{name: "a server began with an empty datastore", change: func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"served":true,"clusterUID":"a"}`)
-			s.workload.clusterUID = "b"
-		}, want: map[string]metav1.ConditionStatus{available: no, etcd: yes}, message: "another cluster answers than before"},
+			s.workload.ClusterUID = "b"
+		}, want: map[string]metav1.ConditionStatus{available: no, etcd: yes}, message: "serves a different cluster"},
 		{name: "two servers are down", change: func(s *scope) {
 			setNode(s, "m0", corev1.NodeReady, corev1.ConditionUnknown)
 			setNode(s, "m1", corev1.NodeReady, corev1.ConditionUnknown)
-		}, want: map[string]metav1.ConditionStatus{available: no, etcd: no}, message: "1 healthy voters of 3 and needs 2"},
+		}, want: map[string]metav1.ConditionStatus{available: no, etcd: no}, message: "1 healthy voters of 3, but its quorum needs 2"},
 		{name: "unreachable", change: func(s *scope) {
-			s.workload.ready = false
-			s.controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
-			s.workload.nodesErr, s.workload.membersErr = errors.New("down"), errors.New("down")
+			s.workload.Ready = false
+			s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+			s.workload.NodesErr, s.workload.MembersErr = errors.New("down"), errors.New("down")
 		}, want: map[string]metav1.ConditionStatus{available: unknown, etcd: unknown, controlplanev1.InitializedCondition: yes}, message: "down"},
 		{name: "not started", change: func(s *scope) { *s = *newFirstServer(3) }, want: map[string]metav1.ConditionStatus{available: no, controlplanev1.InitializedCondition: no}},
 		{name: "token lost", change: func(s *scope) {
-			s.token, s.tokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "gone")
+			s.credentials.Token, s.credentials.TokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "gone")
 		}, want: map[string]metav1.ConditionStatus{available: no, controlplanev1.TokenAvailableCondition: no}, message: "gone"},
 		{name: "token not readable", change: func(s *scope) {
-			s.token, s.tokenErr = nil, errors.New("etcdserver: request timed out")
+			s.credentials.Token, s.credentials.TokenErr = nil, errors.New("etcdserver: request timed out")
 		}, want: map[string]metav1.ConditionStatus{controlplanev1.TokenAvailableCondition: unknown}},
 		{name: "certificates lost", change: func(s *scope) {
-			s.certificates, s.certificatesErr = nil, refusal.New(controlplanev1.CertificatesLostReason, "c1-cca is gone")
+			s.credentials.Certificates, s.credentials.CertificatesErr = nil, refusal.New(controlplanev1.CertificatesLostReason, "c1-cca is gone")
 		}, want: map[string]metav1.ConditionStatus{available: no, controlplanev1.CertificatesAvailableCondition: no}, message: "c1-cca is gone"},
 		{name: "orphan member", change: func(s *scope) {
-			s.workload.members = append(s.workload.members, k3s.Member{Name: "ghost-1"})
-		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "ghost-1 has no Machine: restore the Machine, or delete the Node"},
+			s.workload.Members = append(s.workload.Members, k3s.Member{Name: "ghost-1"})
+		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "ghost-1 has no Machine. Restore the Machine, or delete the Node"},
 		{name: "only orphans, after a restore of the management cluster", change: func(s *scope) {
-			for _, machine := range s.machines {
+			for _, machine := range s.Machines {
 				machine.Status.NodeRef = clusterv1.MachineNodeReference{}
 				machine.Spec.ProviderID = "gone://" + machine.Name
 			}
-		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "don't delete the Node"},
+		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "Do not delete the Node"},
 		{name: "scaling up", change: func(s *scope) {
-			s.controlPlane.Spec.Replicas = ptr.To[int32](5)
+			s.ControlPlane.Spec.Replicas = ptr.To[int32](5)
 		}, want: map[string]metav1.ConditionStatus{controlplanev1.ScalingUpCondition: yes}, message: "from 3 to 5"},
 		{name: "scaling down", change: func(s *scope) {
-			s.controlPlane.Spec.Replicas = ptr.To[int32](1)
+			s.ControlPlane.Spec.Replicas = ptr.To[int32](1)
 		}, want: map[string]metav1.ConditionStatus{controlplanev1.ScalingDownCondition: yes}, message: "from 3 to 1"},
 		{name: "outdated", change: func(s *scope) {
-			s.controlPlane.Spec.Version = "v1.36.3+k3s2"
+			s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
 		}, want: map[string]metav1.ConditionStatus{controlplanev1.RollingOutCondition: yes}, message: "v1.36.3+k3s2 required"},
 		{name: "a rollout waits", change: func(s *scope) {
-			s.controlPlane.Spec.Version = "v1.36.3+k3s2"
+			s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
 			setNode(s, "m1", corev1.NodeReady, corev1.ConditionFalse)
-		}, want: map[string]metav1.ConditionStatus{controlplanev1.RollingOutCondition: yes}, message: "Node m1 of Machine m1 is not ready"},
+		}, want: map[string]metav1.ConditionStatus{controlplanev1.RollingOutCondition: yes}, message: "Node m1 of Machine m1 to become ready"},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(3)
+			s := testScope(3)
 			if tc.change != nil {
 				tc.change(s)
 			}
@@ -129,31 +129,21 @@ func TestConditions_SayWhatIsTrue(t *testing.T) {
 	}
 }
 
-// The clock of the management cluster may be ahead of K3s', which renews heartbeats every five minutes.
-func TestMemberHealth_DoesNotDependOnTheClock(t *testing.T) {
-	s := newScope(3)
-	s.now = testTime.Add(8 * time.Minute)
-	for _, machine := range s.machines {
-		status, message := s.memberHealth(machine)
-		assert.Equal(t, metav1.ConditionTrue, status, message)
-	}
-}
-
 func TestConditions_KeepWhatWasLastKnownForAWhile(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	report := func() metav1.ConditionStatus {
 		p := decide(s)
 		for _, c := range computeConditions(s, &p) {
-			s.setCondition(s.controlPlane, c)
+			s.setCondition(s.ControlPlane, c)
 		}
-		s.setCondition(s.machines["m0"], memberCondition(s, s.machines["m0"]))
-		available := conditions.Get(s.controlPlane, controlplanev1.AvailableCondition).Status
-		assert.Equal(t, available, conditions.Get(s.controlPlane, controlplanev1.EtcdClusterHealthyCondition).Status)
-		assert.Equal(t, available, conditions.Get(s.machines["m0"], controlplanev1.MachineEtcdMemberHealthyCondition).Status)
+		s.setCondition(s.Machines["m0"], machineConditions(s, s.Machines["m0"])[1])
+		available := conditions.Get(s.ControlPlane, controlplanev1.AvailableCondition).Status
+		assert.Equal(t, available, conditions.Get(s.ControlPlane, controlplanev1.EtcdClusterHealthyCondition).Status)
+		assert.Equal(t, available, conditions.Get(s.Machines["m0"], controlplanev1.MachineEtcdMemberHealthyCondition).Status)
 		return available
 	}
 	require.Equal(t, metav1.ConditionTrue, report())
-	s.workload.membersErr, s.workload.silent = errors.New("no answer in time"), s.now
+	s.workload.MembersErr, s.unreachableSince = errors.New("no answer in time"), s.now
 	assert.Equal(t, metav1.ConditionTrue, report(), "one question without an answer")
 	s.now = s.now.Add(DefaultRemoteConditionsGracePeriod)
 	assert.Equal(t, metav1.ConditionUnknown, report())
@@ -164,23 +154,23 @@ func TestConditions_StayTrueWhileAServerJoins(t *testing.T) {
 	for name, change := range map[string]func(s *scope){
 		"it has no Node": func(s *scope) { neverJoined(s, "m1") },
 		"its member is a learner": func(s *scope) {
-			s.workload.members[1].IsLearner = true
+			s.workload.Members[1].IsLearner = true
 			setNode(s, "m1", corev1.NodeReady, corev1.ConditionFalse)
 		},
 		"its member votes, and K3s hasn't said so yet": func(s *scope) {
-			s.workload.nodes["m1"].Status.Conditions = s.workload.nodes["m1"].Status.Conditions[:1]
+			s.workload.Nodes["m1"].Status.Conditions = s.workload.Nodes["m1"].Status.Conditions[:1]
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScope(2)
-			s.controlPlane.Spec.Replicas = ptr.To[int32](3)
-			s.workload.nodes["m1"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Minute))
+			s := testScope(2)
+			s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
+			s.workload.Nodes["m1"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Minute))
 			change(s)
 			p := decide(s)
 			assert.Equal(t, metav1.ConditionTrue, availableCondition(s).Status, availableCondition(s).Message)
 			assert.Equal(t, metav1.ConditionTrue, etcdCondition(s).Status, etcdCondition(s).Message)
 			recorder := events.NewFakeRecorder(10)
-			(&Reconciler{Recorder: recorder}).recordPreflightFailures(context.Background(), s, &p)
+			(&Reconciler{Recorder: recorder}).reportWaits(context.Background(), s, &p)
 			assert.Empty(t, recorder.Events)
 		})
 	}
@@ -203,18 +193,18 @@ func TestCertificatesCondition_SaysWhatExpiresSoon(t *testing.T) {
 		"a kubeconfig with enough time": {kubeconfig: 91 * 24 * time.Hour},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScope(1)
-			s.certificates, s.now = certificates, s.now.Add(tc.later)
+			s := testScope(1)
+			s.credentials.Certificates, s.now = certificates, s.now.Add(tc.later)
 			if tc.kubeconfig > 0 {
-				s.kubeconfigExpiry = s.now.Add(tc.kubeconfig)
+				s.credentials.KubeconfigExpiry = s.now.Add(tc.kubeconfig)
 			}
 			recorder := events.NewFakeRecorder(10)
 			r := &Reconciler{Recorder: recorder}
 			for range 2 {
-				r.recordSecretWarnings(s)
-				conditions.Set(s.controlPlane, certificatesCondition(s))
+				r.reportCredentials(s)
+				conditions.Set(s.ControlPlane, s.credentialsReport().CertificatesCondition())
 			}
-			condition := conditions.Get(s.controlPlane, controlplanev1.CertificatesAvailableCondition)
+			condition := conditions.Get(s.ControlPlane, controlplanev1.CertificatesAvailableCondition)
 			require.Equal(t, metav1.ConditionTrue, condition.Status)
 			if len(tc.want) == 0 {
 				require.Equal(t, clusterv1.AvailableReason, condition.Reason)
@@ -231,10 +221,10 @@ func TestCertificatesCondition_SaysWhatExpiresSoon(t *testing.T) {
 	}
 }
 
-func TestRecordSecretWarnings_SaysOnceWhatTheUserMustDo(t *testing.T) {
+func TestReportCredentials_SaysOnceWhatTheUserMustDo(t *testing.T) {
 	recorder := events.NewFakeRecorder(10)
 	r := &Reconciler{Recorder: recorder}
-	s := newScope(1)
+	s := testScope(1)
 	for _, step := range []struct {
 		name                               string
 		tokenErr, certificatesErr, kubeErr error
@@ -252,10 +242,10 @@ func TestRecordSecretWarnings_SaysOnceWhatTheUserMustDo(t *testing.T) {
 		{name: "the kubeconfig", kubeErr: refusal.New(controlplanev1.ForeignSecretReason, "rename it"), want: []string{"ForeignSecret rename it"}},
 		{name: "a kubeconfig that will be right soon", kubeErr: errors.New("conflict")},
 	} {
-		s.tokenErr, s.certificatesErr, s.kubeconfigErr = step.tokenErr, step.certificatesErr, step.kubeErr
-		r.recordSecretWarnings(s)
+		s.credentials.TokenErr, s.credentials.CertificatesErr, s.credentials.KubeconfigErr = step.tokenErr, step.certificatesErr, step.kubeErr
+		r.reportCredentials(s)
 		for _, condition := range computeConditions(s, &plan{}) {
-			conditions.Set(s.controlPlane, condition)
+			conditions.Set(s.ControlPlane, condition)
 		}
 		require.Len(t, recorder.Events, len(step.want), step.name)
 		for _, want := range step.want {
@@ -265,11 +255,11 @@ func TestRecordSecretWarnings_SaysOnceWhatTheUserMustDo(t *testing.T) {
 }
 
 // Reconciles come often, and each event is a write.
-func TestRecordPreflightFailures_OnlyWhatChanged(t *testing.T) {
+func TestReportWaits_OnlyWhatChanged(t *testing.T) {
 	recorder := events.NewFakeRecorder(10)
 	r := &Reconciler{Recorder: recorder}
-	s := newScope(2)
-	s.controlPlane.Spec.Replicas = ptr.To[int32](3)
+	s := testScope(2)
+	s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
 	for _, step := range []struct {
 		name     string
 		failures []string
@@ -283,36 +273,38 @@ func TestRecordPreflightFailures_OnlyWhatChanged(t *testing.T) {
 		{name: "again", failures: []string{"m0 is down"}, want: []string{"m0 is down"}},
 	} {
 		p := &plan{}
-		p.waitFor(scaleUp, step.failures...)
-		r.recordPreflightFailures(context.Background(), s, p)
+		for _, message := range step.failures {
+			p.waitFor(scaleUp, refusal.New(serverNotReadyReason, "%s", message))
+		}
+		r.reportWaits(context.Background(), s, p)
 		for _, condition := range computeConditions(s, p) {
-			conditions.Set(s.controlPlane, condition)
+			conditions.Set(s.ControlPlane, condition)
 		}
 		require.Len(t, recorder.Events, len(step.want), step.name)
 		for _, want := range step.want {
-			require.Contains(t, <-recorder.Events, "ControlPlaneUnhealthy scale up waits: "+want, step.name)
+			require.Contains(t, <-recorder.Events, "ControlPlaneUnhealthy Scaling up is blocked: "+want, step.name)
 		}
 	}
 }
 
 // Nothing is wrong while servers come and go, but a detailed log tells what is waited for, once.
-func TestRecordPreflightFailures_LogsWhatIsNormal(t *testing.T) {
+func TestReportWaits_LogsWhatIsNormal(t *testing.T) {
 	var lines []string
 	ctx := logr.NewContext(context.Background(), funcr.New(func(_, line string) { lines = append(lines, line) }, funcr.Options{Verbosity: 4}))
 	recorder := events.NewFakeRecorder(10)
-	s := newScope(2)
-	s.controlPlane.Spec.Replicas = ptr.To[int32](3)
+	s := testScope(2)
+	s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
 	markDeleting(s, "m1")
 	for range 2 {
 		p := &plan{}
-		p.waitFor(scaleUp, "Machine m1 is being deleted")
-		(&Reconciler{Recorder: recorder}).recordPreflightFailures(ctx, s, p)
+		p.waitFor(scaleUp, noOtherDeletion(s))
+		(&Reconciler{Recorder: recorder}).reportWaits(ctx, s, p)
 		for _, condition := range computeConditions(s, p) {
-			conditions.Set(s.controlPlane, condition)
+			conditions.Set(s.ControlPlane, condition)
 		}
 	}
 	require.Len(t, lines, 1)
-	require.Contains(t, lines[0], "Machine m1 is being deleted")
+	require.Contains(t, lines[0], machineDeletingReason)
 	require.Empty(t, recorder.Events)
 }
 
@@ -335,17 +327,6 @@ func newCertificatesInput(t *testing.T) certs.Input {
 	}}
 }
 
-// Nodes of K3s before and since 1.34 give the same status.
-func TestMemberHealth_DoesNotDependOnTheLabelOfOldVersions(t *testing.T) {
-	s := newScope(3)
-	s.workload.nodes["m1"].Labels["node-role.kubernetes.io/master"] = "true"
-	for name, machine := range s.machines {
-		require.True(t, k3s.IsControlPlaneNode(s.workload.nodes[name]))
-		status, message := s.memberHealth(machine)
-		assert.Equal(t, metav1.ConditionTrue, status, message)
-	}
-}
-
 func TestMachineConditions_NameTheProblem(t *testing.T) {
 	cases := []struct {
 		name     string
@@ -356,32 +337,32 @@ func TestMachineConditions_NameTheProblem(t *testing.T) {
 	}{
 		{name: "good", upToDate: metav1.ConditionTrue, member: metav1.ConditionTrue},
 		{name: "the kubelet runs another version", change: func(s *scope) {
-			s.machines["m0"].Status.NodeInfo.KubeletVersion = "v1.36.2+k3s1"
+			s.Machines["m0"].Status.NodeInfo.KubeletVersion = "v1.36.2+k3s1"
 		}, upToDate: metav1.ConditionFalse, member: metav1.ConditionTrue, message: "v1.36.2+k3s1"},
 		{
 			name: "no member", change: func(s *scope) { removeMemberOf(s, "m0") },
-			upToDate: metav1.ConditionTrue, member: metav1.ConditionFalse, message: "no member",
+			upToDate: metav1.ConditionTrue, member: metav1.ConditionFalse, message: "no etcd member",
 		},
 		{
-			name: "learner", change: func(s *scope) { s.workload.members[0].IsLearner = true },
+			name: "learner", change: func(s *scope) { s.workload.Members[0].IsLearner = true },
 			upToDate: metav1.ConditionTrue, member: metav1.ConditionFalse, message: "learner",
 		},
 		{name: "stale heartbeat", change: func(s *scope) {
 			addServer(s, "m1")
-			s.workload.nodes["m0"].Status.Conditions[1].LastHeartbeatTime = metav1.NewTime(testTime.Add(-8 * 60e9))
+			s.workload.Nodes["m0"].Status.Conditions[1].LastHeartbeatTime = metav1.NewTime(testTime.Add(-8 * 60e9))
 		}, upToDate: metav1.ConditionTrue, member: metav1.ConditionUnknown, message: "heartbeat"},
 		{
-			name: "unreachable", change: func(s *scope) { s.workload.membersErr = errors.New("down") },
+			name: "unreachable", change: func(s *scope) { s.workload.MembersErr = errors.New("down") },
 			upToDate: metav1.ConditionTrue, member: metav1.ConditionUnknown, message: "down",
 		},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(1)
+			s := testScope(1)
 			if tc.change != nil {
 				tc.change(s)
 			}
-			got := machineConditions(s, s.machines["m0"])
+			got := machineConditions(s, s.Machines["m0"])
 			require.Len(t, got, 2)
 			assert.Equal(t, tc.upToDate, got[0].Status)
 			assert.Equal(t, tc.member, got[1].Status)

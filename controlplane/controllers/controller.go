@@ -1,16 +1,14 @@
 package controllers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -24,9 +22,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/records"
-	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -43,26 +40,46 @@ import (
 // +kubebuilder:rbac:groups=infrastructure.cluster.x-k8s.io,resources=*,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,verbs=get;list;watch
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions;customresourcedefinitions/status,verbs=patch,resourceNames=kthreescontrolplanes.controlplane.cluster.x-k8s.io;kthreescontrolplanetemplates.controlplane.cluster.x-k8s.io
-// Changing the owners of a Secret takes the right to delete it where OwnerReferencesPermissionEnforcement is on.
+// With the OwnerReferencesPermissionEnforcement admission plugin, changing the owners of a Secret needs the delete permission.
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
+const (
+	// GuessedManager is the field manager that the API server assigns to all fields of an object that has no managed fields
+	// when it is first applied. An object loses its managed fields if it is written while its conversion webhook is unavailable:
+	// see https://github.com/kubernetes/kubernetes/issues/136919.
+	GuessedManager = machines.GuessedManager
+
+	// DefaultRemoteConditionsGracePeriod is the default of [Reconciler.RemoteConditionsGracePeriod], as in
+	// KubeadmControlPlane.
+	DefaultRemoteConditionsGracePeriod = 5 * time.Minute
+
+	// minRemoteConditionsGracePeriod exceeds the 75 seconds that the cluster cache may take to drop a dead connection.
+	// After the grace period the reconciler stops polling, and relies on the cache to report a new connection.
+	minRemoteConditionsGracePeriod = 2 * time.Minute
+
+	// DefaultRestoreGracePeriod is the default and the minimum of [Reconciler.RestoreGracePeriod]. A restore rolls
+	// resourceVersion back, so a client with an existing watch can miss updates for hours. After this period the cluster
+	// caches, including Cluster API's own, have dropped their connections and will list again.
+	DefaultRestoreGracePeriod = time.Minute
+)
+
 // Reconciler reconciles KThreesControlPlanes.
 type Reconciler struct {
-	// Client reads from a cache, which holds only Secrets with the label of a cluster's name, and may lack bootstrap data.
+	// Client reads from the cache, which holds only Secrets with the cluster name label and may omit bootstrap data.
 	Client client.Client
 
-	// APIReader reads without a cache; absence is believed only from it.
+	// APIReader bypasses the cache. It is used to confirm NotFound, because the cache may be stale.
 	APIReader client.Reader
 
-	// ClusterCache gives access to the workload clusters.
+	// ClusterCache provides the connections to the workload clusters.
 	ClusterCache clustercache.ClusterCache
 
-	// Recorder tells users about steps.
+	// Recorder records events on the control planes.
 	Recorder events.EventRecorder
 
-	// WatchFilterValue restricts the reconciler to objects with this value of the label
-	// cluster.x-k8s.io/watch-filter. Empty: all objects.
+	// WatchFilterValue restricts the reconciler to objects whose cluster.x-k8s.io/watch-filter label has this value.
+	// If it is empty, all objects are reconciled.
 	WatchFilterValue string
 
 	// Clock is the source of the current time. Nil means the system clock.
@@ -78,39 +95,22 @@ type Reconciler struct {
 
 	controller     capicontrollerutil.Controller
 	machineDeleter capicontrollerutil.ClientWithDeleteResponse
-	retries        retries
-	tokenChecks    token.Checks
-	verifications  certs.Verifications
-	supervisors    supervisors
-
-	// recordRevisions detects a stale records Secret in the cache.
-	recordRevisions records.Revisions
-
-	// recordWarnings has the UIDs of the control planes that recently got a warning about their records Secret.
-	recordWarnings clustersecret.Memory[types.UID, struct{}]
-
-	// silentSince is since when workload clusters don't answer all questions, by the UID of the Cluster.
-	silentSince sync.Map
-
-	// savingSnapshot has the UIDs of the control planes for which a snapshot is being saved.
-	savingSnapshot sync.Map
-
-	// unclaimedLookups has, for an hour, the UIDs of the control planes for which unclaimed objects were looked for.
-	unclaimedLookups clustersecret.Memory[types.UID, struct{}]
+	states         clusterStates
 }
 
-// Reconcile brings one KThreesControlPlane closer to its spec.
+// Reconcile moves one KThreesControlPlane toward its spec.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	controlPlane := &controlplanev1.KThreesControlPlane{}
 	if err := r.Client.Get(ctx, req.NamespacedName, controlPlane); err != nil {
 		if apierrors.IsNotFound(err) {
 			r.controller.ClearConsistencyStore(req.NamespacedName, "")
-			lastSnapshotTime.DeletePartialMatch(prometheus.Labels{"namespace": req.Namespace, "name": req.Name})
+			r.states.drop(req.NamespacedName)
+			snapshots.DeleteMetrics(req.NamespacedName)
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if r.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, r.WatchFilterValue) {
-		// An event of another object, such as a Secret, has led here.
+		// The watches of related objects, such as Secrets, do not apply the watch filter.
 		return ctrl.Result{}, nil
 	}
 	cluster, err := util.GetOwnerCluster(ctx, r.Client, controlPlane.ObjectMeta)
@@ -118,10 +118,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, fmt.Errorf("reading the Cluster of KThreesControlPlane %s: %w", controlPlane.Name, err)
 	}
 	if err != nil || cluster == nil {
-		// That is normal for one that was just created or restored. The label and the reference are Cluster API's to set.
+		// A new or restored control plane has no owner Cluster until Cluster API sets the reference.
 		if err != nil && !controlPlane.DeletionTimestamp.IsZero() {
 			r.Recorder.Eventf(controlPlane, nil, corev1.EventTypeWarning, "ClusterMissing", "Delete",
-				"Cluster %s is gone, and no server can be deleted without it: create it again, and delete it then", controlPlane.Labels[clusterv1.ClusterNameLabel])
+				"The servers cannot be deleted because Cluster %s does not exist. Create the Cluster again, then delete it", controlPlane.Labels[clusterv1.ClusterNameLabel])
 		}
 		return ctrl.Result{}, nil
 	}
@@ -140,7 +140,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return result, errors.Join(reconcileErr, r.writeStatus(ctx, before, controlPlane))
 }
 
-// reconcile reads, decides, writes and reports.
+// reconcile reads, plans and writes. It sets the status of controlPlane in memory, and the caller writes it.
 func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane) (ctrl.Result, error) {
 	ctx = k3s.WithKubeconfigProxy(ctx, r.Client, client.ObjectKeyFromObject(cluster))
 	s, err := r.readScope(ctx, cluster, controlPlane)
@@ -150,7 +150,7 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 	if !controlPlane.DeletionTimestamp.IsZero() {
 		return r.reconcileDelete(ctx, s)
 	}
-	if conflict := ownershipConflict(s); conflict != nil {
+	if conflict := s.OwnershipConflict(); conflict != nil {
 		r.reportOwnershipConflict(s, conflict.Reason, conflict.Message)
 		return ctrl.Result{}, nil
 	}
@@ -158,15 +158,45 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 	if err := r.loadRecords(ctx, s); err != nil {
 		return ctrl.Result{}, err
 	}
-	if err := r.adopt(ctx, s); err != nil {
+	if err := r.writer(s).Adopt(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
-	err = errors.Join(s.infraErr, r.reconcileSecrets(ctx, s), r.checkSpec(ctx, s))
-	r.readRestore(ctx, s)
+	err = errors.Join(s.InfraErr, r.reconcileCredentials(ctx, s), r.checkSpec(ctx, s))
 	r.readWorkload(ctx, s)
 	p := decide(s)
-	err = errors.Join(err, r.apply(ctx, s), r.act(ctx, s, &p), r.report(ctx, s, &p))
-	// A rotation of the token on the servers can't be watched.
+	err = errors.Join(err, r.sync(ctx, s), r.act(ctx, s, &p), r.report(ctx, s, &p))
+	// A token rotation on the servers causes no watch event, so the token is verified periodically.
 	p.requeue(token.CheckInterval)
 	return ctrl.Result{RequeueAfter: p.requeueAfter}, err
+}
+
+// gracePeriods are the grace periods of a [Reconciler], with the defaults applied.
+type gracePeriods struct {
+	remoteConditions, restore time.Duration
+}
+
+func (r *Reconciler) gracePeriods() gracePeriods {
+	return gracePeriods{
+		remoteConditions: cmp.Or(r.RemoteConditionsGracePeriod, DefaultRemoteConditionsGracePeriod),
+		restore:          cmp.Or(r.RestoreGracePeriod, DefaultRestoreGracePeriod),
+	}
+}
+
+func (g gracePeriods) validate() error {
+	if g.remoteConditions < minRemoteConditionsGracePeriod {
+		return fmt.Errorf("the remote conditions grace period of %s can end before a dead connection is dropped: set --remote-conditions-grace-period to at least %s",
+			g.remoteConditions, minRemoteConditionsGracePeriod)
+	}
+	if g.restore < DefaultRestoreGracePeriod {
+		return fmt.Errorf("the restore grace period of %s can end before connections to the previous servers are closed: set --restore-grace-period to at least %s",
+			g.restore, DefaultRestoreGracePeriod)
+	}
+	return nil
+}
+
+func (r *Reconciler) now() time.Time {
+	if r.Clock == nil {
+		return time.Now()
+	}
+	return r.Clock.Now()
 }

@@ -21,6 +21,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/test/envtest"
@@ -142,8 +143,8 @@ func TestCreateMachine_BelievesThatThereIsNoServerOnlyFromTheAPIServer(t *testin
 	require.Len(t, f.listMachines(t), 1)
 	s, err := f.readScope(context.Background(), f.cluster, f.controlPlane)
 	require.NoError(t, err)
-	s.machines = nil // as a cache has it that lags behind
-	require.NoError(t, f.createMachine(context.Background(), s, &creation{first: true}))
+	s.Machines = nil // as a cache has it that lags behind
+	require.NoError(t, f.createMachine(context.Background(), s, &machines.Creation{First: true}))
 	assert.Len(t, f.listMachines(t), 1)
 }
 
@@ -180,20 +181,20 @@ func TestReconcile_DeletesOnlyItsOwnStrays(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
-	s := &scope{cluster: f.cluster, controlPlane: f.controlPlane}
+	s := &machines.Group{Cluster: f.cluster, ControlPlane: f.controlPlane}
 	unclaimed := func(name string, owners ...metav1.OwnerReference) *bootstrapv1.KThreesConfig {
 		return &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{
-			Namespace: f.cluster.Namespace, Name: name, Labels: ownLabels(s), OwnerReferences: owners,
+			Namespace: f.cluster.Namespace, Name: name, Labels: s.Labels(), OwnerReferences: owners,
 		}}
 	}
-	staleOwner := ownerReference(f.controlPlane)
+	staleOwner := f.ownerReference()
 	staleOwner.UID = "stale"
-	ours, restored, stale := unclaimed("ours", ownerReference(f.controlPlane)), unclaimed("restored"), unclaimed("stale", staleOwner)
+	ours, restored, stale := unclaimed("ours", f.ownerReference()), unclaimed("restored"), unclaimed("stale", staleOwner)
 	env.Create(t, ours, restored, stale)
 	f.run(t, 1)
 	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKeyFromObject(ours), ours), "this process has made its Machines well")
 
-	f.retries.add(f.controlPlane.UID, newMachine, "refused", time.Now())
+	f.states.of(f.cluster, f.controlPlane).retries.Add(createMachineOperation, "refused", time.Now())
 	f.run(t, 1)
 	assert.True(t, apierrors.IsNotFound(env.Client.Get(context.Background(), client.ObjectKeyFromObject(ours), ours)))
 	assert.NoError(t, env.Client.Get(context.Background(), client.ObjectKeyFromObject(restored), restored), "its Machine may still be restored")
@@ -273,7 +274,7 @@ func TestReconcile_SaysWhyAControlPlaneWithoutItsClusterStays(t *testing.T) {
 	recorder := events.NewFakeRecorder(1)
 	f.Recorder = recorder
 	f.run(t, 1)
-	assert.Contains(t, <-recorder.Events, "Cluster c1 is gone")
+	assert.Contains(t, <-recorder.Events, "Cluster c1 does not exist")
 }
 
 func TestReconcile_DeletesServersAfterWorkers(t *testing.T) {

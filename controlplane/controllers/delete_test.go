@@ -94,7 +94,7 @@ func TestReconcile_DeletedControlPlaneWaitsForTheWorkersOfItsCluster(t *testing.
 			require.Equal(t, tc.gone, apierrors.IsNotFound(err), err)
 			if !tc.gone {
 				deleting := conditions.Get(f.controlPlane, controlplanev1.DeletingCondition)
-				require.Contains(t, deleting.Message, "Don't remove the finalizer")
+				require.Contains(t, deleting.Message, "Do not remove the finalizer")
 			}
 		})
 	}

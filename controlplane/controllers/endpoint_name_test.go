@@ -12,15 +12,15 @@ import (
 
 func TestDecide_ReplacesNoServerWhileCertificatesLackTheEndpoint(t *testing.T) {
 	for _, surge := range []int32{0, 1} {
-		s := newScope(3)
-		s.controlPlane.Spec.Version = "v1.36.4+k3s1"
-		s.controlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(surge))
-		s.workload.lacksEndpointName = true
+		s := testScope(3)
+		s.ControlPlane.Spec.Version = "v1.36.4+k3s1"
+		s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = new(intstr.FromInt32(surge))
+		s.workload.LacksEndpointName = true
 		p := decide(s)
 		assert.Nil(t, p.create)
 		assert.Nil(t, p.delete)
 		assert.Contains(t, joined(p), "add 10.0.0.1 to spec.kthreesConfigSpec.serverConfig.tlsSan")
-		c := certificatesCondition(s)
+		c := s.credentialsReport().CertificatesCondition()
 		assert.Equal(t, metav1.ConditionFalse, c.Status)
 		assert.Equal(t, controlplanev1.EndpointNotInCertificatesReason, c.Reason)
 	}

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -127,4 +128,16 @@ func (f *fixture) tokenValue(t *testing.T) string {
 	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKey{Namespace: f.cluster.Namespace, Name: f.cluster.Name + "-token"}, secret))
 	require.NotEmpty(t, secret.Data["value"])
 	return string(secret.Data["value"])
+}
+
+// pendingRemediation returns the remediation that is recorded on the control plane, or nil.
+func (f *fixture) pendingRemediation() *machines.Remediation {
+	return (&machines.Group{ControlPlane: f.controlPlane}).PendingRemediation()
+}
+
+// ownerReference returns the reference that the control plane sets on objects that no Machine has claimed yet.
+func (f *fixture) ownerReference() metav1.OwnerReference {
+	return metav1.OwnerReference{
+		APIVersion: controlplanev1.GroupVersion.String(), Kind: controlplanev1.KThreesControlPlaneKind, Name: f.controlPlane.Name, UID: f.controlPlane.UID,
+	}
 }

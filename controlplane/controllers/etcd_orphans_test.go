@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -42,56 +43,56 @@ func TestDecide_RemovesAnOrphanMemberByAPlaceholderNode(t *testing.T) {
 	}{
 		{name: "neither Machine nor Node", servers: 3, placeholder: true},
 		{name: "its Machine is known by the record", servers: 3, change: func(s *scope) {
-			s.machines["m0"].Annotations[controlplanev1.EtcdMemberAnnotation] = ghost.Name
+			s.Machines["m0"].Annotations[controlplanev1.EtcdMemberAnnotation] = ghost.Name
 		}},
 		{name: "it has a Node: a server that a restore forgot", servers: 3, change: func(s *scope) {
-			s.workload.nodes["ghost"] = &corev1.Node{}
-			s.workload.nodes["ghost"].Annotations = map[string]string{k3s.EtcdNodeNameAnnotation: ghost.Name}
+			s.workload.Nodes["ghost"] = &corev1.Node{}
+			s.workload.Nodes["ghost"].Annotations = map[string]string{k3s.EtcdNodeNameAnnotation: ghost.Name}
 		}},
-		{name: "a learner: K3s evicts it", servers: 3, change: func(s *scope) { s.workload.members[3].IsLearner = true }},
-		{name: "not started", servers: 3, change: func(s *scope) { s.workload.members[3].Name = "" }},
-		{name: "a server without a Node yet may be it", servers: 3, change: func(s *scope) { neverJoined(s, "m2") }, waits: "m2 is still being provisioned"},
+		{name: "a learner: K3s evicts it", servers: 3, change: func(s *scope) { s.workload.Members[3].IsLearner = true }},
+		{name: "not started", servers: 3, change: func(s *scope) { s.workload.Members[3].Name = "" }},
+		{name: "a server without a Node yet may be it", servers: 3, change: func(s *scope) { neverJoined(s, "m2") }, waits: "m2 to be provisioned"},
 		{name: "a server whose Node doesn't name its member yet may be it", servers: 3, change: func(s *scope) {
-			s.workload.nodes["m2"].Annotations = nil
-		}, waits: "may be that of Machine m2"},
+			s.workload.Nodes["m2"].Annotations = nil
+		}, waits: "may belong to Machine m2"},
 		{name: "a Node without a Machine may be it", servers: 3, change: func(s *scope) {
-			s.workload.nodes["ghost"] = &corev1.Node{}
-		}, waits: "may be that of Node ghost"},
+			s.workload.Nodes["ghost"] = &corev1.Node{}
+		}, waits: "may belong to Node ghost"},
 		{name: "another change is under way", servers: 3, change: func(s *scope) { markDeleting(s, "m2") }, waits: ""},
 		{name: "a server is being deleted that etcd can't do without beside it", servers: 2, placeholder: true, change: func(s *scope) {
 			markDeleting(s, "m0")
 		}},
 		{name: "etcd would lose its quorum", servers: 2, change: func(s *scope) { kill(s, "m0") }, waits: "too few"},
-		{name: "unreachable", servers: 3, change: func(s *scope) { s.workload.nodesErr = errors.New("down") }},
-		{name: "K3s is at it", servers: 3, change: func(s *scope) { s.workload.placeholder = placeholderNode(&ghost) }},
+		{name: "unreachable", servers: 3, change: func(s *scope) { s.workload.NodesErr = errors.New("down") }},
+		{name: "K3s is at it", servers: 3, change: func(s *scope) { s.workload.Placeholder = workload.PlaceholderNode(&ghost) }},
 		{name: "K3s has removed it", servers: 3, deletePlaceholder: true, change: func(s *scope) {
-			s.workload.members = s.workload.members[:3]
-			s.workload.placeholder = placeholderNode(&ghost)
-			s.workload.placeholder.Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: ghost.Name}
+			s.workload.Members = s.workload.Members[:3]
+			s.workload.Placeholder = workload.PlaceholderNode(&ghost)
+			s.workload.Placeholder.Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: ghost.Name}
 		}},
 		{name: "K3s has removed it, which it has not recorded, or the cache missed that", servers: 3, deletePlaceholder: true, change: func(s *scope) {
-			s.workload.members = s.workload.members[:3]
-			s.workload.placeholder = placeholderNode(&ghost)
+			s.workload.Members = s.workload.Members[:3]
+			s.workload.Placeholder = workload.PlaceholderNode(&ghost)
 		}},
 		{name: "K3s says so but etcd doesn't yet", servers: 3, change: func(s *scope) {
-			s.workload.placeholder = placeholderNode(&ghost)
-			s.workload.placeholder.Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: ghost.Name}
+			s.workload.Placeholder = workload.PlaceholderNode(&ghost)
+			s.workload.Placeholder.Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: ghost.Name}
 		}},
 		{name: "K3s refused", servers: 3, deletePlaceholder: true, change: func(s *scope) {
-			s.workload.placeholder = placeholderNode(&ghost)
-			delete(s.workload.placeholder.Annotations, k3s.EtcdRemoveAnnotation)
+			s.workload.Placeholder = workload.PlaceholderNode(&ghost)
+			delete(s.workload.Placeholder.Annotations, k3s.EtcdRemoveAnnotation)
 		}},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(tc.servers)
-			s.workload.members = append(s.workload.members, ghost)
+			s := testScope(tc.servers)
+			s.workload.Members = append(s.workload.Members, ghost)
 			if tc.change != nil {
 				tc.change(s)
 			}
 			p := decide(s)
 			assert.Equal(t, tc.placeholder, p.placeholder != nil)
-			assert.Equal(t, tc.deletePlaceholder, p.deletePlaceholder != nil)
+			assert.Equal(t, tc.deletePlaceholder, len(p.deleteNodes) == 1)
 			assert.Contains(t, joined(p), tc.waits)
 			assert.Nil(t, p.create)
 			assert.Nil(t, p.delete)
@@ -102,28 +103,28 @@ func TestDecide_RemovesAnOrphanMemberByAPlaceholderNode(t *testing.T) {
 func TestAct_CreatesAPlaceholderOnlyForAMemberWithoutANode(t *testing.T) {
 	env.Require(t)
 	ctx := context.Background()
-	s := newScope(3)
-	r := &Reconciler{
+	s := testScope(3)
+	r := connect(&Reconciler{
 		ClusterCache: connected{clustercache.NewFakeEmptyClusterCache()},
 		Recorder:     events.NewFakeRecorder(10),
-	}
-	require.NoError(t, r.act(ctx, s, &plan{placeholder: &ghost}))
-	node := placeholderNode(&ghost)
+	}, s)
+	require.NoError(t, r.changeMembers(ctx, s, &plan{placeholder: &ghost}))
+	node := workload.PlaceholderNode(&ghost)
 	env.Refresh(t, node)
 	t.Cleanup(func() { assert.NoError(t, client.IgnoreNotFound(env.Client.Delete(ctx, node))) })
 	assert.Equal(t, "true", node.Annotations[k3s.EtcdRemoveAnnotation])
 	assert.Equal(t, "10.0.0.9", node.Annotations[k3s.EtcdNodeAddressAnnotation])
 	assert.Contains(t, node.Labels, k3s.EtcdLabel)
 	assert.True(t, k3s.IsControlPlaneNode(node), "or the cache, which holds the Nodes of servers, wouldn't have it")
-	s.certificates, s.workload = nil, workload{}
+	s.credentials.Certificates, s.workload = nil, workload.Observation{}
 	r.readWorkload(ctx, s)
-	require.NoError(t, s.workload.nodesErr, "the Nodes are there without the CAs' Secrets, too")
-	assert.True(t, s.workload.ready)
-	require.NotNil(t, s.workload.placeholder)
-	assert.Equal(t, node.Name, s.workload.placeholder.Name)
-	assert.NotContains(t, s.workload.nodes, node.Name, "it is no server")
+	require.NoError(t, s.workload.NodesErr, "the Nodes are there without the CAs' Secrets, too")
+	assert.True(t, s.workload.Ready)
+	require.NotNil(t, s.workload.Placeholder)
+	assert.Equal(t, node.Name, s.workload.Placeholder.Name)
+	assert.NotContains(t, s.workload.Nodes, node.Name, "it is no server")
 
-	require.NoError(t, r.act(ctx, s, &plan{deletePlaceholder: node}))
+	require.NoError(t, s.remote.DeleteNode(ctx, node))
 	assert.Error(t, env.Client.Get(ctx, client.ObjectKeyFromObject(node), node))
 
 	named, addressed := &corev1.Node{}, &corev1.Node{}
@@ -134,7 +135,7 @@ func TestAct_CreatesAPlaceholderOnlyForAMemberWithoutANode(t *testing.T) {
 		env.Create(t, living)
 		living.Status = status
 		require.NoError(t, env.Client.Status().Update(ctx, living))
-		require.NoError(t, r.act(ctx, s, &plan{placeholder: &ghost}))
+		require.NoError(t, r.changeMembers(ctx, s, &plan{placeholder: &ghost}))
 		assert.Errorf(t, env.Client.Get(ctx, client.ObjectKeyFromObject(node), node), "Node %s, which the cache doesn't know yet, has the member", living.Name)
 		require.NoError(t, env.Client.Delete(ctx, living))
 	}

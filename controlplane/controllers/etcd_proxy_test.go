@@ -5,63 +5,51 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 )
 
-func TestRemoveEtcdProxy_GoesWithTheLastServerOfClusterAPIK3s(t *testing.T) {
+// proxyRecorder is a workload cluster that records the deletion of the etcd proxy.
+type proxyRecorder struct {
+	workload.Cluster
+	deleted bool
+}
+
+func (c *proxyRecorder) DeleteEtcdProxy(context.Context) error {
+	c.deleted = true
+	return nil
+}
+
+// deletesEtcdProxy reports whether releasing a Machine deletes the etcd proxy.
+func deletesEtcdProxy(t *testing.T, s *scope, released string) bool {
+	t.Helper()
+	cluster := &proxyRecorder{}
+	s.remote = cluster
+	deleteEtcdProxy(t.Context(), s, s.Machines[released])
+	return cluster.deleted
+}
+
+func TestDeleteEtcdProxy_OnlyWithTheLastServerOfClusterAPIK3s(t *testing.T) {
 	for name, tc := range map[string]struct {
-		older    []string
-		released string
-		addon    bool
-		stays    bool
+		takenOver []string
+		released  string
+		want      bool
 	}{
-		"the last one goes":                     {older: []string{"m0"}, released: "m0", addon: true},
-		"another one is left":                   {older: []string{"m0", "m1"}, released: "m0", addon: true, stays: true},
-		"one of this operator's goes":           {older: []string{"m0"}, released: "m1", addon: true, stays: true},
-		"K3s didn't make the DaemonSet":         {older: []string{"m0"}, released: "m0", stays: true},
-		"cluster-api-k3s never had the cluster": {released: "m0", addon: true, stays: true},
+		"the last one is released":              {takenOver: []string{"m0"}, released: "m0", want: true},
+		"another one is left":                   {takenOver: []string{"m0", "m1"}, released: "m0"},
+		"a server of this operator is released": {takenOver: []string{"m0"}, released: "m1"},
+		"the cluster was not taken over":        {released: "m0"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScope(3)
-			for _, config := range s.configs {
+			s := testScope(3)
+			for _, config := range s.Configs {
 				config.Annotations = map[string]string{bootstrapv1.BootstrapRoleAnnotation: bootstrapv1.RoleJoin}
 			}
-			for _, machine := range tc.older {
-				s.configs[machine].Annotations = nil
+			for _, machine := range tc.takenOver {
+				s.Configs[machine].Annotations = nil
 			}
-			scheme, objects := runtime.NewScheme(), map[string]*unstructured.Unstructured{}
-			builder := fake.NewClientBuilder().WithScheme(scheme)
-			for _, kind := range etcdProxyKinds {
-				object := &unstructured.Unstructured{}
-				object.SetGroupVersionKind(kind)
-				object.SetNamespace(metav1.NamespaceSystem)
-				object.SetName("etcd-proxy")
-				objects[kind.Kind] = object
-				if tc.addon || kind.Kind == "DaemonSet" {
-					builder.WithObjects(object)
-				}
-			}
-			workload := builder.Build()
-			r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(workload, client.ObjectKeyFromObject(s.cluster))}
-
-			r.removeEtcdProxy(context.Background(), s, s.machines[tc.released])
-			err := workload.Get(context.Background(), client.ObjectKeyFromObject(objects["DaemonSet"]), objects["DaemonSet"])
-			if tc.stays {
-				require.NoError(t, err)
-				return
-			}
-			assert.True(t, apierrors.IsNotFound(err), err)
-			err = workload.Get(context.Background(), client.ObjectKeyFromObject(objects["Addon"]), objects["Addon"])
-			assert.True(t, apierrors.IsNotFound(err), err)
+			assert.Equal(t, tc.want, deletesEtcdProxy(t, s, tc.released))
 		})
 	}
 }

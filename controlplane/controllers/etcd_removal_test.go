@@ -20,6 +20,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/backoff"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -35,44 +39,44 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 		waits       string
 	}{
 		{name: "drained: K3s is asked to remove the member", servers: 3, remove: true},
-		{name: "still being drained", servers: 3, change: func(s *scope) { s.machines[name].Status.Conditions[0].Reason = "DrainingNode" }},
+		{name: "still being drained", servers: 3, change: func(s *scope) { s.Machines[name].Status.Conditions[0].Reason = "DrainingNode" }},
 		{name: "another hook comes first", servers: 3, change: func(s *scope) {
-			s.machines[name].Annotations[clusterv1.PreTerminateDeleteHookAnnotationPrefix+"/backup"] = ""
+			s.Machines[name].Annotations[clusterv1.PreTerminateDeleteHookAnnotationPrefix+"/backup"] = ""
 		}},
 		{name: "K3s is at it", servers: 3, change: func(s *scope) {
-			s.workload.nodes[name].Annotations[k3s.EtcdRemoveAnnotation] = "true"
-		}, waits: "K3s is removing"},
+			s.workload.Nodes[name].Annotations[k3s.EtcdRemoveAnnotation] = "true"
+		}, waits: removingMemberReason},
 		{name: "member gone, K3s has recorded it", servers: 3, change: func(s *scope) {
 			removeMemberOf(s, name)
-			s.workload.nodes[name].Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: memberOf(name)}
+			s.workload.Nodes[name].Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: memberOf(name)}
 		}, release: true},
 		{name: "member gone, K3s has not recorded it, or the cache missed that", servers: 3, change: func(s *scope) {
 			removeMemberOf(s, name)
-			s.workload.nodes[name].Annotations[k3s.EtcdRemoveAnnotation] = "true"
+			s.workload.Nodes[name].Annotations[k3s.EtcdRemoveAnnotation] = "true"
 		}, release: true},
 		{name: "member gone, K3s has recorded it, and was asked again", servers: 3, change: func(s *scope) {
 			removeMemberOf(s, name)
-			s.machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
-			s.workload.nodes[name].Annotations = map[string]string{
+			s.Machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
+			s.workload.Nodes[name].Annotations = map[string]string{
 				k3s.EtcdRemovedNodeNameAnnotation: memberOf(name), k3s.EtcdRemoveAnnotation: "true",
 			}
 		}, release: true},
 		{name: "another member's removal is recorded: rejoined", servers: 3, change: func(s *scope) {
-			s.workload.nodes[name].Annotations[k3s.EtcdRemovedNodeNameAnnotation] = name + "-00000000"
+			s.workload.Nodes[name].Annotations[k3s.EtcdRemovedNodeNameAnnotation] = name + "-00000000"
 		}, remove: true},
 		{name: "Node and member gone", servers: 3, change: func(s *scope) {
 			removeMemberOf(s, name)
-			delete(s.workload.nodes, name)
+			delete(s.workload.Nodes, name)
 		}, release: true},
 		{name: "Node gone, member there", servers: 3, change: func(s *scope) {
-			s.machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
-			delete(s.workload.nodes, name)
+			s.Machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
+			delete(s.workload.Nodes, name)
 		}, placeholder: true},
 		{name: "Node gone, member there, K3s is at it", servers: 3, change: func(s *scope) {
-			s.machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
-			delete(s.workload.nodes, name)
-			s.workload.placeholder = placeholderNode(&s.workload.members[1])
-		}, waits: "K3s is removing"},
+			s.Machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
+			delete(s.workload.Nodes, name)
+			s.workload.Placeholder = workload.PlaceholderNode(&s.workload.Members[1])
+		}, waits: removingMemberReason},
 		{name: "never joined", servers: 3, change: func(s *scope) {
 			neverJoined(s, name)
 		}, release: true},
@@ -81,38 +85,38 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 		}, remove: true},
 		{name: "a voter that has no Node yet", servers: 3, change: func(s *scope) {
 			atAddress(s, neverJoined(s, name), memberOf(name))
-		}, placeholder: true, waits: "K3s is removing"},
+		}, placeholder: true, waits: removingMemberReason},
 		{name: "a voter that has no Node yet, of a Machine without addresses", servers: 3, change: func(s *scope) {
 			atAddress(s, neverJoined(s, name), memberOf(name))
-			s.machines[name].Status.Addresses = nil
-		}, placeholder: true, waits: "K3s is removing"},
+			s.Machines[name].Status.Addresses = nil
+		}, placeholder: true, waits: removingMemberReason},
 		{name: "a voter that has no Node yet, of a Machine whose address etcd doesn't have", servers: 3, change: func(s *scope) {
 			atAddress(s, neverJoined(s, name), memberOf(name))
-			s.machines[name].Status.Addresses[0].Address = "host-7"
-		}, placeholder: true, waits: "K3s is removing"},
+			s.Machines[name].Status.Addresses[0].Address = "host-7"
+		}, placeholder: true, waits: removingMemberReason},
 		{name: "a Node that may be its own has one of two voters", servers: 2, change: func(s *scope) {
 			boot(neverJoined(s, name), time.Hour)
-			s.workload.members = append(s.workload.members, k3s.Member{Name: "host-7-1"})
-			s.workload.nodes["host-7"] = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: "host-7-1"}}}
-		}, waits: "etcd member host-7-1 has no Machine, and may be that of Machine m1"},
+			s.workload.Members = append(s.workload.Members, k3s.Member{Name: "host-7-1"})
+			s.workload.Nodes["host-7"] = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: "host-7-1"}}}
+		}, waits: "etcd member host-7-1, which may belong to the deleted Machine m1"},
 		{name: "one of two voters, which has no Node and another address", servers: 2, change: func(s *scope) {
 			atAddress(s, boot(neverJoined(s, name), time.Minute), memberOf(name))
-			s.machines[name].Status.Addresses[0].Address = "host-7"
-		}, placeholder: true, waits: "K3s is removing"},
+			s.Machines[name].Status.Addresses[0].Address = "host-7"
+		}, placeholder: true, waits: removingMemberReason},
 		{name: "its machine boots, and may still join", servers: 2, change: func(s *scope) {
 			boot(neverJoined(s, name), time.Minute)
 		}, waits: "Machine m1 may still join etcd"},
 		{name: "its machine boots, and is about to join", servers: 2, change: func(s *scope) {
 			atAddress(s, boot(neverJoined(s, name), time.Minute), "")
-			s.workload.members[1].IsLearner = true
+			s.workload.Members[1].IsLearner = true
 		}, waits: "Machine m1 may still join etcd"},
 		{name: "its machine has booted, and never joined", servers: 2, change: func(s *scope) {
-			boot(neverJoined(s, name), bootTime)
+			boot(neverJoined(s, name), etcd.BootTimeout)
 		}, release: true},
 		{name: "it has no bootstrap data", servers: 2, change: func(s *scope) { withoutData(neverJoined(s, name)) }, release: true},
 		{name: "its bootstrap data is rendered, and Cluster API has not passed it on yet", servers: 2, change: func(s *scope) {
 			withoutData(neverJoined(s, name))
-			metav1.SetMetaDataAnnotation(&s.configs[name].ObjectMeta, clusterv1.MachineCertificatesExpiryDateAnnotation,
+			metav1.SetMetaDataAnnotation(&s.Configs[name].ObjectMeta, clusterv1.MachineCertificatesExpiryDateAnnotation,
 				s.now.Add(k3s.CertificateLifetime).Format(time.RFC3339))
 		}, waits: "Machine m1 may still join etcd"},
 		{name: "its machine boots beside a dead voter", servers: 3, change: func(s *scope) {
@@ -121,18 +125,18 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 		}, release: true},
 		{name: "a member that has not started yet", servers: 3, change: func(s *scope) {
 			atAddress(s, neverJoined(s, name), "")
-		}, waits: "has not started"},
+		}, waits: etcd.MemberJoiningReason},
 		{name: "without a Node, and nobody can report whether it votes", servers: 3, change: func(s *scope) {
 			neverJoined(s, name)
-			s.controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
+			s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
 			loseAPI(s)
 		}, waits: "down"},
 		{name: "never joined, and an older Node had its address", servers: 3, change: func(s *scope) {
 			neverJoined(s, name)
-			s.machines[name].Status.Addresses = clusterv1.MachineAddresses{{Type: clusterv1.MachineInternalIP, Address: "10.0.0.7"}}
-			s.workload.nodes["m0"].Status.Addresses = []corev1.NodeAddress{{Type: corev1.NodeInternalIP, Address: "10.0.0.7"}}
+			s.Machines[name].Status.Addresses = clusterv1.MachineAddresses{{Type: clusterv1.MachineInternalIP, Address: "10.0.0.7"}}
+			s.workload.Nodes["m0"].Status.Addresses = []corev1.NodeAddress{{Type: corev1.NodeInternalIP, Address: "10.0.0.7"}}
 		}, release: true},
-		{name: "unreachable", servers: 3, change: func(s *scope) { s.workload.nodesErr = errors.New("down") }, waits: "down"},
+		{name: "unreachable", servers: 3, change: func(s *scope) { s.workload.NodesErr = errors.New("down") }, waits: "down"},
 		{name: "no server is left", servers: 2, change: func(s *scope) {
 			markDeleting(s, "m0")
 			loseAPI(s)
@@ -141,22 +145,22 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 			loseAPI(s)
 			setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 		}, waits: "down"},
-		{name: "a learner is joining", servers: 3, change: func(s *scope) { s.workload.members[2].IsLearner = true }, waits: "learner"},
+		{name: "a learner is joining", servers: 3, change: func(s *scope) { s.workload.Members[2].IsLearner = true }, waits: "learner"},
 		{name: "another server lost its Node, so nobody knows how it is", servers: 3, change: func(s *scope) {
-			s.machines["m2"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("m2")
-			delete(s.workload.nodes, "m2")
-		}, waits: "missing Node of Machine m2"},
+			s.Machines["m2"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("m2")
+			delete(s.workload.Nodes, "m2")
+		}, waits: "Restart K3s on Machine m2"},
 		{name: "quorum would be lost", servers: 3, change: func(s *scope) {
 			setNode(s, "m0", corev1.NodeReady, corev1.ConditionUnknown)
 		}, waits: "needs 2"},
 		{name: "of two, the other stays", servers: 2, remove: true},
 		{name: "external datastore", servers: 3, change: func(s *scope) {
-			s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.ExtraConfig = map[string]jsonValue{"datastore-endpoint": {}}
+			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.ExtraConfig = map[string]jsonValue{"datastore-endpoint": {}}
 		}, release: true},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(tc.servers)
+			s := testScope(tc.servers)
 			markDeleting(s, name)
 			if tc.change != nil {
 				tc.change(s)
@@ -176,7 +180,7 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 // atAddress gives a Machine an address, and etcd a member of that name there.
 func atAddress(s *scope, machine *clusterv1.Machine, member string) {
 	machine.Status.Addresses = clusterv1.MachineAddresses{{Type: clusterv1.MachineExternalIP, Address: "10.0.0.7"}}
-	s.workload.members = append(s.workload.members, k3s.Member{Name: member, PeerURLs: []string{"https://10.0.0.7:2380"}})
+	s.workload.Members = append(s.workload.Members, k3s.Member{Name: member, PeerURLs: []string{"https://10.0.0.7:2380"}})
 }
 
 // boot makes a Machine one that got its bootstrap data so long ago. Its infrastructure will be ready when K3s runs.
@@ -189,35 +193,35 @@ func boot(machine *clusterv1.Machine, since time.Duration) *clusterv1.Machine {
 }
 
 func TestDecide_RemovesOneMemberAtATime(t *testing.T) {
-	s := newScope(5)
+	s := testScope(5)
 	markDeleting(s, "m3")
 	markDeleting(s, "m1")
 	p := decide(s)
 	require.NotNil(t, p.remove)
 	assert.Equal(t, "m1", p.remove.machine.Name)
 
-	s.workload.nodes["m3"].Annotations[k3s.EtcdRemoveAnnotation] = "true"
+	s.workload.Nodes["m3"].Annotations[k3s.EtcdRemoveAnnotation] = "true"
 	p = decide(s)
 	assert.Nil(t, p.remove, "K3s is at the other one")
-	assert.Contains(t, joined(p), "K3s is removing etcd member "+memberOf("m3"))
+	assert.Contains(t, joined(p), "K3s to remove etcd member "+memberOf("m3"))
 }
 
 func TestDecide_ADeadMemberLeavesBeforeAHealthyOneThatIsDeletedToo(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	markDeleting(s, "m0")
 	kill(s, "m1")
 	markDeleting(s, "m1")
 	p := decide(s)
 	require.NotNil(t, p.remove)
 	assert.Equal(t, "m1", p.remove.machine.Name)
-	assert.Contains(t, joined(p), "without Machine m0")
+	assert.Contains(t, joined(p), etcd.QuorumReason+": Removing Machine m0")
 }
 
 // etcd refuses to lose a healthy voter beside a dead one, and K3s would ask it for ever.
 func TestDecide_WithdrawsARemovalThatADeathMadeImpossible(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	markDeleting(s, "m1")
-	s.workload.nodes["m1"].Annotations[k3s.EtcdRemoveAnnotation] = "true"
+	s.workload.Nodes["m1"].Annotations[k3s.EtcdRemoveAnnotation] = "true"
 	kill(s, "m2")
 	p := decide(s)
 	require.NotNil(t, p.withdraw)
@@ -225,7 +229,7 @@ func TestDecide_WithdrawsARemovalThatADeathMadeImpossible(t *testing.T) {
 	require.NotNil(t, p.remediate, "the dead one goes first")
 	assert.Equal(t, "m2", p.delete.Name)
 
-	delete(s.workload.nodes["m1"].Annotations, k3s.EtcdRemoveAnnotation)
+	delete(s.workload.Nodes["m1"].Annotations, k3s.EtcdRemoveAnnotation)
 	markDeleting(s, "m2")
 	p = decide(s)
 	assert.Nil(t, p.withdraw)
@@ -234,38 +238,38 @@ func TestDecide_WithdrawsARemovalThatADeathMadeImpossible(t *testing.T) {
 }
 
 func TestDecide_ALearnerDoesNotWaitForItself(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	markDeleting(s, "m2")
-	s.workload.members[2].IsLearner = true
+	s.workload.Members[2].IsLearner = true
 	p := decide(s)
 	require.NotNil(t, p.remove)
 	assert.Equal(t, memberOf("m2"), p.remove.member)
 
 	removeMemberOf(s, "m2")
 	atAddress(s, neverJoined(s, "m2"), "")
-	s.workload.members[2].IsLearner = true
+	s.workload.Members[2].IsLearner = true
 	assert.Len(t, decide(s).release, 1, "one that never started has no name by which K3s could remove it")
 }
 
 func TestDecide_AsksK3sAgainOnlyAfterAWhile(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	markDeleting(s, "m1")
-	s.retries = map[string]try{memberOf("m1"): {next: testTime.Add(10 * time.Second)}}
+	s.retries = map[string]backoff.Retry{memberOf("m1"): {Next: testTime.Add(10 * time.Second)}}
 	p := decide(s)
 	assert.Nil(t, p.remove)
-	assert.Contains(t, joined(p), "K3s didn't remove etcd member "+memberOf("m1")+"; it is asked again at 2026-12-01T12:00:10Z")
+	assert.Contains(t, joined(p), "K3s did not remove etcd member "+memberOf("m1")+". Retrying at 2026-12-01T12:00:10Z")
 	s.now = s.now.Add(10 * time.Second)
 	assert.NotNil(t, decide(s).remove)
 }
 
 // The name on the Node may be that of a member which left etcd.
 func TestDecide_FindsAMemberOfAnotherNameAtItsAddress(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	removeMemberOf(s, "m1")
-	atAddress(s, s.machines["m1"], "m1-00000000")
-	status, message := s.memberHealth(s.machines["m1"])
+	atAddress(s, s.Machines["m1"], "m1-00000000")
+	status, message := s.etcd().MemberHealth(s.Machines["m1"])
 	assert.Equal(t, metav1.ConditionTrue, status, message)
-	assert.Empty(t, s.orphans())
+	assert.Empty(t, s.etcd().Orphans())
 	markDeleting(s, "m1")
 	p := decide(s)
 	require.NotNil(t, p.remove)
@@ -273,33 +277,33 @@ func TestDecide_FindsAMemberOfAnotherNameAtItsAddress(t *testing.T) {
 }
 
 func TestDecide_LetsAllServersGoWhenTheUserSaysThatTheClusterIsLost(t *testing.T) {
-	s := newScope(3)
-	for name := range s.machines {
+	s := testScope(3)
+	for name := range s.Machines {
 		markDeleting(s, name)
 	}
 	loseAPI(s)
 	assert.Empty(t, decide(s).release)
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 	assert.Len(t, decide(s).release, 3)
-	s.workload.ready = true
+	s.workload.Ready = true
 	assert.Empty(t, decide(s).release, "it isn't: a server answers")
 }
 
 func TestAct_AsksForARemovalOnlyOnTheNodeAsItIs(t *testing.T) {
 	env.Require(t)
 	ctx := context.Background()
-	s := newScope(3)
-	r := &Reconciler{
-		ClusterCache: clustercache.NewFakeClusterCache(env.Client, client.ObjectKeyFromObject(s.cluster)),
+	s := testScope(3)
+	r := connect(&Reconciler{
+		ClusterCache: clustercache.NewFakeClusterCache(env.Client, client.ObjectKeyFromObject(s.Cluster)),
 		Recorder:     events.NewFakeRecorder(10),
-	}
+	}, s)
 	node := &corev1.Node{}
 	node.Name, node.Annotations = "asked-once", map[string]string{k3s.EtcdNodeNameAnnotation: "asked-once-1"}
 	env.Create(t, node)
 	t.Cleanup(func() { assert.NoError(t, env.Client.Delete(ctx, node)) })
 	outdated := node.DeepCopy()
 	ask := func(node *corev1.Node) error {
-		return r.act(ctx, s, &plan{remove: &removal{machine: s.active().Oldest(), node: node, member: "asked-once-1"}})
+		return r.changeMembers(ctx, s, &plan{remove: &removal{machine: s.Active().Oldest(), node: node, member: "asked-once-1"}})
 	}
 	require.NoError(t, ask(node))
 	env.Refresh(t, node)
@@ -323,39 +327,45 @@ func TestReadEtcdLeaseHolder_AsksWhoRemovesMembersWhenOneHasToGo(t *testing.T) {
 	}
 	env.Create(t, lease)
 	t.Cleanup(func() { require.NoError(t, env.Client.Delete(ctx, lease)) })
-	outdate := func(s *scope) { s.machines["m0"].Spec.Version = "v1.35.1+k3s1" }
+	outdate := func(s *scope) { s.Machines["m0"].Spec.Version = "v1.35.1+k3s1" }
 	cases := []struct {
 		name   string
 		change func(*scope)
 		want   string
 	}{
 		{name: "settled"},
-		{name: "scaling down", change: func(s *scope) { s.controlPlane.Spec.Replicas = ptr.To[int32](1) }, want: "m1"},
+		{name: "scaling down", change: func(s *scope) { s.ControlPlane.Spec.Replicas = ptr.To[int32](1) }, want: "m1"},
 		{name: "a rollout that adds a server first", change: outdate},
 		{name: "a rollout that removes a server first", change: func(s *scope) {
 			outdate(s)
-			s.controlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(0))
+			s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(0))
 		}, want: "m1"},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(3)
+			s := testScope(3)
 			if tc.change != nil {
 				tc.change(s)
 			}
-			r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(env.Client, client.ObjectKeyFromObject(s.cluster))}
-			r.readEtcdLeaseHolder(ctx, s)
-			assert.Equal(t, tc.want, s.workload.etcdLeaseHolder)
+			assert.Equal(t, tc.want, readLeaseHolder(t, s))
 		})
 	}
 }
 
 func TestReadEtcdLeaseHolder_NeedsNoAnswer(t *testing.T) {
 	env.Require(t)
-	s := newScope(3)
-	s.controlPlane.Spec.Replicas = ptr.To[int32](1)
-	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(env.Client, client.ObjectKeyFromObject(s.cluster))}
-	r.readEtcdLeaseHolder(context.Background(), s)
-	assert.Empty(t, s.workload.etcdLeaseHolder)
+	s := testScope(3)
+	s.ControlPlane.Spec.Replicas = ptr.To[int32](1)
+	assert.Empty(t, readLeaseHolder(t, s))
 	assert.NotNil(t, decide(s).delete)
+}
+
+// readLeaseHolder returns the Lease holder that a reconcile of s reads from the test's API server.
+func readLeaseHolder(t *testing.T, s *scope) string {
+	t.Helper()
+	s.credentials.Certificates = nil
+	connect(&Reconciler{ClusterCache: connected{clustercache.NewFakeEmptyClusterCache()}}, s)
+	observed := workload.Observe(t.Context(), s.remote, s.query(initialization.Served))
+	require.NoError(t, observed.NodesErr)
+	return observed.LeaseHolder
 }

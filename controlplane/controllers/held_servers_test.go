@@ -8,12 +8,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 )
 
 func TestDecide_ReplacesHeldServersWithoutTheEndpoint(t *testing.T) {
 	for _, servers := range []int{1, 3} {
-		s := newScope(servers)
-		for name := range s.machines {
+		s := testScope(servers)
+		for name := range s.Machines {
 			markDeleting(s, name)
 		}
 		loseAPI(s)
@@ -28,11 +29,11 @@ func TestDecide_ReplacesHeldServersWithoutTheEndpoint(t *testing.T) {
 		}
 		p := keepsData()
 		require.NotNil(t, p.create)
-		assert.False(t, p.create.first)
+		assert.False(t, p.create.First)
 		assert.Equal(t, metav1.ConditionFalse, availableCondition(s).Status)
 
 		replacement := withoutData(addServer(s, "new"))
-		s.now = s.now.Add(2 * joinTime)
+		s.now = s.now.Add(2 * etcd.JoinTimeout)
 		p = keepsData()
 		assert.Nil(t, p.create, "one replacement at a time")
 		assert.Contains(t, joined(p), "If Machine new cannot join")

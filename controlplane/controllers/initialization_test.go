@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
@@ -33,14 +34,14 @@ func TestState_SurvivesWhatABackupDrops(t *testing.T) {
 		{name: "nothing"},
 		{name: "a Machine without data", change: func(s *scope) { bare(s) }},
 		{name: "annotation", change: func(s *scope) {
-			s.controlPlane.Annotations = map[string]string{controlplanev1.InitializedAnnotation: "{}"}
+			setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		}, want: true},
 		{name: "broken annotation", change: func(s *scope) {
-			s.controlPlane.Annotations = map[string]string{controlplanev1.InitializedAnnotation: "?"}
+			setAnnotation(s, controlplanev1.InitializedAnnotation, "?")
 		}, want: true},
-		{name: "status", change: func(s *scope) { s.controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true) }, want: true},
+		{name: "status", change: func(s *scope) { s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true) }, want: true},
 		{name: "Cluster's condition", change: func(s *scope) {
-			s.cluster.Status.Conditions = []metav1.Condition{{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue}}
+			s.Cluster.Status.Conditions = []metav1.Condition{{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue}}
 		}, want: true},
 		{name: "a Machine's data Secret", change: func(s *scope) { bare(s).Spec.Bootstrap.DataSecretName = ptr.To("m0") }, want: true},
 		{name: "a Machine's provider id", change: func(s *scope) { bare(s).Spec.ProviderID = "sandbox:///m0" }, want: true},
@@ -48,7 +49,7 @@ func TestState_SurvivesWhatABackupDrops(t *testing.T) {
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(0)
+			s := testScope(0)
 			if tc.change != nil {
 				tc.change(s)
 			}
@@ -60,9 +61,9 @@ func TestState_SurvivesWhatABackupDrops(t *testing.T) {
 // A restore or a move drops every status, and a MachineHealthCheck then finds servers that never got a Node.
 func TestDecide_KeepsEveryServerOfAClusterThatServedWhenNothingElseIsKnown(t *testing.T) {
 	for _, servers := range []int{1, 3} {
-		s := newScope(servers)
+		s := testScope(servers)
 		loseStatus(s)
-		for name := range s.machines {
+		for name := range s.Machines {
 			markUnhealthy(s, name)
 		}
 		p := decide(s)
@@ -74,14 +75,14 @@ func TestDecide_KeepsEveryServerOfAClusterThatServedWhenNothingElseIsKnown(t *te
 		markDeleting(s, "m0")
 		p = decide(s)
 		assert.Empty(t, p.release, "the hook stays")
-		assert.Contains(t, joined(p), "can't be reached")
+		assert.Contains(t, joined(p), unreachableReason)
 	}
 }
 
 func TestDecide_RecordsThatTheClusterServed(t *testing.T) {
 	s := newFirstServer(1)
 	assert.Nil(t, decide(s).record)
-	s.workload = workload{ready: true, nodesErr: errors.New("no connection yet")}
+	s.workload = workload.Observation{Ready: true, NodesErr: errors.New("no connection yet")}
 	p := decide(s)
 	require.NotNil(t, p.record)
 	assert.True(t, p.record.Served)
@@ -92,15 +93,15 @@ func TestDecide_RecordsThatTheClusterServed(t *testing.T) {
 
 func TestReportInitialized_RestoresTheStatusWhenTheClusterIsReached(t *testing.T) {
 	r := &Reconciler{Recorder: events.NewFakeRecorder(2)}
-	s := newScope(3)
+	s := testScope(3)
 	loseStatus(s)
 	r.reportInitialized(s, &plan{})
 	assert.False(t, s.initializedInStatus(), "a MachineHealthCheck would take the workers for ones that never came up")
-	s.workload.ready = true
+	s.workload.Ready = true
 	r.reportInitialized(s, &plan{})
 	assert.True(t, s.initializedInStatus())
 
-	s = newScope(3)
+	s = testScope(3)
 	useDatabase(s)
 	loseStatus(s)
 	r.reportInitialized(s, &plan{})
@@ -112,27 +113,28 @@ func TestDecide_ReplacesTheFirstServerWhenTheSpecIsCorrected(t *testing.T) {
 	s := newFirstServer(3)
 	p := decide(s)
 	assert.Nil(t, p.delete)
-	assert.Equal(t, "the first server, Machine m0, is booting\n", joined(p), "and nothing else")
+	require.Len(t, p.waiting, 1)
+	assert.Contains(t, joined(p), "first server, Machine m0")
 
-	s.controlPlane.Spec.Version = "v1.35.1+k3s1"
+	s.ControlPlane.Spec.Version = "v1.35.1+k3s1"
 	p = decide(s)
 	require.NotNil(t, p.delete)
 	require.NotNil(t, p.record)
 	assert.True(t, p.record.Abandoned, "before it goes")
-	record(t, s, p.record)
+	setRecord(t, s, p.record)
 
 	markDeleting(s, "m0")
 	p = decide(s)
 	assert.Len(t, p.release, 1)
 	assert.Nil(t, p.create, "one first server at a time")
 
-	delete(s.machines, "m0")
+	delete(s.Machines, "m0")
 	p = decide(s)
 	require.NotNil(t, p.create)
-	assert.True(t, p.create.first)
+	assert.True(t, p.create.First)
 }
 
-func record(t *testing.T, s *scope, r *initialization.Record) {
+func setRecord(t *testing.T, s *scope, r *initialization.Record) {
 	t.Helper()
 	value, err := r.Annotation()
 	require.NoError(t, err)
@@ -141,80 +143,80 @@ func record(t *testing.T, s *scope, r *initialization.Record) {
 
 // Set in an outage and forgotten, the permission would destroy the cluster months later.
 func TestDecide_TakesBackThePermissionToInitializeAgain(t *testing.T) {
-	s := newScope(1)
+	s := testScope(1)
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 	assert.True(t, decide(s).endReinit, "the cluster lives")
-	s.workload.membersErr = errors.New("down")
+	s.workload.MembersErr = errors.New("down")
 	assert.False(t, decide(s).endReinit, "the last server has just died, and the cache doesn't know yet")
 	loseAPI(s)
 	assert.False(t, decide(s).endReinit)
 }
 
 func TestDecide_LeavesAClusterAloneThatAnswersWithoutMachines(t *testing.T) {
-	s := newScope(0)
-	s.controlPlane.Spec.Replicas = ptr.To[int32](1)
-	s.liveFacts = &initialization.Facts{Cluster: s.cluster, ControlPlane: s.controlPlane, EndpointAnswers: true}
+	s := testScope(0)
+	s.ControlPlane.Spec.Replicas = ptr.To[int32](1)
+	s.liveFacts = &initialization.Facts{Cluster: s.Cluster, ControlPlane: s.ControlPlane, EndpointAnswers: true}
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 	p := decide(s)
 	assert.Nil(t, p.create)
-	assert.Contains(t, joined(p), "a K3s server answers at the control plane endpoint 10.0.0.1:6443")
+	assert.Contains(t, joined(p), "A K3s server responds at the control plane endpoint 10.0.0.1:6443")
 	assert.NotZero(t, p.requeueAfter, "it may stop")
-	assert.True(t, s.keysInUse(), "no key is made")
+	assert.True(t, s.state().Phase != initialization.NotStarted, "no key is made")
 }
 
 func TestDecide_InitializesAClusterOnce(t *testing.T) {
 	t.Run("first Machine without evidence", func(t *testing.T) {
-		s := newScope(0)
-		s.controlPlane.Spec.Replicas = ptr.To(int32(3))
+		s := testScope(0)
+		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		p := decide(s)
 		require.NotNil(t, p.create)
-		assert.True(t, p.create.first)
+		assert.True(t, p.create.First)
 	})
 	t.Run("no Machines but evidence", func(t *testing.T) {
-		s := newScope(0)
-		s.controlPlane.Spec.Replicas = ptr.To(int32(3))
+		s := testScope(0)
+		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		p := decide(s)
 		assert.Nil(t, p.create)
 		assert.Contains(t, joined(p), controlplanev1.AllowInitAnnotation)
 	})
 	t.Run("no Machines, evidence, and a user's word", func(t *testing.T) {
-		s := newScope(0)
-		s.controlPlane.Spec.Replicas = ptr.To(int32(3))
+		s := testScope(0)
+		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 		p := decide(s)
 		require.NotNil(t, p.create)
-		assert.True(t, p.create.first)
+		assert.True(t, p.create.First)
 	})
 	t.Run("no Machines, but the cluster lives on in its database", func(t *testing.T) {
-		s := newScope(0)
-		s.controlPlane.Spec.Replicas = ptr.To(int32(3))
+		s := testScope(0)
+		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		useDatabase(s)
 		assert.Nil(t, decide(s).create, "a server can't join before Cluster API calls the cluster initialized")
-		conditions.Set(s.cluster, metav1.Condition{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue, Reason: "Test"})
+		conditions.Set(s.Cluster, metav1.Condition{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue, Reason: "Test"})
 		p := decide(s)
 		require.NotNil(t, p.create)
-		assert.False(t, p.create.first, "it joins")
+		assert.False(t, p.create.First, "it joins")
 	})
 	t.Run("the order goes to the first Machine only", func(t *testing.T) {
-		s := newScope(0)
+		s := testScope(0)
 		withoutData(addServer(s, "m0"))
 		p := decide(s)
 		require.NotNil(t, p.initialize)
 		assert.Equal(t, "m0", p.initialize.Name)
 	})
 	t.Run("no order when the evidence names another Machine", func(t *testing.T) {
-		s := newScope(0)
+		s := testScope(0)
 		withoutData(addServer(s, "m0"))
-		s.controlPlane.Annotations = map[string]string{controlplanev1.InitializedAnnotation: `{"machine":"other"}`}
+		setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"other"}`)
 		assert.Nil(t, decide(s).initialize)
 	})
 	t.Run("the order is given again after a crash between evidence and order", func(t *testing.T) {
-		s := newScope(0)
+		s := testScope(0)
 		withoutData(addServer(s, "m0"))
-		s.controlPlane.Annotations = map[string]string{controlplanev1.InitializedAnnotation: `{"machine":"m0"}`}
+		setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
 		assert.NotNil(t, decide(s).initialize)
 	})
 	for name, tc := range map[string]struct {
@@ -223,17 +225,17 @@ func TestDecide_InitializesAClusterOnce(t *testing.T) {
 	}{
 		"of two first Machines the older one initializes": {func(*scope) {}, "m1"},
 		"of two first Machines the one in the evidence initializes": {func(s *scope) {
-			s.controlPlane.Annotations = map[string]string{controlplanev1.InitializedAnnotation: `{"machine":"m0"}`}
+			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
 		}, "m0"},
 		"of two first Machines none initializes when one has data": {func(s *scope) {
-			s.machines["m0"].Spec.Bootstrap.DataSecretName = ptr.To("m0")
+			s.Machines["m0"].Spec.Bootstrap.DataSecretName = ptr.To("m0")
 		}, ""},
 		"of two first Machines none initializes while one is going": {func(s *scope) {
-			s.machines["m0"].DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
+			s.Machines["m0"].DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
 		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScope(0)
+			s := testScope(0)
 			for i, name := range []string{"m0", "m1"} {
 				withoutData(addServer(s, name)).CreationTimestamp = metav1.NewTime(testTime.Add(time.Duration(-i) * time.Minute))
 			}
@@ -248,15 +250,15 @@ func TestDecide_InitializesAClusterOnce(t *testing.T) {
 		})
 	}
 	t.Run("never with data already made", func(t *testing.T) {
-		s := newScope(1)
+		s := testScope(1)
 		assert.Nil(t, decide(s).initialize)
 	})
 }
 
 func TestDecide_InitializesAgainAfterTheFirstServerNeverCameUp(t *testing.T) {
 	newLost := func() *scope {
-		s := newScope(0)
-		s.controlPlane.Spec.Replicas = ptr.To(int32(3))
+		s := testScope(0)
+		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0","abandoned":true}`)
 		setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m0", time.Minute, 0))
 		return s
@@ -264,7 +266,7 @@ func TestDecide_InitializesAgainAfterTheFirstServerNeverCameUp(t *testing.T) {
 	s := newLost()
 	p := decide(s)
 	require.NotNil(t, p.create)
-	assert.True(t, p.create.first)
+	assert.True(t, p.create.First)
 
 	machine := withoutData(addServer(s, "m1"))
 	p = decide(s)
@@ -272,19 +274,19 @@ func TestDecide_InitializesAgainAfterTheFirstServerNeverCameUp(t *testing.T) {
 	assert.Equal(t, "m1", p.initialize.Name)
 
 	machine.Annotations[controlplanev1.RemediationForAnnotation] = recordOf("m0", time.Minute, 0)
-	delete(s.configs, "m1")
+	delete(s.Configs, "m1")
 	assert.Nil(t, decide(s).initialize, "its KThreesConfig isn't seen yet")
 
 	for name, change := range map[string]func(*scope){
 		"it wasn't given up, so it may be missing from a backup": func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
 		},
-		"it served once": func(s *scope) { s.controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true) },
+		"it served once": func(s *scope) { s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true) },
 		"Cluster API saw it serve": func(s *scope) {
-			conditions.Set(s.cluster, metav1.Condition{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue, Reason: "Test"})
+			conditions.Set(s.Cluster, metav1.Condition{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue, Reason: "Test"})
 		},
 		"the endpoint answers": func(s *scope) {
-			s.liveFacts = &initialization.Facts{Cluster: s.cluster, ControlPlane: s.controlPlane, EndpointAnswers: true}
+			s.liveFacts = &initialization.Facts{Cluster: s.Cluster, ControlPlane: s.ControlPlane, EndpointAnswers: true}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -4,25 +4,23 @@ import (
 	"context"
 	"encoding/pem"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/tools/events"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // modelCAs identifies a set of CAs. The zero value stands for none.
@@ -47,7 +45,8 @@ func casOf(set *certs.Set) modelCAs {
 
 // modelPKI holds the CAs of a cluster. They are real, and pkg/certs rotates them in Secrets that are kept in memory.
 type modelPKI struct {
-	secrets modelSecrets
+	// serverCAs has the bundle of each server CA that has existed, by its fingerprint.
+	serverCAs map[string][]byte
 
 	// set is the result of the last certs.Reconcile, and inSecrets identifies it. Parsing keys is slow, so the result is
 	// reused until the input or a Secret changes.
@@ -69,38 +68,14 @@ type certsInput struct {
 	writes       int
 }
 
-// modelSecrets is a client that reads and patches Secrets in memory. Any other call panics.
-type modelSecrets struct {
-	client.Client
-	byName map[string]*corev1.Secret
-	writes int
-	model  *model
-}
-
-func (c *modelSecrets) Get(_ context.Context, key client.ObjectKey, object client.Object, _ ...client.GetOption) error {
-	secret, found := c.byName[key.Name]
-	if !found {
-		return apierrors.NewNotFound(corev1.Resource("secrets"), key.Name)
-	}
-	secret.DeepCopyInto(object.(*corev1.Secret))
-	return nil
-}
-
-func (c *modelSecrets) Patch(_ context.Context, object client.Object, _ client.Patch, _ ...client.PatchOption) error {
-	c.byName[object.GetName()] = object.(*corev1.Secret).DeepCopy()
-	c.writes++
-	c.model.did("writes Secret %s", object.GetName())
-	return nil
-}
-
 // initialSecrets are the Secrets that pkg/certs generates for a new cluster. All simulated clusters start with them.
 var initialSecrets = sync.OnceValue(func() map[string]*corev1.Secret {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(errors.Join(corev1.AddToScheme(scheme), clusterv1.AddToScheme(scheme), controlplanev1.AddToScheme(scheme)))
-	s := newScope(0)
-	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(s.cluster, s.controlPlane).Build()
+	s := testScope(0)
+	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(s.Cluster, s.ControlPlane).Build()
 	r := &Reconciler{Client: c, APIReader: c, Recorder: &events.FakeRecorder{}}
-	_, err := certs.Reconcile(context.Background(), r.certificatesInput(s))
+	_, err := certs.Reconcile(context.Background(), certificatesInput(r, s))
 	list := &corev1.SecretList{}
 	utilruntime.Must(errors.Join(err, c.List(context.Background(), list)))
 	secrets := map[string]*corev1.Secret{}
@@ -112,7 +87,8 @@ var initialSecrets = sync.OnceValue(func() map[string]*corev1.Secret {
 
 // useRealCAs gives the cluster CAs that users may rotate. Other clusters have an empty set, which is faster to simulate.
 func (m *model) useRealCAs() {
-	m.pki = &modelPKI{secrets: modelSecrets{byName: maps.Clone(initialSecrets()), model: m}, retired: map[string]bool{}}
+	m.pki = &modelPKI{serverCAs: map[string][]byte{}, retired: map[string]bool{}}
+	maps.Copy(m.api.secrets, initialSecrets())
 	m.possibleFaults = append(m.possibleFaults, slices.Repeat([]func(*model){(*model).requestRotation}, 5)...)
 	if !m.external {
 		m.possibleFaults = append(m.possibleFaults, slices.Repeat([]func(*model){(*model).loseDataDuringRotation}, 2)...)
@@ -144,15 +120,14 @@ func (m *model) requestRotation() {
 }
 
 // reconcileCAs runs pkg/certs on the Secrets and puts the result into the scope.
-func (m *model) reconcileCAs(s *scope) {
+func (m *model) reconcileCAs(r *Reconciler, s *scope) {
 	pki := m.pki
 	if pki == nil {
 		return
 	}
-	input := certsInput{record: m.controlPlane.Annotations[controlplanev1.InitializedAnnotation], rotateBefore: s.rotateBefore(), writes: pki.secrets.writes}
+	in := certificatesInput(r, s)
+	input := certsInput{record: m.controlPlane.Annotations[controlplanev1.InitializedAnnotation], rotateBefore: in.RotateBefore, writes: m.api.caWrites}
 	if pki.set == nil || input != pki.input {
-		r := &Reconciler{Client: &pki.secrets, APIReader: &pki.secrets, Recorder: &events.FakeRecorder{}}
-		in := r.certificatesInput(s)
 		// Only the control plane writes the Secrets here, so the record must account for every key in them.
 		in.Verify = func(context.Context, *certs.Set) error { return errors.New("the keys are not recorded") }
 		set, err := certs.Reconcile(context.Background(), in)
@@ -162,26 +137,28 @@ func (m *model) reconcileCAs(s *scope) {
 			return
 		}
 		pki.set, pki.inSecrets, pki.input = set, casOf(set), input
+		pki.serverCAs[pki.inSecrets.fingerprints[0]] = set.ServerCABundle()
 	}
-	s.certificates = pki.set
+	s.credentials.Certificates = pki.set
 }
 
-// giveCAs is PUT /v1-k3s/cert/cacerts. K3s accepts CAs under the same root and writes them to the datastore; running
+// ReplaceCAs is PUT /v1-k3s/cert/cacerts. K3s accepts CAs under the same root and writes them to the datastore; running
 // servers keep theirs. The request can fail before or after that write.
-func (m *model) giveCAs(s *scope, p *plan) {
-	if cas := casOf(s.certificates); m.connected() && cas.root == m.pki.stored.root && !m.chance(8) {
+func (w modelWorkload) ReplaceCAs(_ context.Context, uploaded k3s.Bootstrap) error {
+	m, cas := w.m, w.m.pki.inSecrets
+	if certs.CertificateOf(certs.FromServerBootstrap(uploaded)[certs.ServerCA].Cert, cas.fingerprints[0]) == nil {
+		m.fail(unusableCAs)
+	}
+	if m.connected() && cas.root == m.pki.stored.root && !m.chance(8) {
 		m.pki.stored = cas
 		m.did("uploads the CAs to %s", m.uid)
 		if !m.chance(8) {
-			m.controller.retries.forget(m.controlPlane.UID, newCAs)
-			return
+			return nil
 		}
 	}
 	m.tell("the request with the CAs fails")
 	m.reached[rotationRetried] = true
-	m.controller.retries.add(m.controlPlane.UID, newCAs, "the request failed", m.now)
-	p.record = nil
-	p.requeue(pollUnreachable)
+	return errNoConnection
 }
 
 // loadCAs gives a server its CAs when K3s starts. A server that joins etcd downloads them through the endpoint, if the
@@ -227,16 +204,28 @@ func (m *model) restoreCAs() {
 	}
 }
 
-// readServedCAs is GET /cacerts, at the times when [readFormerCAs] sends it.
-func (m *model) readServedCAs(s *scope) {
-	if m.pki == nil || !m.isRestoring() && (len(m.record().FormerCAs) == 0 || len(s.withFormerCAs()) > 0) {
-		return
+// CACerts is GET /cacerts, which needs no etcd quorum.
+func (w modelWorkload) CACerts(context.Context) ([]byte, error) {
+	m := w.m
+	if m.now.Before(m.disconnectedUntil) || !slices.ContainsFunc(m.servers, m.answers) {
+		return nil, errNoConnection
 	}
-	if server := m.endpoint(); server != nil && m.requestSucceeds() {
-		s.workload.formerCAs = server.cas.fingerprints[0] != m.pki.inSecrets.fingerprints[0]
-		return
+	if m.pki == nil {
+		return nil, nil
 	}
-	s.workload.formerCAsErr = fmt.Errorf("reading /cacerts: %w", errNoConnection)
+	if server := m.endpoint(); server != nil && !(m.served && m.chance(50)) {
+		return m.pki.serverCAs[server.cas.fingerprints[0]], nil
+	}
+	return nil, errNoConnection
+}
+
+// CAHash is computed from /cacerts. It is empty in a cluster without real CAs.
+func (w modelWorkload) CAHash(ctx context.Context) (string, error) {
+	bundle, err := w.CACerts(ctx)
+	if err != nil || w.m.pki == nil {
+		return "", err
+	}
+	return k3s.CAHash(bundle)
 }
 
 // checkEndOfRotation checks a record before it is written. Once it lists no server with previous CAs, their keys are deleted.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	utilrand "k8s.io/apimachinery/pkg/util/rand"
 	"k8s.io/utils/ptr"
@@ -15,6 +16,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // modelStep is how far the time of a model moves at once.
@@ -32,13 +34,13 @@ type model struct {
 	reached map[situation]bool
 
 	servers []*modelServer
-	created int
 
 	// The workload cluster. served reports whether the control plane controller has ever reached its API.
 	served       bool
 	placeholder  *modelNode
 	leaseHolder  *modelServer
 	leaseExpires time.Time
+	snapshots    []snapshot.Snapshot
 
 	// uid is the UID of Namespace kube-system; empty until the cluster is initialized. clusters counts the UIDs.
 	uid      types.UID
@@ -61,6 +63,7 @@ type model struct {
 	controlPlane  *controlplanev1.KThreesControlPlane
 	initializedAt time.Time
 	healthCheck   bool
+	api           *modelAPI
 	controller    modelController
 	records       modelRecords
 	// parsedRecord caches the result of record for the annotation value recordText.
@@ -131,17 +134,18 @@ const (
 
 func newModel(seed int) *model {
 	utilrand.Seed(int64(seed)) // for the names of servers
-	s := newScope(0)
+	s := testScope(0)
 	m := &model{
 		random:         rand.New(rand.NewPCG(uint64(seed), 0)), //nolint:gosec // repeatable
 		now:            testTime,
-		cluster:        s.cluster,
-		controlPlane:   s.controlPlane,
+		cluster:        s.Cluster,
+		controlPlane:   s.ControlPlane,
 		controller:     modelController{awake: true},
 		brokenVersions: map[string]defect{},
 		reached:        map[situation]bool{},
 		possibleFaults: slices.Clone(modelFaults),
 	}
+	m.api = &modelAPI{m: m, secrets: map[string]*corev1.Secret{}}
 	m.controlPlane.Annotations = map[string]string{}
 	m.healthCheck = !m.chance(4)
 	if m.chance(5) {
@@ -162,7 +166,7 @@ func newModel(seed int) *model {
 // record returns the initialization record of the control plane; empty if there is none. The caller must not change it.
 func (m *model) record() *initialization.Record {
 	if text := m.controlPlane.Annotations[controlplanev1.InitializedAnnotation]; text != m.recordText {
-		m.recordText, m.parsedRecord = text, (&scope{controlPlane: m.controlPlane}).record()
+		m.recordText, m.parsedRecord = text, recordOrEmpty(m.controlPlane)
 	}
 	return &m.parsedRecord
 }

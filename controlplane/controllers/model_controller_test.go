@@ -1,45 +1,56 @@
 package controllers
 
 import (
+	"context"
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/client-go/tools/events"
+	"sigs.k8s.io/cluster-api/util/collections"
+	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
 
-	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/pkg/snapshot"
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
 // cacheOutlives is how long the cache of the workload cluster is used after the connection has broken.
 const cacheOutlives = 50 * time.Second
 
-var errNoConnection = errors.New("no connection")
-
-// modelController is what the control plane controller keeps between reconciles. This file builds the planner's
-// scope from the model, and model_act_test.go applies the plan to the model.
+// modelController is the operator's process. It runs the real Reconciler against [modelAPI] and [modelWorkload].
 type modelController struct {
+	// reconciler is created by the first reconcile after a start.
+	reconciler *Reconciler
+
 	awake        bool
 	stoppedUntil time.Time
 	requeueAt    time.Time
 	plan         plan
-	retries      retries
-	// reportsLostData is true while the condition Available says that the endpoint serves a different cluster.
+	// reportsLostData is true while the Available condition says that the endpoint serves a different cluster.
 	reportsLostData bool
 
+	// nodes, nodesSeen and connected are the state of the cluster cache.
 	nodes     []modelNode
 	nodesSeen time.Time
 	connected bool
-	silent    time.Time
 }
 
 func (c *modelController) wake() { c.awake = true }
 
-// stepController reconciles when something that is watched has changed, or when the last plan asked for it.
+// Now and Since make the model the reconciler's clock.
+func (m *model) Now() time.Time                  { return m.now }
+func (m *model) Since(t time.Time) time.Duration { return m.now.Sub(t) }
+
+// stepController reconciles if a watched object has changed, or if the last plan scheduled it.
 func (m *model) stepController() {
 	c := &m.controller
 	if m.now.Before(c.stoppedUntil) {
@@ -51,40 +62,86 @@ func (m *model) stepController() {
 	}
 	defer m.restartOperator()
 	c.awake, c.requeueAt = false, time.Time{}
-	m.loadRecords()
-	s := m.scope()
-	c.plan = decide(s)
-	c.reportsLostData = dataKept(s) != ""
-	m.noteEmptyCluster(s)
-	for _, machine := range s.machines {
-		maps.Copy(machine.Annotations, machineAnnotations(s, machine))
+	if c.reconciler == nil {
+		c.reconciler = &Reconciler{
+			Client: m.api, APIReader: m.api, Recorder: &events.FakeRecorder{}, Clock: m,
+			controller: capicontrollerutil.NewFakeController(), machineDeleter: modelDeleter{m},
+		}
 	}
-	m.act(s, &c.plan)
+	m.reconcile(context.Background(), c.reconciler)
 	if c.plan.requeueAfter > 0 {
 		c.requeueAt = m.now.Add(c.plan.requeueAfter)
 	}
-	for _, machine := range s.machines {
-		reportRemediated(&c.plan, machine)
-	}
-	if m.record().Served {
-		m.served = true
-		m.controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
-	}
+	m.served = m.served || m.record().Served
 }
 
-// watchNodes keeps the cache of the workload cluster. Heartbeats don't wake the controller.
+// reconcile runs the steps of [Reconciler.reconcile]. It leaves out those that are too slow to simulate and that the model has no
+// faults for: the token, the validation of the spec, the Machines' metadata, and most of the status.
+func (m *model) reconcile(ctx context.Context, r *Reconciler) {
+	c, s := &m.controller, m.scope(r)
+	utilruntime.Must(r.loadRecords(ctx, s))
+	// The invariants read the repaired records from the model's object.
+	m.controlPlane.Annotations = maps.Clone(s.ControlPlane.Annotations)
+	utilruntime.Must(r.confirmNotStarted(ctx, s))
+	m.reconcileCAs(r, s)
+	r.readWorkload(ctx, s)
+
+	c.plan = decide(s)
+	c.reportsLostData = dataKept(s) != nil
+	m.noteEmptyCluster(s)
+	m.checkNoEtcdWork(&c.plan)
+
+	desired := s.desired()
+	for _, machine := range s.Machines {
+		maps.Copy(machine.Annotations, desired.Annotations(machine))
+	}
+	err := r.act(ctx, s, &c.plan)
+	s.memory.background.Wait()
+	if errors.Is(err, errNoConnection) {
+		c.wake()
+	} else {
+		utilruntime.Must(err)
+	}
+
+	for _, machine := range s.Machines {
+		reportRemediated(&c.plan, machine)
+	}
+	r.reportInitialized(s, &c.plan)
+	m.controlPlane.Status.Initialization = s.ControlPlane.Status.Initialization
+}
+
+var (
+	modelTemplate = &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "infrastructure.cluster.x-k8s.io/v1beta1", "kind": "SandboxMachineTemplate",
+		"spec": map[string]any{"template": map[string]any{"spec": map[string]any{}}},
+	}}
+	modelCredentials = credentials.Result{Certificates: &certs.Set{}, Token: &token.Token{Server: "secret"}}
+)
+
+// scope returns what [Reconciler.readScope] would read. The Machines are shared with the model, because copying them is slow.
+func (m *model) scope(r *Reconciler) *scope {
+	controlPlane := *m.controlPlane
+	controlPlane.Annotations = m.storedAnnotations()
+	controlPlane.Status.Conditions = []metav1.Condition{{Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionTrue}}
+	group := machines.Group{
+		Cluster: m.cluster, ControlPlane: &controlPlane, Template: modelTemplate,
+		Machines: collections.New(), Configs: map[string]*bootstrapv1.KThreesConfig{},
+	}
+	for _, server := range m.servers {
+		if server.machine != nil {
+			group.Machines[server.name], group.Configs[server.name] = server.machine, server.config
+		}
+	}
+	s := r.newScope(group)
+	s.remote, s.credentials = modelWorkload{m}, modelCredentials
+	return s
+}
+
+// watchNodes updates the cache of the workload cluster. Heartbeats do not start a reconcile.
 func (m *model) watchNodes() {
 	c := &m.controller
 	if m.connected() {
-		var nodes []modelNode
-		for _, s := range m.servers {
-			if s.node != nil {
-				nodes = append(nodes, *s.node)
-			}
-		}
-		if m.placeholder != nil {
-			nodes = append(nodes, *m.placeholder)
-		}
+		nodes := m.nodes()
 		if !slices.EqualFunc(nodes, c.nodes, sameButHeartbeats) {
 			c.wake()
 		}
@@ -94,12 +151,6 @@ func (m *model) watchNodes() {
 		c.connected = connected
 		c.wake()
 	}
-	switch {
-	case c.connected:
-		c.silent = time.Time{}
-	case c.silent.IsZero():
-		c.silent = m.now
-	}
 }
 
 func sameButHeartbeats(a, b modelNode) bool {
@@ -107,136 +158,49 @@ func sameButHeartbeats(a, b modelNode) bool {
 	return a == b
 }
 
-// scope is what a reconcile reads.
-func (m *model) scope() *scope {
-	s := newScope(0)
-	s.now, s.cluster, s.controlPlane = m.now, m.cluster, m.controlPlane
-	for _, server := range m.servers {
-		if server.machine != nil {
-			s.machines.Insert(server.machine)
-			s.configs[server.name] = server.config
-		}
-	}
-	s.retries = m.controller.retries.of(s.controlPlane.UID, m.now)
-	s.snapshots, _ = snapshot.RecordOf(s.controlPlane)
-	if len(s.machines) == 0 {
-		s.liveFacts = &initialization.Facts{Cluster: s.cluster, ControlPlane: s.controlPlane, EndpointAnswers: m.connected()}
-	}
-	m.reconcileCAs(s)
-	if len(s.machines) > 0 {
-		m.readWorkload(s)
-	}
-	return s
-}
+// stopped is the panic value with which a write stops the operator.
+type stopped struct{}
 
-// readWorkload fills in what the reconciler reads from the workload cluster.
-func (m *model) readWorkload(s *scope) {
-	w := &s.workload
-	w.nodesErr, w.membersErr = errNoConnection, errNoConnection
-	w.connected, w.silent = m.controller.connected, m.controller.silent
-	w.answers = initialization.RequestedRestore(s.controlPlane) != nil && !m.now.Before(m.disconnectedUntil) && slices.ContainsFunc(m.servers, m.answers)
-	if record := m.record(); record.GaveUp(s.machines[record.Machine]) {
-		return
-	}
-	// The first answer has to be a live one.
-	answers := m.controller.connected
-	switch s.state().Phase {
-	case initialization.Starting:
-		answers = m.connected()
-	case initialization.Restoring:
-		w.formerAnswer = m.connected() && hasFormerMember(s, m.members())
-		answers = m.connected() && !w.formerAnswer
-	}
-	if !answers {
-		return
-	}
-	w.ready = true
-	if m.controller.connected {
-		w.nodesErr = nil
-		for _, node := range m.controller.nodes {
-			if node.placeholder {
-				w.placeholder = node.object()
-			} else {
-				w.nodes[node.name] = node.object()
-			}
-		}
-	}
-	m.readServedCAs(s)
-	switch {
-	case m.external:
-		w.membersErr = nil
-		if m.requestSucceeds() {
-			w.clusterUID = m.uid
-		}
-	case m.requestSucceeds():
-		w.members, w.membersErr = m.members(), nil
-		w.etcdLeaseHolder = m.leaseHolder.name
-		if m.requestSucceeds() {
-			w.clusterUID = m.uid
-		}
+// restartOperator recovers from a stop, and starts a new process without any in-memory state some time later.
+func (m *model) restartOperator() {
+	switch reason := recover().(type) {
+	case nil:
+	case stopped:
+		m.controller = modelController{awake: true, plan: m.controller.plan, stoppedUntil: m.now.Add(m.within(20 * time.Minute))}
+		m.tell("the operator is stopped until %s", m.controller.stoppedUntil.Sub(testTime))
+	default:
+		panic(reason)
 	}
 }
 
-// requestSucceeds decides the outcome of one request to the workload cluster. Some fail even though it is reachable.
-func (m *model) requestSucceeds() bool { return m.connected() && !m.chance(50) }
-
-func (m *model) members() []k3s.Member {
-	var members []k3s.Member
-	for _, s := range m.servers {
-		if !s.isMember() {
-			continue
-		}
-		member := k3s.Member{PeerURLs: []string{"https://" + s.address() + ":2380"}, IsLearner: s.membership == learner}
-		if s.defect != neverStarts {
-			member.Name = s.memberName()
-		}
-		members = append(members, member)
+// did records a write of the controller, which starts another reconcile. In an unreliable cluster, the control plane object may be
+// replaced or the operator may stop right after the write.
+func (m *model) did(format string, args ...any) {
+	m.tell("the control plane "+format, args...)
+	m.controller.wake()
+	if m.records.replacedOften && m.unreliable && m.chance(10) {
+		m.replaceObject()
 	}
-	return members
+	if m.unreliable && m.chance(20) {
+		panic(stopped{})
+	}
 }
 
-func (n *modelNode) object() *corev1.Node {
-	node := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:        n.name,
-			Labels:      map[string]string{k3s.ControlPlaneLabel: "true"},
-			Annotations: map[string]string{},
-		},
-		Spec: corev1.NodeSpec{ProviderID: "sandbox:///" + n.name},
-	}
-	for _, c := range []struct {
-		conditionType corev1.NodeConditionType
-		modelCondition
-	}{{corev1.NodeReady, n.ready}, {k3s.EtcdIsVoterCondition, n.isVoter}} {
-		if c.status != "" {
-			node.Status.Conditions = append(node.Status.Conditions, corev1.NodeCondition{
-				Type: c.conditionType, Status: c.status, LastTransitionTime: metav1.NewTime(c.since), LastHeartbeatTime: metav1.NewTime(c.heartbeat),
-			})
-		}
-	}
-	if n.deleting {
-		node.DeletionTimestamp = ptr.To(metav1.NewTime(n.kubeletSeen))
-	}
-	if n.member != "" {
-		node.Annotations[k3s.EtcdNodeNameAnnotation] = n.member
-	}
-	if n.removedMember != "" {
-		node.Annotations[k3s.EtcdRemovedNodeNameAnnotation] = n.removedMember
-	}
-	if n.removeMember {
-		node.Annotations[k3s.EtcdRemoveAnnotation] = "true"
-	}
-	return node
+// advises reports whether the last plan has a failed check with the given reason whose message contains subject.
+func (c *modelController) advises(reason, subject string) bool {
+	return slices.ContainsFunc(c.plan.waiting, func(blocked blockedChange) bool {
+		return blocked.reason == reason && strings.Contains(blocked.message, subject)
+	})
 }
 
-// waitsFor is what the last plan puts off, and why.
+// waitsFor describes the changes that the last plan postponed.
 func (c *modelController) waitsFor() []string {
 	var reasons []string
-	for _, h := range c.plan.waiting {
-		reasons = append(reasons, string(h.change)+": "+h.message)
+	for _, blocked := range c.plan.waiting {
+		reasons = append(reasons, string(blocked.change)+": "+blocked.message)
 	}
 	if r := c.plan.refused; r != nil {
-		reasons = append(reasons, "remediate Machine "+r.machine.Name+": "+r.Message)
+		reasons = append(reasons, "Remediating Machine "+r.machine.Name+": "+r.Message)
 	}
 	return reasons
 }

@@ -116,7 +116,7 @@ func (m *model) hasRecordedCluster() bool {
 
 // noteEmptyCluster records the situations in which a reconcile could destroy the original cluster.
 func (m *model) noteEmptyCluster(s *scope) {
-	if m.original == nil || s.workload.clusterUID == "" {
+	if m.original == nil || s.workload.ClusterUID == "" {
 		return
 	}
 	for _, server := range m.servers {
@@ -127,7 +127,7 @@ func (m *model) noteEmptyCluster(s *scope) {
 		switch {
 		case !server.isActive():
 			m.reached[deletionInEmptyCluster] = true
-		case s.toRemediate().Has(server.machine):
+		case s.Unhealthy().Has(server.machine):
 			m.reached[remediationInEmptyCluster] = true
 		}
 	}

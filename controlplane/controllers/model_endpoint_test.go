@@ -2,7 +2,6 @@ package controllers
 
 import (
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -19,9 +18,9 @@ func (m *model) reachesServer(s *modelServer) bool {
 		m.now.Sub(s.bootsAt) < peersTriedFor && slices.ContainsFunc(s.peers, func(peer *modelServer) bool { return peer.hasDatastore() && m.runs(peer) })
 }
 
-// followAdviceOnHeldServers is a user who follows the condition ScalingDown and "Delete all servers" in docs/operations.md.
+// followAdviceOnHeldServers is a user who follows the condition ScalingDown and "Delete all servers" in docs/deletion.md.
 func (m *model) followAdviceOnHeldServers() {
-	hint := strings.Join(m.controller.waitsFor(), " ")
+	advises := m.controller.advises
 	if !m.serves() || m.isRestoring() || slices.ContainsFunc(m.servers, func(s *modelServer) bool {
 		return m.runsAPIServer(s) && m.isBackend(s)
 	}) {
@@ -30,14 +29,14 @@ func (m *model) followAdviceOnHeldServers() {
 	for _, s := range m.servers {
 		broken := !s.lostAt.IsZero() || s.defect != ""
 		switch {
-		case s.membership == voter && broken && strings.Contains(hint, "cannot join"):
+		case s.membership == voter && broken && advises(serverOverdueReason, ""):
 			if m.removeMember(s.memberName()) == nil {
 				m.tell("the user removes the dead server %s from etcd", s.name)
 				s.node = nil
 			}
 		case !s.isActive():
-		case strings.Contains(hint, "If Machine "+s.name+" cannot join"),
-			(broken || s.membership == formerMember) && strings.Contains(hint, "If it cannot be repaired"):
+		case advises(serverOverdueReason, s.name),
+			(broken || s.membership == formerMember) && advises(serverDownReason, s.name):
 			m.deleteByUser(s)
 		}
 	}

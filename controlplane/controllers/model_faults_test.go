@@ -3,7 +3,6 @@ package controllers
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,6 +11,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -292,14 +292,14 @@ func (m *model) restoreSnapshot() {
 func (m *model) followHint() {
 	m.recoverFromEmptyCluster()
 	m.deleteDeadServersOfDatastore()
-	hint := strings.Join(m.controller.waitsFor(), " ")
+	advises := m.controller.advises
 	for _, s := range m.servers {
-		if s.isActive() && (!s.lostAt.IsZero() || s.defect != "") && strings.Contains(hint, "if Machine "+s.name+" can't start") {
+		if s.isActive() && (!s.lostAt.IsZero() || s.defect != "") && m.isRestoring() && advises(serverOverdueReason, s.name) {
 			m.deleteByUser(s)
 		}
 	}
 	if slices.ContainsFunc(m.servers, func(s *modelServer) bool { return s.givenUp }) && !m.hasQuorum() &&
-		strings.Contains(hint, "stop that one") {
+		advises(previousServersReason, "spec.restore.discardCurrentData") {
 		if i := slices.IndexFunc(m.servers, m.answers); i >= 0 {
 			m.tell("the user stops %s, which answers without the servers that were given up", m.servers[i].name)
 			m.servers[i].lostAt = m.now
@@ -307,12 +307,12 @@ func (m *model) followHint() {
 	}
 	for _, s := range m.servers {
 		if s.machine == nil && s.node != nil && !s.node.deleting && m.serves() &&
-			strings.Contains(hint, "Node "+s.name+", etcd member "+s.memberName()+" has no Machine") {
+			advises(etcd.OrphanReason, "Node "+s.name) && advises(etcd.OrphanReason, "etcd member "+s.memberName()) {
 			m.tell("the user deletes Node %s, which has no Machine", s.name)
 			s.node.deleting = true
 		}
 	}
-	if m.served || m.anyServer() != nil || !strings.Contains(hint, controlplanev1.AllowInitAnnotation) {
+	if m.served || m.anyServer() != nil || !advises(clusterLostReason, controlplanev1.AllowInitAnnotation) {
 		return
 	}
 	m.tell("the user allows the control plane to initialize the cluster again")

@@ -5,14 +5,11 @@ import (
 	"slices"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/records"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// modelRecords is the records Secret, and what the user does to the annotations of the control plane.
+// modelRecords tracks what the user does to the annotations of the control plane.
 type modelRecords struct {
-	secret records.Data
-
 	// exports are all sets of annotations that the user could have exported into a manifest.
 	exports []map[string]string
 
@@ -43,7 +40,7 @@ func (m *model) replaceObject() {
 	i := m.random.IntN(len(r.exports))
 	maps.Copy(r.manifest, r.exports[i])
 	m.tell("the user replaces the control plane with export %d of %d", i+1, len(r.exports))
-	exported := (&scope{controlPlane: controlPlaneWith(r.manifest)}).record()
+	exported := recordOrEmpty(controlPlaneWith(r.manifest))
 	if completed && (exported.Restore == nil || exported.Restores()) {
 		m.reached[revertedAfterRestore] = true
 	}
@@ -55,40 +52,40 @@ func controlPlaneWith(annotations map[string]string) *controlplanev1.KThreesCont
 	return controlPlane
 }
 
-// loadRecords starts a reconcile, as [records.Store.Load] does.
-func (m *model) loadRecords() {
-	r := &m.records
-	if r.manifest != nil {
-		// The user's own annotation is in the manifest for as long as the user wants it.
-		delete(r.manifest, controlplanev1.AllowInitAnnotation)
-		if initialization.ReinitAllowed(m.controlPlane) {
-			r.manifest[controlplanev1.AllowInitAnnotation] = "true"
-		}
-		m.controlPlane.Annotations, r.manifest = r.manifest, nil
+// storedAnnotations returns the annotations that a reconcile reads, which are those of a replacement if there was one.
+func (m *model) storedAnnotations() map[string]string {
+	manifest := m.records.manifest
+	if manifest == nil {
+		return m.controlPlane.Annotations
 	}
-	if !records.Agree(m.controlPlane.Annotations, r.secret) {
-		m.controlPlane.Annotations = records.Merge(m.controlPlane.Annotations, r.secret)
+	// The user's own annotation is in the manifest for as long as the user wants it.
+	delete(manifest, controlplanev1.AllowInitAnnotation)
+	if initialization.ReinitAllowed(m.controlPlane) {
+		manifest[controlplanev1.AllowInitAnnotation] = "true"
 	}
+	m.records.manifest = nil
+	return manifest
 }
 
-// stampRecords completes the write of the annotations. It returns the new data of the Secret, or nil if that is up to date.
-func (m *model) stampRecords() records.Data {
-	if records.Agree(m.controlPlane.Annotations, m.records.secret) {
-		return nil
-	}
-	data := records.Stamp(m.controlPlane.Annotations, m.records.secret, m.now)
-	m.records.exports = append(m.records.exports, maps.Clone(m.controlPlane.Annotations))
-	return data
+// writeAnnotations checks and stores the annotations that the controller writes.
+func (m *model) writeAnnotations(written *controlplanev1.KThreesControlPlane) {
+	next := recordOrEmpty(written)
+	m.checkEndOfRotation(&next)
+	m.checkRestoreNotRepeated(&next)
+	m.controlPlane.Annotations = maps.Clone(written.Annotations)
+	m.records.exports = append(m.records.exports, maps.Clone(written.Annotations))
+	m.did("records: first Machine %q, served %t, abandoned %t, cluster %q, previous CAs on %v, remediation %s",
+		next.Machine, next.Served, next.Abandoned, next.ClusterUID, next.FormerCAs, written.Annotations[controlplanev1.RemediationInProgressAnnotation])
 }
 
-// storeRecords writes the Secret. A restore has ended once that write is done.
-func (m *model) storeRecords(data records.Data) {
-	if data == nil {
-		return
-	}
-	m.records.secret = data
+// noteEndedRestore is called after each write of the records Secret. A restore has ended once the Secret has its result.
+func (m *model) noteEndedRestore() {
 	if restore := m.record().Restore; restore != nil && restore.Result != "" && !slices.Contains(m.records.ended, *restore) {
 		m.records.ended = append(m.records.ended, *restore)
+		// Few clusters are restored, so a replacement would rarely follow by chance.
+		if m.chance(3) {
+			m.replaceObject()
+		}
 	}
 }
 
@@ -99,4 +96,11 @@ func (m *model) checkRestoreNotRepeated(next *initialization.Record) {
 			m.fail(restoreRepeated)
 		}
 	}
+}
+
+func recordOrEmpty(controlPlane *controlplanev1.KThreesControlPlane) initialization.Record {
+	if record := initialization.Parse(controlPlane).Record; record != nil {
+		return *record
+	}
+	return initialization.Record{}
 }

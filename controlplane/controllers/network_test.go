@@ -11,6 +11,8 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
@@ -64,23 +66,24 @@ func TestNetwork_ExistingClustersKeepTheirRanges(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			// As after a move or a restore, no object has a status.
-			s := newScope(tc.servers)
-			s.cluster.Status, s.controlPlane.Status, s.workload = clusterv1.ClusterStatus{}, controlplanev1.KThreesControlPlaneStatus{}, workload{}
-			s.cluster.Spec.ClusterNetwork.ServiceDomain = current.ClusterDomain
-			s.controlPlane.Annotations = map[string]string{}
+			s := testScope(tc.servers)
+			s.Cluster.Status, s.ControlPlane.Status, s.workload = clusterv1.ClusterStatus{}, controlplanev1.KThreesControlPlaneStatus{}, workload.Observation{}
+			s.Cluster.Spec.ClusterNetwork.ServiceDomain = current.ClusterDomain
+			s.ControlPlane.Annotations = map[string]string{}
 			if tc.record != nil {
 				value, err := tc.record.Annotation()
 				require.NoError(t, err)
-				s.controlPlane.Annotations[controlplanev1.InitializedAnnotation] = value
+				s.ControlPlane.Annotations[controlplanev1.InitializedAnnotation] = value
 			}
 			if tc.allowInit {
-				s.controlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"
+				s.ControlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"
 			}
-			assert.Equal(t, clusternetwork.Annotation(tc.want), desiredConfig(s, &creation{}, "new").Annotations[bootstrapv1.ClusterNetworkAnnotation])
+			s.parseRecord()
+			assert.Equal(t, clusternetwork.Annotation(tc.want), s.desired().Config(&machines.Creation{}, "new", s.network()).Annotations[bootstrapv1.ClusterNetworkAnnotation])
 
 			if tc.record != nil && tc.record.Served {
 				p := plan{}
-				p.restoreTo(s, initialization.Restore{})
+				p.startRestore(s, initialization.Restore{})
 				assert.Equal(t, tc.want, p.record.Network)
 			}
 		})

@@ -3,19 +3,15 @@ package controllers
 import (
 	"context"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/cluster-api/util/test/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -96,7 +92,7 @@ func TestReconcile_KeepsItsHandsOffMachinesThatCannotBeItsOwn(t *testing.T) {
 			change: func(m *clusterv1.Machine) { m.Spec.Bootstrap.ConfigRef.Kind = "KubeadmConfig" },
 		},
 		{
-			name: "two minors older", reason: controlplanev1.AdoptionFailedReason, says: "more than one minor away",
+			name: "two minors older", reason: controlplanev1.AdoptionFailedReason, says: "more than one minor version away",
 			change: func(m *clusterv1.Machine) { m.Spec.Version = "v1.34.2+k3s1" },
 		},
 		{
@@ -164,9 +160,9 @@ func TestAdopt_AsksTheAPIServerWhetherTheControlPlaneStillIs(t *testing.T) {
 			env.Create(t, standalone(f))
 			s, err := f.readScope(context.Background(), f.cluster, f.controlPlane)
 			require.NoError(t, err)
-			require.Len(t, s.machines, 1)
+			require.Len(t, s.Machines, 1)
 			tc.change(t, f)
-			assert.ErrorContains(t, f.adopt(context.Background(), s), "deleted or replaced")
+			assert.ErrorContains(t, f.writer(s).Adopt(context.Background()), "deleted or replaced")
 		})
 	}
 }
@@ -180,33 +176,4 @@ func TestReconcile_ADeletingControlPlaneAdoptsNobody(t *testing.T) {
 	machines := f.listMachines(t)
 	require.Len(t, machines, 1, "a user's Machine isn't deleted")
 	assert.Nil(t, metav1.GetControllerOf(&machines[0]))
-}
-
-// A tenant may name one in a Machine, which would get the cluster's labels then.
-func TestReadInfraObject_FindsNoneThatIsInNoNamespace(t *testing.T) {
-	env.Require(t)
-	ctx := context.Background()
-	group := builder.InfrastructureGroupVersion.Group
-	definition := &apiextensionsv1.CustomResourceDefinition{
-		ObjectMeta: metav1.ObjectMeta{Name: "sharedidentities." + group, Labels: map[string]string{clusterv1.GroupVersion.String(): "v1"}},
-		Spec: apiextensionsv1.CustomResourceDefinitionSpec{
-			Group: group, Scope: apiextensionsv1.ClusterScoped,
-			Names: apiextensionsv1.CustomResourceDefinitionNames{Kind: "SharedIdentity", Plural: "sharedidentities"},
-			Versions: []apiextensionsv1.CustomResourceDefinitionVersion{{
-				Name: "v1", Served: true, Storage: true,
-				Schema: &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{Type: "object"}},
-			}},
-		},
-	}
-	env.Create(t, definition)
-	identity := &unstructured.Unstructured{}
-	identity.SetAPIVersion(group + "/v1")
-	identity.SetKind("SharedIdentity")
-	identity.SetName("shared")
-	require.Eventually(t, func() bool { return env.Client.Create(ctx, identity) == nil }, time.Minute, 100*time.Millisecond)
-
-	r := &Reconciler{Client: env.Client, APIReader: env.Client}
-	found, err := r.readInfraObject(ctx, clusterv1.ContractVersionedObjectReference{APIGroup: group, Kind: "SharedIdentity", Name: "shared"}, "default")
-	require.NoError(t, err)
-	require.Nil(t, found)
 }

@@ -2,111 +2,88 @@ package controllers
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
 
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// plan is what a reconcile will write besides Secrets and status. It is decided before the first write.
+// plan is everything that a reconcile writes, except the credentials and the status. It is complete before the first write.
 type plan struct {
-	// initialize is the Machine whose KThreesConfig gets the role to initialize the cluster.
-	initialize *clusterv1.Machine
+	// machineChange, remove, placeholder and snapshot are set only by the gate: see [plan.admit].
+	machineChange
 
-	// create is a Machine to be made; delete is one to be deleted, with the record of its remediation if it is unhealthy.
-	create    *creation
-	delete    *clusterv1.Machine
-	remediate *remediationRecord
+	// remove is an etcd member to remove through its Node, and placeholder is one that needs a placeholder Node for that.
+	remove      *removal
+	placeholder *k3s.Member
 
-	// refused is an unhealthy Machine that isn't deleted, or not yet.
-	refused *unremediated
-
-	// remediated reports that the record of a remediation has served its purpose.
-	remediated bool
-
-	// record is what is to be written down about the initialization of the cluster, now that more is known of it.
-	// endReinit takes back the user's permission to initialize the cluster again: it was used, or the cluster lives.
-	record    *initialization.Record
-	endReinit bool
-
-	// release are deleting Machines that need not be held back any longer.
-	release []*clusterv1.Machine
-
-	// remove is an etcd member that K3s shall remove. withdraw is one that K3s was asked to remove and must keep.
-	remove, withdraw *removal
-
-	// placeholder is an etcd member without a Node that needs one to be removed; deletePlaceholder is a Node that has
-	// served so.
-	placeholder       *k3s.Member
-	deletePlaceholder *corev1.Node
-
-	// discard are the Machines of servers that aren't part of the cluster, or won't be; deleteNodes are the Nodes of some
-	// that have none. See planRestore.
-	discard     []*clusterv1.Machine
-	deleteNodes []*corev1.Node
-
-	// giveCAs has K3s get the certificate authorities in the Secrets, before that is written down in record.
-	giveCAs bool
-
-	// snapshot is what the name of a snapshot begins with that is to be saved.
+	// snapshot is the name prefix of a snapshot to save, or empty.
 	snapshot string
 
-	// waiting says what holds back a change, for the conditions and the events.
-	waiting []preflightFailure
+	// record is the new initialization record, or nil if it does not change.
+	record *initialization.Record
 
-	// requeueAfter is set when something is waited for that can't be watched.
+	// endReinit removes the annotation that allows a new initialization, because it was used or the cluster is running.
+	endReinit bool
+
+	// initialize is the Machine that gets the role to initialize the cluster.
+	initialize *clusterv1.Machine
+
+	// uploadCAs uploads the CAs in the Secrets to K3s. record is written only if the upload succeeds.
+	uploadCAs bool
+
+	// release are deleted Machines whose pre-terminate hook is no longer needed.
+	release []*clusterv1.Machine
+
+	// withdraw is a requested member removal that must be canceled.
+	withdraw *removal
+
+	// discard are Machines that a restore replaces. They are deleted without a drain or a member removal.
+	discard []*clusterv1.Machine
+
+	// deleteNodes are placeholder Nodes and stale Nodes to delete.
+	deleteNodes []*corev1.Node
+
+	// remediated removes the record of a remediation that is complete.
+	remediated bool
+
+	// refused is an unhealthy Machine that cannot be remediated now.
+	refused *blockedRemediation
+
+	// waiting lists the failed checks, for the conditions and events.
+	waiting []blockedChange
+
+	// requeueAfter is the time until the next reconcile, or zero if a watch event will start it.
 	requeueAfter time.Duration
 }
 
-// creation is a Machine to be made.
-type creation struct {
-	// first reports whether the Machine initializes the cluster. The role is assigned later, after the record was written.
-	first         bool
-	failureDomain string
-
-	// name is that of a server that starts from a snapshot; empty for all others, which get a new one.
-	name, snapshot string
-}
-
-// removal is an etcd member to be removed, by way of its Node.
-type removal struct {
-	machine *clusterv1.Machine
-	node    *corev1.Node
-	member  string
-}
-
-// change is a kind of change that can be held back.
+// change is a kind of change that a check can block. Its value is used in events.
 type change string
 
 const (
-	scaleUp      change = "scale up"
-	scaleDown    change = "scale down"
-	removeMember change = "remove etcd member"
-
-	restoreSnapshot change = "restore"
+	scaleUp         change = "Scaling up"
+	scaleDown       change = "Scaling down"
+	removeMember    change = "Removing an etcd member"
+	restoreSnapshot change = "Restoring"
 )
 
-// preflightFailure says what a change waits for.
-type preflightFailure struct {
-	change  change
-	message string
+// blockedChange is a change together with the check that blocks it.
+type blockedChange struct {
+	change          change
+	reason, message string
 }
 
 const (
-	// pollMembers is the wait for etcd's members, which offer no watch.
-	pollMembers = 3 * time.Second
+	// fastPoll is the interval for reading the etcd member list, which cannot be watched, while it is expected to change.
+	fastPoll = 3 * time.Second
 
-	// pollUnreachable is the fallback for what is missing or doesn't answer; of most a watch tells sooner.
-	pollUnreachable = 20 * time.Second
+	// slowPoll is the interval for checking on a missing object or an unreachable cluster.
+	slowPoll = 20 * time.Second
 )
 
 // decide plans a reconcile of a control plane that is not being deleted.
@@ -115,144 +92,77 @@ func decide(s *scope) plan {
 	if planRestore(s, &p) {
 		return p
 	}
-	planInit(s, &p)
+	planInitRole(s, &p)
 	planEtcdRemoval(s, &p)
 	planEtcdOrphans(s, &p)
-	planRemediation(s, &p)
-	if p.remediate == nil {
+	if !planRemediation(s, &p) {
 		planReplicas(s, &p)
-	}
-	if !s.onlyHeldServers() {
-		// Otherwise no snapshot can be saved until the replacement has joined.
-		planSnapshot(s, &p)
 	}
 	planCARotation(s, &p)
 	planRecord(s, &p)
-	for _, refused := range s.retries {
-		p.requeue(refused.next.Sub(s.now))
-	}
-	for _, err := range []error{s.tokenErr, s.certificatesErr, s.kubeconfigErr} {
-		// No watch tells when a server can verify the Secrets, or give back what was lost.
-		if known := refusal.In(err); known != nil {
-			p.requeue(cmp.Or(known.RetryAfter, pollUnreachable))
-		}
-	}
-	p.requeue(fallbackWait(s))
-	if len(p.waiting) > 0 && s.missesHeartbeat() {
-		// Heartbeats are no events.
-		p.requeue(pollUnreachable)
-	}
-	// Nothing happens to an object when its time has come. Times in objects are whole seconds.
-	p.requeue(s.controlPlane.Spec.Rollout.After.Sub(s.now) + time.Second)
-	p.requeue(s.controlPlane.Spec.Rollout.RotateCAsAfter.Sub(s.now) + time.Second)
-	for _, machine := range s.active() {
-		p.requeue(outdated.RenewalTime(&s.controlPlane.Spec, machine).Sub(s.now) + time.Second)
-	}
+	planRequeue(s, &p)
 	return p
 }
 
-// waitFor notes what a change waits for.
-func (p *plan) waitFor(c change, messages ...string) {
-	for _, m := range messages {
-		p.waiting = append(p.waiting, preflightFailure{change: c, message: m})
+// planRequeue schedules a reconcile for each awaited change that causes no watch event.
+func planRequeue(s *scope, p *plan) {
+	for _, retry := range s.retries {
+		p.requeue(retry.Next.Sub(s.now))
+	}
+	for _, refused := range s.credentials.Refusals() {
+		p.requeue(cmp.Or(refused.RetryAfter, slowPoll))
+	}
+	p.requeue(pollInterval(s))
+	if len(p.waiting) > 0 && s.etcd().MissesHeartbeat() {
+		// The Node watch ignores heartbeats.
+		p.requeue(slowPoll)
+	}
+	// One second is added because times in API objects are truncated to whole seconds.
+	at := func(t time.Time) { p.requeue(t.Sub(s.now) + time.Second) }
+	at(s.ControlPlane.Spec.Rollout.After.Time)
+	at(s.ControlPlane.Spec.Rollout.RotateCAsAfter.Time)
+	for _, machine := range s.Active() {
+		at(outdated.RenewalTime(&s.ControlPlane.Spec, machine))
 	}
 }
 
-// requeue asks for another reconcile after a wait, or sooner when something else asks for that; 0 asks for none.
-func (p *plan) requeue(after time.Duration) {
-	if after > 0 && (p.requeueAfter == 0 || after < p.requeueAfter) {
-		p.requeueAfter = after
-	}
-}
-
-// fallbackWait is the wait for what can't be watched; none when everything is settled.
-func fallbackWait(s *scope) time.Duration {
+// pollInterval returns how soon the template or the workload cluster must be read again, or zero if watches are sufficient.
+func pollInterval(s *scope) time.Duration {
 	switch {
-	case s.template == nil:
-		// Its kind isn't known beforehand, so that it isn't watched.
-		return pollUnreachable
-	case len(s.machines) == 0:
-		if s.liveFacts != nil && s.liveFacts.EndpointAnswers {
-			// Whoever answers there may stop.
-			return pollUnreachable
-		}
+	case s.Template == nil:
+		// The template is not watched, because its kind is not known in advance.
+		return slowPoll
+	case len(s.Machines) == 0 && s.foundRunningServer():
+		return slowPoll
+	case len(s.Machines) == 0:
 		return 0
-	case !s.served():
-		return pollBoot(s.now.Sub(s.record().Time.Time))
-	case s.workload.nodesErr != nil && !s.lastKnown():
-		// The cluster cache tells when there is a connection again.
+	case !s.initialized():
+		// The interval grows with the boot time, because the first server may never start.
+		return min(max(s.now.Sub(s.record.Time.Time)/20, 2*time.Second), 30*time.Second)
+	case s.workload.NodesErr != nil && !s.inGracePeriod():
+		// The cluster cache starts a reconcile when it reconnects.
 		return 0
-	case s.workload.nodesErr != nil || membersKnown(s) != "" || clusterUIDKnown(s) != "":
-		return pollUnreachable
-	case s.embeddedEtcd() && s.workload.joining(nil) != "":
-		return pollMembers
+	case len(failed(s, apiReachable, membersKnown, clusterUIDKnown)) > 0:
+		return slowPoll
+	case s.embeddedEtcd() && noMemberJoining(s) != nil:
+		return fastPoll
 	}
 	return 0
 }
 
-// pollBoot is the wait for the first answer of the API, before which there is nothing to watch: longer for a server that
-// has been booting for long, which may never come up.
-func pollBoot(since time.Duration) time.Duration {
-	return min(max(since/20, 2*time.Second), 30*time.Second)
+// waitFor records the failed checks that block a change, and reports whether there are any. Nil entries are skipped.
+func (p *plan) waitFor(c change, failures ...*refusal.Error) (blocked bool) {
+	for _, failure := range failures {
+		if failure != nil {
+			p.waiting, blocked = append(p.waiting, blockedChange{change: c, reason: failure.Reason, message: failure.Message}), true
+		}
+	}
+	return blocked
 }
 
-// act writes what was planned. The annotations come first, since the other steps rest on what they record; what else
-// fails doesn't keep the rest from being written.
-func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
-	if p.giveCAs {
-		r.giveCAs(ctx, s, p)
+// requeue schedules a reconcile, unless an earlier one is scheduled already. It ignores a duration that is not positive.
+func (p *plan) requeue(after time.Duration) {
+	if after > 0 && (p.requeueAfter == 0 || after < p.requeueAfter) {
+		p.requeueAfter = after
 	}
-	if err := r.writeAnnotations(ctx, s, p); err != nil {
-		return err
-	}
-	var errs []error
-	for _, machine := range p.release {
-		errs = append(errs, r.releaseMachine(ctx, s, machine))
-		r.removeEtcdProxy(ctx, s, machine)
-	}
-	if p.initialize != nil {
-		errs = append(errs, r.assignInitRole(ctx, s, p))
-	}
-	if p.withdraw != nil {
-		errs = append(errs, r.withdrawRemoval(ctx, s, p.withdraw))
-	}
-	if p.remove != nil {
-		errs = append(errs, r.removeMember(ctx, s, p.remove))
-	}
-	if p.placeholder != nil {
-		errs = append(errs, r.createPlaceholderNode(ctx, s, p.placeholder))
-	}
-	if p.deletePlaceholder != nil {
-		errs = append(errs, r.deleteNode(ctx, s, p.deletePlaceholder))
-	}
-	for _, machine := range p.discard {
-		errs = append(errs, r.discardMachine(ctx, s, machine))
-	}
-	for _, node := range p.deleteNodes {
-		errs = append(errs, r.deleteNode(ctx, s, node))
-	}
-	if p.snapshot != "" {
-		r.saveSnapshot(ctx, s, p.snapshot)
-	}
-	if p.create != nil {
-		errs = append(errs, r.createMachine(ctx, s, p.create))
-	}
-	switch {
-	case p.remediate != nil:
-		errs = append(errs, r.deleteMachine(ctx, s, p.delete, "Remediating", "is unhealthy and is being deleted, to be replaced"))
-	case p.delete != nil:
-		errs = append(errs, r.deleteMachine(ctx, s, p.delete, "ScalingDown", "is being deleted"))
-	}
-	return errors.Join(errs...)
-}
-
-var (
-	controlPlaneKind = capicontrollerutil.StructuredObject(controlplanev1.GroupVersion, controlplanev1.KThreesControlPlaneKind)
-	machineKind      = capicontrollerutil.StructuredObject(clusterv1.GroupVersion, "Machine")
-)
-
-// waitForCache puts the next reconcile off until the cache holds what was written. From an outdated view, a Machine would be
-// created or deleted twice, and a status refused.
-func (r *Reconciler) waitForCache(controlPlane *controlplanev1.KThreesControlPlane, kind capicontrollerutil.GroupVersionKindType, resourceVersion string) {
-	r.controller.DeferNextReconcileUntilCacheUpToDate(controlPlane, kind, resourceVersion)
 }

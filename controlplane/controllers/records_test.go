@@ -22,6 +22,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/test/envtest"
@@ -201,7 +202,7 @@ func TestReconcile_WarnsAndContinuesWhenAUserOwnsTheRecordsSecret(t *testing.T) 
 	assert.Equal(t, secret.ResourceVersion, f.recordsSecret(t).ResourceVersion)
 	warnings := 0
 	for len(recorder.Events) > 0 {
-		if strings.Contains(<-recorder.Events, recordsNotCopiedEvent) {
+		if strings.Contains(<-recorder.Events, "RecordsNotCopied") {
 			warnings++
 		}
 	}
@@ -209,15 +210,15 @@ func TestReconcile_WarnsAndContinuesWhenAUserOwnsTheRecordsSecret(t *testing.T) 
 }
 
 func TestDecide_KeepsEndedRestoreWhenTheClusterIsInitializedAgain(t *testing.T) {
-	s := newScope(1)
-	s.controlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
-	s.machines["m0"].Spec, s.machines["m0"].Status = clusterv1.MachineSpec{}, clusterv1.MachineStatus{}
-	s.configs["m0"].Annotations, s.workload = nil, workload{}
-	s.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "/snapshot", RequestedAt: metav1.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)}
+	s := testScope(1)
+	s.ControlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
+	s.Machines["m0"].Spec, s.Machines["m0"].Status = clusterv1.MachineSpec{}, clusterv1.MachineStatus{}
+	s.Configs["m0"].Annotations, s.workload = nil, workload.Observation{}
+	s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "/snapshot", RequestedAt: metav1.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)}
 	setAnnotation(s, controlplanev1.InitializedAnnotation, completedRestore)
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 	p := decide(s)
 	require.NotNil(t, p.initialize)
-	record(t, s, p.record)
-	assert.Nil(t, initialization.RequestedRestore(s.controlPlane))
+	setRecord(t, s, p.record)
+	assert.Nil(t, initialization.RequestedRestore(s.ControlPlane))
 }

@@ -53,7 +53,7 @@ func TestReconcile_TriesARefusedMachineAgainOnlyAfterAWhile(t *testing.T) {
 	assert.Equal(t, 1, infraMachines)
 	message := conditions.GetMessage(f.controlPlane, controlplanev1.ScalingUpCondition)
 	assert.Contains(t, message, refusal.Status().Message)
-	assert.Contains(t, message, "the next try is at")
+	assert.Contains(t, message, "Retrying at")
 }
 
 func TestReconcile_SaysThatTheTemplateCanNotBeRead(t *testing.T) {

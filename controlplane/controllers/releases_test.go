@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -20,50 +21,53 @@ const firstReleasesOrder = "bootstrap.cluster.x-k8s.io/k3s-order"
 // recordAsFirstRelease sets the record that v0.1.0 wrote when it chose m0 as the first server, a minute after the control plane
 // was created.
 func recordAsFirstRelease(s *scope, anew bool) {
-	s.controlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(-time.Minute))
+	s.ControlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(-time.Minute))
 	setAnnotation(s, controlplanev1.InitializedAnnotation,
 		fmt.Sprintf(`{"time":%q,"machine":"m0","anew":%t,"certificates":{},"token":"scrypt-15-8-1:c2FsdA:c3Vt"}`, testTime.Format(time.RFC3339), anew))
 }
 
 func TestDecide_ContinuesTheInitializationOfTheFirstRelease(t *testing.T) {
 	s := newFirstServer(1)
-	withoutData(s.machines["m0"])
+	withoutData(s.Machines["m0"])
 	recordAsFirstRelease(s, true)
 	assert.Equal(t, initialization.Starting, s.state().Phase)
 	assert.NotNil(t, decide(s).initialize, "the role was not assigned yet")
-	assert.True(t, s.record().Reinit)
+	assert.True(t, s.record.Reinit)
 
-	s.configs["m0"].Annotations = map[string]string{firstReleasesOrder: "init-anew"}
+	s.Configs["m0"].Annotations = map[string]string{firstReleasesOrder: "init-anew"}
 	p := decide(s)
 	assert.Nil(t, p.initialize)
 	assert.Nil(t, p.record)
-	assert.False(t, s.isOlderProviders(s.machines["m0"]), "cluster-api-k3s did not create this server")
+	s.workload.Ready = true
+	assert.False(t, deletesEtcdProxy(t, s, "m0"), "cluster-api-k3s did not create this server")
 }
 
 func TestDecide_ContinuesTheFirstReleasesRemediationOfTheFirstServer(t *testing.T) {
-	s := newScope(0)
-	s.controlPlane.Spec.Replicas = new(int32(1))
+	s := testScope(0)
+	s.ControlPlane.Spec.Replicas = new(int32(1))
 	recordAsFirstRelease(s, false)
 	assert.Nil(t, decide(s).create, "without a remediation, the Machine may be missing from a backup")
 
 	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m0", time.Minute, 0))
 	p := decide(s)
 	require.NotNil(t, p.create)
-	assert.True(t, p.create.first)
+	assert.True(t, p.create.First)
 	require.NotNil(t, p.record)
-	record(t, s, p.record)
+	setRecord(t, s, p.record)
 	assert.Nil(t, decide(s).record, "it is written once")
 
-	delete(s.controlPlane.Annotations, controlplanev1.RemediationInProgressAnnotation)
+	delete(s.ControlPlane.Annotations, controlplanev1.RemediationInProgressAnnotation)
+	s.parseRecord()
 	withoutData(addServer(s, "m1"))
 	assert.NotNil(t, decide(s).initialize)
 }
 
 // v0.1.0 did not record that a cluster served, and a restore drops the status.
 func TestDecide_KeepsTheOnlyServerInABackupOfTheFirstRelease(t *testing.T) {
-	s := newScope(1)
+	s := testScope(1)
 	recordAsFirstRelease(s, false)
-	s.controlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(time.Hour))
+	s.ControlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(time.Hour))
+	s.parseRecord()
 	loseStatus(s)
 	markUnhealthy(s, "m0")
 	p := decide(s)
@@ -72,7 +76,7 @@ func TestDecide_KeepsTheOnlyServerInABackupOfTheFirstRelease(t *testing.T) {
 }
 
 func TestIsPlaceholderNode_KnowsTheLabelOfEveryRelease(t *testing.T) {
-	node := placeholderNode(&k3s.Member{Name: "gone"})
+	node := workload.PlaceholderNode(&k3s.Member{Name: "gone"})
 	assert.True(t, legacy.IsPlaceholderNode(node))
 	delete(node.Labels, controlplanev1.PlaceholderNodeLabel)
 	assert.False(t, legacy.IsPlaceholderNode(node))

@@ -14,6 +14,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 )
 
 // reportUnhealthy writes to a Machine what a MachineHealthCheck writes.
@@ -36,36 +37,36 @@ func TestReconcile_ReplacesAFirstServerThatNeverComesUp(t *testing.T) {
 	reportUnhealthy(t, &first)
 	f.run(t, 1)
 	require.Empty(t, f.listMachines(t))
-	require.NotNil(t, remediationOwed(f.controlPlane))
-	assert.Equal(t, first.Name, remediationOwed(f.controlPlane).Machine)
+	require.NotNil(t, f.pendingRemediation())
+	assert.Equal(t, first.Name, f.pendingRemediation().Machine)
 	token := f.tokenValue(t)
 
 	f.run(t, 3)
-	machines := f.listMachines(t)
-	require.Len(t, machines, 1)
-	second := machines[0]
-	require.NotNil(t, remediationFor(&second))
-	assert.Equal(t, first.Name, remediationFor(&second).Machine)
+	listed := f.listMachines(t)
+	require.Len(t, listed, 1)
+	second := listed[0]
+	require.NotNil(t, machines.RemediationFor(&second))
+	assert.Equal(t, first.Name, machines.RemediationFor(&second).Machine)
 	config := &bootstrapv1.KThreesConfig{}
 	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKeyFromObject(&second), config))
 	assert.Equal(t, bootstrapv1.RoleReinit, config.Annotations[bootstrapv1.BootstrapRoleAnnotation])
 	assert.Equal(t, token, f.tokenValue(t), "no new token")
 	assert.Equal(t, first.Name, f.controlPlane.Status.LastRemediation.Machine)
-	assert.Nil(t, remediationOwed(f.controlPlane), "as many Machines as replicas")
+	assert.Nil(t, f.pendingRemediation(), "as many Machines as replicas")
 
 	// The record stays on the Machine while other metadata is applied; a second failure counts, a third is one too many.
 	f.run(t, 2)
 	reportUnhealthy(t, &f.listMachines(t)[0])
 	f.run(t, 3)
 	third := f.listMachines(t)[0]
-	require.NotNil(t, remediationFor(&third))
-	assert.Equal(t, int32(1), remediationFor(&third).RetryCount)
+	require.NotNil(t, machines.RemediationFor(&third))
+	assert.Equal(t, int32(1), machines.RemediationFor(&third).RetryCount)
 	reportUnhealthy(t, &third)
 	f.run(t, 3)
-	machines = f.listMachines(t)
-	require.Len(t, machines, 1)
-	assert.Equal(t, third.Name, machines[0].Name)
-	assert.Equal(t, controlplanev1.CannotBeRemediatedReason, conditions.GetReason(&machines[0], clusterv1.MachineOwnerRemediatedCondition))
+	listed = f.listMachines(t)
+	require.Len(t, listed, 1)
+	assert.Equal(t, third.Name, listed[0].Name)
+	assert.Equal(t, controlplanev1.CannotBeRemediatedReason, conditions.GetReason(&listed[0], clusterv1.MachineOwnerRemediatedCondition))
 	assert.Contains(t, conditions.GetMessage(f.controlPlane, controlplanev1.RemediatingCondition), "spec.remediation.maxRetry")
 
 	f.counter.Reset()

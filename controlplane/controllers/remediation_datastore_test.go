@@ -19,7 +19,7 @@ func TestDecide_RemediatesAWorkingServerOfADatastoreOnlyWhenNoneIsMissing(t *tes
 		"another one has just gone down":    {change: func(s *scope) { setNode(s, "m1", corev1.NodeReady, corev1.ConditionUnknown) }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScope(3)
+			s := testScope(3)
 			markUnhealthy(s, "m0").Annotations[clusterv1.RemediateMachineAnnotation] = ""
 			tc.change(s)
 			useDatabase(s)

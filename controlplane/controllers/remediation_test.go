@@ -18,13 +18,14 @@ import (
 	v1beta1conditions "sigs.k8s.io/cluster-api/util/conditions/deprecated/v1beta1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
 // markUnhealthy does to a Machine what a MachineHealthCheck does.
 func markUnhealthy(s *scope, name string) *clusterv1.Machine {
-	machine := s.machines[name]
+	machine := s.Machines[name]
 	for _, t := range []string{clusterv1.MachineHealthCheckSucceededCondition, clusterv1.MachineOwnerRemediatedCondition} {
 		conditions.Set(machine, metav1.Condition{Type: t, Status: metav1.ConditionFalse, Reason: "Test", LastTransitionTime: metav1.NewTime(testTime)})
 	}
@@ -40,15 +41,15 @@ func kill(s *scope, name string) *clusterv1.Machine {
 
 // neverJoined makes a Machine one whose server never came up.
 func neverJoined(s *scope, name string) *clusterv1.Machine {
-	machine := s.machines[name]
+	machine := s.Machines[name]
 	machine.Status.NodeRef, machine.Spec.ProviderID = clusterv1.MachineNodeReference{}, ""
-	delete(s.workload.nodes, name)
+	delete(s.workload.Nodes, name)
 	removeMemberOf(s, name)
 	return machine
 }
 
 func recordOf(machine string, age time.Duration, retries int32) string {
-	value, err := json.Marshal(remediationRecord{Machine: machine, Timestamp: metav1.NewTime(testTime.Add(-age)), RetryCount: retries})
+	value, err := json.Marshal(machines.Remediation{Machine: machine, Timestamp: metav1.NewTime(testTime.Add(-age)), RetryCount: retries})
 	if err != nil {
 		panic(err)
 	}
@@ -70,8 +71,8 @@ func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing
 		{name: "two of five: the first", servers: 5, want: "m1", change: func(s *scope) { kill(s, "m3"); kill(s, "m1") }},
 		{name: "two of five: the second, before any replacement joins", servers: 5, want: "m3", change: func(s *scope) {
 			kill(s, "m3")
-			s.machines = s.machines.Filter(func(m *clusterv1.Machine) bool { return m.Name != "m1" })
-			delete(s.workload.nodes, "m1")
+			s.Machines = s.Machines.Filter(func(m *clusterv1.Machine) bool { return m.Name != "m1" })
+			delete(s.workload.Nodes, "m1")
 			removeMemberOf(s, "m1")
 			setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m1", time.Minute, 0))
 		}},
@@ -94,12 +95,12 @@ func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing
 			kill(s, "m3")
 		}},
 		{name: "a learner has no vote to lose", servers: 3, want: "m2", change: func(s *scope) {
-			s.workload.members[2].IsLearner = true
+			s.workload.Members[2].IsLearner = true
 			markUnhealthy(s, "m2")
 		}},
 		{name: "learners are not counted as voters", servers: 3, reason: cannot, message: "needs 1", change: func(s *scope) {
 			// Two voters, one of them dead, and a learner.
-			s.workload.members[2].IsLearner = true
+			s.workload.Members[2].IsLearner = true
 			setNode(s, "m0", k3s.EtcdIsVoterCondition, corev1.ConditionFalse)
 			setNode(s, "m1", k3s.EtcdIsVoterCondition, corev1.ConditionFalse)
 			markUnhealthy(s, "m1")
@@ -109,9 +110,9 @@ func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing
 			useDatabase(s)
 			kill(s, "m0")
 		}},
-		{name: "another is being deleted", servers: 5, reason: deferred, message: "m0 is being deleted", change: func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") }},
+		{name: "another is being deleted", servers: 5, reason: deferred, message: "m0 to be deleted", change: func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") }},
 		{name: "another is being deleted, but can't go before the dead one", servers: 3, want: "m1", change: func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") }},
-		{name: "another is being provisioned", servers: 5, reason: deferred, message: "m4 is still being provisioned", change: func(s *scope) {
+		{name: "another is being provisioned", servers: 5, reason: deferred, message: "m4 to be provisioned", change: func(s *scope) {
 			markUnhealthy(s, "m1")
 			neverJoined(s, "m4")
 		}},
@@ -119,11 +120,11 @@ func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing
 			kill(s, "m1")
 			neverJoined(s, "m4")
 		}},
-		{name: "unreachable", servers: 3, reason: deferred, message: "down", change: func(s *scope) { kill(s, "m1"); s.workload.nodesErr = errors.New("down") }},
-		{name: "etcd not readable", servers: 3, reason: deferred, message: "no leader", change: func(s *scope) { kill(s, "m1"); s.workload.membersErr = errors.New("no leader") }},
-		{name: "judged before Cluster API found its Node, which is ready", servers: 3, reason: deferred, message: "which Cluster API hasn't found yet", change: func(s *scope) {
+		{name: "unreachable", servers: 3, reason: deferred, message: "down", change: func(s *scope) { kill(s, "m1"); s.workload.NodesErr = errors.New("down") }},
+		{name: "etcd not readable", servers: 3, reason: deferred, message: "no leader", change: func(s *scope) { kill(s, "m1"); s.workload.MembersErr = errors.New("no leader") }},
+		{name: "judged before Cluster API found its Node, which is ready", servers: 3, reason: deferred, message: "compare their provider IDs", change: func(s *scope) {
 			// After a restore the cluster was out of reach for longer than the startup timeout.
-			for name, machine := range s.machines {
+			for name, machine := range s.Machines {
 				machine.Status.NodeRef = clusterv1.MachineNodeReference{}
 				markUnhealthy(s, name)
 				conditions.Set(machine, metav1.Condition{
@@ -132,22 +133,22 @@ func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing
 			}
 		}},
 		{name: "no other server is ready", servers: 3, reason: cannot, message: "no other server", change: func(s *scope) {
-			for name := range s.machines {
+			for name := range s.Machines {
 				setNode(s, name, corev1.NodeReady, corev1.ConditionFalse)
 			}
 			markUnhealthy(s, "m1")
 		}},
 		{name: "topology about to upgrade", servers: 3, reason: deferred, message: "v1.37.0+k3s1", change: func(s *scope) {
 			kill(s, "m1")
-			s.cluster.Spec.Topology.Version = "v1.37.0+k3s1"
+			s.Cluster.Spec.Topology.Version = "v1.37.0+k3s1"
 		}},
-		{name: "a voter that nothing could replace", servers: 3, reason: deferred, message: "doesn't exist", change: func(s *scope) {
+		{name: "a voter that nothing could replace", servers: 3, reason: deferred, message: "does not exist", change: func(s *scope) {
 			markUnhealthy(s, "m1")
-			s.template = nil
+			s.Template = nil
 		}},
 		{name: "a dead one that nothing could replace yet", servers: 3, want: "m1", change: func(s *scope) {
 			kill(s, "m1")
-			s.template = nil
+			s.Template = nil
 		}},
 		{name: "the first server never came up", servers: 1, want: "m0", change: func(s *scope) {
 			*s = *newFirstServer(1)
@@ -161,7 +162,7 @@ func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(tc.servers)
+			s := testScope(tc.servers)
 			tc.change(s)
 			p := decide(s)
 			if tc.want != "" {
@@ -219,15 +220,15 @@ func TestDecide_CountsTheRetriesOfARemediation(t *testing.T) {
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(3)
-			s.controlPlane.Spec.Remediation = tc.spec
+			s := testScope(3)
+			s.ControlPlane.Spec.Remediation = tc.spec
 			machine := kill(s, "m1")
 			conditions.Delete(machine, clusterv1.MachineHealthCheckSucceededCondition)
 			conditions.Set(machine, metav1.Condition{
 				Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionFalse, Reason: "Test",
 				LastTransitionTime: metav1.NewTime(testTime.Add(-tc.since)),
 			})
-			s.controlPlane.Spec.Version = cmp.Or(tc.version, s.controlPlane.Spec.Version)
+			s.ControlPlane.Spec.Version = cmp.Or(tc.version, s.ControlPlane.Spec.Version)
 			if tc.noNode {
 				machine.Status.NodeRef = clusterv1.MachineNodeReference{}
 			}
@@ -254,7 +255,7 @@ func TestDecide_CountsTheRetriesOfARemediation(t *testing.T) {
 func TestDecide_ADeadMemberLeavesEtcdBeforeItsReplacementJoins(t *testing.T) {
 	for _, servers := range []int{3, 5} {
 		t.Run(fmt.Sprintf("of %d", servers), func(t *testing.T) {
-			s := newScope(servers)
+			s := testScope(servers)
 			kill(s, "m1")
 			require.NotNil(t, decide(s).remediate)
 
@@ -265,10 +266,10 @@ func TestDecide_ADeadMemberLeavesEtcdBeforeItsReplacementJoins(t *testing.T) {
 			assert.Equal(t, memberOf("m1"), p.remove.member)
 			assert.Nil(t, p.create)
 
-			s.machines = s.machines.Filter(func(m *clusterv1.Machine) bool { return m.Name != "m1" })
+			s.Machines = s.Machines.Filter(func(m *clusterv1.Machine) bool { return m.Name != "m1" })
 			assert.Nil(t, decide(s).create, "the member is still there")
 			removeMemberOf(s, "m1")
-			delete(s.workload.nodes, "m1")
+			delete(s.workload.Nodes, "m1")
 			p = decide(s)
 			assert.NotNil(t, p.create)
 			assert.False(t, p.remediated, "the replacement is still owed")
@@ -283,7 +284,7 @@ func TestDecide_ADeadMemberLeavesEtcdBeforeItsReplacementJoins(t *testing.T) {
 
 // Kubelets may be unready, or marked by the user, while etcd is healthy everywhere.
 func TestDecide_TakesNoHealthyVoterWhileAReplacementIsOwed(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	for _, name := range []string{"m1", "m2"} {
 		setNode(s, name, corev1.NodeReady, corev1.ConditionFalse)
 		markUnhealthy(s, name)
@@ -294,16 +295,16 @@ func TestDecide_TakesNoHealthyVoterWhileAReplacementIsOwed(t *testing.T) {
 
 	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m1", time.Minute, 0))
 	removeMemberOf(s, "m1")
-	delete(s.machines, "m1")
-	delete(s.workload.nodes, "m1")
+	delete(s.Machines, "m1")
+	delete(s.workload.Nodes, "m1")
 	p = decide(s)
 	assert.Nil(t, p.remediate)
-	assert.Contains(t, p.refused.Message, "the replacement of another server comes first")
+	assert.Contains(t, p.refused.Message, "to be replaced first")
 	assert.NotNil(t, p.create, "though another kubelet isn't ready")
 }
 
 func TestDecide_ARefusedServerDoesNotBlockAnother(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	kill(s, "m0")
 	markUnhealthy(s, "m2").Annotations[clusterv1.RemediateMachineAnnotation] = ""
 	p := decide(s)
@@ -312,8 +313,8 @@ func TestDecide_ARefusedServerDoesNotBlockAnother(t *testing.T) {
 }
 
 func TestDecide_OwesAReplacementDuringARollout(t *testing.T) {
-	s := newScope(3)
-	s.controlPlane.Spec.Version = "v1.36.4+k3s1"
+	s := testScope(3)
+	s.ControlPlane.Spec.Version = "v1.36.4+k3s1"
 	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m3", time.Minute, 1))
 	p := decide(s)
 	assert.NotNil(t, p.create, "one more than replicas")
@@ -324,20 +325,20 @@ func TestDecide_OwesAReplacementDuringARollout(t *testing.T) {
 }
 
 func TestRemediation_IsReported(t *testing.T) {
-	s := newScope(3)
-	s.machines["m0"].Annotations[controlplanev1.RemediationForAnnotation] = recordOf("old", time.Hour, 0)
-	s.machines["m2"].Annotations[controlplanev1.RemediationForAnnotation] = recordOf("newer", time.Minute, 2)
+	s := testScope(3)
+	s.Machines["m0"].Annotations[controlplanev1.RemediationForAnnotation] = recordOf("old", time.Hour, 0)
+	s.Machines["m2"].Annotations[controlplanev1.RemediationForAnnotation] = recordOf("newer", time.Minute, 2)
 	machine := kill(s, "m1")
 
-	p := plan{refused: &unremediated{machine, refusal.New(controlplanev1.RemediationDeferredReason, "wait for it")}}
+	p := plan{refused: &blockedRemediation{machine, refusal.New(controlplanev1.RemediationDeferredReason, "wait for it")}}
 	c := remediatingCondition(s, &p)
 	assert.Equal(t, metav1.ConditionTrue, c.Status)
 	assert.Equal(t, "* Machine m1: wait for it", c.Message)
 	reportRemediated(&p, machine)
 	assert.Equal(t, controlplanev1.RemediationDeferredReason, conditions.GetReason(machine, clusterv1.MachineOwnerRemediatedCondition))
 
-	p = plan{delete: machine, remediate: &remediationRecord{Machine: machine.Name}}
-	assert.Equal(t, "* Machine m1 is being deleted, to be replaced", remediatingCondition(s, &p).Message)
+	p = plan{machineChange: machineChange{delete: machine, remediate: &machines.Remediation{Machine: machine.Name}}}
+	assert.Equal(t, "* Machine m1 is being deleted and will be replaced", remediatingCondition(s, &p).Message)
 	deleting := machine.DeepCopy()
 	deleting.DeletionTimestamp = ptr.To(metav1.Now())
 	reportRemediated(&plan{}, deleting)
@@ -351,23 +352,23 @@ func TestRemediation_IsReported(t *testing.T) {
 	assert.Equal(t, metav1.ConditionFalse, remediatingCondition(s, &plan{}).Status)
 
 	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("gone", time.Second, 0))
-	assert.Equal(t, "* Machine gone is to be replaced", remediatingCondition(s, &plan{}).Message)
+	assert.Equal(t, "* Waiting to create the replacement for Machine gone", remediatingCondition(s, &plan{}).Message)
 
 	conditions.Set(machine, metav1.Condition{Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionFalse, Reason: "Test"})
-	delete(s.controlPlane.Annotations, controlplanev1.RemediationInProgressAnnotation)
+	delete(s.ControlPlane.Annotations, controlplanev1.RemediationInProgressAnnotation)
 	c = remediatingCondition(s, &plan{})
 	assert.Equal(t, metav1.ConditionFalse, c.Status, "an external remediation isn't ours")
 	assert.Contains(t, c.Message, "m1 is unhealthy")
 
 	reportLastRemediation(s)
-	assert.Equal(t, "newer", s.controlPlane.Status.LastRemediation.Machine)
-	assert.Equal(t, ptr.To[int32](2), s.controlPlane.Status.LastRemediation.RetryCount)
+	assert.Equal(t, "newer", s.ControlPlane.Status.LastRemediation.Machine)
+	assert.Equal(t, ptr.To[int32](2), s.ControlPlane.Status.LastRemediation.RetryCount)
 }
 
 // A message that changed with each look would be written with each, and each write would be another look.
 func TestDecide_SaysTheSameWhileARetryWaits(t *testing.T) {
-	s := newScope(3)
-	s.controlPlane.Spec.Remediation.RetryPeriodSeconds = ptr.To[int32](600)
+	s := testScope(3)
+	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds = ptr.To[int32](600)
 	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = recordOf("x", time.Minute, 0)
 	before := decide(s).refused
 	require.NotNil(t, before)
@@ -378,14 +379,14 @@ func TestDecide_SaysTheSameWhileARetryWaits(t *testing.T) {
 }
 
 func TestDecide_LooksAgainAsSoonAsAnythingAsksForIt(t *testing.T) {
-	s := newScope(5)
+	s := testScope(5)
 	markDeleting(s, "m0")
 	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = recordOf("x", time.Minute, 0)
 	p := decide(s)
 	require.NotNil(t, p.remove)
 	require.NotNil(t, p.refused, "one change at a time")
-	assert.Equal(t, pollMembers, p.requeueAfter, "the removal is still looked after")
+	assert.Equal(t, fastPoll, p.requeueAfter, "the removal is still looked after")
 
-	s.controlPlane.Spec.Remediation.RetryPeriodSeconds = ptr.To[int32](600)
-	assert.Equal(t, pollMembers, decide(s).requeueAfter, "and isn't put off by a longer wait")
+	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds = ptr.To[int32](600)
+	assert.Equal(t, fastPoll, decide(s).requeueAfter, "and isn't put off by a longer wait")
 }

@@ -1,317 +1,243 @@
 package controllers
 
 import (
-	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// A restore replaces all servers by one that starts from a snapshot, and which the others join later. Two clusters with
-// the same keys must never answer at one endpoint: workers and users would reach now the one, now the other. And as long
-// as nobody has seen the snapshot work, the disks of the lost servers may hold the last data. So:
+// A restore replaces all servers with one that starts from a snapshot. Two clusters with the same keys must never share an
+// endpoint, and the previous servers' disks may hold the only data until the snapshot is proven to work. Therefore:
 //
-//   - Servers that don't answer stay until the new one serves, and are deleted then, before anything joins. Should they
-//     come back earlier, with data that are newer than the snapshot, the new server goes instead. Its machine asks the
-//     endpoint, too, and doesn't start while another server answers there.
-//   - Servers that answer would go on answering beside the new one, since no infrastructure provider can take a machine
-//     from the load balancer without deleting it. They have to go first, which only the user can allow.
+//   - Unreachable servers are kept until the restored server is ready, and are deleted before any server joins it. If they
+//     return earlier, the restored server is deleted instead. It does not start while a different server responds at the endpoint.
+//   - Reachable servers are deleted first, because a load balancer forwards to them until then. Only the user can allow that.
 //
-// Every step follows from the record in the control plane's annotation, which is written before the step is done.
+// Each step is written to the initialization record before it is taken.
 
-// discardPeriod is how long a request can have servers deleted that answer. It stays in manifests, and the record that it was
-// carried out is lost if both the annotations and the records Secret are removed.
-const discardPeriod = time.Hour
+const (
+	// discardPeriod is how long after its creation a request may delete reachable servers. A request can stay in a manifest, and
+	// the record of its completion is lost if both the annotations and the records Secret are removed.
+	discardPeriod = time.Hour
 
-// verifyPeriod is how long after a request an incomplete verification is retried before the request is refused.
-const verifyPeriod = time.Minute
+	// verifyPeriod is how long after a request an incomplete verification is retried before the request is rejected.
+	verifyPeriod = time.Minute
+)
 
-// mayRestore are the checks before a server is made from a snapshot. Whether the token is the right one only the
-// snapshot can tell.
-var mayRestore = []check{
-	tokenKnown,
-	certificatesAvailable,
-	endpointKnown,
-	infrastructureProvisioned,
-	templateExists,
-	specRenders,
-	noRecentFailure,
-	topologyVersionSettled,
-	snapshotAvailable,
-	snapshotHasCompatibleCAs,
-	tokenOpensSnapshot,
+// requestedRestore returns spec.restore if the request has not been processed yet, or nil.
+func (s *scope) requestedRestore() *controlplanev1.RestoreSpec {
+	return s.parsed.RequestedRestore(s.ControlPlane)
 }
 
-// planRestore carries out what spec.restore asks for. It reports whether nothing else may be planned meanwhile.
-func planRestore(s *scope, p *plan) bool {
-	record, requested := s.record(), initialization.RequestedRestore(s.controlPlane)
-	first := s.machines[record.Machine]
-	switch {
-	case record.Restores() && (requested == nil || s.workload.answers):
-		if record.Served {
-			planFormerServers(s, p, record)
-		} else {
-			planRestoredServer(s, p, record)
-		}
+// planRestore plans the next step of a restore. It reports whether the other planners must wait.
+func planRestore(s *scope, p *plan) (exclusive bool) {
+	requested, first := s.requestedRestore(), s.Machines[s.record.Machine]
+	switch continues := s.record.Restores() && (requested == nil || s.restore.endpointResponds); {
+	case continues && s.record.Served:
+		planRestoreCleanup(s, p)
+	case continues:
+		planRestoredServer(s, p)
 	case requested == nil:
 		return false
-	case s.workload.answers:
-		return planLivingServers(s, p, requested)
-	case !record.Served && first != nil:
-		p.waitFor(restoreSnapshot, "Machine "+first.Name+", which never served, is being deleted")
-		p.abandon(first, record)
-	default:
-		failures := failed(s, mayRestore...)
-		if s.workload.connected || s.now.Sub(s.workload.silent) < s.grace.restore {
-			failures = append(failures, fmt.Sprintf("the previous servers must be unreachable for %s, so that all connections to them are closed", s.grace.restore))
-		}
-		if len(failures) == 0 {
-			p.restoreTo(s, initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.snapshotOf(requested.Snapshot).Name})
-		} else if len(s.machines) == 0 && !record.Served {
-			failures = append(failures, "if this is to be a new cluster, remove spec.restore")
-		}
-		p.waitFor(restoreSnapshot, failures...)
+	case s.restore.endpointResponds:
+		return planDiscardOfRunningServers(s, p, requested)
+	case !s.record.Served && first != nil:
+		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Deleting Machine %s, which never accepted requests", first.Name))
+		p.abandon(first, s.draftRecord())
+	case !p.waitFor(restoreSnapshot, append(failed(s, mayRestore...), previousServersGone(s))...):
+		p.startRestore(s, initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.catalog().Requested().Name})
+	case len(s.Machines) == 0 && !s.record.Served:
+		p.waitFor(restoreSnapshot, refusal.New(clusterLostReason, "To create a new cluster instead, remove spec.restore"))
 	}
-	p.requeue(pollMembers)
+	p.requeue(fastPoll)
 	return true
 }
 
-// planLivingServers deletes the servers of a control plane that answers, if the user allows it and nothing speaks against it
-// now, and else refuses the restore once and for all: a request that was forgotten in a manifest must not cost the data
-// hours or months later.
-func planLivingServers(s *scope, p *plan, requested *controlplanev1.RestoreSpec) bool {
-	reason := mustKeepData(s, requested)
-	verifies := reason == "" && !s.discardHasBegun()
+// planDiscardOfRunningServers deletes reachable servers if the user allows it and the restore is verified. Otherwise it rejects
+// the request permanently, so that a request that was forgotten in a manifest cannot destroy data later.
+func planDiscardOfRunningServers(s *scope, p *plan, requested *controlplanev1.RestoreSpec) (exclusive bool) {
+	rejection := whyKeepData(s, requested)
+	verifies := rejection == "" && !s.discardHasBegun()
 	if verifies && s.restore.err != nil && s.now.Sub(requested.RequestedAt.Time).Abs() < verifyPeriod {
-		p.waitFor(restoreSnapshot, "Waiting to verify the restore: "+s.restore.err.Error())
-		p.requeue(pollMembers)
-		return true
+		p.requeue(fastPoll)
+		return p.waitFor(restoreSnapshot, refusal.New(restoreUnverifiedReason, "Waiting to verify the restore: %v", s.restore.err))
 	}
 	if failures := failed(s, mayDiscardServers...); verifies && len(failures) > 0 {
-		reason = strings.Join(failures, "; ") + ". No server was deleted. To request the restore again, set " +
+		rejection = strings.Join(messagesOf(failures), ". ") + ". No server was deleted. To request the restore again, set " +
 			"spec.restore.requestedAt to the current time"
 	}
-	if reason != "" {
-		record := s.record()
-		record.Restore = &initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: requested.Snapshot, Message: reason}
-		p.refuse(s, record)
+	record := s.draftRecord()
+	if rejection != "" {
+		record.Restore = &initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: requested.Snapshot, Message: rejection}
+		p.rejectRestore(s, record)
 		return false
 	}
-	if verifies && s.verifiedSnapshot() == "" {
-		record := withControlPlane(s.record())
-		record.Verified = &initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.snapshotOf(requested.Snapshot).Name}
-		p.record = &record
+	if verifies && s.catalog().Verified() == "" {
+		markInitialized(record)
+		record.Verified = &initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.catalog().Requested().Name}
+		p.record = record
 	}
-	p.requeue(pollMembers)
-	// Some infrastructure goes on for a while after its Machine is gone.
-	p.waitFor(restoreSnapshot, "the former servers are being deleted")
-	p.discard = s.machines.SortedByCreationTimestamp()
-	return true
+	// The endpoint is polled because some servers keep running for a while after their Machines are deleted.
+	p.requeue(fastPoll)
+	p.discard = s.Machines.SortedByCreationTimestamp()
+	return p.waitFor(restoreSnapshot, refusal.New(previousServersReason, "Waiting for the previous servers to be deleted"))
 }
 
-// mustKeepData says why a control plane that answers isn't replaced; empty when the user allows it. Once all of its servers are being
-// deleted, that goes on however long it takes.
-func mustKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
-	endpoint, discard := k3s.EndpointOf(s.cluster), ptr.Deref(requested.DiscardCurrentData, false)
-	outdated := requested.RequestedAt.Before(&s.controlPlane.CreationTimestamp) || s.now.Sub(requested.RequestedAt.Time) > discardPeriod
+// whyKeepData returns the reason why a request may not replace a reachable control plane, or "". Once all Machines are being
+// deleted, the request no longer expires.
+func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
+	endpoint, discard := k3s.EndpointOf(s.Cluster), ptr.Deref(requested.DiscardCurrentData, false)
+	expired := requested.RequestedAt.Before(&s.ControlPlane.CreationTimestamp) || s.now.Sub(requested.RequestedAt.Time) > discardPeriod
 	switch {
-	case len(s.machines) == 0 && (!discard || outdated):
-		return fmt.Sprintf("a K3s server answers at the control plane endpoint %s, but this cluster has no Machines. Restore the Machines from a "+
-			"backup, or stop that server. Then write the present time into spec.restore.requestedAt", endpoint)
+	case len(s.Machines) == 0 && (!discard || expired):
+		return fmt.Sprintf("A K3s server responds at the control plane endpoint %s, but this cluster has no Machines. Restore the Machines from a "+
+			"backup, or stop that server. Then set spec.restore.requestedAt to the current time", endpoint)
 	case !discard:
-		return fmt.Sprintf("the control plane still answers at %s. To replace its servers, and lose everything that was written since the snapshot, "+
-			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the present time", endpoint)
-	case outdated && len(s.active()) > 0:
-		return "the control plane answers, and the request to replace it is older than this object or than an hour, so that it may have been " +
-			"carried out before: set spec.restore.requestedAt to the present time"
+		return fmt.Sprintf("The control plane is still reachable at %s. To replace its servers and lose all data written since the snapshot, "+
+			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time", endpoint)
+	case expired && len(s.Active()) > 0:
+		return "The control plane is reachable, and the request may have been carried out already: it is more than an hour old, or older than this " +
+			"object. To replace the servers, set spec.restore.requestedAt to the current time"
 	}
 	return ""
 }
 
-// restoreTo writes down which server shall start from a snapshot, before there is one. It gets that name whatever happens in
-// between, so that there is never a second one.
-func (p *plan) restoreTo(s *scope, restore initialization.Restore) {
+// startRestore records the name of the server that will restore the snapshot. Recording it first prevents a second such server.
+func (p *plan) startRestore(s *scope, restore initialization.Restore) {
 	restore.DecidedAt = metav1.NewTime(s.now.Truncate(time.Second))
+	// The cluster UID is kept because the snapshot contains it. The CAs are kept so that a rotation continues afterwards.
 	p.record = &initialization.Record{
-		Time: restore.DecidedAt, Machine: machineName(s.cluster, s.controlPlane),
-		// A snapshot of the same cluster has it, too.
-		ClusterUID: s.record().ClusterUID, Network: s.network(),
-		// A rotation goes on afterwards, also if the former servers come back instead.
-		Certificates: s.givenCAs(), FormerCAs: s.record().FormerCAs, Restore: &restore,
+		Time: restore.DecidedAt, Machine: s.NewName(), ClusterUID: s.record.ClusterUID, Network: s.network(),
+		Certificates: s.activeFingerprints(), FormerCAs: s.record.FormerCAs, Restore: &restore,
 	}
-	p.endReinit = initialization.ReinitAllowed(s.controlPlane)
+	p.endReinit = initialization.ReinitAllowed(s.ControlPlane)
 }
 
-// withControlPlane returns the record of a cluster whose control plane is reachable.
-func withControlPlane(record initialization.Record) initialization.Record {
+// markInitialized updates a record for a cluster whose existing control plane is reachable.
+func markInitialized(record *initialization.Record) {
 	if record.Abandoned {
 		record.Machine, record.Abandoned = "", false
 	}
 	record.Served = true
-	return record
 }
 
-// refuse records that a restore was refused and that the existing control plane stays.
-func (p *plan) refuse(s *scope, record initialization.Record) {
-	record = withControlPlane(record)
+// rejectRestore records that a restore was rejected and that the existing control plane stays.
+func (p *plan) rejectRestore(s *scope, record *initialization.Record) {
+	markInitialized(record)
 	record.Verified = nil
 	record.Restore.Result, record.Restore.DecidedAt = initialization.RestoreRefused, metav1.NewTime(s.now.Truncate(time.Second))
-	p.record = &record
+	p.record = record
 }
 
-// planRestoredServer waits for the server that starts from the snapshot. Nothing is lost with it before it serves.
-func planRestoredServer(s *scope, p *plan, record initialization.Record) {
-	server := s.machines[record.Machine]
-	if reason := whyNotRestored(s); reason != "" {
-		record.Restore.Message = reason
-	}
-	for _, machine := range s.machines.SortedByCreationTimestamp() {
-		// The user makes room for the new server, where there are only so many hosts.
-		if machine.Name != record.Machine && record.Restore.Message == "" && deletedSince(machine, record.Time) {
-			p.discard = append(p.discard, machine)
-		}
-	}
-	switch {
-	case record.Restore.Message != "" && server == nil:
-		p.refuse(s, record)
-	case record.Restore.Message != "":
-		p.waitFor(restoreSnapshot, record.Restore.Message)
-		p.abandon(server, record)
-	case s.workload.ready:
-		record.Served, record.Abandoned = true, false
-		p.record = &record
-	case server == nil:
-		failures := failed(s, tokenAvailable, certificatesAvailable, templateExists, noRecentFailure, tokenOpensSnapshot)
-		if len(failures) > 0 {
-			p.waitFor(restoreSnapshot, failures...)
-			return
-		}
-		if record.Abandoned {
-			p.restoreTo(s, correctedRestore(s, *record.Restore))
-			return
-		}
-		p.create = &creation{name: record.Machine, snapshot: record.Restore.Snapshot, failureDomain: s.nextFailureDomain()}
-	case !server.DeletionTimestamp.IsZero():
-		p.waitFor(restoreSnapshot, "Machine "+server.Name+" is being replaced")
-		p.abandon(server, record)
-	case s.bootstrapDataPending(server.Name) != "":
-		p.waitFor(restoreSnapshot, s.bootstrapDataPending(server.Name))
-	default:
-		// It may serve although it can't be reached from here, so that only the user gives it up.
-		p.waitFor(restoreSnapshot, notServedMessage(s))
-		if s.now.Sub(record.Time.Time) > joinTime {
-			p.waitFor(restoreSnapshot, "if Machine "+server.Name+" can't start, correct the spec and delete it: another one takes its place",
-				"it doesn't start while another server answers at "+k3s.EndpointOf(s.cluster).String()+": stop that one, or give it up with "+
-					"spec.restore.discardCurrentData and a new spec.restore.requestedAt")
-		}
-	}
-}
-
-func deletedSince(machine *clusterv1.Machine, t metav1.Time) bool {
-	return machine.DeletionTimestamp != nil && t.Before(machine.DeletionTimestamp)
-}
-
-// whyNotRestored says why a restore is given up whose server doesn't serve yet; empty while it goes on.
-func whyNotRestored(s *scope) string {
-	requested := initialization.RequestedRestore(s.controlPlane)
-	switch {
-	case s.workload.formerAnswer:
-		return "the former servers came back before the snapshot was restored, and the cluster goes on with them. To replace " +
-			"them, set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the present time"
-	case requested != nil && ptr.Deref(requested.DiscardCurrentData, false):
-		return "a newer request takes its place"
-	case s.controlPlane.Spec.Restore.Snapshot == "" && initialization.ReinitAllowed(s.controlPlane):
-		return "the user gave it up"
-	}
-	return ""
-}
-
-// correctedRestore is a restore that is tried again, with the snapshot that the user may have corrected meanwhile.
-func correctedRestore(s *scope, restore initialization.Restore) initialization.Restore {
-	requested := s.controlPlane.Spec.Restore
-	if wanted := s.snapshotOf(requested.Snapshot).Name; wanted != "" && requested.RequestedAt.Equal(&restore.RequestedAt) {
-		restore.Snapshot = wanted
-	}
-	return restore
-}
-
-// abandon gives up a server that never served. That is written down first, so that another one gets another name.
-func (p *plan) abandon(server *clusterv1.Machine, record initialization.Record) {
+// abandon discards a server that never accepted requests. That is recorded first, so that its successor gets a different name.
+func (p *plan) abandon(server *clusterv1.Machine, record *initialization.Record) {
 	if !record.Abandoned {
 		record.Abandoned = true
-		p.record = &record
+		p.record = record
 	}
 	p.discard = append(p.discard, server)
 }
 
-// tokenKnown is satisfied with a token that no server could check.
-func tokenKnown(s *scope) string {
-	if known := refusal.In(s.tokenErr); known != nil && known.Reason == controlplanev1.TokenUnverifiedReason {
-		return ""
+// planRestoredServer creates the server that restores the snapshot, and waits until it accepts requests.
+func planRestoredServer(s *scope, p *plan) {
+	record := s.draftRecord()
+	server := s.Machines[record.Machine]
+	if cause := whyCancelRestore(s); cause != "" {
+		record.Restore.Message = cause
 	}
-	return tokenAvailable(s)
+	canceled := record.Restore.Message != ""
+	for _, machine := range s.Machines.SortedByCreationTimestamp() {
+		// With a fixed pool of hosts, the user deletes a previous server during the restore to free a host for the new one.
+		if machine.Name != record.Machine && !canceled && record.Time.Before(machine.DeletionTimestamp) {
+			p.discard = append(p.discard, machine)
+		}
+	}
+	checks := []check{tokenAvailable, certificatesAvailable, templateExists, noRecentCreateFailure, tokenOpensSnapshot}
+	switch {
+	case canceled && server == nil:
+		p.rejectRestore(s, record)
+	case canceled:
+		p.waitFor(restoreSnapshot, refusal.New(controlplanev1.RestoreRefusedReason, "%s", record.Restore.Message))
+		p.abandon(server, record)
+	case s.workload.Ready:
+		record.Served, record.Abandoned = true, false
+		p.record = record
+	case server == nil && !record.Abandoned:
+		p.planCreate(s, restoreSnapshot, machines.Creation{Name: record.Machine, Snapshot: record.Restore.Snapshot}, checks...)
+	case server == nil:
+		// The user may have corrected the snapshot's name since the abandoned attempt.
+		if name := s.catalog().Requested().Name; name != "" && s.ControlPlane.Spec.Restore.RequestedAt.Equal(&record.Restore.RequestedAt) {
+			record.Restore.Snapshot = name
+		}
+		if !p.waitFor(restoreSnapshot, failed(s, checks...)...) {
+			p.startRestore(s, *record.Restore)
+		}
+	case !server.DeletionTimestamp.IsZero():
+		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name))
+		p.abandon(server, record)
+	case !p.waitFor(restoreSnapshot, hasBootstrapData(s, server.Name)):
+		// Only the user can abandon the server, because it may be serving clients while the operator cannot reach it.
+		p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "%s", notInitializedMessage(s)))
+		if s.now.Sub(record.Time.Time) > etcd.JoinTimeout {
+			p.waitFor(restoreSnapshot,
+				refusal.New(serverOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),
+				refusal.New(previousServersReason, "The restored server does not start while a different server responds at %s. Stop that server, or "+
+					"discard it by setting spec.restore.discardCurrentData and a new spec.restore.requestedAt", k3s.EndpointOf(s.Cluster)))
+		}
+	}
 }
 
-// askRestored returns nil when the server that was made for the restore serves. Former servers are known by their members in
-// etcd, whose names are never used again.
-func askRestored(ctx context.Context, s *scope, supervisor *k3s.Supervisor) error {
-	members, err := supervisor.Members(ctx)
-	if err != nil {
-		return err
+// whyCancelRestore returns the reason to cancel a restore whose server does not accept requests yet, or "".
+func whyCancelRestore(s *scope) string {
+	switch requested := s.requestedRestore(); {
+	case s.workload.PreviousServers:
+		return "The restore was canceled because the previous servers came back first. To replace them, " +
+			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time"
+	case requested != nil && ptr.Deref(requested.DiscardCurrentData, false):
+		return "The restore was canceled by a newer request"
+	case s.ControlPlane.Spec.Restore.Snapshot == "" && initialization.ReinitAllowed(s.ControlPlane):
+		return "The restore was canceled because the request was removed and a new initialization was allowed"
 	}
-	if s.workload.formerAnswer = hasFormerMember(s, members); s.workload.formerAnswer {
-		return errors.New("the former servers answer again")
-	}
-	return supervisor.Ready(ctx)
+	return ""
 }
 
-func hasFormerMember(s *scope, members []k3s.Member) bool {
-	restored := s.record().Machine
-	return slices.ContainsFunc(members, func(member k3s.Member) bool {
-		return member.Started() && len(s.machines.Filter(func(machine *clusterv1.Machine) bool {
-			return machine.Name != restored && machine.Annotations[controlplanev1.EtcdMemberAnnotation] == member.Name
-		})) > 0
-	})
-}
-
-// reportRestore says how far the restore is that was asked for last, and how it ended.
-func (r *Reconciler) reportRestore(s *scope, p *plan) {
-	record, requested := s.record(), &s.controlPlane.Spec.Restore
-	if p.record != nil {
-		record = *p.record
-	}
-	last := record.Restore
-	if requested.Snapshot == "" && !record.Restores() {
-		conditions.Delete(s.controlPlane, controlplanev1.RestoredCondition)
+// planRestoreCleanup deletes the Machines of the previous servers and the stale Nodes from the snapshot, and then completes the
+// restore. A Machine that never had an etcd member is kept, and joins the restored cluster.
+func planRestoreCleanup(s *scope, p *plan) {
+	if p.waitFor(restoreSnapshot, failed(s, apiReachable, membersKnown, servedCAsKnown, noRecentUploadFailure)...) {
 		return
 	}
-	c := metav1.Condition{Type: controlplanev1.RestoredCondition, Status: metav1.ConditionFalse, Reason: controlplanev1.RestoringReason}
-	eventType := corev1.EventTypeNormal
-	switch {
-	case last == nil || requested.Snapshot != "" && !last.Settles(requested.RequestedAt):
-		c.Message = withPreflightFailures("Restoring snapshot "+requested.Snapshot, p, restoreSnapshot)
-	case last.Result == "":
-		c.Message = withPreflightFailures("Restoring snapshot "+last.Snapshot, p, restoreSnapshot)
-	case last.Result == initialization.RestoreRefused:
-		c.Reason, c.Message, eventType = controlplanev1.RestoreRefusedReason, last.Message, corev1.EventTypeWarning
-	default:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, controlplanev1.RestoredReason, "Restored snapshot "+last.Snapshot
+	view := s.etcd()
+	// The endpoint may lead to a previous server that has come back.
+	if server := s.Machines[s.record.Machine]; server != nil && view.MemberOf(server) == nil {
+		p.waitFor(restoreSnapshot, refusal.New(previousServersReason, "Waiting for Machine %s to appear in the etcd member list. "+
+			"The endpoint may still lead to a previous server", server.Name))
+		return
 	}
-	if conditions.GetReason(s.controlPlane, c.Type) != c.Reason {
-		r.event(s, eventType, c.Reason, "Restore", "%s", c.Message)
+	for _, machine := range s.Machines.SortedByCreationTimestamp() {
+		if member := machine.Annotations[controlplanev1.EtcdMemberAnnotation]; machine.Name != s.record.Machine && member != "" && view.Member(member) == nil {
+			p.discard = append(p.discard, machine)
+		}
 	}
-	conditions.Set(s.controlPlane, c)
+	if p.deleteNodes = append(view.StaleNodes(), s.restore.staleWorkers...); len(p.discard)+len(p.deleteNodes) > 0 {
+		p.waitFor(restoreSnapshot, refusal.New(previousServersReason, "Deleting stale Machines and Nodes after the restore"))
+		return
+	}
+	p.record = s.draftRecord()
+	p.record.Restore.Result = initialization.RestoreCompleted
+	if s.workload.PreviousCAs {
+		// The snapshot predates a CA rotation.
+		p.planCAUpload(s, p.record)
+	}
 }

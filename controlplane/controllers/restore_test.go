@@ -1,47 +1,44 @@
 package controllers
 
 import (
-	"context"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/test/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/snapshot"
-	"github.com/capk3s/capk3s/test/envtest"
 )
 
 // newLostCluster is a control plane whose servers have been silent for long, and whose data are asked for.
 func newLostCluster(servers int) *scope {
-	s := newScope(servers)
-	for name, machine := range s.machines {
+	s := testScope(servers)
+	for name, machine := range s.Machines {
 		machine.Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
 	}
 	loseAPI(s)
-	s.workload.silent = testTime.Add(-time.Hour)
-	s.controlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(-24 * time.Hour))
+	s.unreachableSince = testTime.Add(-time.Hour)
+	s.ControlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(-24 * time.Hour))
 	requestRestore(s, testTime)
 	return s
 }
 
 func requestRestore(s *scope, at time.Time) {
-	s.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "/snapshot-1", RequestedAt: metav1.NewTime(at)}
+	s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "/snapshot-1", RequestedAt: metav1.NewTime(at)}
 }
 
 func TestDecide_RestoresALostClusterToANewServer(t *testing.T) {
@@ -50,75 +47,75 @@ func TestDecide_RestoresALostClusterToANewServer(t *testing.T) {
 	require.NotNil(t, p.record)
 	assert.Nil(t, p.create, "it is on record first, so that there is never a second one")
 	assert.Empty(t, p.discard, "the old disks may have the last data")
-	record(t, s, p.record)
+	setRecord(t, s, p.record)
 	restored := p.record.Machine
 
 	p = decide(s)
 	require.NotNil(t, p.create)
-	assert.Equal(t, restored, p.create.name)
+	assert.Equal(t, restored, p.create.Name)
 	assert.Equal(t, map[string]string{
 		bootstrapv1.BootstrapRoleAnnotation: bootstrapv1.RoleRestore, bootstrapv1.RestoreSnapshotAnnotation: "/snapshot-1",
-	}, desiredConfig(s, p.create, p.create.name).Annotations)
+	}, s.desired().Config(p.create, p.create.Name, s.network()).Annotations)
 
 	withoutData(addServer(s, restored))
-	s.workload.nodesErr = bootingError(s.state(), time.Minute, nil)
+	s.workload.NodesErr = &bootingError{state: s.state()}
 	p = decide(s)
 	assert.Nil(t, p.create)
 	assert.Empty(t, p.discard)
-	assert.Contains(t, joined(p), "restores the cluster from snapshot /snapshot-1")
+	assert.Contains(t, joined(p), "Machine "+restored+" to restore the cluster")
 	assert.Equal(t, initialization.Restoring, s.state().Phase)
-	assert.True(t, s.keysInUse(), "no key is made")
+	assert.True(t, s.state().Phase != initialization.NotStarted, "no key is made")
 
 	// It answers, and the Nodes of the old servers are back.
-	s.workload = newScope(3).workload
+	s.workload = testScope(3).workload
 	addServer(s, restored)
-	s.workload.members = s.workload.members[3:]
+	s.workload.Members = s.workload.Members[3:]
 	p = decide(s)
 	assert.Empty(t, p.discard, "not before it is on record that the new one serves")
 	require.NotNil(t, p.record)
-	record(t, s, p.record)
+	setRecord(t, s, p.record)
 	p = decide(s)
 	assert.Len(t, p.discard, 3)
 	assert.Nil(t, p.create, "nobody joins yet")
 
 	for _, name := range []string{"m0", "m1", "m2"} {
-		delete(s.machines, name)
+		delete(s.Machines, name)
 	}
 	p = decide(s)
 	assert.Len(t, p.deleteNodes, 3)
 	assert.Nil(t, p.record)
 	for _, node := range p.deleteNodes {
-		delete(s.workload.nodes, node.Name)
+		delete(s.workload.Nodes, node.Name)
 	}
 	p = decide(s)
 	require.NotNil(t, p.record)
 	assert.Equal(t, initialization.RestoreCompleted, p.record.Restore.Result)
-	record(t, s, p.record)
+	setRecord(t, s, p.record)
 
 	p = decide(s)
 	require.NotNil(t, p.create, "the others join")
-	assert.Empty(t, p.create.snapshot)
+	assert.Empty(t, p.create.Snapshot)
 }
 
 // A load balancer may still lead to them.
 func TestDecide_ARestoreIsntOverWhileFormerServersAnswer(t *testing.T) {
-	s := newScope(3)
-	record(t, s, &initialization.Record{Machine: "mr", Served: true, Restore: &initialization.Restore{RequestedAt: metav1.NewTime(testTime)}})
+	s := testScope(3)
+	setRecord(t, s, &initialization.Record{Machine: "mr", Served: true, Restore: &initialization.Restore{RequestedAt: metav1.NewTime(testTime)}})
 	withoutData(addServer(s, "mr"))
 	removeMemberOf(s, "mr")
 	p := decide(s)
 	assert.Nil(t, p.record)
 	assert.Empty(t, p.discard)
-	assert.Contains(t, joined(p), "Machine mr must be a member of the etcd that answers")
+	assert.Contains(t, joined(p), "Machine mr to appear in the etcd member list")
 }
 
 // It has no data of the old cluster.
 func TestDecide_LetsAServerThatWasBootingJoinTheRestoredOne(t *testing.T) {
-	s := newScope(3)
-	record(t, s, &initialization.Record{Machine: "m0", Served: true, Restore: &initialization.Restore{RequestedAt: metav1.NewTime(testTime)}})
+	s := testScope(3)
+	setRecord(t, s, &initialization.Record{Machine: "m0", Served: true, Restore: &initialization.Restore{RequestedAt: metav1.NewTime(testTime)}})
 	withoutData(addServer(s, "late"))
 	for _, name := range []string{"m1", "m2"} {
-		s.machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
+		s.Machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
 	}
 	removeMemberOf(s, "m2")
 	p := decide(s)
@@ -139,11 +136,11 @@ func TestDecide_GivesUpAFirstServerBeforeARestore(t *testing.T) {
 
 func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 	discard := func(s *scope) {
-		s.controlPlane.Spec.Restore.DiscardCurrentData = ptr.To(true)
-		s.controlPlane.Spec.Restore.Snapshot = "snapshot-1"
-		s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Bucket = "b"
+		s.ControlPlane.Spec.Restore.DiscardCurrentData = ptr.To(true)
+		s.ControlPlane.Spec.Restore.Snapshot = "snapshot-1"
+		s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Bucket = "b"
 		s.snapshots = []snapshot.Snapshot{{Name: "snapshot-1", Location: "s3://b/snapshot-1", TokenHash: k3s.TokenHash("secret")}}
-		s.restore.inBucket = true
+		s.restore.bucket.Found = true
 	}
 	for name, tc := range map[string]struct {
 		change  func(*scope)
@@ -152,79 +149,81 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 		waits   string
 	}{
 		"the servers answer": {
-			change: func(s *scope) { s.workload.answers = true }, refused: "set spec.restore.discardCurrentData to true",
+			change: func(s *scope) { s.restore.endpointResponds = true }, refused: "set spec.restore.discardCurrentData to true",
 		},
 		"they answer, and the user gives them up": {
-			change: func(s *scope) { s.workload.answers = true; discard(s) }, discard: 3, waits: "the former servers are being deleted",
+			change: func(s *scope) { s.restore.endpointResponds = true; discard(s) }, discard: 3, waits: "the previous servers to be deleted",
 		},
 		"the user gives them up for a snapshot that nobody knows": {
 			change: func(s *scope) {
-				s.workload.answers = true
+				s.restore.endpointResponds = true
 				discard(s)
-				s.controlPlane.Spec.Restore.Snapshot, s.restore.inBucket = "snapshot-2", false
+				s.ControlPlane.Spec.Restore.Snapshot, s.restore.bucket.Found = "snapshot-2", false
 			},
-			refused: "clusterctl k3s snapshots c1 -n ns lists",
+			refused: "clusterctl k3s snapshots c1 -n ns",
 		},
 		"the user gives them up for a file, which may be on one of them": {
 			change: func(s *scope) {
-				s.workload.answers = true
+				s.restore.endpointResponds = true
 				discard(s)
-				s.controlPlane.Spec.Restore.Snapshot = "/var/lib/rancher/k3s/server/db/snapshots/snapshot-1"
+				s.ControlPlane.Spec.Restore.Snapshot = "/var/lib/rancher/k3s/server/db/snapshots/snapshot-1"
 			},
 			refused: "must be in a bucket",
 		},
 		"they answer, and the object is younger than that": {
 			change: func(s *scope) {
-				s.workload.answers = true
+				s.restore.endpointResponds = true
 				discard(s)
-				s.controlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(time.Minute))
+				s.ControlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(time.Minute))
 			},
 			refused: "older than this object",
 		},
 		"they answer, and the user gave them up yesterday": {
 			change: func(s *scope) {
-				s.workload.answers = true
+				s.restore.endpointResponds = true
 				discard(s)
-				s.controlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.AddDate(0, 0, -1))
+				s.ControlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.AddDate(0, 0, -1))
 			},
 			refused: "than an hour",
 		},
 		"they answer, and are being deleted for hours": {
 			change: func(s *scope) {
-				s.workload.answers = true
+				s.restore.endpointResponds = true
 				discard(s)
-				s.controlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.Add(-2 * time.Hour))
-				for name := range s.machines {
+				s.ControlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.Add(-2 * time.Hour))
+				for name := range s.Machines {
 					markDeleting(s, name)
 				}
 			},
-			discard: 3, waits: "the former servers are being deleted",
+			discard: 3, waits: "the previous servers to be deleted",
 		},
 		"a server answers that has no Machine": {
-			change: func(s *scope) { s.workload.answers = true; s.machines = nil }, refused: "has no Machines",
+			change: func(s *scope) { s.restore.endpointResponds = true; s.Machines = nil }, refused: "has no Machines",
 		},
 		"a server that the user gave up goes on answering after its Machine is gone": {
-			change: func(s *scope) { s.workload.answers = true; discard(s); s.machines = nil }, waits: "the former servers are being deleted",
+			change: func(s *scope) { s.restore.endpointResponds = true; discard(s); s.Machines = nil }, waits: "the previous servers to be deleted",
 		},
 		"the user gives them up without a token": {
-			change: func(s *scope) { s.workload.answers = true; discard(s); s.token = nil }, refused: "the join token is not available",
+			change: func(s *scope) { s.restore.endpointResponds = true; discard(s); s.credentials.Token = nil }, refused: controlplanev1.TokenAvailableCondition,
 		},
 		"the user gives them up in some hours": {
 			change: func(s *scope) {
-				s.workload.answers = true
+				s.restore.endpointResponds = true
 				discard(s)
-				s.controlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.Add(8 * time.Hour))
+				s.ControlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.Add(8 * time.Hour))
 			},
 			refused: "in the future",
 		},
 		"they have just died": {
-			change: func(s *scope) { s.workload.silent = testTime.Add(-time.Second) }, waits: "connections",
+			change: func(s *scope) { s.unreachableSince = testTime.Add(-time.Second) }, waits: "connections",
 		},
 		"there is a connection": {
-			change: func(s *scope) { s.workload.connected = true }, waits: "connections",
+			change: func(s *scope) { s.restore.connected = true }, waits: "connections",
 		},
 		"the token is lost": {
-			change: func(s *scope) { s.token, s.tokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "") }, waits: "the join token is not available",
+			change: func(s *scope) {
+				s.credentials.Token, s.credentials.TokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "")
+			}, waits: tokenUnavailableReason,
 		},
 		"the request is of the future": {
 			change: func(s *scope) { requestRestore(s, testTime.Add(time.Hour)) }, waits: "in the future",
@@ -250,8 +249,8 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 			require.NotNil(t, p.record)
 			assert.Equal(t, initialization.RestoreRefused, p.record.Restore.Result)
 			assert.Contains(t, p.record.Restore.Message, tc.refused)
-			record(t, s, p.record)
-			s.workload.answers = false
+			setRecord(t, s, p.record)
+			s.restore.endpointResponds = false
 			s.now = s.now.AddDate(0, 3, 0)
 			assert.Nil(t, decide(s).record, "a request that was refused isn't carried out months later")
 		})
@@ -264,8 +263,8 @@ func TestDecide_RestoresOnce(t *testing.T) {
 	done := initialization.Record{Machine: "m0", Served: true, Restore: &initialization.Restore{
 		RequestedAt: metav1.NewTime(testTime), Snapshot: "/snapshot-1", Result: initialization.RestoreCompleted,
 	}}
-	record(t, s, &done)
-	s.controlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
+	setRecord(t, s, &done)
+	s.ControlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
 	assert.Nil(t, decide(s).record)
 	requestRestore(s, testTime.Add(-time.Hour))
 	assert.Nil(t, decide(s).record, "Git went back to an older request")
@@ -275,16 +274,16 @@ func TestDecide_RestoresOnce(t *testing.T) {
 
 // The management cluster was lost, too: the Secrets were brought back, and the manifests come from Git.
 func TestDecide_BeginsWithTheSnapshotInsteadOfAnEmptyCluster(t *testing.T) {
-	s := newScope(0)
-	s.controlPlane.Spec.Replicas = ptr.To[int32](3)
+	s := testScope(0)
+	s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
 	requestRestore(s, testTime)
-	assert.True(t, s.keysInUse(), "a key that is missing isn't made")
-	s.token, s.tokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "")
+	assert.True(t, s.state().Phase != initialization.NotStarted, "a key that is missing isn't made")
+	s.credentials.Token, s.credentials.TokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "")
 	p := decide(s)
 	assert.Nil(t, p.create)
-	assert.Contains(t, joined(p), "the join token is not available")
+	assert.Contains(t, joined(p), tokenUnavailableReason)
 
-	s.tokenErr = refusal.New(controlplanev1.TokenUnverifiedReason, "")
+	s.credentials.TokenErr = refusal.New(controlplanev1.TokenUnverifiedReason, "")
 	p = decide(s)
 	require.NotNil(t, p.record, "whether the token is right shows the snapshot")
 	assert.Equal(t, "/snapshot-1", p.record.Restore.Snapshot)
@@ -296,8 +295,8 @@ func TestCreateMachine_MakesNoServerForARestoreThatIsOver(t *testing.T) {
 	f := newFixture(t)
 	s, err := f.readScope(t.Context(), f.cluster, f.controlPlane)
 	require.NoError(t, err)
-	record(t, s, &initialization.Record{Machine: "mr", Restore: &initialization.Restore{Snapshot: "/snapshot-1"}})
-	server := &creation{name: "mr", snapshot: "/snapshot-1"}
+	setRecord(t, s, &initialization.Record{Machine: "mr", Restore: &initialization.Restore{Snapshot: "/snapshot-1"}})
+	server := &machines.Creation{Name: "mr", Snapshot: "/snapshot-1"}
 	objects := func() (names []string) {
 		for _, kind := range []schema.GroupVersionKind{
 			clusterv1.GroupVersion.WithKind("Machine"),
@@ -317,32 +316,10 @@ func TestCreateMachine_MakesNoServerForARestoreThatIsOver(t *testing.T) {
 	require.NoError(t, f.createMachine(t.Context(), s, server))
 	require.Empty(t, objects())
 
-	require.NoError(t, env.Client.Update(t.Context(), s.controlPlane))
+	require.NoError(t, env.Client.Update(t.Context(), s.ControlPlane))
 	require.NoError(t, f.createMachine(t.Context(), s, server))
 	assert.Equal(t, []string{"Machine/mr", "KThreesConfig/mr", "GenericInfrastructureMachine/mr"}, objects(),
 		"the same call creates the server once the API server has the record")
-}
-
-// The snapshot is older than the end of one worker.
-func TestListFormerWorkers_AreThoseWhoseMachineWasDeleted(t *testing.T) {
-	s := newScope(1)
-	s.cluster = envtest.Cluster(env.Namespace(t), "c1")
-	env.Create(t, s.cluster, envtest.Machine(s.cluster, "there"))
-	for name, machine := range map[string]string{"restore-gone": "gone", "restore-there": "there", "restore-foreign": ""} {
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{clusterv1.MachineAnnotation: machine}}}
-		env.Create(t, node)
-		t.Cleanup(func() { assert.NoError(t, env.Client.Delete(context.Background(), node)) })
-	}
-	r := &Reconciler{Client: env.Client, ClusterCache: connected{clustercache.NewFakeEmptyClusterCache()}}
-	found, err := r.listFormerWorkers(t.Context(), s)
-	require.NoError(t, err)
-	require.Len(t, found, 1)
-	assert.Equal(t, "restore-gone", found[0].Name)
-
-	s.controlPlane.CreationTimestamp = metav1.NewTime(time.Now().Add(time.Minute))
-	found, err = r.listFormerWorkers(t.Context(), s)
-	require.NoError(t, err)
-	assert.Empty(t, found, "the Machines were lost, and the workers may run")
 }
 
 func TestReportRestore_SaysHowFarItIs(t *testing.T) {
@@ -368,28 +345,20 @@ func TestReportRestore_SaysHowFarItIs(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, p := newLostCluster(1), plan{}
-			p.waitFor(restoreSnapshot, "it waits")
-			record(t, s, &initialization.Record{Restore: tc.restore})
+			p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "it waits"))
+			setRecord(t, s, &initialization.Record{Restore: tc.restore})
 			r := &Reconciler{Recorder: events.NewFakeRecorder(1)}
 			r.reportRestore(s, &p)
-			got := conditions.Get(s.controlPlane, controlplanev1.RestoredCondition)
+			got := conditions.Get(s.ControlPlane, controlplanev1.RestoredCondition)
 			require.NotNil(t, got)
 			assert.Equal(t, tc.status, got.Status)
 			assert.Equal(t, tc.reason, got.Reason)
 			assert.Equal(t, tc.message, got.Message)
 
-			s.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
+			s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
 			r.reportRestore(s, &p)
 			underWay := tc.restore != nil && tc.restore.Result == ""
-			assert.Equal(t, underWay, conditions.Has(s.controlPlane, controlplanev1.RestoredCondition), "what was begun is finished without the field")
+			assert.Equal(t, underWay, conditions.Has(s.ControlPlane, controlplanev1.RestoredCondition), "what was begun is finished without the field")
 		})
-	}
-}
-
-func TestHasFormerMember(t *testing.T) {
-	s := newRestoringCluster(t)
-	s.machines["mr"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("mr")
-	for member, want := range map[string]bool{memberOf("m0"): true, memberOf("mr"): false, "": false, "ghost-0": false} {
-		assert.Equal(t, want, hasFormerMember(s, []k3s.Member{{Name: member}}), member)
 	}
 }

@@ -2,208 +2,154 @@ package controllers
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"maps"
-	"slices"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
+	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/external"
-	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/backoff"
+	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
+	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/speccheck"
-	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
-	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// scope is what one reconcile knows. It is filled before anything is decided.
+// scope is the input of one reconcile's planners. It is filled completely before they run.
 type scope struct {
-	now          time.Time
-	grace        gracePeriods
-	cluster      *clusterv1.Cluster
-	controlPlane *controlplanev1.KThreesControlPlane
+	machines.Group
 
-	// machines are the Machines of this control plane, those that are being deleted among them. foreign are control
-	// plane Machines of the cluster that another controller has.
-	machines, foreign collections.Machines
+	now   time.Time
+	grace gracePeriods
 
-	// configs and infraMachines are what the Machines refer to, by the Machine's name; a missing object is absent.
-	configs       map[string]*bootstrapv1.KThreesConfig
-	infraMachines map[string]*unstructured.Unstructured
+	// memory and remote are for the code that reads and writes. Planners must not use them.
+	memory *clusterState
+	remote workload.Cluster
+
+	// records stores the control plane's records. It is nil until loadRecords has run.
+	records *records.Store
+
+	// parsed is the decoded initialization record. record is the same record, or an empty one if it is missing or invalid.
+	// Planners must not modify it: see draftRecord.
+	parsed initialization.Parsed
+	record *initialization.Record
+
+	// liveFacts are read without a cache if the cluster appears to be new, and are nil otherwise.
+	liveFacts *initialization.Facts
 
 	// dropIns has the content of the K3s drop-in files that come from Secrets.
 	dropIns speccheck.DropIns
 
-	// datastoreChanged reports that the spec and the running servers disagree about using an external datastore.
+	// datastoreChanged is true if the spec and the running servers disagree about using an external datastore.
 	datastoreChanged bool
 
-	// template is the template of the infrastructure machines; nil when it doesn't exist.
-	template *unstructured.Unstructured
+	// retries is a copy of [clusterState.retries], and savingSnapshot of [clusterState.savingSnapshot].
+	retries        map[string]backoff.Retry
+	savingSnapshot bool
 
-	// infraErr says why an object of the infrastructure provider can't be read.
-	infraErr error
+	credentials credentials.Result
+	workload    workload.Observation
+	restore     restoreFacts
 
-	// liveFacts are what speaks for an initialization of the cluster, read without a cache; nil when nobody had to ask.
-	liveFacts *initialization.Facts
+	// unreachableSince is when the workload cluster could first not be read completely, or zero if it can be read.
+	unreachableSince time.Time
 
-	// records saves the records, which are read from the annotations of controlPlane. It is nil until loadRecords.
-	records *records.Store
+	// snapshots are the known snapshots, newest first. They come from K3s if snapshotsListed is true, and else from the record.
+	snapshots       []snapshot.Snapshot
+	snapshotsListed bool
 
-	// retries are what was refused a short time ago.
-	retries map[string]try
-
-	certificates    *certs.Set
-	certificatesErr error
-	token           *token.Token
-	tokenErr        error
-	kubeconfigErr   error
-
-	// kubeconfigExpiry is when the kubeconfig expires; zero if there is none.
-	kubeconfigExpiry time.Time
-
-	// snapshots are those on record, or else as K3s has just listed them, newest first.
-	snapshots []snapshot.Snapshot
-
-	// tokenHashes identify the server tokens that the cluster has had; nil if they are unknown.
+	// tokenHashes identify all server tokens that the cluster has used, or are nil if that is unknown.
 	tokenHashes []string
-
-	restore  restoreFacts
-	workload workload
 }
 
-// readScope reads the objects of the management cluster.
+// newScope returns the scope for a Group, with the cluster's in-memory state and its parsed record.
+func (r *Reconciler) newScope(group machines.Group) *scope {
+	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.of(group.Cluster, group.ControlPlane)}
+	// The flag is read first: once it is false, the retries have the result of the last snapshot.
+	s.savingSnapshot = s.memory.savingSnapshot.Load()
+	s.retries = s.memory.retries.All(s.now)
+	s.parseRecord()
+	return s
+}
+
+// readScope reads the objects in the management cluster.
 func (r *Reconciler) readScope(ctx context.Context, cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane) (*scope, error) {
-	s := &scope{
-		now:           r.now(),
-		grace:         r.gracePeriods(),
-		cluster:       cluster,
-		controlPlane:  controlPlane,
-		configs:       map[string]*bootstrapv1.KThreesConfig{},
-		infraMachines: map[string]*unstructured.Unstructured{},
-	}
-	all, err := listMachines(ctx, r.Client, cluster)
+	group, err := machines.Read(ctx, r.Client, r.APIReader, cluster, controlPlane)
 	if err != nil {
 		return nil, err
 	}
-	s.machines, s.foreign = splitMachines(all, controlPlane)
-	for name, machine := range s.machines {
-		if err := r.readConfig(ctx, s, name, machine); err != nil {
-			return nil, err
-		}
-		infra, err := r.readInfraObject(ctx, machine.Spec.InfrastructureRef, machine.Namespace)
-		if infra != nil {
-			s.infraMachines[name] = infra
-		}
-		s.infraErr = errors.Join(s.infraErr, err)
-	}
-	if err := r.readDropIns(ctx, s); err != nil {
-		return nil, err
-	}
-	s.template, err = r.readInfraObject(ctx, controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef, controlPlane.Namespace)
-	s.infraErr = errors.Join(s.infraErr, err)
-	s.retries = r.retries.of(controlPlane.UID, s.now)
-	return s, nil
+	s := r.newScope(group)
+	s.remote = r.remote(s)
+	return s, r.readDropIns(ctx, s)
 }
 
-// listMachines lists the control plane Machines of the cluster, whoever has them.
-func listMachines(ctx context.Context, reader client.Reader, cluster *clusterv1.Cluster) (collections.Machines, error) {
-	machines, err := collections.GetFilteredMachinesForCluster(ctx, reader, cluster, collections.ControlPlaneMachines(cluster.Name))
+func (s *scope) parseRecord() {
+	s.parsed = initialization.Parse(s.ControlPlane)
+	if s.record = s.parsed.Record; s.record == nil {
+		s.record = &initialization.Record{Time: s.ControlPlane.CreationTimestamp}
+	}
+}
+
+// draftRecord returns a copy of the record that a planner can modify. Its maps and slices must be replaced, not changed.
+func (s *scope) draftRecord() *initialization.Record {
+	draft := *s.record
+	if draft.Restore != nil {
+		draft.Restore = new(*draft.Restore)
+	}
+	return &draft
+}
+
+// loadRecords repairs the control plane's records from the records Secret. It must run before any decision uses a record.
+func (r *Reconciler) loadRecords(ctx context.Context, s *scope) error {
+	s.records = &records.Store{Keeper: r.keeper(s), Written: &s.memory.recordsRevision}
+	repaired, err := s.records.Load(ctx)
 	if err != nil {
-		return nil, fmt.Errorf("listing the control plane Machines of Cluster %s: %w", cluster.Name, err)
+		return err
 	}
-	return machines, nil
-}
-
-// splitMachines separates the Machines of the control plane from those of another controller. A control plane that is being
-// deleted adopts none.
-func splitMachines(all collections.Machines, controlPlane *controlplanev1.KThreesControlPlane) (ours, foreign collections.Machines) {
-	free := hasNoOtherController(controlPlane)
-	ours, foreign = all.Filter(free), all.Filter(collections.Not(free))
-	if !controlPlane.DeletionTimestamp.IsZero() {
-		ours = ours.Filter(hasControlPlaneLabel(controlPlane))
+	if repaired {
+		s.parseRecord()
 	}
-	return ours, foreign
-}
-
-// readConfig reads the KThreesConfig of a Machine. One that was adopted may have none, but bootstrap data that the user wrote.
-func (r *Reconciler) readConfig(ctx context.Context, s *scope, name string, machine *clusterv1.Machine) error {
-	ref := machine.Spec.Bootstrap.ConfigRef
-	if !ref.IsDefined() {
-		return nil
-	}
-	config := &bootstrapv1.KThreesConfig{}
-	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: ref.Name}, config); {
-	case err == nil:
-		s.configs[name] = config
-	case !apierrors.IsNotFound(err):
-		return fmt.Errorf("reading KThreesConfig %s: %w", ref.Name, err)
+	// An invalid snapshots record is ignored, and is overwritten the next time K3s lists the snapshots.
+	recorded, _ := snapshot.RecordOf(s.ControlPlane)
+	s.tokenHashes = snapshot.TokenHashes(ctx, r.Client, client.ObjectKeyFromObject(s.Cluster))
+	s.snapshots = snapshot.WithTokens(recorded, s.tokenHashes)
+	// A refusal with a retry time needs no warning, because the garbage collector is about to delete that Secret.
+	if foreign := s.records.Foreign(); foreign != nil && foreign.RetryAfter == 0 && !s.now.Before(s.memory.nextRecordsWarning) {
+		s.memory.nextRecordsWarning = s.now.Add(time.Hour)
+		r.event(s, corev1.EventTypeWarning, "RecordsNotCopied", "Record",
+			"The control plane's records are stored only in its annotations, which kubectl replace removes. %s", foreign.Message)
 	}
 	return nil
 }
 
-// readInfraObject reads an object of the infrastructure provider; nil when it doesn't exist. Without the right to watch
-// its kind the cache never answers, and only the API server says why.
-func (r *Reconciler) readInfraObject(ctx context.Context, ref clusterv1.ContractVersionedObjectReference, namespace string) (*unstructured.Unstructured, error) {
-	cached, cancel := context.WithTimeout(ctx, time.Second)
-	defer cancel()
-	object, err := external.GetObjectFromContractVersionedRef(cached, r.Client, ref, namespace)
-	if err != nil && cached.Err() != nil {
-		object, err = external.GetObjectFromContractVersionedRef(ctx, r.APIReader, ref, namespace)
-	}
-	if apierrors.IsNotFound(err) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("reading %s %s: %w", ref.Kind, ref.Name, err)
-	}
-	if object.GetNamespace() != namespace {
-		// What is in no namespace belongs to others, too, and gets no labels of a cluster.
-		return nil, nil
-	}
-	return object, nil
-}
-
-// replicas is the desired number of servers. 0, which only cluster-api-k3s allowed, asks for no change.
-func (s *scope) replicas() int {
-	replicas := int(ptr.Deref(s.controlPlane.Spec.Replicas, 1))
-	if replicas <= 0 {
-		return len(s.active())
-	}
-	return replicas
-}
-
-// active are the Machines that are not being deleted.
-func (s *scope) active() collections.Machines {
-	return s.machines.Filter(collections.ActiveMachines)
-}
-
-// deleting are the Machines that are being deleted.
-func (s *scope) deleting() collections.Machines {
-	return s.machines.Filter(collections.HasDeletionTimestamp)
-}
-
-// sortedNames are the names of Machines in an order that doesn't change: they become conditions.
-func sortedNames(machines collections.Machines) []string {
-	return slices.Sorted(maps.Keys(machines))
-}
-
-// embeddedEtcd reports whether the servers run etcd themselves. The CRD cannot refuse a change that is in a drop-in file, and
-// such a change must not switch off the protection of the running etcd.
+// embeddedEtcd reports whether the running servers use embedded etcd. The CRD cannot reject a datastore change in a drop-in
+// file, and such a change must not disable the protection of the running etcd.
 func (s *scope) embeddedEtcd() bool {
-	embedded := !k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec)
-	if s.datastoreChanged {
-		return !embedded
+	return k3s.UsesDatastore(&s.ControlPlane.Spec.KThreesConfigSpec) == s.datastoreChanged
+}
+
+// etcd returns the view of the servers and their etcd members.
+func (s *scope) etcd() *etcd.View {
+	w := &s.workload
+	return &etcd.View{
+		Now: s.now, External: !s.embeddedEtcd(), Initialized: s.initialized(), Machines: s.Machines,
+		Nodes: w.Nodes, NodesErr: w.NodesErr, Members: w.Members, MembersErr: w.MembersErr, LeaseHolder: w.LeaseHolder,
 	}
-	return embedded
+}
+
+// catalog returns the view of the cluster's snapshots.
+func (s *scope) catalog() *snapshots.Catalog {
+	return &snapshots.Catalog{Group: &s.Group, Record: s.record, Now: s.now, Known: s.snapshots, Token: s.credentials.Token, TokenHashes: s.tokenHashes}
+}
+
+// desired returns the desired state of the Machines.
+func (s *scope) desired() *machines.Desired {
+	return &machines.Desired{Group: &s.Group, Etcd: s.etcd(), Record: s.record}
 }

@@ -9,15 +9,20 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	clocktesting "k8s.io/utils/clock/testing"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -25,12 +30,10 @@ const testVersion = "v1.36.3+k3s1"
 
 var testTime = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// newScope is a scope of a settled control plane with so many healthy servers, named m0, m1, ...
-func newScope(servers int) *scope {
-	s := &scope{
-		now:   testTime,
-		grace: (&Reconciler{}).gracePeriods(),
-		cluster: &clusterv1.Cluster{
+// testScope returns the scope of a settled control plane with the given number of healthy servers, named m0, m1 and so on.
+func testScope(servers int) *scope {
+	group := machines.Group{
+		Cluster: &clusterv1.Cluster{
 			ObjectMeta: metav1.ObjectMeta{Name: "c1", Namespace: "ns"},
 			Spec: clusterv1.ClusterSpec{
 				ControlPlaneEndpoint: clusterv1.APIEndpoint{Host: "10.0.0.1", Port: 6443},
@@ -42,7 +45,7 @@ func newScope(servers int) *scope {
 				Initialization: clusterv1.ClusterInitializationStatus{InfrastructureProvisioned: ptr.To(true)},
 			},
 		},
-		controlPlane: &controlplanev1.KThreesControlPlane{
+		ControlPlane: &controlplanev1.KThreesControlPlane{
 			ObjectMeta: metav1.ObjectMeta{Name: "cp", Namespace: "ns", UID: types.UID("cp-uid")},
 			Spec: controlplanev1.KThreesControlPlaneSpec{
 				Replicas: ptr.To(int32(servers)), //nolint:gosec // a handful
@@ -56,16 +59,16 @@ func newScope(servers int) *scope {
 				},
 			},
 		},
-		template:      &unstructured.Unstructured{},
-		machines:      collections.New(),
-		configs:       map[string]*bootstrapv1.KThreesConfig{},
-		infraMachines: map[string]*unstructured.Unstructured{},
-		certificates:  &certs.Set{},
-		token:         &token.Token{Server: "secret"},
-		workload:      workload{ready: servers > 0, nodes: map[string]*corev1.Node{}},
+		Template:      &unstructured.Unstructured{},
+		Machines:      collections.New(),
+		Configs:       map[string]*bootstrapv1.KThreesConfig{},
+		InfraMachines: map[string]*unstructured.Unstructured{},
 	}
+	s := (&Reconciler{Clock: clocktesting.NewFakePassiveClock(testTime)}).newScope(group)
+	s.credentials = credentials.Result{Certificates: &certs.Set{}, Token: &token.Token{Server: "secret"}}
+	s.workload = workload.Observation{Ready: servers > 0, Nodes: map[string]*corev1.Node{}}
 	if servers == 0 {
-		s.workload.nodesErr, s.workload.membersErr = errNoServerYet, errNoServerYet
+		s.workload.NodesErr, s.workload.MembersErr = errNoServerYet, errNoServerYet
 		return s
 	}
 	setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0","served":true}`)
@@ -80,7 +83,7 @@ func addServer(s *scope, name string) *clusterv1.Machine {
 	machine := &clusterv1.Machine{
 		ObjectMeta: metav1.ObjectMeta{
 			Name: name, Namespace: "ns",
-			CreationTimestamp: metav1.NewTime(testTime.Add(time.Duration(len(s.machines)) * time.Minute)),
+			CreationTimestamp: metav1.NewTime(testTime.Add(time.Duration(len(s.Machines)) * time.Minute)),
 			Labels:            map[string]string{clusterv1.ClusterNameLabel: "c1", clusterv1.MachineControlPlaneLabel: ""},
 			Annotations:       map[string]string{controlplanev1.PreTerminateHookAnnotation: ""},
 		},
@@ -93,9 +96,9 @@ func addServer(s *scope, name string) *clusterv1.Machine {
 			NodeInfo: &corev1.NodeSystemInfo{KubeletVersion: testVersion},
 		},
 	}
-	s.machines.Insert(machine)
-	s.configs[name] = &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "ns"}}
-	s.workload.nodes[name] = &corev1.Node{
+	s.Machines.Insert(machine)
+	s.Configs[name] = &bootstrapv1.KThreesConfig{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "ns"}}
+	s.workload.Nodes[name] = &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{
 			Name:        name,
 			Labels:      map[string]string{k3s.ControlPlaneLabel: "true"},
@@ -107,7 +110,7 @@ func addServer(s *scope, name string) *clusterv1.Machine {
 			{Type: k3s.EtcdIsVoterCondition, Status: corev1.ConditionTrue, LastHeartbeatTime: metav1.NewTime(testTime)},
 		}},
 	}
-	s.workload.members = append(s.workload.members, k3s.Member{Name: memberOf(name)})
+	s.workload.Members = append(s.workload.Members, k3s.Member{Name: memberOf(name)})
 	return machine
 }
 
@@ -118,22 +121,22 @@ func memberOf(machine string) string {
 // loseStatus does to the objects of the management cluster what a restore or clusterctl move does, and the workload
 // cluster can't be reached.
 func loseStatus(s *scope) {
-	s.controlPlane.Status, s.cluster.Status.Conditions = controlplanev1.KThreesControlPlaneStatus{}, nil
-	for name, machine := range s.machines {
+	s.ControlPlane.Status, s.Cluster.Status.Conditions = controlplanev1.KThreesControlPlaneStatus{}, nil
+	for name, machine := range s.Machines {
 		machine.Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
 		machine.Status = clusterv1.MachineStatus{}
 	}
-	s.workload = workload{nodesErr: errors.New("down"), membersErr: errors.New("down")}
+	s.workload = workload.Unreachable(errors.New("down"))
 }
 
 // newFirstServer is a scope of a control plane whose first server m0 has the order to initialize the cluster, and boots.
 func newFirstServer(replicas int) *scope {
-	s := newScope(1)
-	s.controlPlane.Spec.Replicas = ptr.To(int32(replicas)) //nolint:gosec // a handful
+	s := testScope(1)
+	s.ControlPlane.Spec.Replicas = ptr.To(int32(replicas)) //nolint:gosec // a handful
 	setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
 	neverJoined(s, "m0")
-	booting := bootingError(initialization.State{Machine: "m0"}, time.Minute, errors.New("refused"))
-	s.workload.ready, s.workload.nodesErr, s.workload.membersErr = false, booting, booting
+	booting := &bootingError{state: initialization.State{Machine: "m0"}}
+	s.workload.Ready, s.workload.NodesErr, s.workload.MembersErr = false, booting, booting
 	return s
 }
 
@@ -146,7 +149,7 @@ func withoutData(machine *clusterv1.Machine) *clusterv1.Machine {
 
 // markDeleting makes a Machine one that was drained and waits for the hook.
 func markDeleting(s *scope, name string) *clusterv1.Machine {
-	machine := s.machines[name]
+	machine := s.Machines[name]
 	machine.DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
 	machine.Status.Conditions = []metav1.Condition{{
 		Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue,
@@ -157,9 +160,9 @@ func markDeleting(s *scope, name string) *clusterv1.Machine {
 
 // setNode changes the condition of a server's Node.
 func setNode(s *scope, name string, conditionType corev1.NodeConditionType, status corev1.ConditionStatus) {
-	for i := range s.workload.nodes[name].Status.Conditions {
-		if s.workload.nodes[name].Status.Conditions[i].Type == conditionType {
-			s.workload.nodes[name].Status.Conditions[i].Status = status
+	for i := range s.workload.Nodes[name].Status.Conditions {
+		if s.workload.Nodes[name].Status.Conditions[i].Type == conditionType {
+			s.workload.Nodes[name].Status.Conditions[i].Status = status
 		}
 	}
 }
@@ -167,26 +170,47 @@ func setNode(s *scope, name string, conditionType corev1.NodeConditionType, stat
 // removeMemberOf takes a server's member out of etcd.
 func removeMemberOf(s *scope, name string) {
 	var kept []k3s.Member
-	for _, m := range s.workload.members {
+	for _, m := range s.workload.Members {
 		if m.Name != memberOf(name) {
 			kept = append(kept, m)
 		}
 	}
-	s.workload.members = kept
+	s.workload.Members = kept
 }
 
 // useDatabase makes the control plane one with a datastore outside of its servers.
 func useDatabase(s *scope) {
-	s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
-	s.workload.members, s.workload.membersErr = nil, errors.New("etcd disabled")
+	s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
+	s.workload.Members, s.workload.MembersErr = nil, errors.New("etcd disabled")
 }
 
 // loseAPI makes the workload cluster one that doesn't answer.
 func loseAPI(s *scope) {
-	s.workload.ready, s.workload.nodesErr, s.workload.membersErr = false, errors.New("down"), errors.New("down")
+	s.workload.Ready, s.workload.NodesErr, s.workload.MembersErr = false, errors.New("down"), errors.New("down")
 }
 
 // setAnnotation sets an annotation of the control plane.
 func setAnnotation(s *scope, key, value string) {
-	metav1.SetMetaDataAnnotation(&s.controlPlane.ObjectMeta, key, value)
+	metav1.SetMetaDataAnnotation(&s.ControlPlane.ObjectMeta, key, value)
+	s.parseRecord()
+}
+
+// certificatesInput returns the input with which a reconciler would reconcile the scope's CAs.
+func certificatesInput(r *Reconciler, s *scope) certs.Input {
+	in := r.credentialsInput(s)
+	return in.CertificatesInput()
+}
+
+// messageOf returns the message of a failed check, or "".
+func messageOf(failure *refusal.Error) string {
+	if failure == nil {
+		return ""
+	}
+	return failure.Message
+}
+
+// connect gives a scope the connection that r would use.
+func connect(r *Reconciler, s *scope) *Reconciler {
+	s.remote = r.remote(s)
+	return r
 }

@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
 	"sigs.k8s.io/yaml"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -24,11 +23,11 @@ func TestSnapshotsCondition_TellsOfTheLastGoodOne(t *testing.T) {
 		return func(s *scope) { s.snapshots = all }
 	}
 	useBucket := func(s *scope) {
-		s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Bucket = "snapshots"
+		s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Bucket = "snapshots"
 	}
 	initialized := func(age time.Duration) func(*scope) {
 		return func(s *scope) {
-			for _, machine := range s.machines {
+			for _, machine := range s.Machines {
 				machine.CreationTimestamp = metav1.NewTime(testTime.Add(-age))
 			}
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0","served":true,"time":"`+testTime.Add(-age).UTC().Format(time.RFC3339)+`"}`)
@@ -42,36 +41,36 @@ func TestSnapshotsCondition_TellsOfTheLastGoodOne(t *testing.T) {
 		message string
 	}{
 		{"a new cluster", []func(*scope){initialized(time.Hour)}, yes, controlplanev1.SnapshotPendingReason, "0 */12 * * *"},
-		{"there never was one", []func(*scope){initialized(48 * time.Hour)}, no, controlplanev1.SnapshotOverdueReason, "no snapshot is known"},
+		{"there never was one", []func(*scope){initialized(48 * time.Hour)}, no, controlplanev1.SnapshotOverdueReason, "No snapshot is known"},
 		{"in the bucket", []func(*scope){useBucket, snapshots(taken("a", inBucket, time.Hour))}, yes, clusterv1.UpToDateReason, ""},
 		{"only on disks", []func(*scope){snapshots(taken("a", onDisk, time.Hour))}, yes, controlplanev1.SnapshotsOnServersReason, "etcdSnapshots.s3"},
-		{"too old", []func(*scope){snapshots(taken("a", onDisk, 25*time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "last snapshot that is known, a"},
+		{"too old", []func(*scope){snapshots(taken("a", onDisk, 25*time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "last known snapshot is a,"},
 		{"the bucket isn't reached any more", []func(*scope){useBucket, snapshots(taken("new", onDisk, time.Hour), taken("old", inBucket, 25*time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "old"},
-		{"the bucket was never reached", []func(*scope){useBucket, initialized(48 * time.Hour), snapshots(taken("new", onDisk, time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "no snapshot"},
+		{"the bucket was never reached", []func(*scope){useBucket, initialized(48 * time.Hour), snapshots(taken("new", onDisk, time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "No snapshot"},
 		{"the servers with the last ones were just replaced", []func(*scope){initialized(48 * time.Hour), func(s *scope) {
-			s.machines["m2"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
+			s.Machines["m2"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
 		}}, yes, controlplanev1.SnapshotPendingReason, "0 */12 * * *"},
 		{"a server was replaced, but the bucket was never reached", []func(*scope){useBucket, initialized(48 * time.Hour), func(s *scope) {
-			s.machines["m2"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
-		}}, no, controlplanev1.SnapshotOverdueReason, "no snapshot"},
+			s.Machines["m2"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
+		}}, no, controlplanev1.SnapshotOverdueReason, "No snapshot"},
 		{"a bucket was named, and all servers were replaced for it", []func(*scope){useBucket, initialized(48 * time.Hour), func(s *scope) {
-			for _, machine := range s.machines {
+			for _, machine := range s.Machines {
 				machine.CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
 			}
 		}}, yes, controlplanev1.SnapshotPendingReason, "0 */12 * * *"},
 		{"just restored from an old one", []func(*scope){useBucket, initialized(time.Hour), snapshots(taken("old", inBucket, 48*time.Hour))}, yes, clusterv1.UpToDateReason, ""},
 		{"a shorter schedule", []func(*scope){snapshots(taken("a", onDisk, 3*time.Hour)), func(s *scope) {
-			s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Schedule = "0 * * * *"
+			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Schedule = "0 * * * *"
 		}}, no, controlplanev1.SnapshotOverdueReason, "0 * * * *"},
-		{"unreachable", []func(*scope){snapshots(taken("a", onDisk, 25*time.Hour)), func(s *scope) { s.workload.nodesErr = errors.New("down") }}, unknown, controlplanev1.ConnectionDownReason, "a, is from"},
+		{"unreachable", []func(*scope){snapshots(taken("a", onDisk, 25*time.Hour)), func(s *scope) { s.workload.NodesErr = errors.New("down") }}, unknown, controlplanev1.ConnectionDownReason, "a, taken at"},
 		{"switched off", []func(*scope){func(s *scope) {
-			s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Disabled = ptr.To(true)
+			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Disabled = ptr.To(true)
 		}}, yes, clusterv1.UpToDateReason, "no scheduled snapshots"},
 		{"external datastore", []func(*scope){useDatabase}, yes, clusterv1.UpToDateReason, "no scheduled snapshots"},
-		{"not started", []func(*scope){func(s *scope) { *s = *newFirstServer(3) }}, unknown, controlplanev1.NotInitializedReason, "booting"},
+		{"not started", []func(*scope){func(s *scope) { *s = *newFirstServer(3) }}, unknown, controlplanev1.NotInitializedReason, "first server"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(3)
+			s := testScope(3)
 			for _, change := range tc.change {
 				change(s)
 			}
@@ -83,41 +82,12 @@ func TestSnapshotsCondition_TellsOfTheLastGoodOne(t *testing.T) {
 	}
 }
 
-func TestReportLastSnapshot_TellsWhereTheLastOneIs(t *testing.T) {
-	reported := func() map[string]float64 {
-		families, err := metrics.Registry.Gather()
-		require.NoError(t, err)
-		found := map[string]float64{}
-		for _, family := range families {
-			for _, metric := range family.GetMetric() {
-				if family.GetName() == "capk3s_last_snapshot_timestamp_seconds" {
-					found[metric.GetLabel()[3].GetValue()] = testTime.Sub(time.Unix(int64(metric.GetGauge().GetValue()), 0)).Hours()
-				}
-			}
-		}
-		return found
-	}
-	s := newScope(1)
-	s.snapshots = []snapshot.Snapshot{taken("a", onDisk, time.Hour), taken("b", inBucket, 2*time.Hour), taken("c", inBucket, 3*time.Hour)}
-	reportLastSnapshot(s)
-	assert.Equal(t, map[string]float64{"node": 1, "s3": 2}, reported())
-	s.snapshots = s.snapshots[:1]
-	reportLastSnapshot(s)
-	assert.Equal(t, map[string]float64{"node": 1}, reported())
-}
-
-func TestIsOverdue_TakesATimeZoneAloneForNoSchedule(t *testing.T) {
-	for _, schedule := range []string{"TZ=Europe/Berlin", "CRON_TZ=UTC", "never"} {
-		assert.False(t, isOverdue(schedule, testTime.Add(-9999*time.Hour), testTime), schedule)
-	}
-}
-
 // setServerConfig gives the control plane and all its servers the same serverConfig.
 func setServerConfig(t *testing.T, s *scope, serverConfig string) {
 	t.Helper()
-	spec := &s.controlPlane.Spec.KThreesConfigSpec
+	spec := &s.ControlPlane.Spec.KThreesConfigSpec
 	require.NoError(t, yaml.UnmarshalStrict([]byte(serverConfig), &spec.ServerConfig))
-	for _, config := range s.configs {
+	for _, config := range s.Configs {
 		config.Spec = *spec.DeepCopy()
 	}
 }
@@ -129,7 +99,7 @@ func TestSnapshotsCondition_ReportsUnusableSettingsAndBlocksNothing(t *testing.T
 		`etcdSnapshots: {s3: {bucket: snapshots, endpoint: "https://s3.example.com"}}`: "serverConfig.etcdSnapshots.s3.endpoint",
 	} {
 		t.Run(setting, func(t *testing.T) {
-			for _, s := range []*scope{newFirstServer(3), newScope(3)} {
+			for _, s := range []*scope{newFirstServer(3), testScope(3)} {
 				setServerConfig(t, s, serverConfig)
 				c := snapshotsCondition(s)
 				assert.Equal(t, metav1.ConditionFalse, c.Status)
@@ -137,11 +107,11 @@ func TestSnapshotsCondition_ReportsUnusableSettingsAndBlocksNothing(t *testing.T
 				assert.Contains(t, c.Message, setting)
 			}
 
-			s := newScope(3)
+			s := testScope(3)
 			setServerConfig(t, s, serverConfig)
-			s.controlPlane.Spec.Replicas = ptr.To[int32](5)
+			s.ControlPlane.Spec.Replicas = ptr.To[int32](5)
 			assert.NotNil(t, decide(s).create, "scales up")
-			s.controlPlane.Spec.Replicas = ptr.To[int32](3)
+			s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
 			markUnhealthy(s, "m1")
 			assert.NotNil(t, decide(s).remediate, "remediates")
 		})
@@ -149,10 +119,10 @@ func TestSnapshotsCondition_ReportsUnusableSettingsAndBlocksNothing(t *testing.T
 }
 
 func TestSnapshotsCondition_CountsOnlyTheBucketThatExtraConfigNames(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	setServerConfig(t, s, `extraConfig: {etcd-s3: true, etcd-s3-bucket: snapshots}`)
 	s.snapshots = []snapshot.Snapshot{taken("disk", onDisk, time.Hour)}
-	for _, machine := range s.machines {
+	for _, machine := range s.Machines {
 		machine.CreationTimestamp = metav1.NewTime(testTime.Add(-48 * time.Hour))
 	}
 	assert.Equal(t, controlplanev1.SnapshotOverdueReason, snapshotsCondition(s).Reason)
@@ -172,12 +142,12 @@ func TestSnapshotsCondition_ReportsADifferentS3RetentionWithoutARollout(t *testi
 		"a later minor version":            {version: "v1.36.0+k3s1"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScope(3)
+			s := testScope(3)
 			setServerConfig(t, s, `etcdSnapshots: {retention: 20, s3: {bucket: snapshots}}`)
 			s.snapshots = []snapshot.Snapshot{taken("a", "s3://snapshots/", time.Hour)}
-			s.controlPlane.Spec.Version, s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Retention = tc.version, tc.spec
-			for name, machine := range s.machines {
-				machine.Spec.Version, s.configs[name].Spec.ServerConfig.EtcdSnapshots.S3.Retention = tc.version, tc.servers
+			s.ControlPlane.Spec.Version, s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Retention = tc.version, tc.spec
+			for name, machine := range s.Machines {
+				machine.Spec.Version, s.Configs[name].Spec.ServerConfig.EtcdSnapshots.S3.Retention = tc.version, tc.servers
 			}
 			assert.Empty(t, s.outdated())
 			c := snapshotsCondition(s)

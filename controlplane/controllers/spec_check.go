@@ -10,52 +10,44 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/outdated"
+	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// checkSpec sets the condition SpecValid, which says what the user has to correct before a server is created. A new message
-// is also recorded as a warning event.
+// checkSpec sets the SpecValid condition, which lists what the user must correct before a server is created. A new message is
+// also recorded as a warning event.
 func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
-	last := conditions.Get(s.controlPlane, controlplanev1.SpecValidCondition)
-	var refused error
-	// The API server is asked once for each valid generation. A policy that refuses a spec can change without the spec.
-	if last == nil || last.ObservedGeneration != s.controlPlane.Generation || last.Reason == controlplanev1.SpecInvalidReason {
-		if refused = r.dryRunConfig(ctx, s); refused != nil && !apierrors.IsInvalid(refused) {
-			return fmt.Errorf("trying out whether a KThreesConfig can be made for KThreesControlPlane %s: %w", s.controlPlane.Name, refused)
+	last := conditions.Get(s.ControlPlane, controlplanev1.SpecValidCondition)
+	var rejected error
+	// cluster-api-k3s's API versions accept values that a KThreesConfig rejects, so each generation gets a dry run. It is repeated
+	// while the spec is invalid, because an admission policy can change without the spec.
+	if last == nil || last.ObservedGeneration != s.ControlPlane.Generation || last.Reason == controlplanev1.SpecInvalidReason {
+		switch err := r.writer(s).DryRunConfig(ctx, s.network()); {
+		case apierrors.IsInvalid(err):
+			rejected = err
+		case err == nil, apierrors.IsForbidden(err), apierrors.IsBadRequest(err), apierrors.IsAlreadyExists(err):
+			// A quota or a policy may no longer apply when a Machine is created. If it still does, it is reported then.
+		default:
+			return fmt.Errorf("validating the KThreesConfig of KThreesControlPlane %s with a dry run: %w", s.ControlPlane.Name, err)
 		}
 	}
-	c := specValidCondition(s, refused)
+	c := specValidCondition(s, rejected)
 	if c.Status == metav1.ConditionFalse && (last == nil || last.Message != c.Message) {
 		r.event(s, corev1.EventTypeWarning, c.Reason, "Validate", "%s", c.Message)
 	}
-	conditions.Set(s.controlPlane, c)
+	conditions.Set(s.ControlPlane, c)
 	return nil
 }
 
-// dryRunConfig returns the API server's objection to a KThreesConfig with the spec. The API versions of cluster-api-k3s accept
-// values that the current one refuses.
-func (r *Reconciler) dryRunConfig(ctx context.Context, s *scope) error {
-	// The name is part of the message, so it must not be a random one. The metadata are what a Machine gets.
-	config := desiredConfig(s, &creation{}, s.controlPlane.Name)
-	config.Labels, config.Annotations = machineLabels(s), copyMap(s.controlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
-	err := r.Client.Create(ctx, config, client.DryRunAll, client.FieldOwner(fieldManager))
-	if apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || apierrors.IsAlreadyExists(err) {
-		// A quota or a policy may no longer apply when a Machine is created, and is reported then.
-		return nil
-	}
-	return err
-}
-
-// specValidCondition lists all problems of the spec, and has the reason of the most severe one.
-func specValidCondition(s *scope, refused error) metav1.Condition {
+// specValidCondition lists all problems of the spec under the reason of the most severe one. rejected is the error of the dry run.
+func specValidCondition(s *scope, rejected error) metav1.Condition {
 	c := metav1.Condition{Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionTrue, Reason: controlplanev1.SpecValidReason}
 	var problems []string
 	add := func(reason string, messages ...string) {
@@ -64,9 +56,9 @@ func specValidCondition(s *scope, refused error) metav1.Condition {
 		}
 		problems = append(problems, messages...)
 	}
-	for _, err := range []error{refused, checkNaming(s.cluster, s.controlPlane)} {
+	for _, err := range []error{rejected, s.CheckNaming()} {
 		if err != nil {
-			add(controlplanev1.SpecInvalidReason, apiMessage(err))
+			add(controlplanev1.SpecInvalidReason, text.APIError(err))
 		}
 	}
 	result := speccheck.Check(s.specInput(s.network()))
@@ -78,7 +70,7 @@ func specValidCondition(s *scope, refused error) metav1.Condition {
 		problems = append(problems[:maxSpecProblems], fmt.Sprintf("%d more problems are not shown", len(problems)-maxSpecProblems))
 	}
 	if len(problems) > 0 {
-		c.Message = bullets(problems)
+		c.Message = text.Bullets(problems)
 	}
 	return c
 }
@@ -86,13 +78,13 @@ func specValidCondition(s *scope, refused error) metav1.Condition {
 // maxSpecProblems keeps the message within the size limit of a condition.
 const maxSpecProblems = 20
 
-// readDropIns reads the drop-in files from Secrets, for the spec and the servers.
+// readDropIns reads the K3s drop-in files that the spec and the existing servers take from Secrets.
 func (r *Reconciler) readDropIns(ctx context.Context, s *scope) (err error) {
-	specs := []*bootstrapv1.KThreesConfigSpec{&s.controlPlane.Spec.KThreesConfigSpec}
-	for _, config := range s.configs {
+	specs := []*bootstrapv1.KThreesConfigSpec{&s.ControlPlane.Spec.KThreesConfigSpec}
+	for _, config := range s.Configs {
 		specs = append(specs, &config.Spec)
 	}
-	if s.dropIns, err = speccheck.ReadDropIns(ctx, s.controlPlane.Namespace, specs, r.Client, r.APIReader); err != nil {
+	if s.dropIns, err = speccheck.ReadDropIns(ctx, s.ControlPlane.Namespace, specs, r.Client, r.APIReader); err != nil {
 		return err
 	}
 	s.datastoreChanged = speccheck.DatastoreChanged(s.specInput(clusternetwork.Network{}))
@@ -100,29 +92,30 @@ func (r *Reconciler) readDropIns(ctx context.Context, s *scope) (err error) {
 }
 
 func (s *scope) specInput(network clusternetwork.Network) speccheck.Input {
-	spec := &s.controlPlane.Spec
-	in := speccheck.Input{Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: s.cluster, Network: network, DropIns: s.dropIns}
-	// A first server that never became reachable proves nothing about its settings, and can be replaced by any other.
+	spec := &s.ControlPlane.Spec
+	in := speccheck.Input{Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: s.Cluster, Network: network, DropIns: s.dropIns}
+	// The settings of a first server that never became reachable do not constrain the spec, because that server can be replaced.
 	if s.state().Phase != initialization.Starting {
-		in.Servers = speccheck.JoinedServers(s.machines, s.configs)
+		in.Servers = speccheck.JoinedServers(s.Machines, s.Configs)
 	}
 	return in
 }
 
-// replicasProblem reports numbers that the API no longer accepts. Only 0 and less stop a rollout: no server would be left.
+// replicasProblem reports a number of replicas that only earlier API versions accepted. Zero or less also stops scaling and rollouts.
 func replicasProblem(s *scope) []string {
-	switch replicas := ptr.Deref(s.controlPlane.Spec.Replicas, 1); {
+	switch replicas := ptr.Deref(s.ControlPlane.Spec.Replicas, 1); {
 	case replicas <= 0:
-		return []string{fmt.Sprintf("spec.replicas is %d, so no server is added, replaced or removed: write 1, 3 or 5", replicas)}
+		return []string{fmt.Sprintf("spec.replicas is %d, so no server is added, replaced or removed. Set it to 1, 3 or 5", replicas)}
 	case replicas%2 == 0 && s.embeddedEtcd():
-		return []string{fmt.Sprintf("spec.replicas is %d, and with the embedded etcd the number must be odd: correct it before the next change of the spec, and before clusterctl move or a restore of the objects", replicas)}
+		return []string{fmt.Sprintf("spec.replicas is %d, but must be odd with embedded etcd. Correct it before you change the spec, "+
+			"run clusterctl move, or restore the objects from a backup", replicas)}
 	}
 	return nil
 }
 
-// expiryDaysProblem reports a value of certificatesExpiryDays that is not used.
+// expiryDaysProblem reports a certificatesExpiryDays value that is too large to be used.
 func expiryDaysProblem(s *scope) []string {
-	wanted, used := s.controlPlane.Spec.Rollout.Before.CertificatesExpiryDays, outdated.ExpiryDays(&s.controlPlane.Spec)
+	wanted, used := s.ControlPlane.Spec.Rollout.Before.CertificatesExpiryDays, outdated.ExpiryDays(&s.ControlPlane.Spec)
 	if wanted == used {
 		return nil
 	}
@@ -130,33 +123,27 @@ func expiryDaysProblem(s *scope) []string {
 		"so %d is used. Set it to at most %d", wanted, used, controlplanev1.MaxCertificatesExpiryDays)}
 }
 
-// specValid waits for the user when no server can be made of the spec, or none that could join.
-func specValid(s *scope) string {
-	if conditions.GetReason(s.controlPlane, controlplanev1.SpecValidCondition) == controlplanev1.SpecInvalidReason {
-		return "no server can be made of the spec; the condition " + controlplanev1.SpecValidCondition + " says what to correct"
+// specValid fails if no server can be created from the spec, or if such a server could not join the cluster.
+func specValid(s *scope) *refusal.Error { return cmp.Or(specAccepted(s), specFitsServers(s)) }
+
+func specAccepted(s *scope) *refusal.Error {
+	if conditions.GetReason(s.ControlPlane, controlplanev1.SpecValidCondition) != controlplanev1.SpecInvalidReason {
+		return nil
 	}
-	return cmp.Or(versionInOrder(s), sharedSettingsKept(s))
+	return refusal.New(controlplanev1.SpecInvalidReason, "The spec is invalid. See the %s condition", controlplanev1.SpecValidCondition)
 }
 
-// versionInOrder is what the API asks of a change of the version, but not in the API versions of cluster-api-k3s.
-func versionInOrder(s *scope) string {
-	wanted := s.controlPlane.Spec.Version
-	for _, name := range sortedNames(s.machines) {
-		switch running := runningVersion(s, s.machines[name]); {
-		case running == "":
-		case k3s.Compare(wanted, running) < 0:
-			return fmt.Sprintf("K3s %s can't read the data that %s on Machine %s wrote: set spec.version to %s or newer", wanted, running, name, running)
-		case k3s.SkipsMinor(running, wanted):
-			return fmt.Sprintf("K3s goes up by one minor version at a time, and Machine %s runs %s: set spec.version to the next minor version first", name, running)
-		}
+// specFitsServers fails if the spec's version, or a setting that all servers must share, conflicts with the running servers.
+func specFitsServers(s *scope) *refusal.Error {
+	if failure := versionInOrder(s); failure != nil {
+		return failure
 	}
-	return ""
-}
-
-// sharedSettingsKept names a setting that differs from the running servers', with which K3s lets no server join.
-func sharedSettingsKept(s *scope) string {
-	if s.datastoreChanged {
-		return speccheck.DatastoreMessage
+	conflict := speccheck.DatastoreMessage
+	if !s.datastoreChanged {
+		conflict = speccheck.Conflict(s.specInput(s.network()))
 	}
-	return speccheck.Conflict(s.specInput(s.network()))
+	if conflict == "" {
+		return nil
+	}
+	return refusal.New(controlplanev1.SpecInvalidReason, "%s", conflict)
 }

@@ -123,7 +123,7 @@ func TestReconcile_MakesNoMachineOfASpecThatCantBeRendered(t *testing.T) {
 	condition := conditions.Get(f.controlPlane, controlplanev1.SpecValidCondition)
 	require.NotNil(t, condition)
 	assert.Equal(t, controlplanev1.SpecInvalidReason, condition.Reason)
-	assert.Contains(t, condition.Message, "isn't a key of config.yaml")
+	assert.Contains(t, condition.Message, "is not a valid config.yaml key")
 	assert.Contains(t, condition.Message, "(did you mean write-kubeconfig-mode?)")
 
 	f.changeSettings(t, func(c *bootstrapv1.ServerConfig) { c.ExtraConfig = nil })
@@ -147,7 +147,7 @@ func TestReconcile_MakesNoMachineOfAConfigThatAPolicyChanges(t *testing.T) {
 	f := newFixture(t)
 	changeConfigs(t, f.cluster.Namespace)
 	_, err := f.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)})
-	require.ErrorContains(t, err, "an admission policy changes the spec of KThreesConfigs")
+	require.ErrorContains(t, err, "an admission policy modifies the spec")
 	f.run(t, 1)
 	assert.Empty(t, f.listMachines(t))
 	assert.Contains(t, conditions.GetMessage(f.controlPlane, controlplanev1.ScalingUpCondition), "an admission policy")
@@ -193,9 +193,9 @@ func changeConfigs(t *testing.T, namespace string) {
 }
 
 func TestDecide_ReplacesNoServerOfAnInvalidSpec(t *testing.T) {
-	s := newScope(3)
-	s.controlPlane.Spec.Version = "v1.36.3+k3s2"
-	conditions.Set(s.controlPlane, metav1.Condition{
+	s := testScope(3)
+	s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
+	conditions.Set(s.ControlPlane, metav1.Condition{
 		Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionFalse, Reason: controlplanev1.SpecInvalidReason,
 	})
 	p := decide(s)
@@ -205,9 +205,9 @@ func TestDecide_ReplacesNoServerOfAnInvalidSpec(t *testing.T) {
 
 func TestDecide_KeepsTheServersWhenNoneAreAskedFor(t *testing.T) {
 	for _, replicas := range []int32{0, -1} {
-		s := newScope(3)
-		*s.controlPlane.Spec.Replicas = replicas
-		s.controlPlane.Spec.Version = "v1.36.3+k3s2"
+		s := testScope(3)
+		*s.ControlPlane.Spec.Replicas = replicas
+		s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
 		p := decide(s)
 		assert.Nil(t, p.create)
 		assert.Nil(t, p.delete)
@@ -225,23 +225,23 @@ func TestDecide_ReplacesNoServerByOneThatCouldNotJoin(t *testing.T) {
 		change func(*scope)
 		says   string
 	}{
-		"an older version":  {func(s *scope) { s.controlPlane.Spec.Version = "v1.35.9+k3s1" }, "can't read the data"},
-		"an older build":    {func(s *scope) { s.machines["m2"].Status.NodeInfo.KubeletVersion = "v1.36.3+k3s9" }, "set spec.version to v1.36.3+k3s9 or newer"},
-		"a skipped version": {func(s *scope) { s.controlPlane.Spec.Version = "v1.38.0+k3s1" }, "one minor version at a time"},
+		"an older version":  {func(s *scope) { s.ControlPlane.Spec.Version = "v1.35.9+k3s1" }, "or newer"},
+		"an older build":    {func(s *scope) { s.Machines["m2"].Status.NodeInfo.KubeletVersion = "v1.36.3+k3s9" }, "set spec.version to v1.36.3+k3s9 or newer"},
+		"a skipped version": {func(s *scope) { s.ControlPlane.Spec.Version = "v1.38.0+k3s1" }, "cannot skip a minor version"},
 		"another network": {func(s *scope) {
-			s.controlPlane.Spec.KThreesConfigSpec.ServerConfig.ClusterCidr = []string{"10.99.0.0/16"}
+			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.ClusterCidr = []string{"10.99.0.0/16"}
 		}, "serverConfig.clusterCidr"},
 		"a drop-in file": {func(s *scope) {
-			s.controlPlane.Spec.KThreesConfigSpec.Files = dropInFile("disable-network-policy: true")
+			s.ControlPlane.Spec.KThreesConfigSpec.Files = dropInFile("disable-network-policy: true")
 		}, "serverConfig.disableNetworkPolicy"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScope(3)
-			for _, machine := range s.machines {
+			s := testScope(3)
+			for _, machine := range s.Machines {
 				machine.Status.NodeInfo = &corev1.NodeSystemInfo{KubeletVersion: testVersion}
-				s.configs[machine.Name] = &bootstrapv1.KThreesConfig{}
+				s.Configs[machine.Name] = &bootstrapv1.KThreesConfig{}
 			}
-			s.controlPlane.Spec.KThreesConfigSpec.PreK3sCommands = []string{"another"}
+			s.ControlPlane.Spec.KThreesConfigSpec.PreK3sCommands = []string{"another"}
 			require.NotNil(t, decide(s).create, "a rollout is due")
 			tc.change(s)
 			p := decide(s)
@@ -259,18 +259,18 @@ func dropInFile(content string) []bootstrapv1.File {
 }
 
 func TestReadDropIns_KeepsProtectingEtcdWhenADropInNamesADatastore(t *testing.T) {
-	s := newScope(3)
-	for name := range s.machines {
-		s.configs[name] = &bootstrapv1.KThreesConfig{}
+	s := testScope(3)
+	for name := range s.Machines {
+		s.Configs[name] = &bootstrapv1.KThreesConfig{}
 	}
-	s.controlPlane.Spec.KThreesConfigSpec.Files = dropInFile("datastore-endpoint: postgres://db")
+	s.ControlPlane.Spec.KThreesConfigSpec.Files = dropInFile("datastore-endpoint: postgres://db")
 	require.NoError(t, (&Reconciler{}).readDropIns(t.Context(), s))
 	assert.True(t, s.embeddedEtcd())
 	assert.Contains(t, specValidCondition(s, nil).Message, "serverConfig.datastore (datastore-endpoint) differs")
 	assert.Nil(t, decide(s).create)
 
-	for _, config := range s.configs {
-		config.Spec.Files = s.controlPlane.Spec.KThreesConfigSpec.Files
+	for _, config := range s.Configs {
+		config.Spec.Files = s.ControlPlane.Spec.KThreesConfigSpec.Files
 	}
 	require.NoError(t, (&Reconciler{}).readDropIns(t.Context(), s))
 	assert.False(t, s.embeddedEtcd(), "the servers were created with the file")

@@ -13,35 +13,56 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	v1beta1conditions "sigs.k8s.io/cluster-api/util/conditions/deprecated/v1beta1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// report sets the status of the control plane, which the caller writes, and writes the conditions of the Machines.
+// maxMessageLength is the API's limit for a condition message. Messages can contain a server's response of any length.
+const maxMessageLength = 32 << 10
+
+// report writes the conditions of the Machines, records events, and sets the control plane's status in memory.
 func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 	err := r.reportMachines(ctx, s, p)
 	reportReplicas(s)
-	reportLastRemediation(s)
 	reportVersions(s)
-	reportLastSnapshot(s)
-	s.controlPlane.Status.InheritedNetwork = s.network()
+	s.catalog().UpdateMetrics()
+	s.ControlPlane.Status.InheritedNetwork = s.network()
+	reportLastRemediation(s)
 	r.reportInitialized(s, p)
-	r.recordSecretWarnings(s)
-	r.recordPreflightFailures(ctx, s, p)
-	for _, condition := range computeConditions(s, p) {
-		s.setCondition(s.controlPlane, condition)
+	r.reportCredentials(s)
+	r.reportWaits(ctx, s, p)
+	for _, c := range computeConditions(s, p) {
+		s.setCondition(s.ControlPlane, c)
 	}
 	r.reportRestore(s, p)
 	return err
 }
 
-// writeStatus writes the status of the control plane. The finalizer goes last, and with it the control plane.
+// event records an event on the control plane. client-go merges events with the same reason and keeps only the first message, so
+// call it once per reason in a reconcile, or use [machines.Writer.Event].
+func (r *Reconciler) event(s *scope, eventType, reason, action, format string, args ...any) {
+	r.Recorder.Eventf(s.ControlPlane, nil, eventType, reason, action, format, args...)
+}
+
+// setCondition sets a condition on the control plane or a Machine. During the grace period of an unreachable cluster, it does not
+// replace a known status with Unknown.
+func (s *scope) setCondition(object conditions.Setter, c metav1.Condition) {
+	if last := conditions.Get(object, c.Type); c.Status == metav1.ConditionUnknown && s.inGracePeriod() && last != nil &&
+		last.Status != metav1.ConditionUnknown && last.Reason != controlplanev1.NotInitializedReason {
+		return
+	}
+	c.Message = strings.ToValidUTF8(c.Message[:min(len(c.Message), maxMessageLength)], "")
+	conditions.Set(object, c)
+}
+
+// writeStatus writes the control plane's status, and then its finalizers, because removing the finalizer deletes the object.
 func (r *Reconciler) writeStatus(ctx context.Context, before, controlPlane *controlplanev1.KThreesControlPlane) error {
 	var errs []error
 	read := before.ResourceVersion
@@ -54,7 +75,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, controlPlane *cont
 		before.ResourceVersion, controlPlane.ResourceVersion = written.ResourceVersion, written.ResourceVersion
 	}
 	if controlPlane.ResourceVersion != read {
-		r.waitForCache(controlPlane, controlPlaneKind, controlPlane.ResourceVersion)
+		r.controller.DeferNextReconcileUntilCacheUpToDate(controlPlane, controlPlaneKind, controlPlane.ResourceVersion)
 	}
 	if !slices.Equal(before.Finalizers, controlPlane.Finalizers) {
 		if err := r.Client.Patch(ctx, controlPlane, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
@@ -64,56 +85,53 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, controlPlane *cont
 	return errors.Join(errs...)
 }
 
-// patchStatus writes a status in one request, unless the object has changed since it was read: parts of two statuses would
-// mix. That change leads to another reconcile.
+// patchStatus patches a status with an optimistic lock, so that parts of two statuses are never merged. A conflict is not an
+// error, because the conflicting change starts another reconcile.
 func (r *Reconciler) patchStatus(ctx context.Context, before, after client.Object) error {
 	err := r.Client.Status().Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 	if apierrors.IsConflict(err) {
-		ctrl.LoggerFrom(ctx).V(4).Info("Status not written, since the object has changed", "object", client.ObjectKeyFromObject(after))
+		ctrl.LoggerFrom(ctx).V(4).Info("Skipped a status update because the object has changed", "object", client.ObjectKeyFromObject(after))
 		return nil
 	}
 	return err
 }
 
-// reportOwnershipConflict says why nothing is done for the Cluster, with one event.
+// reportOwnershipConflict reports, in the conditions and in one event, why the control plane does not manage the Cluster.
 func (r *Reconciler) reportOwnershipConflict(s *scope, reason, message string) {
-	if conditions.GetMessage(s.controlPlane, controlplanev1.AvailableCondition) != message {
+	if conditions.GetMessage(s.ControlPlane, controlplanev1.AvailableCondition) != message {
 		r.event(s, corev1.EventTypeWarning, reason, "Wait", "%s", message)
 	}
-	for _, t := range []string{controlplanev1.TokenAvailableCondition, controlplanev1.CertificatesAvailableCondition} {
-		conditions.Set(s.controlPlane, metav1.Condition{Type: t, Status: metav1.ConditionUnknown, Reason: reason, Message: message})
-	}
-	conditions.Set(s.controlPlane, metav1.Condition{
-		Type: controlplanev1.AvailableCondition, Status: metav1.ConditionFalse, Reason: reason, Message: message,
-	})
+	conditions.Set(s.ControlPlane, condition(controlplanev1.TokenAvailableCondition, metav1.ConditionUnknown, reason, message))
+	conditions.Set(s.ControlPlane, condition(controlplanev1.CertificatesAvailableCondition, metav1.ConditionUnknown, reason, message))
+	conditions.Set(s.ControlPlane, condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, reason, message))
 }
 
-// reportReplicas counts the Machines by their conditions.
+// reportReplicas sets the selector and the replica counters from the Machines' conditions.
 func reportReplicas(s *scope) {
 	count := func(conditionType string) *int32 {
-		matching := s.machines.Filter(func(m *clusterv1.Machine) bool { return conditions.IsTrue(m, conditionType) })
-		return ptr.To(int32(len(matching))) //nolint:gosec // a handful of Machines
+		matching := s.Machines.Filter(func(m *clusterv1.Machine) bool { return conditions.IsTrue(m, conditionType) })
+		return new(int32(len(matching))) //nolint:gosec // A control plane has few Machines.
 	}
-	status := &s.controlPlane.Status
-	status.Selector = labels.SelectorFromSet(ownLabels(s)).String()
-	status.Replicas = ptr.To(int32(len(s.machines))) //nolint:gosec // a handful of Machines
+	status := &s.ControlPlane.Status
+	status.Selector = labels.SelectorFromSet(s.Labels()).String()
+	status.Replicas = new(int32(len(s.Machines))) //nolint:gosec // A control plane has few Machines.
 	status.ReadyReplicas = count(clusterv1.MachineReadyCondition)
 	status.AvailableReplicas = count(clusterv1.MachineAvailableCondition)
 	status.UpToDateReplicas = count(clusterv1.MachineUpToDateCondition)
 }
 
-// reportVersions lists the versions that the servers run, lowest first. A server that hasn't joined counts with the
-// highest of them, since spec.version may go back to it, and with the version that it was asked for if none runs yet.
+// reportVersions lists the running versions, lowest first. A server that has not joined counts as the highest running version, so
+// that spec.version can still be reverted to it. If no server runs yet, each counts as its own spec.version.
 func reportVersions(s *scope) {
-	highest := ""
-	for _, machine := range s.machines {
-		if version := runningVersion(s, machine); highest == "" || version != "" && k3s.Compare(version, highest) > 0 {
+	view, highest := s.etcd(), ""
+	for _, machine := range s.Machines {
+		if version := view.RunningVersion(machine); highest == "" || version != "" && k3s.Compare(version, highest) > 0 {
 			highest = version
 		}
 	}
 	counts := map[string]int32{}
-	for _, machine := range s.machines {
-		counts[cmp.Or(runningVersion(s, machine), highest, machine.Spec.Version)]++
+	for _, machine := range s.Machines {
+		counts[cmp.Or(view.RunningVersion(machine), highest, machine.Spec.Version)]++
 	}
 	delete(counts, "")
 	versions := make([]clusterv1.StatusVersion, 0, len(counts))
@@ -122,87 +140,112 @@ func reportVersions(s *scope) {
 	}
 	slices.SortFunc(versions, func(a, b clusterv1.StatusVersion) int { return k3s.Compare(a.Version, b.Version) })
 
-	s.controlPlane.Status.Versions, s.controlPlane.Status.Version = versions, ""
+	s.ControlPlane.Status.Versions, s.ControlPlane.Status.Version = versions, ""
 	if len(versions) > 0 {
-		s.controlPlane.Status.Version = versions[0].Version
+		s.ControlPlane.Status.Version = versions[0].Version
 	}
 }
 
-// reportInitialized tells Cluster API of the first answer of the control plane once it is on record, which survives the
-// status. It is never taken back.
+// reportLastRemediation sets status.lastRemediation. The field keeps its value after the Machines that record it are deleted.
+func reportLastRemediation(s *scope) {
+	if last := s.LastRemediation(); last != nil {
+		s.ControlPlane.Status.LastRemediation = controlplanev1.LastRemediationStatus{Machine: last.Machine, Time: last.Timestamp, RetryCount: &last.RetryCount}
+	}
+}
+
+// reportInitialized sets status.initialization.controlPlaneInitialized once the initialization is recorded, and never clears it.
 func (r *Reconciler) reportInitialized(s *scope, p *plan) {
-	served := s.record().Served || p.record != nil && p.record.Served
-	// After a restore, a MachineHealthCheck gives the workers time from then on to be found in their cluster, which must be within
-	// reach. With an external datastore the next server needs this when all others are dead, and so does the replacement of held servers.
-	reached := s.workload.ready || !s.embeddedEtcd() || s.onlyHeldServers()
-	if s.initializedInStatus() || !served || !reached {
-		return
+	recorded := s.record.Served || p.record != nil && p.record.Served
+	// The field starts the MachineHealthCheck timeouts, so after a move it waits until the cluster is reachable. A server that
+	// joins an external datastore, or that replaces held servers, needs the field even while the cluster is unreachable.
+	due := s.workload.Ready || !s.embeddedEtcd() || s.onlyHeldServers()
+	if recorded && due && !s.initializedInStatus() {
+		s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
+		r.event(s, corev1.EventTypeNormal, "Initialized", "Create", "The control plane is initialized and accepts requests")
 	}
-	s.controlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
-	r.event(s, "Normal", "Initialized", "Create", "the control plane accepts requests")
 }
 
-func (s *scope) initializedInStatus() bool {
-	return ptr.Deref(s.controlPlane.Status.Initialization.ControlPlaneInitialized, false)
-}
-
-// reportMachines sets the conditions of the Machines that the control plane answers for.
+// reportMachines writes the conditions that the control plane owns on its Machines.
 func (r *Reconciler) reportMachines(ctx context.Context, s *scope, p *plan) error {
 	var errs []error
-	for _, name := range sortedNames(s.machines) {
-		machine := s.machines[name]
+	for _, name := range machines.Names(s.Machines) {
+		machine := s.Machines[name]
 		before := machine.DeepCopy()
-		for _, condition := range machineConditions(s, machine) {
-			s.setCondition(machine, condition)
+		for _, c := range machineConditions(s, machine) {
+			s.setCondition(machine, c)
 		}
 		reportRemediated(p, machine)
 		if equality.Semantic.DeepEqual(before.Status, machine.Status) {
 			continue
 		}
-		// A Machine that is gone meanwhile needs none.
 		if err := r.patchStatus(ctx, before, machine); client.IgnoreNotFound(err) != nil {
 			errs = append(errs, fmt.Errorf("writing the conditions of Machine %s: %w", name, err))
 		}
-		r.waitForCache(s.controlPlane, machineKind, machine.ResourceVersion)
+		r.controller.DeferNextReconcileUntilCacheUpToDate(s.ControlPlane, machineKind, machine.ResourceVersion)
 	}
 	return errors.Join(errs...)
 }
 
-// recordSecretWarnings warns once of what the user must do about the token or the certificates. Of certificates that expire soon
-// the condition stays true, which is easily overlooked.
-func (r *Reconciler) recordSecretWarnings(s *scope) {
-	for _, now := range []metav1.Condition{tokenCondition(s), certificatesCondition(s), isolationCondition(s)} {
-		warns := now.Status == metav1.ConditionFalse || now.Reason == controlplanev1.CertificatesExpireSoonReason
-		if warns && conditions.GetReason(s.controlPlane, now.Type) != now.Reason {
-			r.event(s, corev1.EventTypeWarning, now.Reason, "Wait", "%s", now.Message)
+// reportRemediated updates the OwnerRemediated condition that a MachineHealthCheck has set, and removes it from a Machine that is
+// healthy again.
+func reportRemediated(p *plan, machine *clusterv1.Machine) {
+	const remediated = clusterv1.MachineOwnerRemediatedCondition
+	switch deleting := !machine.DeletionTimestamp.IsZero(); {
+	case deleting && conditions.IsFalse(machine, remediated):
+		conditions.Set(machine, condition(remediated, metav1.ConditionFalse, controlplanev1.MachineDeletingReason, "Machine is being deleted"))
+	case deleting:
+	case p.refused != nil && p.refused.machine.Name == machine.Name:
+		conditions.Set(machine, condition(remediated, metav1.ConditionFalse, p.refused.Reason, p.refused.Message))
+	case conditions.IsTrue(machine, clusterv1.MachineHealthCheckSucceededCondition) && conditions.IsFalse(machine, remediated):
+		conditions.Delete(machine, remediated)
+		v1beta1conditions.Delete(machine, clusterv1.MachineOwnerRemediatedV1Beta1Condition)
+	}
+}
+
+// reportCredentials records a warning for each new problem with the token or the certificates. That includes expiring
+// certificates, which are easy to miss because their condition stays true.
+func (r *Reconciler) reportCredentials(s *scope) {
+	report := s.credentialsReport()
+	for _, c := range []metav1.Condition{report.TokenCondition(), report.CertificatesCondition(), report.IsolationCondition()} {
+		warns := c.Status == metav1.ConditionFalse || c.Reason == controlplanev1.CertificatesExpireSoonReason
+		if warns && conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
+			r.event(s, corev1.EventTypeWarning, c.Reason, "Wait", "%s", c.Message)
 		}
 	}
 }
 
-// recordPreflightFailures tells what holds back a change, when the conditions don't say it yet: by an event if something
-// is wrong, or else only in a detailed log.
-func (r *Reconciler) recordPreflightFailures(ctx context.Context, s *scope, p *plan) {
-	var said, warnings []string
-	for _, t := range []string{
-		controlplanev1.RollingOutCondition, controlplanev1.ScalingUpCondition, controlplanev1.ScalingDownCondition, controlplanev1.RestoredCondition,
-	} {
-		said = append(said, strings.Split(conditions.GetMessage(s.controlPlane, t), "\n")...)
-	}
-	for _, failure := range p.waiting {
+// reportWaits records a warning for the checks that failed since the previous reconcile. It only logs them while servers are
+// being created or deleted, or a snapshot is being requested, because waiting is normal then.
+func (r *Reconciler) reportWaits(ctx context.Context, s *scope, p *plan) {
+	var warnings []string
+	for _, blocked := range p.waiting {
 		switch {
-		case slices.Contains(said, bullets([]string{failure.message})):
-		case failure.change == removeMember || p.snapshot != "" || s.changing():
-			ctrl.LoggerFrom(ctx).V(4).Info("Waiting", "change", failure.change, "for", failure.message)
+		case slices.Contains(s.memory.waiting, blocked):
+		case blocked.change == removeMember || p.snapshot != "" || len(s.Machines) == 0 || len(s.Deleting()) > 0 || len(s.Machines.Filter(s.etcd().IsStarting)) > 0:
+			ctrl.LoggerFrom(ctx).V(4).Info("Waiting for a preflight check to pass", "change", blocked.change, "reason", blocked.reason, "message", blocked.message)
 		default:
-			warnings = append(warnings, fmt.Sprintf("%s waits: %s", failure.change, failure.message))
+			warnings = append(warnings, fmt.Sprintf("%s is blocked: %s", blocked.change, blocked.message))
 		}
 	}
+	s.memory.waiting = p.waiting
 	if len(warnings) > 0 {
-		r.event(s, corev1.EventTypeWarning, "ControlPlaneUnhealthy", "Wait", "%s", strings.Join(warnings, "; "))
+		r.event(s, corev1.EventTypeWarning, "ControlPlaneUnhealthy", "Wait", "%s", strings.Join(warnings, ". "))
 	}
 }
 
-// changing reports whether servers come or go, which other changes wait for without anything being wrong.
-func (s *scope) changing() bool {
-	return len(s.machines) == 0 || len(s.deleting()) > 0 || len(s.machines.Filter(s.starting)) > 0
+// reportRestore sets the Restored condition, and records an event when its reason changes.
+func (r *Reconciler) reportRestore(s *scope, p *plan) {
+	c, ok := restoredCondition(s, p)
+	if !ok {
+		conditions.Delete(s.ControlPlane, controlplanev1.RestoredCondition)
+		return
+	}
+	eventType := corev1.EventTypeNormal
+	if c.Reason == controlplanev1.RestoreRefusedReason {
+		eventType = corev1.EventTypeWarning
+	}
+	if conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
+		r.event(s, eventType, c.Reason, "Restore", "%s", c.Message)
+	}
+	conditions.Set(s.ControlPlane, c)
 }

@@ -16,42 +16,42 @@ import (
 
 // The status has the versions that run, the lowest first.
 func TestReportVersions_ListsWhatRunsLowestFirst(t *testing.T) {
-	s := newScope(3)
-	s.machines["m0"].Status.NodeInfo.KubeletVersion = "v1.36.3+k3s10"
-	s.machines["m1"].Status.NodeInfo.KubeletVersion = "v1.36.3+k3s2"
-	s.machines["m2"].Status.NodeInfo = nil
+	s := testScope(3)
+	s.Machines["m0"].Status.NodeInfo.KubeletVersion = "v1.36.3+k3s10"
+	s.Machines["m1"].Status.NodeInfo.KubeletVersion = "v1.36.3+k3s2"
+	s.Machines["m2"].Status.NodeInfo = nil
 	reportVersions(s)
 	assert.Equal(t, []clusterv1.StatusVersion{
 		{Version: "v1.36.3+k3s1", Replicas: 1}, {Version: "v1.36.3+k3s2", Replicas: 1}, {Version: "v1.36.3+k3s10", Replicas: 1},
-	}, s.controlPlane.Status.Versions)
-	assert.Equal(t, "v1.36.3+k3s1", s.controlPlane.Status.Version)
+	}, s.ControlPlane.Status.Versions)
+	assert.Equal(t, "v1.36.3+k3s1", s.ControlPlane.Status.Version)
 
 	neverJoined(s, "m2").Spec.Version = "v1.37.99+k3s1"
-	s.machines["m2"].Status.NodeInfo = nil
+	s.Machines["m2"].Status.NodeInfo = nil
 	reportVersions(s)
 	assert.Equal(t, []clusterv1.StatusVersion{{Version: "v1.36.3+k3s2", Replicas: 1}, {Version: "v1.36.3+k3s10", Replicas: 2}},
-		s.controlPlane.Status.Versions, "a version that never came up can be taken back")
+		s.ControlPlane.Status.Versions, "a version that never came up can be taken back")
 
-	s.workload.members = append(s.workload.members, k3s.Member{Name: memberOf("m2")})
-	s.machines["m2"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("m2")
+	s.workload.Members = append(s.workload.Members, k3s.Member{Name: memberOf("m2")})
+	s.Machines["m2"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("m2")
 	reportVersions(s)
-	assert.Len(t, s.controlPlane.Status.Versions, 2, "also if only its etcd did")
-	s.controlPlane.Spec.Version = "v1.36.3+k3s10"
+	assert.Len(t, s.ControlPlane.Status.Versions, 2, "also if only its etcd did")
+	s.ControlPlane.Spec.Version = "v1.36.3+k3s10"
 	assert.Empty(t, versionInOrder(s))
-	assert.Equal(t, []string{"v1.36.3+k3s10", "v1.36.3+k3s2", "v1.37.99+k3s1"}, etcdVersions(s))
+	assert.Equal(t, []string{"v1.36.3+k3s10", "v1.36.3+k3s2", "v1.37.99+k3s1"}, s.etcd().MemberVersions())
 }
 
 func TestReportReplicas_CountsConditions(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	set := func(name string, types ...string) {
 		for _, c := range types {
-			s.machines[name].Status.Conditions = append(s.machines[name].Status.Conditions, metav1.Condition{Type: c, Status: metav1.ConditionTrue})
+			s.Machines[name].Status.Conditions = append(s.Machines[name].Status.Conditions, metav1.Condition{Type: c, Status: metav1.ConditionTrue})
 		}
 	}
 	set("m0", clusterv1.MachineReadyCondition, clusterv1.MachineAvailableCondition, clusterv1.MachineUpToDateCondition)
 	set("m1", clusterv1.MachineReadyCondition)
 	reportReplicas(s)
-	status := s.controlPlane.Status
+	status := s.ControlPlane.Status
 	assert.Equal(t, []int32{3, 2, 1, 1}, []int32{*status.Replicas, *status.ReadyReplicas, *status.AvailableReplicas, *status.UpToDateReplicas})
 	assert.Contains(t, status.Selector, "cluster.x-k8s.io/control-plane-name=cp")
 }

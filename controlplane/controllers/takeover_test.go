@@ -8,13 +8,16 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/test/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/envtest"
 )
@@ -32,10 +35,15 @@ func TestSplitMachines_KnowsTheServersOfADeletedControlPlane(t *testing.T) {
 		"none":           {nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newScope(1)
-			s.machines["m0"].Labels = tc.labels
-			s.controlPlane.DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
-			ours, foreign := splitMachines(s.machines, s.controlPlane)
+			s := testScope(1)
+			s.Machines["m0"].Labels = tc.labels
+			s.ControlPlane.DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
+			metav1.SetMetaDataLabel(&s.Machines["m0"].ObjectMeta, clusterv1.ClusterNameLabel, s.Cluster.Name)
+			metav1.SetMetaDataLabel(&s.Machines["m0"].ObjectMeta, clusterv1.MachineControlPlaneLabel, "")
+			scheme := runtime.NewScheme()
+			require.NoError(t, clusterv1.AddToScheme(scheme))
+			ours, foreign, err := s.List(t.Context(), fake.NewClientBuilder().WithScheme(scheme).WithObjects(s.Machines["m0"]).Build())
+			require.NoError(t, err)
 			assert.Equal(t, tc.ours, len(ours) == 1)
 			assert.Empty(t, foreign)
 		})
@@ -48,36 +56,36 @@ func hookedByClusterAPIK3s(s *scope, name string) {
 }
 
 func TestDecide_FinishesTheDeletionOfClusterAPIK3s(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	hookedByClusterAPIK3s(s, "m1")
 	p := decide(s)
 	assert.Empty(t, p.release)
 	if assert.NotNil(t, p.remove, "its etcd member leaves first") {
 		assert.Equal(t, memberOf("m1"), p.remove.member)
 	}
-	assert.NotContains(t, desiredMachine(s, s.machines["m1"]).Annotations, controlplanev1.PreTerminateHookAnnotation)
+	assert.NotContains(t, s.desired().Machine(s.Machines["m1"]).Annotations, controlplanev1.PreTerminateHookAnnotation)
 
 	removeMemberOf(s, "m1")
-	s.workload.nodes["m1"].Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: memberOf("m1")}
+	s.workload.Nodes["m1"].Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: memberOf("m1")}
 	assert.Len(t, decide(s).release, 1)
 }
 
 func TestDecide_KeepsTheQuorumWhenClusterAPIK3sWasDeletingAServer(t *testing.T) {
-	s := newScope(3)
+	s := testScope(3)
 	hookedByClusterAPIK3s(s, "m1")
 	kill(s, "m2")
 	p := decide(s)
 	assert.Nil(t, p.remove)
 	assert.Empty(t, p.release)
-	assert.Contains(t, joined(p), "without Machine m1")
+	assert.Contains(t, joined(p), etcd.QuorumReason+": Removing Machine m1")
 }
 
 // On K3s 1.34 and newer cluster-api-k3s stops after it has added the first new server.
 func TestDecide_FinishesTheRolloutOfClusterAPIK3s(t *testing.T) {
-	s := newScope(4)
-	*s.controlPlane.Spec.Replicas = 3
+	s := testScope(4)
+	*s.ControlPlane.Spec.Replicas = 3
 	for _, name := range []string{"m0", "m1", "m2"} {
-		s.machines[name].Spec.Version = "v1.36.2+k3s1"
+		s.Machines[name].Spec.Version = "v1.36.2+k3s1"
 	}
 	p := decide(s)
 	assert.Nil(t, p.create)
@@ -92,9 +100,9 @@ func TestDecide_FinishesTheRolloutOfClusterAPIK3s(t *testing.T) {
 
 // What is due is not the takeover's doing.
 func TestConditions_NameTheRolloutThatClusterAPIK3sLeftUndone(t *testing.T) {
-	s := newScope(1)
-	s.controlPlane.Spec.Version = "v1.36.3+k3s2"
-	s.controlPlane.Spec.KThreesConfigSpec.PreK3sCommands = []string{"true"}
+	s := testScope(1)
+	s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
+	s.ControlPlane.Spec.KThreesConfigSpec.PreK3sCommands = []string{"true"}
 	p := decide(s)
 	c := rollingOutCondition(s, &p)
 	assert.Equal(t, metav1.ConditionTrue, c.Status)
@@ -108,7 +116,7 @@ func TestReconcile_KeepsAKThreesConfigThatIsNotNamedAsItsMachine(t *testing.T) {
 	machine := standalone(f, func(m *clusterv1.Machine) { m.Spec.Bootstrap.ConfigRef.Name = "config" })
 	// Cluster API hasn't made the Machine its owner yet.
 	config := envtest.Config(machine, func(c *bootstrapv1.KThreesConfig) {
-		c.Name, c.OwnerReferences = "config", []metav1.OwnerReference{ownerReference(f.controlPlane)}
+		c.Name, c.OwnerReferences = "config", []metav1.OwnerReference{f.ownerReference()}
 	})
 	env.Create(t, config, machine)
 	f.run(t, 3)

@@ -48,7 +48,7 @@ func TestPlanRestore_WaitsForTheConfiguredGracePeriod(t *testing.T) {
 	s := newLostCluster(3)
 	s.grace = (&Reconciler{RestoreGracePeriod: 10 * time.Minute}).gracePeriods()
 
-	s.workload.silent = s.now.Add(-10*time.Minute + time.Second)
+	s.unreachableSince = s.now.Add(-10*time.Minute + time.Second)
 	p := decide(s)
 	assert.Nil(t, p.record)
 	assert.Contains(t, joined(p), "must be unreachable for 10m0s")

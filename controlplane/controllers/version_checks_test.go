@@ -20,14 +20,14 @@ func TestDecide_RefusesAVersionWhoseEtcdTheClusterIsNotReadyFor(t *testing.T) {
 		{name: "the intermediate release", from: "v1.33.6+k3s1", to: "v1.33.7+k3s3"},
 		{name: "etcd was repaired", from: "v1.33.7+k3s3"},
 		{name: "a server has crossed already", from: "v1.33.6+k3s1", change: func(s *scope) {
-			s.machines["m1"].Status.NodeInfo.KubeletVersion = "v1.34.3+k3s1"
+			s.Machines["m1"].Status.NodeInfo.KubeletVersion = "v1.34.3+k3s1"
 		}},
 		{name: "external datastore", from: "v1.33.6+k3s1", change: useDatabase},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			s := newScope(3)
-			s.controlPlane.Spec.Version, s.controlPlane.Spec.Rollout.SnapshotPolicy = cmp.Or(tc.to, "v1.34.3+k3s1"), controlplanev1.SnapshotNever
-			for _, machine := range s.machines {
+			s := testScope(3)
+			s.ControlPlane.Spec.Version, s.ControlPlane.Spec.Rollout.SnapshotPolicy = cmp.Or(tc.to, "v1.34.3+k3s1"), controlplanev1.SnapshotNever
+			for _, machine := range s.Machines {
 				machine.Spec.Version, machine.Status.NodeInfo.KubeletVersion = tc.from, tc.from
 			}
 			if tc.change != nil {

@@ -26,11 +26,11 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// controllerName names the controller in logs, metrics and watches.
+// controllerName identifies the controller in logs, metrics and watches.
 const controllerName = "kthreescontrolplane"
 
-// SetupWithManager adds the reconciler to a manager, with what it depends on: the objects it owns, its Cluster, every labelled
-// Secret, and the connection to the workload cluster. The Nodes are watched as soon as there is a connection.
+// SetupWithManager registers the reconciler with a manager. It watches Machines, KThreesConfigs, labeled Secrets, Clusters and
+// the connections to the workload clusters. The Nodes of a workload cluster are watched once it is connected.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	if err := r.gracePeriods().validate(); err != nil {
 		return err
@@ -57,12 +57,12 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.machineDeleter, err = capicontrollerutil.NewClientWithDeleteResponse(&clusterv1.Machine{},
 		schema.GroupResource{Group: clusterv1.GroupVersion.Group, Resource: "machines"}, mgr.GetScheme(), mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
-		return fmt.Errorf("making the client that deletes Machines: %w", err)
+		return fmt.Errorf("creating the client for deleting Machines: %w", err)
 	}
 	return nil
 }
 
-// onlyDeletions is for KThreesConfigs, which may get lost, and MachinePools, which a deleted control plane waits for.
+// onlyDeletions filters the events of KThreesConfigs and MachinePools, of which only deletions affect a control plane.
 var onlyDeletions = predicate.Funcs{
 	CreateFunc:  func(event.CreateEvent) bool { return false },
 	UpdateFunc:  func(event.UpdateEvent) bool { return false },
@@ -78,8 +78,8 @@ func clusterToControlPlane(_ context.Context, o client.Object) []ctrl.Request {
 	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: cluster.Namespace, Name: cluster.Spec.ControlPlaneRef.Name}}}
 }
 
-// labelledToControlPlane maps an object with the label of a cluster's name to the Cluster's control plane, and to the one that
-// controls it, if the Cluster names another one by now. Workers are mapped too: their end lets the control plane be deleted.
+// labelledToControlPlane maps an object with the cluster name label to the Cluster's control plane, and to its controller if that
+// is a different control plane. It also maps workers, because a deleted control plane waits for their deletion.
 func (r *Reconciler) labelledToControlPlane(ctx context.Context, o client.Object) []ctrl.Request {
 	name := o.GetLabels()[clusterv1.ClusterNameLabel]
 	if name == "" {
@@ -96,17 +96,16 @@ func (r *Reconciler) keyToControlPlane(ctx context.Context, key client.ObjectKey
 	cluster := &clusterv1.Cluster{}
 	if err := r.Client.Get(ctx, key, cluster); err != nil {
 		if client.IgnoreNotFound(err) != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "Reading the Cluster of a changed object", "cluster", key.Name)
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to read the Cluster of a changed object", "cluster", key.Name)
 		}
 		return nil
 	}
 	return clusterToControlPlane(ctx, cluster)
 }
 
-// watchNodes watches the Nodes of the workload cluster; a watch that exists is kept.
-func (r *Reconciler) watchNodes(ctx context.Context, cluster *clusterv1.Cluster) error {
-	key := client.ObjectKeyFromObject(cluster)
-	return r.ClusterCache.Watch(ctx, key, clustercache.NewWatcher(clustercache.WatcherOptions{
+// nodeWatcher returns the watch that reconciles a cluster's control plane when a server Node changes.
+func (r *Reconciler) nodeWatcher(key client.ObjectKey) clustercache.Watcher {
+	return clustercache.NewWatcher(clustercache.WatcherOptions{
 		Name:    controllerName + "-nodes",
 		Watcher: r.controller,
 		Kind:    &corev1.Node{},
@@ -114,10 +113,10 @@ func (r *Reconciler) watchNodes(ctx context.Context, cluster *clusterv1.Cluster)
 			return r.keyToControlPlane(ctx, key)
 		}),
 		Predicates: []predicate.TypedPredicate[client.Object]{predicate.Funcs{UpdateFunc: nodeChanged}},
-	}))
+	})
 }
 
-// nodeChanged passes what decisions depend on, and no heartbeat.
+// nodeChanged reports whether an update changes a Node field that the planners use. It ignores heartbeats.
 func nodeChanged(e event.UpdateEvent) bool {
 	before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
 	return before.Spec.ProviderID != after.Spec.ProviderID ||

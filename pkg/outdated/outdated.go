@@ -1,4 +1,4 @@
-// Package outdated says why a control plane replaces a server.
+// Package outdated is the one source of the reasons why a control plane replaces a server.
 package outdated
 
 import (
@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 
@@ -15,19 +16,23 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
+	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Server is a Machine of a control plane with the objects that it was made of; nil stands for one that is missing, which
-// is no reason to replace the server.
+// Server is a control plane Machine with the objects that it references. A missing object is nil, and is not a reason to replace
+// the server.
 type Server struct {
 	Machine        *clusterv1.Machine
 	Config         *bootstrapv1.KThreesConfig
 	Infrastructure *unstructured.Unstructured
+
+	// PreviousCAs is true if the server was started before the last CA rotation.
+	PreviousCAs bool
 }
 
-// Reasons says in what a server differs from the control plane's spec, and why it is to be replaced at that time all the
-// same. What changes in place is no reason.
+// Reasons returns the reasons why a server must be replaced at the given time, or nil. Fields that are updated in place are
+// not compared.
 func Reasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now time.Time) []string {
 	var reasons []string
 	if version := server.Machine.Spec.Version; version != spec.Version {
@@ -39,22 +44,39 @@ func Reasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now ti
 	if config := server.Config; config != nil && !configMatches(spec, config) {
 		reasons = append(reasons, "KThreesConfig is not up-to-date")
 	}
-	return append(reasons, dueReasons(spec, server.Machine, now)...)
+	reasons = append(reasons, dueReasons(spec, server.Machine, now)...)
+	if server.PreviousCAs {
+		reasons = append(reasons, "the CAs were rotated")
+	}
+	return reasons
 }
 
-// configMatches compares the effective configurations. A field that repeats the value that the server inherited from the
-// Cluster is no difference.
+// Requests returns the reasons why updating a control plane from before to after would replace all of its servers, although
+// [Reasons] reports none for them yet.
+func Requests(before, after *controlplanev1.KThreesControlPlane, now time.Time) []string {
+	var reasons []string
+	if due := after.Spec.Rollout.RotateCAsAfter; due.After(before.Spec.Rollout.RotateCAsAfter.Time) && !due.After(now) {
+		reasons = append(reasons, "spec.rollout.rotateCAsAfter requests a CA rotation")
+	}
+	if requested := initialization.RequestedRestore(after); requested != nil && ptr.Deref(requested.DiscardCurrentData, false) {
+		reasons = append(reasons, "spec.restore discards the data written since snapshot "+requested.Snapshot)
+	}
+	return reasons
+}
+
+// configMatches reports whether a server's effective configuration equals the spec's. Setting a field to the value that the
+// server inherited from the Cluster is not a difference.
 func configMatches(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstrapv1.KThreesConfig) bool {
-	// An unreadable annotation inherits nothing, on both sides.
+	// If the network annotation is invalid, both specs are compared without inherited values.
 	network, _ := clusternetwork.OfConfig(config)
 	return rendered.Equal(clusternetwork.Apply(network, &config.Spec), clusternetwork.Apply(network, &spec.KThreesConfigSpec), spec.Version)
 }
 
-// dueReasons says why a Machine that matches the spec is to be replaced all the same.
+// dueReasons returns the time-based reasons to replace a Machine: spec.rollout.after and expiring certificates.
 func dueReasons(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1.Machine, now time.Time) []string {
 	var reasons []string
 	if after := spec.Rollout.After; collections.ShouldRolloutAfter(&metav1.Time{Time: now}, after)(machine) {
-		reasons = append(reasons, "spec.rollout.after "+after.UTC().Format(time.RFC3339)+" has passed since it was created")
+		reasons = append(reasons, "it was created before spec.rollout.after ("+after.UTC().Format(time.RFC3339)+")")
 	}
 	if renew := RenewalTime(spec, machine); !renew.IsZero() && now.After(renew) {
 		reasons = append(reasons, "its certificates expire at "+machine.Status.CertificatesExpiryDate.UTC().Format(time.RFC3339))
@@ -62,8 +84,8 @@ func dueReasons(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1
 	return reasons
 }
 
-// RenewalTime is when a Machine is to be replaced because its certificates expire, which K3s renews only at a start;
-// zero when that isn't asked for.
+// RenewalTime returns when a Machine must be replaced because its certificates expire, or zero if the spec does not request that.
+// K3s renews certificates only when it starts.
 func RenewalTime(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1.Machine) time.Time {
 	days, expiry := ExpiryDays(spec), machine.Status.CertificatesExpiryDate
 	if days == 0 || expiry.IsZero() {
@@ -72,8 +94,8 @@ func RenewalTime(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv
 	return expiry.AddDate(0, 0, -int(days))
 }
 
-// ExpiryDays returns how many days before its certificates expire a Machine is replaced; 0 for never. A value that covers
-// their whole lifetime would start an endless rollout, so the highest regular value takes its place.
+// ExpiryDays returns how many days before its certificates expire a Machine is replaced, or 0 for never. A value that covers the
+// certificates' whole lifetime would cause an endless rollout, so it is reduced to the highest valid value.
 func ExpiryDays(spec *controlplanev1.KThreesControlPlaneSpec) int32 {
 	days := spec.Rollout.Before.CertificatesExpiryDays
 	if int64(days) >= int64(k3s.CertificateLifetime/(24*time.Hour)) {
@@ -82,8 +104,8 @@ func ExpiryDays(spec *controlplanev1.KThreesControlPlaneSpec) int32 {
 	return days
 }
 
-// infrastructureMatches compares the template that the infrastructure machine was made from. An object that says nothing
-// is no reason for a rollout.
+// infrastructureMatches reports whether an infrastructure machine was cloned from the spec's template. An object that is missing,
+// or that does not name its template, counts as a match.
 func infrastructureMatches(spec *controlplanev1.KThreesControlPlaneSpec, infrastructure *unstructured.Unstructured) bool {
 	if infrastructure == nil {
 		return true

@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/core/reconcilers/machinedeployment/mdutil"
 	"sigs.k8s.io/cluster-api/util/collections"
@@ -22,7 +21,7 @@ import (
 	"github.com/capk3s/capk3s/internal/manifest"
 	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/conversion"
-	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/outdated"
 )
 
 // compareControlPlane uses the operator's own code to find the servers that do not match the changed control plane.
@@ -45,13 +44,7 @@ func (c *comparison) compareControlPlane(ctx context.Context, source manifest.Ob
 	if o.Ignored, err = c.checkServerSpec(ctx, spec, machines); err != nil {
 		return err
 	}
-	var ofAll []string
-	if due := spec.Rollout.RotateCAsAfter; due.After(c.controlPlane.Spec.Rollout.RotateCAsAfter.Time) && !due.After(c.now) {
-		ofAll = append(ofAll, "spec.rollout.rotateCAsAfter asks for new certificate authorities")
-	}
-	if requested := initialization.RequestedRestore(changed.controlPlane); requested != nil && ptr.Deref(requested.DiscardCurrentData, false) {
-		ofAll = append(ofAll, "spec.restore discards what was written since snapshot "+requested.Snapshot)
-	}
+	ofAll := outdated.Requests(c.controlPlane, changed.controlPlane, c.now)
 	for i := range machines {
 		reasons, err := changed.outdatedReasons(ctx, &machines[i], c.now)
 		if err != nil {

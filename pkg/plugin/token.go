@@ -2,11 +2,11 @@ package plugin
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -167,7 +167,7 @@ func (s *clusterScope) verifyCA(ctx context.Context, bundle []byte) error {
 // verifyTokens checks that the servers accept the server token and the agent token, and that their certificates include the endpoint.
 func (s *clusterScope) verifyTokens(ctx context.Context, serverCAs []byte, stored *token.Token) error {
 	endpoint := k3s.EndpointOf(s.cluster)
-	servers, err := k3s.NewSupervisor(endpoint, serverCAs, tls.Certificate{})
+	servers, err := certs.NewSupervisor(s.cluster, serverCAs, nil, time.Time{})
 	if err != nil {
 		return err
 	}

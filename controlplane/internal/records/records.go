@@ -1,5 +1,5 @@
-// Package records keeps a control plane's records in two places: in annotations of the KThreesControlPlane, and in a Secret
-// of the cluster. Users replace the object, which removes its annotations or brings back old ones. The Secret survives that.
+// Package records keeps a control plane's records in two places: in the annotations of the control plane object, and in a Secret
+// of the cluster. kubectl replace can remove the annotations or revert them to old values, but does not affect the Secret.
 //
 // All readers use the annotations. [Store.Load] repairs them in memory at the start of a reconcile, and [Store.Save] writes both
 // copies before the reconcile acts. A revision, which both copies carry, decides which one is current.
@@ -18,11 +18,11 @@ import (
 
 // kind describes one record. Its value is opaque text, and empty means that there is no record.
 type kind struct {
-	// annotation holds the record on the control plane, and key holds it in the Secret.
+	// annotation is the name of the record on the control plane, and key is its name in the Secret.
 	annotation, key string
 
-	// compare is optional and overrides the revisions unless it returns 0. It is positive if a is the later value. A record
-	// needs it if reverting it is destructive: kubectl apply can revert one annotation and keep the revision.
+	// compare optionally orders two values, and is positive if a is later. A non-zero result overrides the revisions. A record needs
+	// it if reverting the record is destructive, because kubectl apply can revert one annotation without changing the revision.
 	compare func(a, b string) int
 }
 
@@ -32,10 +32,10 @@ var kinds = []kind{
 	{annotation: controlplanev1.RemediationInProgressAnnotation, key: "remediation"},
 }
 
-// revisionKey holds the revision in the Secret.
+// revisionKey is the Secret's key for the revision.
 const revisionKey = "revision"
 
-// Data is the data of the Secret. Nil means that there is no Secret.
+// Data is the data of the records Secret. Nil means that the Secret does not exist.
 type Data map[string][]byte
 
 func (d Data) revision() int64 { return parseRevision(string(d[revisionKey])) }
@@ -93,12 +93,12 @@ func Merge(annotations map[string]string, stored Data) map[string]string {
 	return merged
 }
 
-// Stamp sets the revision in annotations, which hold the records to write, and returns the matching data of the Secret.
-// Records that equal the stored ones keep their revision. Keys that a newer operator added to the Secret are kept.
+// Stamp sets the revision in the annotations that are about to be written, and returns the matching Secret data. The revision
+// changes only if a record does. Keys that a newer operator added to the Secret are kept.
 func Stamp(annotations map[string]string, stored Data, now time.Time) Data {
 	revision := max(revisionOf(annotations), stored.revision())
 	if !sameRecords(annotations, stored) {
-		// The time keeps a revision from being used twice after both copies were lost.
+		// Using the current time prevents the reuse of a revision after both copies were lost.
 		revision = max(revision+1, now.Unix())
 	}
 	if revision == 0 {

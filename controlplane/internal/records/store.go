@@ -5,10 +5,8 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -16,65 +14,65 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// maxCacheLag is how long a written revision is remembered.
-const maxCacheLag = time.Hour
-
-// Revisions remembers the last revision written for each control plane, to detect a stale Secret in the cache.
-type Revisions = clustersecret.Memory[types.UID, int64]
-
 // Store reads and writes the records of one control plane during one reconcile. Call Load before Save.
 type Store struct {
-	// Keeper has the clients and the control plane. Its field Initialized must be derived without the Secret.
+	// Keeper has the clients and the control plane. Its Initialized field must not depend on the records Secret.
 	Keeper clustersecret.Keeper
 
-	// Revisions is shared by all reconciles.
-	Revisions *Revisions
+	// Written is the last revision that was written for this control plane, and must outlive the reconcile. It detects a stale
+	// Secret in the cache.
+	Written *int64
 
-	// annotations are those that the control plane has in the API server.
+	// annotations are the control plane's annotations as stored in the API server.
 	annotations map[string]string
 
 	// secret is nil if the Secret does not exist or cannot be used.
 	secret *corev1.Secret
 
-	// foreign says why the Secret cannot be used; nil if it can.
+	// foreign is the reason why the Secret cannot be used, or nil.
 	foreign *refusal.Error
 }
 
-// Load reads the Secret and puts the current records into the annotations of the control plane, in memory only.
-func (s *Store) Load(ctx context.Context) error {
-	controlPlane := s.Keeper.ControlPlane
-	s.annotations = controlPlane.Annotations
+// Load reads the Secret and merges its records into the control plane's annotations, in memory only. It reports whether that
+// changed the annotations.
+func (s *Store) Load(ctx context.Context) (repaired bool, err error) {
+	controlPlane := s.Keeper.EffectiveOwner().Object
+	s.annotations = controlPlane.GetAnnotations()
 	secret, err := s.read(ctx)
 	if err != nil {
-		return client.IgnoreNotFound(err)
+		return false, client.IgnoreNotFound(err)
 	}
 	if s.foreign = s.checkOwner(secret); s.foreign == nil {
 		s.secret = secret
-		controlPlane.Annotations = Merge(s.annotations, secret.Data)
+		controlPlane.SetAnnotations(Merge(s.annotations, secret.Data))
 	}
-	return nil
+	return !maps.Equal(s.annotations, controlPlane.GetAnnotations()), nil
 }
 
-// Foreign says why the records are only in the annotations: the Secret belongs to someone else. It is nil otherwise.
+// Foreign returns the reason why the Secret cannot be used, or nil. The records are then stored only in the annotations.
 func (s *Store) Foreign() *refusal.Error { return s.foreign }
 
 // read uses the cache only if the cached Secret agrees with the annotations and with the last write. The second condition
 // catches an old manifest that matches an equally old Secret in the cache.
 func (s *Store) read(ctx context.Context) (*corev1.Secret, error) {
 	key := client.ObjectKey{Namespace: s.Keeper.Cluster.Namespace, Name: s.name()}
-	written, _ := s.Revisions.Get(s.Keeper.ControlPlane.UID, s.Keeper.Now)
 	cached, err := clustersecret.Read(ctx, key, s.Keeper.Client)
-	if err == nil && Agree(s.annotations, cached.Data) && Data(cached.Data).revision() >= written {
+	if err == nil && Agree(s.annotations, cached.Data) && Data(cached.Data).revision() >= *s.Written {
 		return cached, nil
 	}
-	return clustersecret.Read(ctx, key, s.Keeper.APIReader)
+	live, err := clustersecret.Read(ctx, key, s.Keeper.APIReader)
+	if err == nil {
+		// The revision can go down if the Secret is restored from a backup.
+		*s.Written = Data(live.Data).revision()
+	}
+	return live, err
 }
 
-// checkOwner refuses a Secret of a user, of a different cluster, or of a deleted cluster of this name.
+// checkOwner fails if the Secret belongs to the user, to a different cluster, or to a deleted cluster of this name.
 func (s *Store) checkOwner(secret *corev1.Secret) *refusal.Error {
 	if !clustersecret.IsMarked(secret) {
 		return refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s was not created by this operator, which needs the name for the cluster's records. Copy it to a different name before you free this one",
+			"Secret %s was not created by the operator, which needs that name for the cluster's records. Copy the Secret to a different name, then delete it",
 			secret.Name)
 	}
 	return refusal.In(s.Keeper.Check(secret))
@@ -88,7 +86,7 @@ func (s *Store) checkOwner(secret *corev1.Secret) *refusal.Error {
 func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 	if s.foreign != nil {
 		if s.foreign.RetryAfter > 0 && !maps.Equal(annotations, s.annotations) {
-			// With a record of its own the cluster would count as initialized, and adopt the Secret of the deleted one.
+			// Once the new cluster had a record, it would count as initialized and adopt the deleted cluster's Secret.
 			return fmt.Errorf("saving the records: %s", s.foreign.Message)
 		}
 		return s.annotate(ctx, annotations)
@@ -102,8 +100,8 @@ func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 		return err
 	}
 	if !maps.EqualFunc(data, stored, bytes.Equal) {
-		// Set before the write, which may succeed although it returns an error.
-		s.Revisions.Set(s.Keeper.ControlPlane.UID, data.revision(), s.Keeper.Now, maxCacheLag)
+		// The revision is remembered before the write, which can succeed even if it returns an error.
+		*s.Written = data.revision()
 		if err := s.write(ctx, data); err != nil {
 			return err
 		}
@@ -111,7 +109,7 @@ func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 	if s.secret == nil {
 		return nil
 	}
-	// A Secret whose controller reference is contested still has the records.
+	// A contested controller reference is not an error, because the Secret still has the records.
 	if kept, err := s.Keeper.EnsureMetadata(ctx, s.secret); kept == nil {
 		return err
 	}
@@ -123,13 +121,15 @@ func (s *Store) annotate(ctx context.Context, annotations map[string]string) err
 	if maps.Equal(annotations, s.annotations) {
 		return nil
 	}
-	controlPlane := s.Keeper.ControlPlane
-	before, after := controlPlane.DeepCopy(), controlPlane.DeepCopy()
-	before.Annotations, after.Annotations = s.annotations, maps.Clone(annotations)
+	owner := s.Keeper.EffectiveOwner()
+	before, after := owner.Object.DeepCopyObject().(client.Object), owner.Object.DeepCopyObject().(client.Object)
+	before.SetAnnotations(s.annotations)
+	after.SetAnnotations(maps.Clone(annotations))
 	if err := s.Keeper.Client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
-		return fmt.Errorf("annotating KThreesControlPlane %s: %w", controlPlane.Name, err)
+		return fmt.Errorf("annotating %s %s: %w", owner.Kind.Kind, owner.Object.GetName(), err)
 	}
-	s.annotations, controlPlane.ResourceVersion = after.Annotations, after.ResourceVersion
+	s.annotations = after.GetAnnotations()
+	owner.Object.SetResourceVersion(after.GetResourceVersion())
 	return nil
 }
 

@@ -1,0 +1,258 @@
+package controllers
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/legacy"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/snapshot"
+)
+
+var (
+	controlPlaneKind = capicontrollerutil.StructuredObject(controlplanev1.GroupVersion, controlplanev1.KThreesControlPlaneKind)
+	machineKind      = capicontrollerutil.StructuredObject(clusterv1.GroupVersion, "Machine")
+)
+
+// writer returns the writer for the scope's Machines. It defers the next reconcile until the cache has each write, because a
+// stale cache would cause a Machine to be created or deleted twice.
+func (r *Reconciler) writer(s *scope) *machines.Writer {
+	return &machines.Writer{
+		Desired: *s.desired(), Client: r.Client, APIReader: r.APIReader, Deleter: r.machineDeleter, Recorder: r.Recorder,
+		Written: func(resourceVersion string) {
+			r.controller.DeferNextReconcileUntilCacheUpToDate(s.ControlPlane, machineKind, resourceVersion)
+		},
+	}
+}
+
+// sync updates the existing Machines and the infrastructure template, independently of the plan.
+func (r *Reconciler) sync(ctx context.Context, s *scope) error {
+	w := r.writer(s)
+	err := errors.Join(w.OwnTemplate(ctx), w.Sync(ctx))
+	// The search for unclaimed objects scans the namespace. It runs at startup, after a failed creation, and hourly, because a
+	// previous leader may have been interrupted after this operator started.
+	if s.now.Before(s.memory.nextCleanup) && s.retries[createMachineOperation].Cause == "" {
+		return err
+	}
+	cleanupErr := w.DeleteUnclaimed(ctx)
+	if cleanupErr == nil && s.Template != nil {
+		s.memory.nextCleanup = s.now.Add(time.Hour)
+	}
+	return errors.Join(err, cleanupErr)
+}
+
+// act writes a plan. The records are written first, and an error there stops all other steps. Any later error stops only its own step.
+func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
+	if p.uploadCAs {
+		uploadCAs(ctx, s, p)
+	}
+	if err := saveRecords(ctx, s, p); err != nil {
+		return err
+	}
+	w := r.writer(s)
+	var errs []error
+	for _, machine := range p.release {
+		errs = append(errs, w.Release(ctx, machine))
+		deleteEtcdProxy(ctx, s, machine)
+	}
+	if p.initialize != nil {
+		errs = append(errs, r.assignInitRole(ctx, s, p))
+	}
+	errs = append(errs, r.changeMembers(ctx, s, p))
+	for _, machine := range p.discard {
+		errs = append(errs, w.Discard(ctx, machine))
+	}
+	for _, node := range p.deleteNodes {
+		errs = append(errs, s.remote.DeleteNode(ctx, node))
+	}
+	if p.snapshot != "" {
+		r.saveSnapshot(ctx, s, p.snapshot)
+	}
+	switch {
+	case p.create != nil:
+		errs = append(errs, r.createMachine(ctx, s, p.create))
+	case p.remediate != nil:
+		errs = append(errs, w.Delete(ctx, p.delete, "Remediating", "because it is unhealthy"))
+	case p.delete != nil:
+		errs = append(errs, w.Delete(ctx, p.delete, "ScalingDown", "to scale down or to continue a rollout"))
+	}
+	return errors.Join(errs...)
+}
+
+// uploadCAs uploads the CAs in the Secrets to K3s. After a failure it drops the planned record, and the rest of the plan continues.
+// The upload precedes the record because it is safe to repeat.
+func uploadCAs(ctx context.Context, s *scope, p *plan) {
+	supervisor, err := s.remote.Supervisor()
+	if err == nil {
+		err = supervisor.ReplaceCAs(ctx, s.credentials.Certificates.Bootstrap(s.now))
+	}
+	if err == nil {
+		s.memory.retries.Forget(uploadCAsOperation)
+		return
+	}
+	ctrl.LoggerFrom(ctx).Info("Failed to upload the new CAs to K3s", "cause", err.Error())
+	s.memory.retries.Add(uploadCAsOperation, err.Error(), s.now)
+	p.record = nil
+	p.requeue(slowPoll)
+}
+
+// saveRecords writes the planned records, and those that loadRecords repaired, to the annotations and the records Secret.
+func saveRecords(ctx context.Context, s *scope, p *plan) (err error) {
+	annotations := map[string]string{}
+	maps.Copy(annotations, s.ControlPlane.Annotations)
+	if p.record != nil {
+		if annotations[controlplanev1.InitializedAnnotation], err = p.record.Annotation(); err != nil {
+			return err
+		}
+	}
+	if p.endReinit {
+		delete(annotations, controlplanev1.AllowInitAnnotation)
+	}
+	if p.remediate != nil {
+		value, err := json.Marshal(p.remediate)
+		if err != nil {
+			return fmt.Errorf("encoding the remediation of Machine %s: %w", p.remediate.Machine, err)
+		}
+		annotations[controlplanev1.RemediationInProgressAnnotation] = string(value)
+	}
+	if p.remediated {
+		delete(annotations, controlplanev1.RemediationInProgressAnnotation)
+	}
+	if s.snapshotsListed {
+		if annotations[controlplanev1.SnapshotsAnnotation], err = snapshot.Annotation(s.snapshots); err != nil {
+			return err
+		}
+		if annotations[controlplanev1.SnapshotsAnnotation] == "" {
+			delete(annotations, controlplanev1.SnapshotsAnnotation)
+		}
+	}
+	return s.records.Save(ctx, annotations)
+}
+
+// deleteEtcdProxy deletes the etcd proxy of cluster-api-k3s when the last server that it created is released. Those servers deploy
+// the proxy again at each start. A leftover proxy is harmless, so an error is only logged.
+func deleteEtcdProxy(ctx context.Context, s *scope, released *clusterv1.Machine) {
+	takenOver := s.Machines.Filter(func(m *clusterv1.Machine) bool {
+		return s.Configs[m.Name] != nil && legacy.BootstrapRole(s.Configs[m.Name]) == ""
+	})
+	if len(takenOver) != 1 || !takenOver.Has(released) || !s.workload.Ready {
+		return
+	}
+	if err := s.remote.DeleteEtcdProxy(ctx); err != nil {
+		ctrl.LoggerFrom(ctx).Info("Failed to delete the etcd proxy of cluster-api-k3s", "cause", err.Error())
+	}
+}
+
+// assignInitRole lets the planned Machine initialize the cluster. The initialization must already be recorded.
+func (r *Reconciler) assignInitRole(ctx context.Context, s *scope, p *plan) error {
+	role := bootstrapv1.RoleInit
+	if cmp.Or(p.record, s.record).Reinit {
+		role = bootstrapv1.RoleReinit
+	}
+	if err := r.writer(s).AssignRole(ctx, p.initialize, role); err != nil {
+		return err
+	}
+	r.event(s, corev1.EventTypeNormal, "Initializing", "Create", "Initializing the cluster on Machine %s", p.initialize.Name)
+	return nil
+}
+
+// changeMembers cancels and requests the planned removals of etcd members.
+func (r *Reconciler) changeMembers(ctx context.Context, s *scope, p *plan) error {
+	var cancelErr, removeErr error
+	if rm := p.withdraw; rm != nil {
+		if cancelErr = workload.CancelRemoval(ctx, s.remote, rm.node); cancelErr == nil {
+			s.memory.retries.Forget(rm.member)
+			r.writer(s).Event(rm.machine.Name, corev1.EventTypeNormal, "KeepingEtcdMember", "Wait",
+				"Postponed the removal of etcd member %s of Machine %s, because etcd would lose its quorum", rm.member, rm.machine.Name)
+		}
+	}
+	if rm := p.remove; rm != nil {
+		if removeErr = workload.RequestRemoval(ctx, s.remote, rm.node, s.etcd().Member(rm.member)); removeErr == nil {
+			s.memory.retries.Add(rm.member, "", s.now)
+			r.writer(s).Event(rm.machine.Name, corev1.EventTypeNormal, "RemovingEtcdMember", "Delete", "Removing etcd member %s of Machine %s", rm.member, rm.machine.Name)
+		}
+	} else if p.placeholder != nil {
+		removeErr = r.removeThroughPlaceholder(ctx, s, p.placeholder)
+	}
+	return errors.Join(cancelErr, removeErr)
+}
+
+func (r *Reconciler) removeThroughPlaceholder(ctx context.Context, s *scope, member *k3s.Member) error {
+	created, err := workload.CreatePlaceholder(ctx, s.remote, member)
+	if created {
+		s.memory.retries.Add(member.Name, "", s.now)
+		r.event(s, corev1.EventTypeNormal, "RemovingEtcdMember", "Delete", "Removing etcd member %s, which has no Node", member.Name)
+	}
+	return err
+}
+
+// saveSnapshot requests a snapshot in the background, because saving one can take minutes. Later reconciles find it in the
+// list of snapshots, or find the error in the retries.
+func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
+	memory := s.memory
+	fail := func(err error) {
+		memory.retries.Add(failedSnapshotOperation, err.Error(), r.now())
+		memory.retries.Add(saveSnapshotOperation, err.Error(), r.now())
+	}
+	// The user's S3 Secret may lack the label that the cache selects.
+	settings, err := snapshot.ReadSettings(ctx, r.APIReader, s.ControlPlane)
+	supervisor, supervisorErr := s.remote.Supervisor()
+	if err = cmp.Or(err, supervisorErr); err != nil {
+		fail(err)
+		return
+	}
+	r.event(s, corev1.EventTypeNormal, "SavingSnapshot", "Snapshot", "Saving an etcd snapshot before the rollout")
+	memory.savingSnapshot.Store(true)
+	memory.background.Go(func() {
+		defer memory.savingSnapshot.Store(false)
+		saved, err := supervisor.SaveSnapshotWith(context.WithoutCancel(ctx), name, settings)
+		if err != nil {
+			fail(err)
+			return
+		}
+		memory.retries.Forget(failedSnapshotOperation)
+		memory.retries.Add(saveSnapshotOperation, fmt.Sprintf("K3s saved %s, but does not list it yet", saved), r.now())
+	})
+}
+
+// createMachine creates the planned Machine. A second first server, or a second restored server, would start a second cluster,
+// so it verifies without a cache that the plan for such a server is still current.
+func (r *Reconciler) createMachine(ctx context.Context, s *scope, c *machines.Creation) error {
+	if c.First {
+		if own, foreign, err := s.List(ctx, r.APIReader); err != nil || len(own)+len(foreign) > 0 {
+			return err
+		}
+	}
+	if c.Snapshot != "" {
+		live := &controlplanev1.KThreesControlPlane{}
+		err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(s.ControlPlane), live)
+		if err != nil || live.Annotations[controlplanev1.InitializedAnnotation] != s.ControlPlane.Annotations[controlplanev1.InitializedAnnotation] {
+			return client.IgnoreNotFound(err)
+		}
+	}
+	w, name := r.writer(s), cmp.Or(c.Name, s.NewName())
+	if err := w.Create(ctx, c, name, s.network()); err != nil {
+		s.memory.retries.Add(createMachineOperation, text.APIError(err), s.now)
+		w.Event(name, corev1.EventTypeWarning, "FailedScaleUp", "Create", "Failed to create Machine %s: %v", name, err)
+		return fmt.Errorf("creating Machine %s: %w", name, err)
+	}
+	s.memory.retries.Forget(createMachineOperation)
+	w.Event(name, corev1.EventTypeNormal, "ScalingUp", "Create", "Created Machine %s", name)
+	return nil
+}

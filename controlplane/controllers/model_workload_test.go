@@ -1,0 +1,207 @@
+package controllers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/snapshot"
+)
+
+var errNoConnection = errors.New("no connection")
+
+// modelWorkload is the simulated workload cluster, as the controller reaches it. It implements [workload.Cluster] and
+// [workload.Supervisor].
+type modelWorkload struct{ m *model }
+
+// reach fails if the API is unreachable.
+func (w modelWorkload) reach() error {
+	if !w.m.connected() {
+		return errNoConnection
+	}
+	return nil
+}
+
+// request is like reach, but also fails at random.
+func (w modelWorkload) request() error {
+	if !w.m.connected() || w.m.chance(50) {
+		return errNoConnection
+	}
+	return nil
+}
+
+func (w modelWorkload) Connected(context.Context) bool { return w.m.controller.connected }
+
+func (w modelWorkload) Supervisor() (workload.Supervisor, error) { return w, nil }
+
+func (w modelWorkload) Ready(context.Context) error { return w.reach() }
+
+func (w modelWorkload) HasNode(context.Context) error { return w.reach() }
+
+func (modelWorkload) LacksEndpointName(context.Context) bool { return false }
+
+func (w modelWorkload) ClusterUID(context.Context) (types.UID, error) { return w.m.uid, w.request() }
+
+// DeleteEtcdProxy finds no proxy, because no simulated cluster was created by cluster-api-k3s.
+func (w modelWorkload) DeleteEtcdProxy(context.Context) error { return w.reach() }
+
+func (w modelWorkload) EtcdLeaseHolder(context.Context) (string, error) {
+	if err := w.request(); err != nil {
+		return "", err
+	}
+	return w.m.leaseHolder.name, nil
+}
+
+func (w modelWorkload) Members(context.Context) ([]k3s.Member, error) {
+	if err := w.request(); err != nil {
+		return nil, err
+	}
+	var members []k3s.Member
+	for _, s := range w.m.servers {
+		if !s.isMember() {
+			continue
+		}
+		member := k3s.Member{PeerURLs: []string{"https://" + s.address() + ":2380"}, IsLearner: s.membership == learner}
+		if s.defect != neverStarts {
+			member.Name = s.memberName()
+		}
+		members = append(members, member)
+	}
+	return members, nil
+}
+
+func (w modelWorkload) ServerNodes(context.Context) ([]corev1.Node, error) {
+	if !w.m.controller.connected {
+		return nil, errNoConnection
+	}
+	return nodeObjects(w.m.controller.nodes), nil
+}
+
+func (w modelWorkload) AllNodes(context.Context) ([]corev1.Node, error) {
+	if err := w.reach(); err != nil {
+		return nil, err
+	}
+	return nodeObjects(w.m.nodes()), nil
+}
+
+func (w modelWorkload) CreateNode(_ context.Context, node *corev1.Node) error {
+	if err := w.reach(); err != nil {
+		return err
+	}
+	w.m.placeholder = &modelNode{name: node.Name, placeholder: true}
+	w.m.placeholder.annotate(node)
+	w.m.did("creates a placeholder Node for member %s", w.m.placeholder.member)
+	return nil
+}
+
+func (w modelWorkload) PatchNode(_ context.Context, _, after *corev1.Node) error {
+	if err := w.reach(); err != nil {
+		return err
+	}
+	server := w.m.server(after.Name)
+	if server.node.annotate(after); !server.node.removeMember {
+		w.m.did("cancels the removal of the member of %s", server.name)
+		return nil
+	}
+	w.m.checkRemoval(server)
+	w.m.did("requests the removal of the member of %s", server.name)
+	return nil
+}
+
+func (w modelWorkload) DeleteNode(_ context.Context, node *corev1.Node) error {
+	if err := w.reach(); err != nil {
+		return err
+	}
+	if placeholder := w.m.placeholder; placeholder != nil && placeholder.name == node.Name {
+		placeholder.deleting = true
+	} else if server := w.m.server(node.Name); server != nil && server.node != nil {
+		server.node.deleting = true
+	}
+	return nil
+}
+
+func (w modelWorkload) Snapshots(context.Context, *controlplanev1.KThreesControlPlane) ([]snapshot.Snapshot, error) {
+	return slices.Clone(w.m.snapshots), w.reach()
+}
+
+// SaveSnapshotWith keeps only the new snapshot, because older ones have no effect on a rollout.
+func (w modelWorkload) SaveSnapshotWith(_ context.Context, name string, _ k3s.SnapshotSettings) (string, error) {
+	m := w.m
+	if !m.connected() || m.chance(4) {
+		return "", errors.New("the snapshot failed")
+	}
+	name = fmt.Sprintf("%s-s-%d", name, m.now.Unix())
+	m.snapshots = []snapshot.Snapshot{{Name: name, Location: "file:///" + name, Created: metav1.NewTime(m.now)}}
+	m.tell("K3s saves snapshot %s", name)
+	m.controller.wake()
+	return name, nil
+}
+
+func (modelWorkload) FindSnapshot(context.Context, k3s.SnapshotBucket, string) (string, bool, error) {
+	panic("the model has no bucket")
+}
+
+// nodes returns the Nodes of the workload cluster.
+func (m *model) nodes() []modelNode {
+	var nodes []modelNode
+	for _, s := range m.servers {
+		if s.node != nil {
+			nodes = append(nodes, *s.node)
+		}
+	}
+	if m.placeholder != nil {
+		nodes = append(nodes, *m.placeholder)
+	}
+	return nodes
+}
+
+// annotate copies the annotations that K3s acts on from an object that the controller has written.
+func (n *modelNode) annotate(node *corev1.Node) {
+	n.member, n.removeMember = node.Annotations[k3s.EtcdNodeNameAnnotation], node.Annotations[k3s.EtcdRemoveAnnotation] == "true"
+}
+
+func nodeObjects(nodes []modelNode) []corev1.Node {
+	objects := make([]corev1.Node, len(nodes))
+	for i := range nodes {
+		nodes[i].writeTo(&objects[i])
+	}
+	return objects
+}
+
+func (n *modelNode) writeTo(node *corev1.Node) {
+	node.Name, node.Spec.ProviderID = n.name, "sandbox:///"+n.name
+	node.Labels, node.Annotations = map[string]string{k3s.ControlPlaneLabel: "true"}, map[string]string{}
+	for _, c := range []struct {
+		conditionType corev1.NodeConditionType
+		modelCondition
+	}{{corev1.NodeReady, n.ready}, {k3s.EtcdIsVoterCondition, n.isVoter}} {
+		if c.status != "" {
+			node.Status.Conditions = append(node.Status.Conditions, corev1.NodeCondition{
+				Type: c.conditionType, Status: c.status, LastTransitionTime: metav1.NewTime(c.since), LastHeartbeatTime: metav1.NewTime(c.heartbeat),
+			})
+		}
+	}
+	if n.placeholder {
+		node.Labels[controlplanev1.PlaceholderNodeLabel] = ""
+	}
+	if n.deleting {
+		node.DeletionTimestamp = new(metav1.NewTime(n.kubeletSeen))
+	}
+	if n.member != "" {
+		node.Annotations[k3s.EtcdNodeNameAnnotation] = n.member
+	}
+	if n.removedMember != "" {
+		node.Annotations[k3s.EtcdRemovedNodeNameAnnotation] = n.removedMember
+	}
+	if n.removeMember {
+		node.Annotations[k3s.EtcdRemoveAnnotation] = "true"
+	}
+}

@@ -1,0 +1,148 @@
+package controllers
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"path"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/collections"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/rendered"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/snapshot"
+)
+
+// restoreFacts is the state that is read only for a restore.
+type restoreFacts struct {
+	// endpointResponds is true if any K3s server responds at the endpoint, and connected if the cluster cache has a connection.
+	endpointResponds, connected bool
+
+	// specProblem is set if no bootstrap data can be rendered from the spec and its Secrets.
+	specProblem error
+
+	// bucket is the result of looking up the requested snapshot in the bucket.
+	bucket snapshots.BucketEntry
+
+	// err is set if the verification is incomplete. A retry may succeed.
+	err error
+
+	// staleWorkers are the worker Nodes in the restored cluster whose Machines were deleted after the snapshot was taken.
+	staleWorkers []*corev1.Node
+}
+
+// readRestoreFacts probes the endpoint and verifies the spec for a pending request. If running servers would be deleted, it also
+// looks for the snapshot in the bucket, because K3s may have pruned it or the S3 settings may have changed since it was recorded.
+func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
+	spec, facts := &s.ControlPlane.Spec, &s.restore
+	facts.endpointResponds, facts.connected = workload.EndpointResponds(ctx, s.remote), s.remote.Connected(ctx)
+	if valid := conditions.Get(s.ControlPlane, controlplanev1.SpecValidCondition); valid == nil || valid.ObservedGeneration != s.ControlPlane.Generation {
+		facts.err = errors.New("the spec has not been validated yet")
+		return
+	}
+	// The user's Secrets may lack the label that the cache selects.
+	facts.specProblem, facts.err = rendered.CheckWithSecrets(ctx, r.APIReader, s.ControlPlane.Namespace, &spec.KThreesConfigSpec, spec.Version)
+	name := s.catalog().Requested().Name
+	if facts.specProblem != nil || facts.err != nil || !facts.endpointResponds || !ptr.Deref(spec.Restore.DiscardCurrentData, false) ||
+		name == "" || path.IsAbs(name) || s.discardHasBegun() {
+		return
+	}
+	bucket, err := snapshot.Bucket(ctx, r.APIReader, s.ControlPlane)
+	supervisor, supervisorErr := s.remote.Supervisor()
+	if facts.err = cmp.Or(err, supervisorErr); facts.err == nil && bucket != nil {
+		facts.bucket.TokenHash, facts.bucket.Found, facts.err = supervisor.FindSnapshot(ctx, *bucket, name)
+	}
+}
+
+// mayRestore are the checks before a server is created from a snapshot.
+var mayRestore = []check{
+	tokenExists, certificatesAvailable, endpointKnown, infrastructureProvisioned, templateExists, specRenders, noRecentCreateFailure,
+	topologyVersionSettled,
+	func(s *scope) *refusal.Error { return s.catalog().CheckRequest() },
+	func(s *scope) *refusal.Error { return s.catalog().CheckCAs(s.credentials.Certificates) },
+	tokenOpensSnapshot,
+}
+
+// mayDiscardServers are the checks before running servers are deleted for a restore.
+var mayDiscardServers = append(slices.Clone(mayRestore), specFitsServers, snapshotOutlivesServers)
+
+// discardHasBegun reports whether a rejection could no longer keep the servers intact. A Machine that the user deleted does not
+// count, because it still has its hook and its data.
+func (s *scope) discardHasBegun() bool {
+	released := len(s.Deleting().Filter(collections.Not(etcd.HasHook)))
+	return released == len(s.Machines) || released > 0 && s.catalog().Verified() != ""
+}
+
+// previousServersGone fails until the cluster has been unreachable for the restore grace period.
+func previousServersGone(s *scope) *refusal.Error {
+	if !s.restore.connected && s.now.Sub(s.unreachableSince) >= s.grace.restore {
+		return nil
+	}
+	return refusal.New(previousServersReason, "Waiting for connections to the previous servers to close: the servers must be unreachable for %s", s.grace.restore)
+}
+
+// tokenExists is like tokenAvailable, but accepts a token that no server could verify.
+func tokenExists(s *scope) *refusal.Error {
+	if refused := refusal.In(s.credentials.TokenErr); refused != nil && refused.Reason == controlplanev1.TokenUnverifiedReason {
+		return nil
+	}
+	return tokenAvailable(s)
+}
+
+// tokenOpensSnapshot fails if the requested snapshot, or else the one that is being restored, needs a different token. An
+// unverified token becomes available, and can be compared, only after the restore has started.
+func tokenOpensSnapshot(s *scope) *refusal.Error {
+	if s.requestedRestore() == nil && s.record.Restore != nil {
+		return s.catalog().CheckToken(s.record.Restore.Snapshot)
+	}
+	return s.catalog().CheckToken(s.ControlPlane.Spec.Restore.Snapshot)
+}
+
+// specRenders fails if the restored server would get no bootstrap data.
+func specRenders(s *scope) *refusal.Error {
+	switch invalid := specAccepted(s); {
+	case invalid != nil:
+		return invalid
+	case s.restore.specProblem != nil:
+		return refusal.New(controlplanev1.SpecInvalidReason, "Cannot render bootstrap data from spec.kthreesConfigSpec: %v", s.restore.specProblem)
+	case s.restore.err != nil:
+		return refusal.New(restoreUnverifiedReason, "The restore could not be verified: %v", s.restore.err)
+	}
+	return nil
+}
+
+// snapshotOutlivesServers fails unless the requested snapshot is in the bucket and belongs to this cluster.
+func snapshotOutlivesServers(s *scope) *refusal.Error {
+	if s.restore.specProblem != nil || s.restore.err != nil {
+		return s.catalog().CheckOutlivesServers(nil)
+	}
+	return s.catalog().CheckOutlivesServers(&s.restore.bucket)
+}
+
+// servedCAsKnown fails if the CAs of the restored server could not be read.
+func servedCAsKnown(s *scope) *refusal.Error {
+	if s.workload.CAsErr == nil {
+		return nil
+	}
+	return refusal.New(unreachableReason, "Failed to read the CAs of the restored server: %v", s.workload.CAsErr)
+}
+
+// hasBootstrapData fails if the bootstrap provider reports that it cannot render a Machine's data yet.
+func hasBootstrapData(s *scope, machine string) *refusal.Error {
+	if config := s.Configs[machine]; config != nil {
+		if c := conditions.Get(config, bootstrapv1.DataSecretAvailableCondition); c != nil && c.Status == metav1.ConditionFalse {
+			return refusal.New(serverNotReadyReason, "Waiting for the bootstrap data of Machine %s: %s", machine, c.Message)
+		}
+	}
+	return nil
+}

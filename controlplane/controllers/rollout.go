@@ -1,0 +1,74 @@
+package controllers
+
+import (
+	"slices"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
+
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/outdated"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+// outdated returns the active Machines that must be replaced.
+func (s *scope) outdated() collections.Machines { return s.Active().Filter(s.isOutdated) }
+
+func (s *scope) isOutdated(machine *clusterv1.Machine) bool {
+	return len(s.outdatedReasons(machine)) > 0
+}
+
+// outdatedReasons returns the reasons why a Machine must be replaced.
+func (s *scope) outdatedReasons(machine *clusterv1.Machine) []string {
+	return outdated.Reasons(&s.ControlPlane.Spec, outdated.Server{
+		Machine: machine, Config: s.Configs[machine.Name], Infrastructure: s.InfraMachines[machine.Name],
+		PreviousCAs: slices.Contains(s.record.FormerCAs, machine.Name),
+	}, s.now)
+}
+
+// topologyVersionSettled fails while Cluster API's topology controller is about to change spec.version.
+func topologyVersionSettled(s *scope) *refusal.Error {
+	want, version := s.Cluster.Spec.Topology.Version, s.ControlPlane.Spec.Version
+	// In an upgrade across several minor versions, the annotation has the current step.
+	if step := s.Cluster.Annotations[clusterv1.ClusterTopologyUpgradeStepAnnotation]; want != "" && step != "" {
+		want = step
+	}
+	if want == "" || want == version {
+		return nil
+	}
+	// Cluster API rejects a downgrade of the topology, so the user sets an intermediate version for etcd directly on the control
+	// plane. The topology controller keeps that version until all servers run it.
+	if _, through := k3s.UpgradeThrough(s.etcd().MemberVersions(), want); s.embeddedEtcd() && through != "" &&
+		k3s.SameMinor(version, through) && k3s.Compare(version, through) >= 0 {
+		return nil
+	}
+	return refusal.New(topologyReason, "Waiting for the Cluster's topology to set spec.version to %s", want)
+}
+
+// upgradePathSafe fails if the etcd in spec.version requires an intermediate K3s version first. An etcd upgrade cannot be reverted
+// once a server has joined with the new version.
+func upgradePathSafe(s *scope) *refusal.Error {
+	wanted := s.ControlPlane.Spec.Version
+	from, through := k3s.UpgradeThrough(s.etcd().MemberVersions(), wanted)
+	if through == "" || !s.embeddedEtcd() {
+		return nil
+	}
+	return refusal.New(versionReason, "Upgrading directly from %s to %s is unsafe for etcd: set spec.version to %s first, and continue when all servers run it",
+		from, wanted, through)
+}
+
+// versionInOrder fails for a downgrade or a skipped minor version. The CRD rejects both, except in cluster-api-k3s's API versions.
+func versionInOrder(s *scope) *refusal.Error {
+	view, wanted := s.etcd(), s.ControlPlane.Spec.Version
+	for _, name := range machines.Names(s.Machines) {
+		switch running := view.RunningVersion(s.Machines[name]); {
+		case running == "":
+		case k3s.Compare(wanted, running) < 0:
+			return refusal.New(versionReason, "Machine %s runs K3s %s, and %s cannot read its data: set spec.version to %s or newer", name, running, wanted, running)
+		case k3s.SkipsMinor(running, wanted):
+			return refusal.New(versionReason, "Machine %s runs K3s %s, and an upgrade cannot skip a minor version: set spec.version to the next minor version first", name, running)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,142 @@
+package credentials
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// CertificatesInput returns the input of [certs.Reconcile]. A rotation starts only when it is due and the cluster is running.
+func (in *Input) CertificatesInput() certs.Input {
+	input := certs.Input{
+		Keeper:       in.Keeper,
+		Fingerprints: in.Record.Certificates,
+		Recover:      in.recoverCertificates,
+		OldestWorker: in.OldestWorker,
+		FormerInUse:  len(in.Record.FormerCAs) > 0,
+		Unverifiable: in.OnlySecretsLeft,
+		Verify:       in.Memory.verifications.Verify(in.Cluster.UID, in.Now, in.verifyCertificates),
+	}
+	if in.Phase == initialization.Served && !in.RotateCAsAfter.After(in.Now) {
+		input.RotateBefore = in.RotateCAsAfter
+	}
+	return input
+}
+
+// verifyCertificates checks with a running server that the cluster uses the given CAs.
+func (in *Input) verifyCertificates(ctx context.Context, set *certs.Set) error {
+	// Only the server CA is trusted and not its issuers, which may have signed the CAs of other clusters too.
+	serverCA := certs.CertificateOf(set.ServerCABundle(), set.Fingerprints()[string(certs.ServerCA)])
+	supervisor, err := certs.NewSupervisor(in.Cluster, serverCA, new(set.ClientCA()), in.Now)
+	if err != nil {
+		return err
+	}
+	defer supervisor.Close()
+	return set.VerifyWith(ctx, supervisor)
+}
+
+// recoverCertificates reads the CAs from a running server. It authenticates with a client certificate if the client CA is
+// available, and otherwise with a token.
+func (in *Input) recoverCertificates(ctx context.Context) (map[certs.Purpose]certs.KeyPair, error) {
+	serverCA, err := in.fetchServerCA(ctx)
+	if err != nil {
+		return nil, err
+	}
+	// A request with a client certificate returns the CAs that the server started with, which are outdated during a rotation.
+	// A request with a token returns the CAs in the datastore.
+	if len(in.Record.FormerCAs) == 0 {
+		if bootstrap, err := in.bootstrapByCertificate(ctx, serverCA); err == nil {
+			return certs.FromServerBootstrap(bootstrap), nil
+		}
+	}
+	bootstrap, err := in.bootstrapByToken(ctx, serverCA)
+	if err != nil {
+		return nil, err
+	}
+	return certs.FromServerBootstrap(bootstrap), nil
+}
+
+// fetchServerCA downloads the CA bundle from the endpoint and returns only the certificate with the expected fingerprint. The
+// bundle is public, so an impostor could serve it together with a CA of its own.
+func (in *Input) fetchServerCA(ctx context.Context) ([]byte, error) {
+	fingerprint, err := in.expectedFingerprint(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if !in.Cluster.Spec.ControlPlaneEndpoint.IsValid() {
+		return nil, errors.New("the Cluster has no control plane endpoint yet")
+	}
+	bundle, err := k3s.FetchCACerts(ctx, k3s.EndpointOf(in.Cluster))
+	if err != nil {
+		return nil, err
+	}
+	serverCA := certs.CertificateOf(bundle, fingerprint)
+	if serverCA == nil {
+		return nil, errors.New("the server at the control plane endpoint does not use this cluster's CA")
+	}
+	return serverCA, nil
+}
+
+// expectedFingerprint returns the recorded fingerprint of the server CA. For a cluster that was initialized by a different
+// provider, it returns the fingerprint of the CA in the Secret.
+func (in *Input) expectedFingerprint(ctx context.Context) (string, error) {
+	purpose := certs.ServerCA
+	if len(in.Record.FormerCAs) > 0 {
+		// During a rotation the servers use two server CAs. Their common root signs for no other cluster.
+		purpose = certs.Root
+	}
+	if fingerprint := in.Record.Certificates[string(purpose)]; fingerprint != "" {
+		return fingerprint, nil
+	}
+	stored, err := certs.LookupPair(ctx, in.Client, in.key(), certs.ServerCA)
+	if err != nil {
+		return "", fmt.Errorf("cannot verify the servers, because no fingerprint of the server CA is recorded: %w", err)
+	}
+	return certs.Fingerprint(stored.Cert)
+}
+
+func (in *Input) bootstrapByCertificate(ctx context.Context, serverCA []byte) (k3s.Bootstrap, error) {
+	clientCA, err := certs.LookupPair(ctx, in.Client, in.key(), certs.ClientCA)
+	if err != nil {
+		return nil, err
+	}
+	supervisor, err := certs.NewSupervisor(in.Cluster, serverCA, &clientCA, in.Now)
+	if err != nil {
+		return nil, err
+	}
+	defer supervisor.Close()
+	return supervisor.ServerBootstrap(ctx)
+}
+
+// bootstrapByToken requests the server's bootstrap files with the token in the Secret, and then with each copy of the token.
+func (in *Input) bootstrapByToken(ctx context.Context, serverCA []byte) (k3s.Bootstrap, error) {
+	supervisor, err := certs.NewSupervisor(in.Cluster, serverCA, nil, in.Now)
+	if err != nil {
+		return nil, err
+	}
+	defer supervisor.Close()
+	candidates, err := in.tokenCandidates(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if stored, err := token.Stored(ctx, in.Client, in.key()); err == nil {
+		candidates = append([]token.Token{*stored}, candidates...)
+	}
+	lastErr := errors.New("no token is available to authenticate to the servers")
+	for _, candidate := range candidates {
+		if candidate.Server == "" {
+			continue
+		}
+		bootstrap, err := supervisor.ServerBootstrapByToken(ctx, candidate.Server)
+		if err == nil {
+			return bootstrap, nil
+		}
+		lastErr = err
+	}
+	return nil, lastErr
+}

@@ -1,0 +1,151 @@
+package credentials
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+// Report computes the conditions that describe a [Result].
+type Report struct {
+	Result
+
+	Cluster *clusterv1.Cluster
+	Record  *initialization.Record
+	Now     time.Time
+
+	// EmbeddedEtcd is true if the servers run etcd.
+	EmbeddedEtcd bool
+
+	// EndpointErr is set if the serving certificates are not valid for the control plane endpoint.
+	EndpointErr *refusal.Error
+
+	// UploadErr is set while a failed upload of new CAs waits for its retry.
+	UploadErr *refusal.Error
+
+	// WithPreviousCAs names the servers that still have to be replaced for a rotation, or is empty.
+	WithPreviousCAs string
+}
+
+// TokenCondition returns the TokenAvailable condition.
+func (r *Report) TokenCondition() metav1.Condition {
+	return availability(controlplanev1.TokenAvailableCondition, r.TokenErr)
+}
+
+// CertificatesCondition returns the CertificatesAvailable condition. It also reports a kubeconfig that the user must correct,
+// the progress of a rotation, and certificates that expire soon.
+func (r *Report) CertificatesCondition() metav1.Condition {
+	err := r.CertificatesErr
+	if refused := cmp.Or(refusal.In(r.KubeconfigErr), r.EndpointErr); err == nil && refused != nil {
+		err = refused
+	}
+	c := availability(controlplanev1.CertificatesAvailableCondition, err)
+	if err != nil {
+		return c
+	}
+	if progress := r.rotationProgress(); progress != "" {
+		c.Reason, c.Message = controlplanev1.CertificatesRotatingReason, progress
+	} else if expiring := r.expiring(); len(expiring) > 0 {
+		c.Reason, c.Message = controlplanev1.CertificatesExpireSoonReason, text.Bullets(expiring)
+	} else if r.Certificates != nil && lostRoot(r.Certificates, r.Record) != "" {
+		c.Message = fmt.Sprintf("Secret %s is missing, and servers have no copy of the root key. The CAs cannot be rotated until you restore the Secret from a backup",
+			certs.Root.SecretName(r.Cluster.Name))
+	}
+	return c
+}
+
+// availability returns a condition that is true for no error, false for a refusal, and unknown for any other error.
+func availability(conditionType string, err error) metav1.Condition {
+	c := metav1.Condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: clusterv1.AvailableReason}
+	if refused := refusal.In(err); refused != nil {
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, refused.Reason, refused.Message
+	} else if err != nil {
+		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, clusterv1.InternalErrorReason, "Failed to read or write the cluster's Secrets: "+text.APIError(err)
+	}
+	return c
+}
+
+// rotationProgress describes the current step of a CA rotation, or returns "" if none is in progress.
+func (r *Report) rotationProgress() string {
+	switch pending := r.Certificates != nil && r.Certificates.Rotates(r.Record.Certificates); {
+	case pending && r.UploadErr != nil:
+		return r.UploadErr.Message
+	case pending:
+		return "Uploading the new CAs to K3s"
+	case r.WithPreviousCAs != "":
+		return "Replacing the servers that use the previous CAs: " + r.WithPreviousCAs
+	case len(r.Record.FormerCAs) > 0:
+		return "A server behind the endpoint still uses the previous CAs. Restart K3s on that server to load the new ones"
+	}
+	return ""
+}
+
+// expiring returns a message for each Secret with a certificate that expires within [certs.ExpiryNotice].
+func (r *Report) expiring() []string {
+	var messages []string
+	add := func(secret string, expiry time.Time) {
+		messages = append(messages, fmt.Sprintf("Secret %s: a certificate expires on %s", secret, expiry.UTC().Format(time.DateOnly)))
+	}
+	soon := r.Now.Add(certs.ExpiryNotice)
+	if r.Certificates != nil {
+		for purpose, expiry := range r.Certificates.Expiring(soon) {
+			add(purpose.SecretName(r.Cluster.Name), expiry)
+		}
+	}
+	if !r.KubeconfigExpiry.IsZero() && r.KubeconfigExpiry.Before(soon) {
+		add(certs.KubeconfigSecretName(r.Cluster.Name), r.KubeconfigExpiry)
+	}
+	slices.Sort(messages)
+	return messages
+}
+
+// IsolationCondition returns the CertificatesIsolated condition, which warns about CAs that accept each other's client
+// certificates. It blocks nothing.
+func (r *Report) IsolationCondition() metav1.Condition {
+	c := metav1.Condition{Type: controlplanev1.CertificatesIsolatedCondition}
+	if r.Certificates == nil {
+		c.Status, c.Reason = metav1.ConditionUnknown, clusterv1.NotAvailableReason
+		c.Message = "Waiting for the " + controlplanev1.CertificatesAvailableCondition + " condition to become true"
+		return c
+	}
+	shared := r.Certificates.SharedTrust()
+	if len(shared) == 0 {
+		c.Status, c.Reason = metav1.ConditionTrue, controlplanev1.CertificatesIsolatedReason
+		return c
+	}
+	names, exposure := make([]string, len(shared)), ""
+	for i, purpose := range shared {
+		names[i] = purpose.SecretName(r.Cluster.Name)
+		if r.EmbeddedEtcd && (purpose == certs.EtcdCA || purpose == certs.EtcdPeerCA) {
+			exposure = " A worker that can reach port 2379 or 2380 of a server may be able to read and write all of etcd: allow these ports only between servers."
+		}
+	}
+	c.Status, c.Reason = metav1.ConditionFalse, controlplanev1.CertificatesShareRootReason
+	c.Message = fmt.Sprintf("The CAs in Secrets %s also trust certificates that a different CA of this cluster issued.%s %s",
+		strings.Join(names, ", "), exposure, r.separationAdvice())
+	return c
+}
+
+func (r *Report) separationAdvice() string {
+	rotate := fmt.Sprintf("run clusterctl k3s certificates rotate %s -n %s, which replaces the servers", r.Cluster.Name, r.Cluster.Namespace)
+	switch limit := r.Certificates.ReplaceWorkersBefore(); {
+	case r.Certificates.Rotates(r.Record.Certificates) || len(r.Record.FormerCAs) > 0:
+		return "Waiting for the CA rotation to finish"
+	case !r.Certificates.RotationSeparates():
+		return `To separate the CAs, follow "Separate CAs that share a root" in docs/certificates.md`
+	case !limit.IsZero():
+		return fmt.Sprintf("To separate the CAs, replace the workers that were created before %s, then %s", text.Time(limit), rotate)
+	}
+	return "To separate the CAs, " + rotate
+}

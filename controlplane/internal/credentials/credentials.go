@@ -1,0 +1,117 @@
+// Package credentials reconciles the join token, the CAs and the kubeconfig of a cluster for a control plane of any kind. It
+// connects pkg/token and pkg/certs to the running servers, and reports the result as conditions. It uses no Machine type.
+package credentials
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// Input is the input of [Reconcile].
+type Input struct {
+	// Keeper has the clients, the Cluster and the owner of the Secrets.
+	clustersecret.Keeper
+
+	// Memory is the cluster's state from earlier reconciles.
+	Memory *Memory
+
+	// Phase and Record describe the initialization of the cluster.
+	Phase  initialization.Phase
+	Record *initialization.Record
+
+	// RotateCAsAfter requests a rotation of the CAs that were created before this time. Zero requests none.
+	RotateCAsAfter time.Time
+
+	// OnlySecretsLeft is true if the cluster is to be restored and neither a server nor a record can confirm its CAs.
+	OnlySecretsLeft bool
+
+	// SnapshotTokenHash is the token hash of the snapshot that is being restored, or empty if it is unknown.
+	SnapshotTokenHash string
+
+	// Reachable returns an error if the cluster is known to be unreachable. It must not block.
+	Reachable func(ctx context.Context) error
+
+	// TokenCopies returns the copies of the token that the owner keeps for its servers, oldest first. It is called only after
+	// a Secret was lost.
+	TokenCopies func(ctx context.Context) ([]token.Token, error)
+
+	// OldestWorker is [certs.Input.OldestWorker].
+	OldestWorker func(ctx context.Context) (time.Time, error)
+}
+
+// Result is the state of a cluster's credentials. An error of type [*refusal.Error] can accompany a usable value.
+type Result struct {
+	// Token is nil if machines must not be given a token.
+	Token    *token.Token
+	TokenErr error
+
+	// Certificates is nil if the CAs are not usable.
+	Certificates    *certs.Set
+	CertificatesErr error
+
+	// KubeconfigExpiry is zero if there is no kubeconfig.
+	KubeconfigExpiry time.Time
+	KubeconfigErr    error
+}
+
+// Reconcile creates, verifies or restores the CAs, the token and the kubeconfig. A failure of one does not stop the others. The
+// result is valid even with an error, which contains only the failures that an immediate retry may fix.
+func Reconcile(ctx context.Context, in Input) (Result, error) {
+	var r Result
+	r.Certificates, r.CertificatesErr = certs.Reconcile(ctx, in.CertificatesInput())
+	r.Token, r.TokenErr = token.Reconcile(ctx, in.tokenInput(r.Certificates))
+	if r.Token != nil && (in.Phase == initialization.Served || in.Phase == initialization.Lost) {
+		r.TokenErr = cmp.Or(r.TokenErr, token.KeepForSnapshots(ctx, in.Keeper, r.Token))
+	}
+	r.KubeconfigErr = in.reconcileKubeconfig(ctx, r.Certificates)
+	var expiryErr error
+	r.KubeconfigExpiry, expiryErr = certs.KubeconfigExpiry(ctx, in.Client, in.key())
+	return r, errors.Join(transient(r.CertificatesErr), transient(r.TokenErr), transient(r.KubeconfigErr), expiryErr)
+}
+
+// Refusals returns the problems that need time or an action by the user.
+func (r *Result) Refusals() []*refusal.Error {
+	var refusals []*refusal.Error
+	for _, err := range []error{r.TokenErr, r.CertificatesErr, r.KubeconfigErr} {
+		if refused := refusal.In(err); refused != nil {
+			refusals = append(refusals, refused)
+		}
+	}
+	return refusals
+}
+
+// transient returns nil for a refusal, which is reported as a condition, and any other error unchanged.
+func transient(err error) error {
+	if refusal.In(err) != nil {
+		return nil
+	}
+	return err
+}
+
+func (in *Input) key() client.ObjectKey { return client.ObjectKeyFromObject(in.Cluster) }
+
+func (in *Input) reconcileKubeconfig(ctx context.Context, set *certs.Set) error {
+	if set == nil || !in.Cluster.Spec.ControlPlaneEndpoint.IsValid() {
+		return nil
+	}
+	return certs.ReconcileKubeconfig(ctx, certs.KubeconfigInput{
+		Keeper: in.Keeper, Certificates: set,
+		HasEndpointName: func(ctx context.Context) (bool, error) {
+			supervisor, err := in.Memory.Supervisor(in.Cluster, set, in.Record, in.Now)
+			if err != nil {
+				return false, err
+			}
+			return supervisor.HasEndpointName(ctx)
+		},
+	})
+}

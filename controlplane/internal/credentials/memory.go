@@ -1,0 +1,61 @@
+package credentials
+
+import (
+	"errors"
+	"time"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// Memory caches one cluster's verification results and supervisor client, so that an idle reconcile generates no key and opens
+// no connection. The zero value is ready to use. It is not safe for concurrent use.
+type Memory struct {
+	tokenChecks   token.Checks
+	verifications certs.Verifications
+
+	supervisor *k3s.Supervisor
+	// identity is the endpoint and the CAs for which supervisor was created.
+	identity string
+	renewal  time.Time
+}
+
+// Supervisor returns the cluster's supervisor client, which the caller must not close. It replaces the client if the endpoint
+// or the CAs have changed, or if the client certificate has reached half of its lifetime.
+func (m *Memory) Supervisor(cluster *clusterv1.Cluster, set *certs.Set, record *initialization.Record, now time.Time) (*k3s.Supervisor, error) {
+	if set == nil {
+		return nil, errors.New("the cluster's CAs are not available")
+	}
+	serverCAs, clientCA := trustedServerCAs(set, record), set.ClientCA()
+	identity := k3s.EndpointOf(cluster).String() + string(serverCAs) + string(clientCA.Cert)
+	if m.supervisor != nil && m.identity == identity && now.Before(m.renewal) {
+		return m.supervisor, nil
+	}
+	supervisor, err := certs.NewSupervisor(cluster, serverCAs, &clientCA, now)
+	if err != nil {
+		return nil, err
+	}
+	m.Close()
+	m.supervisor, m.identity, m.renewal = supervisor, identity, now.Add(certs.SupervisorCertificateTTL/2)
+	return supervisor, nil
+}
+
+// Close closes the idle connections of the supervisor client.
+func (m *Memory) Close() {
+	if m.supervisor != nil {
+		m.supervisor.Close()
+	}
+}
+
+// trustedServerCAs returns the CAs that verify the cluster's servers. During a restore or a rotation a server can use a previous
+// server CA, so the bundle then includes the root that signed both.
+func trustedServerCAs(set *certs.Set, record *initialization.Record) []byte {
+	if record.Restores() || len(record.FormerCAs) > 0 {
+		return set.ServerCABundle()
+	}
+	return set.TrustedServerCAs()
+}

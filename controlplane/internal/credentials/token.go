@@ -1,0 +1,82 @@
+package credentials
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// tokenInput returns the input of [token.Reconcile]. set is nil if the CAs are not usable.
+func (in *Input) tokenInput(set *certs.Set) token.Input {
+	input := token.Input{
+		Keeper:       in.Keeper,
+		Unverifiable: in.Phase == initialization.Restoring,
+		Checks:       &in.Memory.tokenChecks,
+		Copies:       in.tokenCandidates,
+		Recover:      func(ctx context.Context) (*token.Token, error) { return in.recoverToken(ctx, set) },
+		CheckToken: func(ctx context.Context, user, candidate string) (bool, error) {
+			return in.checkToken(ctx, set, user, candidate)
+		},
+	}
+	if set != nil {
+		input.ServerCA, _ = set.Pair(certs.ServerCA)
+	}
+	return input
+}
+
+// tokenCandidates returns the copies of a lost token from the owner and from the snapshot tokens Secret, the most likely first.
+// During a restore it prefers recent copies, and keeps only those that match the snapshot's token hash, if that is known.
+func (in *Input) tokenCandidates(ctx context.Context) ([]token.Token, error) {
+	copies, err := in.TokenCopies(ctx)
+	if err != nil {
+		return nil, err
+	}
+	kept, err := token.ReadKept(ctx, in.key(), in.Client, in.APIReader)
+	if err != nil {
+		return nil, fmt.Errorf("reading the snapshot tokens: %w", err)
+	}
+	if in.Phase != initialization.Restoring {
+		return kept.Candidates(copies), nil
+	}
+	slices.Reverse(copies)
+	return slices.DeleteFunc(kept.Candidates(copies), func(t token.Token) bool {
+		return in.SnapshotTokenHash != "" && k3s.TokenHash(t.Server) != in.SnapshotTokenHash
+	}), nil
+}
+
+// checkToken reports whether the servers accept a token. It sends no request to a cluster that is known to be unreachable.
+func (in *Input) checkToken(ctx context.Context, set *certs.Set, user, candidate string) (bool, error) {
+	supervisor, err := in.Memory.Supervisor(in.Cluster, set, in.Record, in.Now)
+	if err != nil {
+		return false, err
+	}
+	if err := in.Reachable(ctx); err != nil {
+		return false, err
+	}
+	accepted, err := supervisor.AcceptsToken(ctx, user, candidate)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Info("Failed to verify the token with the servers", "cause", err.Error())
+	}
+	return accepted, err
+}
+
+// recoverToken reads the token from the password file of a running server. It returns nil if no server provides the file.
+func (in *Input) recoverToken(ctx context.Context, set *certs.Set) (*token.Token, error) {
+	supervisor, err := in.Memory.Supervisor(in.Cluster, set, in.Record, in.Now)
+	if err != nil {
+		return nil, nil
+	}
+	bootstrap, err := supervisor.ServerBootstrap(ctx)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Info("Failed to recover the token from the servers", "cause", err.Error())
+		return nil, nil
+	}
+	return token.FromPasswdFile(bootstrap["PasswdFile"].Content)
+}

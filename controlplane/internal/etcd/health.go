@@ -1,0 +1,148 @@
+package etcd
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+const (
+	// JoinTimeout is how long a new Machine may take to get a Node. It equals the default of a MachineHealthCheck.
+	JoinTimeout = 10 * time.Minute
+
+	// BootTimeout is how long a server may take to become an etcd voter once it has bootstrap data and infrastructure.
+	BootTimeout = 5 * time.Minute
+
+	// readyTimeout is how long a new Node may take to become ready and to report its etcd member as a voter.
+	readyTimeout = 2 * time.Minute
+
+	// deadTimeout is how long a server must be down before it counts as dead. It leaves time for a reboot.
+	deadTimeout = 5 * time.Minute
+)
+
+// MemberHealth reports whether a Machine's etcd member is a healthy voter. The message explains any other result.
+func (v *View) MemberHealth(machine *clusterv1.Machine) (status metav1.ConditionStatus, message string) {
+	if !v.Initialized {
+		return metav1.ConditionUnknown, "Waiting for the control plane to be initialized"
+	}
+	if unknown := v.MembersKnown(); unknown != nil {
+		return metav1.ConditionUnknown, unknown.Message
+	}
+	node := v.NodeOf(machine)
+	if node == nil {
+		return metav1.ConditionUnknown, "The Machine has no Node"
+	}
+	switch member := v.MemberOf(machine); {
+	case member == nil:
+		return metav1.ConditionFalse, "The Machine has no etcd member"
+	case member.IsLearner:
+		return metav1.ConditionFalse, "The etcd member is a learner and does not vote yet"
+	case k3s.NodeReady(node) == metav1.ConditionUnknown:
+		return metav1.ConditionUnknown, "The Node has stopped reporting its status"
+	}
+	return k3s.Voter(node, v.lastHeartbeat())
+}
+
+// lastHeartbeat returns the newest etcd heartbeat of any Node. Heartbeats are compared with each other and not with the
+// current time, because the clocks of the two clusters can differ.
+func (v *View) lastHeartbeat() time.Time {
+	var last time.Time
+	for _, node := range v.Nodes {
+		if heartbeat := k3s.VoterHeartbeat(node); heartbeat.After(last) {
+			last = heartbeat
+		}
+	}
+	return last
+}
+
+// MissesHeartbeat reports whether any server has a ready Node but an etcd member of unknown health.
+func (v *View) MissesHeartbeat() bool {
+	return !v.External && v.MembersErr == nil && len(v.Machines.Filter(v.NodeReady, func(machine *clusterv1.Machine) bool {
+		status, _ := v.MemberHealth(machine)
+		return status == metav1.ConditionUnknown
+	})) > 0
+}
+
+// IsHealthyVoter reports whether a Machine's etcd member is known to be a healthy voter.
+func (v *View) IsHealthyVoter(machine *clusterv1.Machine) bool {
+	status, _ := v.MemberHealth(machine)
+	return status == metav1.ConditionTrue
+}
+
+// NodeReady reports whether a Machine has a ready Node.
+func (v *View) NodeReady(machine *clusterv1.Machine) bool {
+	node := v.NodeOf(machine)
+	return node != nil && k3s.NodeReady(node) == metav1.ConditionTrue
+}
+
+// IsHealthy reports whether a Machine has a nodeRef, a ready Node and, with embedded etcd, a healthy voter.
+func (v *View) IsHealthy(machine *clusterv1.Machine) bool {
+	return machine.Status.NodeRef.IsDefined() && v.NodeReady(machine) && (v.External || v.IsHealthyVoter(machine))
+}
+
+// IsDead reports whether a server never started, lost its Node, or has been down for longer than a reboot takes. For a server
+// that has been down more briefly, it returns the remaining time. A healthy voter is never dead, even if its kubelet is.
+func (v *View) IsDead(machine *clusterv1.Machine) (dead bool, remaining time.Duration) {
+	node := v.NodeOf(machine)
+	if node == nil {
+		return v.NodesErr == nil || !machine.Status.NodeRef.IsDefined(), 0
+	}
+	since, down := k3s.DownSince(node)
+	if !down || !v.External && v.IsHealthyVoter(machine) {
+		return false, 0
+	}
+	remaining = max(0, deadTimeout-v.Now.Sub(since))
+	return remaining == 0, remaining
+}
+
+// IsStarting reports whether a server is so new that a missing Node or etcd member is not a failure yet.
+func (v *View) IsStarting(machine *clusterv1.Machine) bool {
+	if !machine.DeletionTimestamp.IsZero() {
+		return false
+	}
+	node := v.NodeOf(machine)
+	if node == nil || !machine.Status.NodeRef.IsDefined() {
+		return v.Now.Sub(machine.CreationTimestamp.Time) < JoinTimeout
+	}
+	return v.Now.Sub(node.CreationTimestamp.Time) < readyTimeout
+}
+
+// RunningVersion returns the kubelet version of a Machine, or spec.version if its Node has not reported one. It returns "" for
+// a server that never had a Node, so that the user can still revert a version that fails to start.
+func (v *View) RunningVersion(machine *clusterv1.Machine) string {
+	if info := machine.Status.NodeInfo; info != nil && info.KubeletVersion != "" {
+		return info.KubeletVersion
+	}
+	if machine.Status.NodeRef.IsDefined() || v.NodeOf(machine) != nil {
+		return machine.Spec.Version
+	}
+	return ""
+}
+
+// MemberVersions returns the K3s version of each server that has joined etcd, and "" for the others. A new server joins etcd
+// before it has a Node.
+func (v *View) MemberVersions() []string {
+	var versions []string
+	for _, machine := range v.sorted() {
+		version := v.RunningVersion(machine)
+		if version == "" && v.MemberNameOf(machine) != "" {
+			version = machine.Spec.Version
+		}
+		versions = append(versions, version)
+	}
+	return versions
+}
+
+// sorted returns the Machines in the order of their names, which keeps messages stable.
+func (v *View) sorted() []*clusterv1.Machine {
+	machines := make([]*clusterv1.Machine, 0, len(v.Machines))
+	for _, name := range slices.Sorted(maps.Keys(v.Machines)) {
+		machines = append(machines, v.Machines[name])
+	}
+	return machines
+}

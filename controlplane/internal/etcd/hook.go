@@ -1,0 +1,43 @@
+package etcd
+
+import (
+	"slices"
+	"strings"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+)
+
+// hooks are the pre-terminate hooks that keep a deleted Machine running until its etcd member is removed. The second one is
+// from cluster-api-k3s; after a takeover, no other controller removes it.
+var hooks = []string{controlplanev1.PreTerminateHookAnnotation, clusterv1.PreTerminateDeleteHookAnnotationPrefix}
+
+// HasHook reports whether a Machine has the pre-terminate hook that protects its etcd member.
+func HasHook(machine *clusterv1.Machine) bool {
+	return slices.ContainsFunc(hooks, func(hook string) bool {
+		_, found := machine.Annotations[hook]
+		return found
+	})
+}
+
+// RemoveHook removes the pre-terminate hook from a Machine in memory.
+func RemoveHook(machine *clusterv1.Machine) {
+	for _, hook := range hooks {
+		delete(machine.Annotations, hook)
+	}
+}
+
+// WaitsForHook reports whether a deleted Machine is drained and has no pre-terminate hook of a different controller left.
+func WaitsForHook(machine *clusterv1.Machine) bool {
+	if conditions.GetReason(machine, clusterv1.MachineDeletingCondition) != clusterv1.MachineDeletingWaitingForPreTerminateHookReason {
+		return false
+	}
+	for annotation := range machine.Annotations {
+		if strings.HasPrefix(annotation, clusterv1.PreTerminateDeleteHookAnnotationPrefix) && !slices.Contains(hooks, annotation) {
+			return false
+		}
+	}
+	return true
+}

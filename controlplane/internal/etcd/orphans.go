@@ -1,0 +1,127 @@
+package etcd
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+// Orphans returns the etcd members and server Nodes that have no Machine, as "etcd member a" and "Node b". It omits the
+// leftover Nodes of servers that are no longer in etcd.
+func (v *View) Orphans() []string {
+	members, nodes := map[*k3s.Member]bool{}, map[*corev1.Node]bool{}
+	for _, machine := range v.Machines {
+		members[v.MemberOf(machine)] = true
+		members[v.Member(machine.Annotations[controlplanev1.EtcdMemberAnnotation])] = true
+		nodes[v.NodeOf(machine)] = true
+	}
+	var orphans []string
+	for i := range v.Members {
+		if m := &v.Members[i]; m.Started() && !members[m] {
+			orphans = append(orphans, "etcd member "+m.Name)
+		}
+	}
+	for name, node := range v.Nodes {
+		// A Node is also a leftover if its member was removed before K3s annotated the Node, or if the server failed before it
+		// got a member name.
+		_, down := k3s.DownSince(node)
+		member := k3s.EtcdMemberName(node)
+		leftover := k3s.LeftEtcd(node) || !v.External && v.Member(member) == nil && (member != "" || down)
+		if !nodes[node] && !leftover {
+			orphans = append(orphans, "Node "+name)
+		}
+	}
+	slices.Sort(orphans)
+	return orphans
+}
+
+// MatchesMachines fails if the member list is unknown, or if an etcd member or a server Node has no Machine.
+func (v *View) MatchesMachines() *refusal.Error {
+	if v.External || v.MembersErr != nil {
+		return v.MembersKnown()
+	}
+	if orphans := v.Orphans(); len(orphans) > 0 {
+		return refusal.New(OrphanReason, "No Machine matches %s. See the %s condition", strings.Join(orphans, ", "), controlplanev1.EtcdClusterHealthyCondition)
+	}
+	return nil
+}
+
+// OrphanedVoter returns a voter that has neither a Machine nor a Node, or nil. K3s evicts orphaned learners by itself.
+func (v *View) OrphanedVoter() *k3s.Member {
+	known := map[string]bool{}
+	for _, machine := range v.Machines {
+		known[v.MemberNameOf(machine)] = true
+		known[machine.Annotations[controlplanev1.EtcdMemberAnnotation]] = true
+	}
+	for _, node := range v.Nodes {
+		known[k3s.EtcdMemberName(node)] = true
+	}
+	return v.findMember(func(m *k3s.Member) bool { return m.Started() && !m.IsLearner && !known[m.Name] })
+}
+
+// ServerWithoutMemberName returns "Machine a" or "Node b" for a server whose member is not identified yet, or "". K3s writes the
+// member name to the Node some time after the member becomes a voter.
+func (v *View) ServerWithoutMemberName() string {
+	for _, machine := range v.sorted() {
+		if v.MemberNameOf(machine) == "" {
+			return "Machine " + machine.Name
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(v.Nodes)) {
+		if node := v.Nodes[name]; k3s.EtcdMemberName(node) == "" && !k3s.LeftEtcd(node) {
+			return "Node " + name
+		}
+	}
+	return ""
+}
+
+// RemovalEnded reports whether K3s has removed the member of a placeholder Node, or has rejected the request by deleting its
+// annotation.
+func (v *View) RemovalEnded(placeholder *corev1.Node) bool {
+	removed := placeholder.Annotations[k3s.EtcdRemovedNodeNameAnnotation]
+	rejected := removed == "" && placeholder.Annotations[k3s.EtcdRemoveAnnotation] != "true"
+	return rejected || v.Member(cmp.Or(removed, k3s.EtcdMemberName(placeholder))) == nil
+}
+
+// StaleNodes returns the server Nodes that have neither a Machine nor an etcd member, as after a restore. It omits Nodes that
+// are already being deleted, which K3s keeps for another minute.
+func (v *View) StaleNodes() []*corev1.Node {
+	known := map[*corev1.Node]bool{}
+	for _, machine := range v.Machines {
+		known[v.NodeOf(machine)] = true
+	}
+	var stale []*corev1.Node
+	for _, name := range slices.Sorted(maps.Keys(v.Nodes)) {
+		node := v.Nodes[name]
+		if member := k3s.EtcdMemberName(node); node.DeletionTimestamp.IsZero() && !known[node] && member != "" && v.Member(member) == nil {
+			stale = append(stale, node)
+		}
+	}
+	return stale
+}
+
+// Problems describes each unhealthy member and each orphan. It omits servers that are still starting.
+func (v *View) Problems() []string {
+	var problems []string
+	advice := "Restore the Machine from a newer backup of the management cluster. Do not delete the Node, because no server with a Machine is left"
+	for _, machine := range v.sorted() {
+		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue && !v.IsStarting(machine) {
+			problems = append(problems, "Machine "+machine.Name+": "+message)
+		}
+		if v.MemberOf(machine) != nil {
+			advice = "Restore the Machine, or delete the Node and stop the server after K3s has removed its etcd member"
+		}
+	}
+	for _, orphan := range v.Orphans() {
+		problems = append(problems, orphan+" has no Machine. "+advice)
+	}
+	return problems
+}

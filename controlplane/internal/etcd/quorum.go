@@ -1,0 +1,161 @@
+package etcd
+
+import (
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+// Reasons of the checks in this package. Each check returns nil if it passes.
+const (
+	MembersUnknownReason  = "EtcdMembersUnknown"
+	MemberJoiningReason   = "EtcdMemberJoining"
+	MemberUnhealthyReason = "EtcdMemberUnhealthy"
+	MayStillJoinReason    = "ServerMayStillJoin"
+	OrphanReason          = "ServerWithoutMachine"
+	QuorumReason          = "EtcdQuorumAtRisk"
+)
+
+// quorum returns how many of the given number of voters must be healthy.
+func quorum(voters int) int { return voters/2 + 1 }
+
+// Voters returns the number of members that are not learners.
+func (v *View) Voters() int {
+	n := 0
+	for _, m := range v.Members {
+		if !m.IsLearner {
+			n++
+		}
+	}
+	return n
+}
+
+// healthyVoters counts the healthy voters, excluding one Machine and all Machines whose infrastructure is being deleted.
+func (v *View) healthyVoters(excluded *clusterv1.Machine) int {
+	return len(v.Machines.Filter(v.IsHealthyVoter, func(machine *clusterv1.Machine) bool {
+		return machine != excluded && (machine.DeletionTimestamp.IsZero() || HasHook(machine))
+	}))
+}
+
+// MembersKnown fails if the cluster has embedded etcd and the member list could not be read.
+func (v *View) MembersKnown() *refusal.Error {
+	if v.MembersErr == nil || v.External {
+		return nil
+	}
+	return refusal.New(MembersUnknownReason, "Failed to list the etcd members: %v", v.MembersErr)
+}
+
+// NoMemberJoining fails if any member other than except has not become a voter yet.
+func (v *View) NoMemberJoining(except *k3s.Member) *refusal.Error {
+	for i := range v.Members {
+		switch m := &v.Members[i]; {
+		case m == except:
+		case !m.Started():
+			return refusal.New(MemberJoiningReason, "Waiting for the etcd member at %s to start", strings.Join(m.PeerURLs, ","))
+		case m.IsLearner:
+			return refusal.New(MemberJoiningReason, "Waiting for etcd learner %s to become a voter", m.Name)
+		}
+	}
+	return nil
+}
+
+// CanAdd fails unless every Machine has a healthy voter. etcd rejects a new member while it has a learner or a voter is down.
+func (v *View) CanAdd() *refusal.Error {
+	if v.External {
+		return nil
+	}
+	if joining := v.NoMemberJoining(nil); joining != nil {
+		return joining
+	}
+	for _, machine := range v.sorted() {
+		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue {
+			return refusal.New(MemberUnhealthyReason, "The etcd member of Machine %s is not healthy: %s", machine.Name, message)
+		}
+	}
+	return nil
+}
+
+// CanRemove fails if removing a Machine's member would leave etcd without a quorum of healthy voters. It passes if the member
+// list is unknown, so callers must check MembersKnown first.
+func (v *View) CanRemove(machine *clusterv1.Machine) *refusal.Error {
+	if v.External || v.MembersErr != nil {
+		return nil
+	}
+	member := v.PresumedMemberOf(machine)
+	if member == nil || member.IsLearner {
+		return nil
+	}
+	switch voters, healthy := v.Voters()-1, v.healthyVoters(machine); {
+	case voters == 0:
+		return refusal.New(QuorumReason, "Machine %s is the only etcd voter. Waiting for a replacement to become a voter", machine.Name)
+	case healthy < quorum(voters):
+		return refusal.New(QuorumReason, "Removing Machine %s would leave etcd with %d healthy voters of %d, but its quorum needs %d%s",
+			machine.Name, healthy, voters, quorum(voters), v.missingNodesAdvice(machine))
+	}
+	return nil
+}
+
+// missingNodesAdvice explains how to restore Nodes that were deleted while their servers kept running. A voter without a Node
+// does not count as healthy, because its health is read from the Node.
+func (v *View) missingNodesAdvice(except *clusterv1.Machine) string {
+	missing := v.Machines.Filter(func(machine *clusterv1.Machine) bool {
+		member := v.MemberOf(machine)
+		return machine != except && v.NodeOf(machine) == nil && member != nil && !member.IsLearner
+	})
+	if len(missing) == 0 {
+		return ""
+	}
+	return ". Restart K3s on " + text.Machines(missing) + " to register the missing Node again"
+}
+
+// CanRemoveOrphan fails if removing a voter that has no Machine would leave etcd without a quorum of healthy voters.
+func (v *View) CanRemoveOrphan(member string) *refusal.Error {
+	if v.healthyVoters(nil) >= quorum(v.Voters()-1) {
+		return nil
+	}
+	return refusal.New(QuorumReason, "etcd member %s has no Machine and no Node, but cannot be removed because too few other voters are healthy", member)
+}
+
+// HasQuorum fails if too few voters are healthy. The voter of a starting server counts as healthy.
+func (v *View) HasQuorum() *refusal.Error {
+	if v.External || v.MembersErr != nil {
+		return v.MembersKnown()
+	}
+	voters := v.Voters()
+	healthy := voters - len(v.Machines.Filter(func(machine *clusterv1.Machine) bool {
+		member := v.MemberOf(machine)
+		return member != nil && !member.IsLearner && !v.IsHealthyVoter(machine) && !v.IsStarting(machine)
+	}))
+	if healthy >= quorum(voters) {
+		return nil
+	}
+	return refusal.New(QuorumReason, "etcd has %d healthy voters of %d, but its quorum needs %d", healthy, voters, quorum(voters))
+}
+
+// CannotJoinLate fails if a deleted Machine has no known voter, but its server may be one or may become one before its
+// infrastructure is deleted. Losing such a voter would cost a two-member cluster its quorum. bootStart is when the server
+// began to boot, or zero if it has no bootstrap data.
+func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *refusal.Error {
+	member := v.PresumedMemberOf(machine)
+	if machine.Status.NodeRef.IsDefined() || v.MemberNameOf(machine) != "" || member != nil && member.Started() || bootStart.IsZero() {
+		return nil
+	}
+	voters, healthy := v.Voters(), v.healthyVoters(machine)
+	if orphans := v.Orphans(); len(orphans) > 0 && healthy < quorum(voters) {
+		return refusal.New(OrphanReason, "No Machine matches %s, which may belong to the deleted Machine %s. Delete that Node so that K3s removes its etcd member",
+			strings.Join(orphans, ", "), machine.Name)
+	}
+	// etcd rejects new members while a voter is unhealthy.
+	if deadline := bootStart.Add(BootTimeout); healthy == voters && deadline.After(v.Now) {
+		return refusal.New(MayStillJoinReason, "Machine %s may still join etcd, so its deletion waits until %s. If K3s cannot start on it, "+
+			"remove its annotation %s to continue now", machine.Name, text.Time(deadline), controlplanev1.PreTerminateHookAnnotation)
+	}
+	return nil
+}

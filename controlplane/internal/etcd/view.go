@@ -1,0 +1,164 @@
+// Package etcd matches Machines with their Nodes and etcd members, judges their health, and decides whether etcd keeps its
+// quorum without one of them. It performs no I/O.
+package etcd
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// View is the observed state of a cluster's servers at one point in time.
+type View struct {
+	Now time.Time
+
+	// External is true if the servers use an external datastore and therefore have no etcd members.
+	External bool
+
+	// Initialized is true if the control plane has ever accepted requests.
+	Initialized bool
+
+	// Machines are the control plane Machines, including those that are being deleted.
+	Machines collections.Machines
+
+	// Nodes are the server Nodes by name. NodesErr is set if they could not be listed.
+	Nodes    map[string]*corev1.Node
+	NodesErr error
+
+	// Members is the etcd member list. MembersErr is set if it could not be read.
+	Members    []k3s.Member
+	MembersErr error
+
+	// LeaseHolder is the host name of the server that removes etcd members, or empty if it is unknown.
+	LeaseHolder string
+}
+
+// NodeOf returns the Node of a Machine, or nil.
+func (v *View) NodeOf(machine *clusterv1.Machine) *corev1.Node {
+	if machine.Status.NodeRef.IsDefined() {
+		return v.Nodes[machine.Status.NodeRef.Name]
+	}
+	// A Machine whose Node has the wrong provider ID never gets a nodeRef, but its server can still be an etcd voter.
+	member := v.memberAt(addressesOf(machine))
+	for _, node := range v.Nodes {
+		if machine.Spec.ProviderID != "" && node.Spec.ProviderID == machine.Spec.ProviderID ||
+			member != nil && member.Started() && k3s.EtcdMemberName(node) == member.Name {
+			return node
+		}
+	}
+	return nil
+}
+
+// Member returns the etcd member with the given name, or nil.
+func (v *View) Member(name string) *k3s.Member {
+	return v.findMember(func(m *k3s.Member) bool { return name != "" && m.Name == name })
+}
+
+// MemberOf returns the etcd member of a Machine, or nil. It matches by the member name on the Node, then by the name
+// recorded on the Machine, then by address.
+func (v *View) MemberOf(machine *clusterv1.Machine) *k3s.Member {
+	node := v.NodeOf(machine)
+	if node != nil {
+		if member := v.Member(k3s.EtcdMemberName(node)); member != nil {
+			return member
+		}
+	}
+	if member := v.Member(machine.Annotations[controlplanev1.EtcdMemberAnnotation]); member != nil {
+		return member
+	}
+	addresses := addressesOf(machine)
+	if node != nil {
+		addresses = append(addresses, node.Annotations[k3s.EtcdNodeAddressAnnotation])
+	}
+	member := v.memberAt(addresses)
+	if member == nil || !member.Started() {
+		return member
+	}
+	// The address may have been reassigned to a different server.
+	for _, other := range v.Nodes {
+		if other != node && k3s.EtcdMemberName(other) == member.Name {
+			return nil
+		}
+	}
+	return member
+}
+
+// PresumedMemberOf is like MemberOf, but assigns an orphaned voter to a started server whose member was never identified.
+// Some infrastructure providers report no address, or not the address that etcd uses.
+func (v *View) PresumedMemberOf(machine *clusterv1.Machine) *k3s.Member {
+	if member := v.MemberOf(machine); member != nil {
+		return member
+	}
+	if machine.Spec.Bootstrap.DataSecretName != nil && !machine.Status.NodeRef.IsDefined() && v.MemberNameOf(machine) == "" {
+		return v.OrphanedVoter()
+	}
+	return nil
+}
+
+// MemberNameOf returns the name of a Machine's etcd member, even after the member was removed, or "" if it is unknown.
+func (v *View) MemberNameOf(machine *clusterv1.Machine) string {
+	if member := v.MemberOf(machine); member != nil && member.Started() {
+		return member.Name
+	}
+	if node := v.NodeOf(machine); node != nil && k3s.EtcdMemberName(node) != "" {
+		return k3s.EtcdMemberName(node)
+	}
+	return machine.Annotations[controlplanev1.EtcdMemberAnnotation]
+}
+
+// HoldsLease reports whether a Machine's server is the one that removes etcd members. The Lease contains the host name,
+// while the Node name is in lower case and, in some clouds, includes a domain.
+func (v *View) HoldsLease(machine *clusterv1.Machine) bool {
+	node := v.NodeOf(machine)
+	if node == nil {
+		return false
+	}
+	host, _, _ := strings.Cut(node.Name, ".")
+	return strings.EqualFold(node.Name, v.LeaseHolder) || strings.EqualFold(host, v.LeaseHolder)
+}
+
+// PeerHost returns the host of a member's first peer URL, by which K3s identifies the member, or "".
+func PeerHost(member *k3s.Member) string {
+	if len(member.PeerURLs) == 0 {
+		return ""
+	}
+	peer, err := url.Parse(member.PeerURLs[0])
+	if err != nil {
+		return ""
+	}
+	return peer.Hostname()
+}
+
+// memberAt returns the member at one of the addresses, or nil. It also finds a member that has not started and has no name.
+func (v *View) memberAt(addresses []string) *k3s.Member {
+	return v.findMember(func(m *k3s.Member) bool {
+		host := PeerHost(m)
+		return host != "" && slices.Contains(addresses, host)
+	})
+}
+
+func (v *View) findMember(matches func(*k3s.Member) bool) *k3s.Member {
+	for i := range v.Members {
+		if matches(&v.Members[i]) {
+			return &v.Members[i]
+		}
+	}
+	return nil
+}
+
+// addressesOf returns a Machine's addresses of every type, because some providers report private addresses as external.
+func addressesOf(machine *clusterv1.Machine) []string {
+	var addresses []string
+	for _, address := range machine.Status.Addresses {
+		addresses = append(addresses, address.Address)
+	}
+	return addresses
+}

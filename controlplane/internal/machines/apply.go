@@ -1,0 +1,233 @@
+package machines
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+const (
+	// fieldManager owns the Machine fields that the control plane sets.
+	fieldManager = "capi-kthreescontrolplane"
+
+	// metadataManager owns the labels and annotations of KThreesConfigs and infrastructure machines, except as [metadataOwner] says.
+	metadataManager = "capi-kthreescontrolplane-metadata"
+
+	// GuessedManager is the field manager that the API server assigns to all fields of an object without managed fields.
+	GuessedManager = "before-first-apply"
+)
+
+// Sync updates the fields that change without a rollout on all Machines and the objects that they reference: metadata, deletion
+// timeouts, readiness gates, taints, and the owner reference that a backup omits.
+func (w *Writer) Sync(ctx context.Context) error {
+	for _, name := range Names(w.Machines) {
+		if err := w.syncMachine(ctx, w.Machines[name]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (w *Writer) syncMachine(ctx context.Context, machine *clusterv1.Machine) error {
+	if err := w.dropGuessedManager(ctx, machine); err != nil {
+		return err
+	}
+	desired := w.Machine(machine)
+	if machineNeedsApply(machine, desired) {
+		err := w.applyMachine(ctx, desired)
+		if apierrors.IsConflict(err) && !machine.DeletionTimestamp.IsZero() {
+			// The UID precondition failed, so the Machine no longer exists.
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		*machine = *desired
+	}
+	if !machine.DeletionTimestamp.IsZero() {
+		return nil
+	}
+	if config := w.Configs[machine.Name]; config != nil {
+		config.SetGroupVersionKind(bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind))
+		if err := errors.Join(w.applyMetadata(ctx, config), w.annotateExpiry(ctx, machine, config)); err != nil {
+			return err
+		}
+	}
+	if infra := w.InfraMachines[machine.Name]; infra != nil {
+		return w.applyMetadata(ctx, infra)
+	}
+	return nil
+}
+
+// applyMetadata applies the Machine template's labels and annotations to a KThreesConfig or an infrastructure machine.
+func (w *Writer) applyMetadata(ctx context.Context, current client.Object) error {
+	labels, annotations := w.machineLabels(), copyMap(w.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
+	manager := metadataOwner(current)
+	if metadataApplied(current, manager, labels, annotations) {
+		return nil
+	}
+	u := &unstructured.Unstructured{}
+	u.SetGroupVersionKind(current.GetObjectKind().GroupVersionKind())
+	u.SetNamespace(current.GetNamespace())
+	u.SetName(current.GetName())
+	u.SetUID(current.GetUID())
+	u.SetLabels(labels)
+	u.SetAnnotations(annotations)
+	if err := w.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(manager), client.ForceOwnership); err != nil {
+		return fmt.Errorf("applying metadata to %s %s: %w", u.GetKind(), u.GetName(), err)
+	}
+	return nil
+}
+
+// metadataOwner returns the field manager for an object's metadata. cluster-api-k3s up to v0.4 used fieldManager, and only that
+// manager can remove those entries. It is not used if it also owns the spec, because the apply would then delete the spec.
+func metadataOwner(object client.Object) string {
+	for _, entry := range object.GetManagedFields() {
+		if entry.Manager == fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil &&
+			!bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:spec"`)) {
+			return fieldManager
+		}
+	}
+	return metadataManager
+}
+
+// annotateExpiry adds the certificate expiry date to a KThreesConfig from cluster-api-k3s, which does not set it. K3s issues the
+// certificates just before it registers the Node. A date in the past is skipped, because a restart must have renewed them.
+func (w *Writer) annotateExpiry(ctx context.Context, machine *clusterv1.Machine, config *bootstrapv1.KThreesConfig) error {
+	node := w.Etcd.NodeOf(machine)
+	if config.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation] != "" || node == nil {
+		return nil
+	}
+	expiry := node.CreationTimestamp.Add(k3s.CertificateLifetime)
+	if expiry.Before(w.Etcd.Now) {
+		return nil
+	}
+	patch := client.MergeFrom(config.DeepCopy())
+	metav1.SetMetaDataAnnotation(&config.ObjectMeta, clusterv1.MachineCertificatesExpiryDateAnnotation, expiry.UTC().Format(time.RFC3339))
+	if err := w.Client.Patch(ctx, config, patch); err != nil {
+		return fmt.Errorf("annotating KThreesConfig %s: %w", config.Name, err)
+	}
+	return nil
+}
+
+// dropGuessedManager removes [GuessedManager] from a Machine. Otherwise that manager would keep fields that the user removes
+// from the Machine template.
+func (w *Writer) dropGuessedManager(ctx context.Context, machine *clusterv1.Machine) error {
+	isGuessed := func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == GuessedManager }
+	if !slices.ContainsFunc(machine.ManagedFields, isGuessed) {
+		return nil
+	}
+	patch := client.MergeFromWithOptions(machine.DeepCopy(), client.MergeFromWithOptimisticLock{})
+	machine.ManagedFields = slices.DeleteFunc(machine.ManagedFields, isGuessed)
+	if err := w.Client.Patch(ctx, machine, patch); err != nil {
+		return fmt.Errorf("correcting the managed fields of Machine %s: %w", machine.Name, err)
+	}
+	return nil
+}
+
+// machineNeedsApply reports whether a Machine differs from its desired state in a mutable field, or has lost its managed fields.
+func machineNeedsApply(current, desired *clusterv1.Machine) bool {
+	applied := slices.ContainsFunc(current.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.Manager == fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply
+	})
+	owned := slices.ContainsFunc(current.OwnerReferences, func(ref metav1.OwnerReference) bool {
+		return equality.Semantic.DeepEqual(ref, desired.OwnerReferences[0])
+	})
+	return !owned || !applied ||
+		!metadataApplied(current, fieldManager, desired.Labels, desired.Annotations) ||
+		!equality.Semantic.DeepEqual(current.Spec.ReadinessGates, desired.Spec.ReadinessGates) ||
+		!equality.Semantic.DeepEqual(current.Spec.Deletion, desired.Spec.Deletion) ||
+		!equality.Semantic.DeepEqual(current.Spec.Taints, desired.Spec.Taints)
+}
+
+// metadataApplied reports whether an object has the given labels and annotations, and the manager owns no others. It reads the
+// managed fields, so no state has to be kept between reconciles.
+func metadataApplied(current client.Object, manager string, labels, annotations map[string]string) bool {
+	var applied struct {
+		Metadata struct {
+			Labels      map[string]any `json:"f:labels"`
+			Annotations map[string]any `json:"f:annotations"`
+		} `json:"f:metadata"`
+	}
+	for _, entry := range current.GetManagedFields() {
+		if entry.Manager != manager || entry.Operation != metav1.ManagedFieldsOperationApply || entry.FieldsV1 == nil {
+			continue
+		}
+		if err := json.Unmarshal(entry.FieldsV1.GetRawBytes(), &applied); err != nil {
+			return false
+		}
+	}
+	return isApplied(labels, current.GetLabels(), applied.Metadata.Labels) &&
+		isApplied(annotations, current.GetAnnotations(), applied.Metadata.Annotations)
+}
+
+func isApplied(wanted, current map[string]string, fields map[string]any) bool {
+	for key, value := range wanted {
+		if found, ok := current[key]; !ok || found != value {
+			return false
+		}
+	}
+	for field := range fields {
+		if _, ok := wanted[strings.TrimPrefix(field, "f:")]; !ok {
+			return false
+		}
+	}
+	return true
+}
+
+// applyMachine creates or updates a Machine with server-side apply, and overwrites machine with the response.
+func (w *Writer) applyMachine(ctx context.Context, machine *clusterv1.Machine) error {
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(machine)
+	if err != nil {
+		return fmt.Errorf("converting Machine %s: %w", machine.Name, err)
+	}
+	delete(content, "status")
+	u := &unstructured.Unstructured{Object: content}
+	unstructured.RemoveNestedField(u.Object, "metadata", "creationTimestamp")
+	if err := w.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(fieldManager), client.ForceOwnership); err != nil {
+		return fmt.Errorf("applying Machine %s: %w", machine.Name, err)
+	}
+	applied := &clusterv1.Machine{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, applied); err != nil {
+		return fmt.Errorf("decoding Machine %s: %w", machine.Name, err)
+	}
+	*machine = *applied
+	return nil
+}
+
+// OwnTemplate adds the Cluster as an owner of the infrastructure template, so that clusterctl move includes the template. It
+// skips a missing template, and one that belongs to a ClusterClass and is therefore shared.
+func (w *Writer) OwnTemplate(ctx context.Context) error {
+	if w.Template == nil || util.HasOwner(w.Template.GetOwnerReferences(), clusterv1.GroupVersion.String(), []string{"ClusterClass"}) {
+		return nil
+	}
+	owner := metav1.OwnerReference{
+		APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: w.Cluster.Name, UID: w.Cluster.UID,
+	}
+	if util.HasExactOwnerRef(w.Template.GetOwnerReferences(), owner) {
+		return nil
+	}
+	after := w.Template.DeepCopy()
+	after.SetOwnerReferences(util.EnsureOwnerRef(after.GetOwnerReferences(), owner))
+	if err := w.Client.Patch(ctx, after, client.MergeFromWithOptions(w.Template, client.MergeFromWithOptimisticLock{})); err != nil {
+		return fmt.Errorf("adding Cluster %s as an owner of %s %s: %w", w.Cluster.Name, after.GetKind(), after.GetName(), err)
+	}
+	return nil
+}

@@ -1,0 +1,188 @@
+package machines
+
+import (
+	"maps"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/feature"
+	"sigs.k8s.io/cluster-api/util/labels/format"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/internal/clusternetwork"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/initialization"
+)
+
+// defaultNodeDeletionTimeoutSeconds is the default of Cluster API's Machine webhook. Without it, a Machine would always differ
+// from its desired state and be applied in every reconcile.
+const defaultNodeDeletionTimeoutSeconds int32 = 10
+
+// Desired computes the desired state of a Group's objects.
+type Desired struct {
+	*Group
+
+	Etcd   *etcd.View
+	Record *initialization.Record
+}
+
+// Creation describes a new Machine.
+type Creation struct {
+	// Name is set only for a server that restores a snapshot. Other Machines get a generated name.
+	Name string
+
+	// Snapshot is the snapshot that the server restores, or empty.
+	Snapshot string
+
+	// First is true if the server initializes the cluster. It gets that role later, after the initialization is recorded.
+	First bool
+
+	FailureDomain string
+}
+
+// Machine returns the desired state of a Machine. Immutable fields are copied from the given Machine, which may be new.
+func (d *Desired) Machine(machine *clusterv1.Machine) *clusterv1.Machine {
+	template := d.ControlPlane.Spec.MachineTemplate
+	desired := &clusterv1.Machine{
+		TypeMeta: metav1.TypeMeta{APIVersion: clusterv1.GroupVersion.String(), Kind: "Machine"},
+		ObjectMeta: metav1.ObjectMeta{
+			Name:      machine.Name,
+			Namespace: d.ControlPlane.Namespace,
+			// With the UID set, the apply fails instead of recreating a Machine that was deleted.
+			UID:             machine.UID,
+			Labels:          d.machineLabels(),
+			Annotations:     d.Annotations(machine),
+			OwnerReferences: []metav1.OwnerReference{clustersecret.Reference(d.ControlPlane)},
+		},
+		Spec: clusterv1.MachineSpec{
+			ClusterName:       d.Cluster.Name,
+			Version:           machine.Spec.Version,
+			Bootstrap:         clusterv1.Bootstrap{ConfigRef: machine.Spec.Bootstrap.ConfigRef},
+			InfrastructureRef: machine.Spec.InfrastructureRef,
+			FailureDomain:     machine.Spec.FailureDomain,
+			ReadinessGates:    d.readinessGates(),
+			Deletion: clusterv1.MachineDeletionSpec{
+				NodeDrainTimeoutSeconds:        template.Spec.Deletion.NodeDrainTimeoutSeconds,
+				NodeVolumeDetachTimeoutSeconds: template.Spec.Deletion.NodeVolumeDetachTimeoutSeconds,
+				NodeDeletionTimeoutSeconds:     ptr.To(ptr.Deref(template.Spec.Deletion.NodeDeletionTimeoutSeconds, defaultNodeDeletionTimeoutSeconds)),
+			},
+		},
+	}
+	desired.Spec.Taints = template.Spec.Taints
+	if len(template.Spec.Taints) > 0 && !feature.Gates.Enabled(feature.MachineTaintPropagation) {
+		// Without the feature gate, Cluster API's webhook rejects new taints. Existing taints are kept: if an operator upgrade
+		// omitted the gate, removing them would let workloads move onto the servers of every cluster.
+		desired.Spec.Taints = machine.Spec.Taints
+	}
+	return desired
+}
+
+// machineLabels returns the labels of a Machine, its KThreesConfig and its infrastructure machine. The user's labels cannot
+// override Cluster API's. The watch filter label is copied so that managers with --watch-filter also see these objects.
+func (d *Desired) machineLabels() map[string]string {
+	labels := copyMap(d.ControlPlane.Spec.MachineTemplate.ObjectMeta.Labels)
+	if filter, ok := d.ControlPlane.Labels[clusterv1.WatchLabel]; ok {
+		labels[clusterv1.WatchLabel] = filter
+	}
+	maps.Copy(labels, d.Labels())
+	return labels
+}
+
+// Labels returns the labels that Cluster API requires on control plane objects. Objects are created with only these labels,
+// because a later server-side apply cannot remove labels that were set at creation.
+func (g *Group) Labels() map[string]string {
+	return map[string]string{
+		clusterv1.ClusterNameLabel:             g.Cluster.Name,
+		clusterv1.MachineControlPlaneLabel:     "",
+		clusterv1.MachineControlPlaneNameLabel: format.MustFormatValue(g.ControlPlane.Name),
+	}
+}
+
+// Annotations returns a Machine's annotations: the user's, the etcd pre-terminate hook, the remediation record, and the name of
+// its etcd member. It does not add the hook again once it was removed from a deleted Machine.
+func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
+	annotations := copyMap(d.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
+	if !d.Etcd.External {
+		annotations[controlplanev1.PreTerminateHookAnnotation] = ""
+	}
+	if machine.CreationTimestamp.IsZero() {
+		if pending := d.ControlPlane.Annotations[controlplanev1.RemediationInProgressAnnotation]; pending != "" {
+			annotations[controlplanev1.RemediationForAnnotation] = pending
+		}
+		return annotations
+	}
+	if record, ok := machine.Annotations[controlplanev1.RemediationForAnnotation]; ok {
+		annotations[controlplanev1.RemediationForAnnotation] = record
+	}
+	if _, held := machine.Annotations[controlplanev1.PreTerminateHookAnnotation]; !held && !machine.DeletionTimestamp.IsZero() {
+		delete(annotations, controlplanev1.PreTerminateHookAnnotation)
+	}
+	member := d.Etcd.MemberNameOf(machine)
+	if d.Record.Restores() && machine.Name != d.Record.Machine {
+		// The restored server may have the address of a lost one, so the lost server keeps its recorded member name.
+		member = machine.Annotations[controlplanev1.EtcdMemberAnnotation]
+	}
+	if member != "" {
+		annotations[controlplanev1.EtcdMemberAnnotation] = member
+	}
+	return annotations
+}
+
+// readinessGates returns the user's readiness gates and, with embedded etcd, a gate for the health of the etcd member.
+func (d *Desired) readinessGates() []clusterv1.MachineReadinessGate {
+	var gates []clusterv1.MachineReadinessGate
+	if !d.Etcd.External {
+		gates = append(gates, clusterv1.MachineReadinessGate{ConditionType: controlplanev1.MachineEtcdMemberHealthyCondition})
+	}
+	for _, gate := range d.ControlPlane.Spec.MachineTemplate.Spec.ReadinessGates {
+		if gate.ConditionType != controlplanev1.MachineEtcdMemberHealthyCondition {
+			gates = append(gates, gate)
+		}
+	}
+	return gates
+}
+
+// ownerReference returns a non-controller owner reference to the control plane.
+func ownerReference(controlPlane *controlplanev1.KThreesControlPlane) metav1.OwnerReference {
+	reference := clustersecret.Reference(controlPlane)
+	reference.Controller, reference.BlockOwnerDeletion = nil, nil
+	return reference
+}
+
+func copyMap(m map[string]string) map[string]string {
+	c := maps.Clone(m)
+	if c == nil {
+		c = map[string]string{}
+	}
+	return c
+}
+
+// Config returns the KThreesConfig of a new server. network has the values that the server inherits from the Cluster.
+func (d *Desired) Config(c *Creation, name string, network clusternetwork.Network) *bootstrapv1.KThreesConfig {
+	var annotations map[string]string
+	switch {
+	case c.Snapshot != "":
+		annotations = map[string]string{
+			bootstrapv1.BootstrapRoleAnnotation: bootstrapv1.RoleRestore, bootstrapv1.RestoreSnapshotAnnotation: c.Snapshot,
+		}
+	case !c.First:
+		annotations = map[string]string{bootstrapv1.BootstrapRoleAnnotation: bootstrapv1.RoleJoin}
+	}
+	if value := clusternetwork.Annotation(network); value != "" {
+		annotations = copyMap(annotations)
+		annotations[bootstrapv1.ClusterNetworkAnnotation] = value
+	}
+	return &bootstrapv1.KThreesConfig{
+		ObjectMeta: metav1.ObjectMeta{
+			Name:            name,
+			Namespace:       d.ControlPlane.Namespace,
+			Labels:          d.Labels(),
+			Annotations:     annotations,
+			OwnerReferences: []metav1.OwnerReference{ownerReference(d.ControlPlane)},
+		},
+		Spec: *d.ControlPlane.Spec.KThreesConfigSpec.DeepCopy(),
+	}
+}

@@ -1,0 +1,101 @@
+package machines
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+	"text/template"
+
+	utilrand "k8s.io/apimachinery/pkg/util/rand"
+	"k8s.io/apimachinery/pkg/util/validation"
+)
+
+const (
+	// defaultNameTemplate is used when spec.machineNaming is not set.
+	defaultNameTemplate = "{{ .kthreesControlPlane.name }}-{{ .random }}"
+
+	// randomLength is the length of the template variable .random.
+	randomLength = 5
+
+	// maxNameLength is the maximum length of a host name and of a label value.
+	maxNameLength = 63
+
+	// maxNameValueLength limits the result of a function in a name template.
+	maxNameValueLength = 4096
+)
+
+// NewName returns a name for a new Machine. If the name template fails, it uses the default pattern. That can happen only for
+// some random values, because [Group.CheckNaming] blocks new Machines while the template always fails.
+func (g *Group) NewName() string {
+	random := utilrand.String(randomLength)
+	name, err := g.renderName(random)
+	if err != nil {
+		return truncateName(g.ControlPlane.Name+"-"+random, random)
+	}
+	return name
+}
+
+// CheckNaming returns an error if spec.machineNaming.template does not produce a valid name.
+func (g *Group) CheckNaming() error {
+	// The name can appear in a condition, so it must be the same in every reconcile.
+	if _, err := g.renderName(strings.Repeat("x", randomLength)); err != nil {
+		return fmt.Errorf("spec.machineNaming.template is invalid: %w. Correct or remove it", err)
+	}
+	return nil
+}
+
+// repetition matches the template actions that can loop or recurse.
+var repetition = regexp.MustCompile(`\{\{(range|template) `)
+
+// renderName executes the name template. Its time and memory are bounded, because all clusters share the operator.
+func (g *Group) renderName(random string) (string, error) {
+	parsed, err := template.New("name").Option("missingkey=error").Funcs(boundedFunctions).
+		Parse(cmp.Or(g.ControlPlane.Spec.MachineNaming.Template, defaultNameTemplate))
+	if err != nil {
+		return "", err
+	}
+	if repetition.MatchString(parsed.Root.String()) {
+		return "", errors.New("the actions range, template and block are not supported")
+	}
+	var text strings.Builder
+	err = parsed.Execute(&text, map[string]any{
+		"cluster":             map[string]string{"name": g.Cluster.Name},
+		"kthreesControlPlane": map[string]string{"name": g.ControlPlane.Name},
+		"random":              random,
+	})
+	if err != nil {
+		return "", err
+	}
+	name := truncateName(text.String(), random)
+	if len(validation.IsDNS1123Subdomain(name)) > 0 {
+		return "", fmt.Errorf("%q is not a host name of lower-case letters, digits, dots and dashes", name)
+	}
+	return name, nil
+}
+
+// truncateName shortens a name that is too long, and ends it with the random string so that it stays unique.
+func truncateName(name, random string) string {
+	if len(name) > maxNameLength {
+		return name[:maxNameLength-randomLength] + random
+	}
+	return name
+}
+
+// boundedFunctions override the built-in template functions whose output can be longer than their input.
+var boundedFunctions = template.FuncMap{
+	"print":    func(args ...any) (string, error) { return bounded(fmt.Sprint(args...)) },
+	"println":  func(args ...any) (string, error) { return bounded(fmt.Sprintln(args...)) },
+	"printf":   func(format string, args ...any) (string, error) { return bounded(fmt.Sprintf(format, args...)) },
+	"html":     func(args ...any) (string, error) { return bounded(template.HTMLEscaper(args...)) },
+	"js":       func(args ...any) (string, error) { return bounded(template.JSEscaper(args...)) },
+	"urlquery": func(args ...any) (string, error) { return bounded(template.URLQueryEscaper(args...)) },
+}
+
+func bounded(value string) (string, error) {
+	if len(value) > maxNameValueLength {
+		return "", fmt.Errorf("the result is longer than %d bytes", maxNameValueLength)
+	}
+	return value, nil
+}

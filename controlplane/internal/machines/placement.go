@@ -1,0 +1,72 @@
+package machines
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
+	"sigs.k8s.io/cluster-api/util/failuredomains"
+
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+)
+
+// NextFailureDomain returns the failure domain with the fewest up-to-date Machines, or "" if the cluster has no domains.
+func (g *Group) NextFailureDomain(outdated collections.Machines) string {
+	return failuredomains.PickFewest(context.Background(), g.failureDomains(), g.Active(), g.Active().Difference(outdated))
+}
+
+// NextToDelete selects the Machine for a scale-down. In order, it prefers a Machine that the user marked for deletion or else an
+// outdated one, an unhealthy one, one without a healthy voter, one in the fullest failure domain, one that does not hold the
+// etcd Lease, and the oldest.
+func (g *Group) NextToDelete(view *etcd.View, outdated collections.Machines) *clusterv1.Machine {
+	eligible := g.Active()
+	prefer := func(preferred collections.Func) bool {
+		some := eligible.Filter(preferred)
+		if len(some) > 0 {
+			eligible = some
+		}
+		return len(some) > 0
+	}
+	if !prefer(collections.HasAnnotationKey(clusterv1.DeleteMachineAnnotation)) {
+		prefer(outdated.Has)
+	}
+	prefer(collections.Not(view.IsHealthy))
+	if !view.External {
+		prefer(collections.Not(view.IsHealthyVoter))
+	}
+	eligible = g.inFullestDomain(eligible)
+	// A Lease holder that removes its own member cannot record the removal, and blocks the others for the Lease's 45 seconds.
+	prefer(collections.Not(view.HoldsLease))
+	return eligible.Oldest()
+}
+
+// inFullestDomain returns the Machines in failure domains that are no longer offered, or else those in the domain with the most
+// servers. It returns all tied domains, because Cluster API would break the tie differently in each reconcile.
+func (g *Group) inFullestDomain(eligible collections.Machines) collections.Machines {
+	domains := g.failureDomains()
+	if len(domains) == 0 {
+		return eligible
+	}
+	var names []string
+	for _, domain := range domains {
+		names = append(names, domain.Name)
+	}
+	if outside := eligible.Filter(collections.Not(collections.InFailureDomains(names...))); len(outside) > 0 {
+		return outside
+	}
+	load := func(domain string) [2]int {
+		inDomain := collections.InFailureDomains(domain)
+		return [2]int{len(eligible.Filter(inDomain)), len(g.Active().Filter(inDomain))}
+	}
+	most := load(failuredomains.PickMost(context.Background(), domains, g.Active(), eligible))
+	return eligible.Filter(func(machine *clusterv1.Machine) bool { return load(machine.Spec.FailureDomain) == most })
+}
+
+// failureDomains returns the failure domains that are suitable for control plane Machines.
+func (g *Group) failureDomains() []clusterv1.FailureDomain {
+	return slices.DeleteFunc(slices.Clone(g.Cluster.Status.FailureDomains), func(domain clusterv1.FailureDomain) bool {
+		return !ptr.Deref(domain.ControlPlane, false)
+	})
+}

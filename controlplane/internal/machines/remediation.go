@@ -1,0 +1,97 @@
+package machines
+
+import (
+	"encoding/json"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+)
+
+// defaultMinHealthyPeriodSeconds is how long a replacement must be healthy before its failure resets the retry count.
+const defaultMinHealthyPeriodSeconds int32 = 3600
+
+// Remediation records the replacement of an unhealthy Machine, in KubeadmControlPlane's format. It is stored on the control
+// plane until the replacement exists, and on the replacement afterwards.
+type Remediation struct {
+	// Machine is the name of the unhealthy Machine.
+	Machine string `json:"machine"`
+	// Timestamp is when the remediation started.
+	Timestamp metav1.Time `json:"timestamp"`
+	// RetryCount is the number of consecutive replacements that also became unhealthy.
+	RetryCount int32 `json:"retryCount"`
+}
+
+// parseRemediation decodes an annotation value. It returns nil if the value is empty or invalid.
+func parseRemediation(value string) *Remediation {
+	if value == "" {
+		return nil
+	}
+	record := &Remediation{}
+	if json.Unmarshal([]byte(value), record) != nil || record.Machine == "" {
+		return nil
+	}
+	return record
+}
+
+// RemediationFor returns the remediation for which a Machine was created, or nil.
+func RemediationFor(machine *clusterv1.Machine) *Remediation {
+	return parseRemediation(machine.Annotations[controlplanev1.RemediationForAnnotation])
+}
+
+// PendingRemediation returns the remediation whose replacement has not been created yet, or nil.
+func (g *Group) PendingRemediation() *Remediation {
+	return parseRemediation(g.ControlPlane.Annotations[controlplanev1.RemediationInProgressAnnotation])
+}
+
+// LastRemediation returns the newest remediation that is recorded on the control plane or on a Machine, or nil.
+func (g *Group) LastRemediation() *Remediation {
+	last := g.PendingRemediation()
+	for _, machine := range g.Machines {
+		if record := RemediationFor(machine); record != nil && (last == nil || record.Timestamp.After(last.Timestamp.Time)) {
+			last = record
+		}
+	}
+	return last
+}
+
+// HasReplacement reports whether an active Machine was created for a remediation.
+func (g *Group) HasReplacement(remediation *Remediation) bool {
+	return len(g.Active().Filter(func(machine *clusterv1.Machine) bool {
+		record := RemediationFor(machine)
+		return record != nil && record.Machine == remediation.Machine && record.Timestamp.Equal(&remediation.Timestamp)
+	})) > 0
+}
+
+// Unhealthy returns the Machines that a MachineHealthCheck has marked for remediation by their owner.
+func (g *Group) Unhealthy() collections.Machines {
+	return g.Machines.Filter(collections.IsUnhealthyAndOwnerRemediated)
+}
+
+// NextRemediation returns the record for remediating a Machine now, and the rest of spec.remediation.retryPeriodSeconds. An
+// early failure of a replacement counts as a retry, unless the replacement is outdated: its successor gets a different spec.
+func (g *Group) NextRemediation(machine *clusterv1.Machine, outdated bool, now time.Time) (Remediation, time.Duration) {
+	record := Remediation{Machine: machine.Name, Timestamp: metav1.NewTime(now.UTC().Truncate(time.Second))}
+	if pending := g.PendingRemediation(); pending != nil && pending.Machine != machine.Name {
+		// The new record overwrites the pending one, so it inherits the retry count.
+		record.RetryCount = pending.RetryCount
+	}
+	last, spec := RemediationFor(machine), g.ControlPlane.Spec.Remediation
+	if last == nil || outdated {
+		return record, 0
+	}
+	unhealthySince := ptr.Deref(conditions.GetLastTransitionTime(machine, clusterv1.MachineHealthCheckSucceededCondition), record.Timestamp)
+	minHealthy := time.Duration(ptr.Deref(spec.MinHealthyPeriodSeconds, defaultMinHealthyPeriodSeconds)) * time.Second
+	// A Machine that never got a Node was never healthy, regardless of its age.
+	if machine.Status.NodeRef.IsDefined() && unhealthySince.Sub(last.Timestamp.Time) >= minHealthy {
+		return record, 0
+	}
+	record.RetryCount = max(record.RetryCount, last.RetryCount+1)
+	period := time.Duration(ptr.Deref(spec.RetryPeriodSeconds, 0)) * time.Second
+	return record, max(0, period-now.Sub(last.Timestamp.Time))
+}

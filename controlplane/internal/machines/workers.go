@@ -1,0 +1,88 @@
+package machines
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/feature"
+	"sigs.k8s.io/cluster-api/util/collections"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+func (g *Group) listAll(ctx context.Context, reader client.Reader) (collections.Machines, error) {
+	all, err := collections.GetFilteredMachinesForCluster(ctx, reader, g.Cluster)
+	if err != nil {
+		return nil, fmt.Errorf("listing the Machines of Cluster %s: %w", g.Cluster.Name, err)
+	}
+	return all, nil
+}
+
+// Workers returns the names of the cluster's MachinePools, and of its Machines that are not in the Group.
+func (g *Group) Workers(ctx context.Context, reader client.Reader) ([]string, error) {
+	all, err := g.listAll(ctx, reader)
+	if err != nil {
+		return nil, err
+	}
+	names := Names(all.Difference(g.Machines))
+	if !feature.Gates.Enabled(feature.MachinePool) {
+		return names, nil
+	}
+	pools := &clusterv1.MachinePoolList{}
+	if err := reader.List(ctx, pools, client.InNamespace(g.Cluster.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: g.Cluster.Name}); err != nil {
+		return nil, fmt.Errorf("listing the MachinePools of Cluster %s: %w", g.Cluster.Name, err)
+	}
+	for i := range pools.Items {
+		names = append(names, pools.Items[i].Name)
+	}
+	return names, nil
+}
+
+// OldestWorker returns when the cluster's oldest worker was created, or zero if there is none. A move or a restore resets
+// creation times, so the time at which the bootstrap data was rendered takes precedence.
+func (g *Group) OldestWorker(ctx context.Context, reader client.Reader) (time.Time, error) {
+	all, err := g.listAll(ctx, reader)
+	if err != nil {
+		return time.Time{}, err
+	}
+	var oldest time.Time
+	for _, machine := range all.Filter(collections.Not(collections.ControlPlaneMachines(g.Cluster.Name))) {
+		var config *bootstrapv1.KThreesConfig
+		if machine.Spec.Bootstrap.ConfigRef.Kind == bootstrapv1.KThreesConfigKind {
+			if config, err = readConfig(ctx, reader, machine); err != nil {
+				return time.Time{}, err
+			}
+		}
+		created := renderedAt(config)
+		if created.IsZero() {
+			created = machine.CreationTimestamp.Time
+		}
+		if oldest.IsZero() || created.Before(oldest) {
+			oldest = created
+		}
+	}
+	return oldest, nil
+}
+
+// StaleWorkerNodes returns the worker Nodes whose Machines no longer exist, as after a restore. It omits Nodes that are older
+// than the control plane object: their Machines may have been lost with a management cluster while the workers keep running.
+func (g *Group) StaleWorkerNodes(ctx context.Context, reader client.Reader, nodes []corev1.Node) ([]*corev1.Node, error) {
+	all, err := g.listAll(ctx, reader)
+	if err != nil {
+		return nil, err
+	}
+	var stale []*corev1.Node
+	for _, node := range nodes {
+		machine := node.Annotations[clusterv1.MachineAnnotation]
+		if !k3s.IsControlPlaneNode(&node) && node.DeletionTimestamp.IsZero() && machine != "" && all[machine] == nil &&
+			node.CreationTimestamp.After(g.ControlPlane.CreationTimestamp.Time) {
+			stale = append(stale, &node)
+		}
+	}
+	return stale, nil
+}

@@ -1,0 +1,191 @@
+package machines
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/tools/events"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/external"
+	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/rendered"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/internal/clusternetwork"
+)
+
+// Writer creates, updates and deletes the objects of a Group.
+type Writer struct {
+	Desired
+
+	Client    client.Client
+	APIReader client.Reader
+	Deleter   capicontrollerutil.ClientWithDeleteResponse
+	Recorder  events.EventRecorder
+
+	// Written is called with the resourceVersion of each Machine that was created or deleted.
+	Written func(resourceVersion string)
+}
+
+// Event records an event on the control plane with a Machine, which need not exist, as the related object. Without that,
+// client-go would merge the events for different Machines and keep only the first message.
+func (w *Writer) Event(machine, eventType, reason, action, format string, args ...any) {
+	related := &corev1.ObjectReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Machine", Namespace: w.ControlPlane.Namespace, Name: machine}
+	w.Recorder.Eventf(w.ControlPlane, related, eventType, reason, action, format, args...)
+}
+
+// Create creates a server's infrastructure machine, KThreesConfig and Machine, all with the same name. It does not clean up after
+// an error, because a write can succeed although its response is lost. [Writer.DeleteUnclaimed] deletes the leftovers.
+func (w *Writer) Create(ctx context.Context, c *Creation, name string, network clusternetwork.Network) error {
+	infra, err := w.createInfraMachine(ctx, name)
+	if err != nil {
+		return err
+	}
+	config := w.Config(c, name, network)
+	if err := w.Client.Create(ctx, config, client.FieldOwner(fieldManager)); err != nil {
+		return fmt.Errorf("creating KThreesConfig %s: %w", name, err)
+	}
+	if !rendered.Equal(&config.Spec, &w.ControlPlane.Spec.KThreesConfigSpec, w.ControlPlane.Spec.Version) {
+		return errors.New("an admission policy modifies the spec of new KThreesConfigs, which would cause an endless rollout: " +
+			"apply the policy to the KThreesControlPlane instead")
+	}
+	config.SetGroupVersionKind(bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind))
+	if err := errors.Join(w.applyMetadata(ctx, config), w.applyMetadata(ctx, infra)); err != nil {
+		return err
+	}
+	machine := w.Machine(&clusterv1.Machine{
+		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Spec: clusterv1.MachineSpec{
+			Version: w.ControlPlane.Spec.Version,
+			Bootstrap: clusterv1.Bootstrap{ConfigRef: clusterv1.ContractVersionedObjectReference{
+				APIGroup: bootstrapv1.GroupVersion.Group, Kind: bootstrapv1.KThreesConfigKind, Name: name,
+			}},
+			InfrastructureRef: clusterv1.ContractVersionedObjectReference{
+				APIGroup: infra.GroupVersionKind().Group, Kind: infra.GetKind(), Name: name,
+			},
+			FailureDomain: c.FailureDomain,
+		},
+	})
+	if err := w.applyMachine(ctx, machine); err != nil {
+		return err
+	}
+	w.Written(machine.ResourceVersion)
+	return nil
+}
+
+func (w *Writer) createInfraMachine(ctx context.Context, name string) (*unstructured.Unstructured, error) {
+	infra, err := external.GenerateTemplate(&external.GenerateTemplateInput{
+		Template: w.Template.DeepCopy(),
+		TemplateRef: &corev1.ObjectReference{
+			APIVersion: w.Template.GetAPIVersion(), Kind: w.Template.GetKind(),
+			Namespace: w.Template.GetNamespace(), Name: w.Template.GetName(),
+		},
+		Namespace:   w.ControlPlane.Namespace,
+		Name:        name,
+		ClusterName: w.Cluster.Name,
+		OwnerRef:    new(ownerReference(w.ControlPlane)),
+		Labels:      w.Labels(),
+	})
+	if err != nil {
+		return nil, fmt.Errorf("generating an infrastructure machine from %s %s: %w", w.Template.GetKind(), w.Template.GetName(), err)
+	}
+	if err := w.Client.Create(ctx, infra, client.FieldOwner(fieldManager)); err != nil {
+		return nil, fmt.Errorf("creating %s %s: %w", infra.GetKind(), name, err)
+	}
+	return infra, nil
+}
+
+// DryRunConfig returns the error that the API server would return for the KThreesConfig of a new server.
+func (w *Writer) DryRunConfig(ctx context.Context, network clusternetwork.Network) error {
+	// The name can appear in a condition, so it must be the same in every reconcile.
+	config := w.Config(&Creation{}, w.ControlPlane.Name, network)
+	config.Labels, config.Annotations = w.machineLabels(), copyMap(w.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
+	return w.Client.Create(ctx, config, client.DryRunAll, client.FieldOwner(fieldManager))
+}
+
+// AssignRole sets the bootstrap role on a Machine's KThreesConfig. The bootstrap provider renders no data without a role.
+func (w *Writer) AssignRole(ctx context.Context, machine *clusterv1.Machine, role string) error {
+	before := w.Configs[machine.Name]
+	config := before.DeepCopy()
+	metav1.SetMetaDataAnnotation(&config.ObjectMeta, bootstrapv1.BootstrapRoleAnnotation, role)
+	if err := w.Client.Patch(ctx, config, client.MergeFrom(before)); err != nil {
+		return fmt.Errorf("assigning role %s to KThreesConfig %s: %w", role, config.Name, err)
+	}
+	return nil
+}
+
+// Delete deletes a Machine and records an event with the given reason and explanation. The pre-terminate hook keeps the
+// server running until [Writer.Release] is called.
+func (w *Writer) Delete(ctx context.Context, machine *clusterv1.Machine, reason, explanation string) error {
+	deleted, err := w.Deleter.Delete(ctx, machine)
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("deleting Machine %s: %w", machine.Name, err)
+	}
+	if deleted != nil {
+		w.Written(deleted.GetResourceVersion())
+	}
+	w.Event(machine.Name, corev1.EventTypeNormal, reason, "Delete", "Deleting Machine %s %s", machine.Name, explanation)
+	return nil
+}
+
+// Release removes the pre-terminate hook from a Machine, so that Cluster API can delete its infrastructure.
+func (w *Writer) Release(ctx context.Context, machine *clusterv1.Machine) error {
+	if !etcd.HasHook(machine) {
+		return nil
+	}
+	before := machine.DeepCopy()
+	etcd.RemoveHook(machine)
+	if err := w.Client.Patch(ctx, machine, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("removing the pre-terminate hook of Machine %s: %w", machine.Name, err)
+	}
+	w.Event(machine.Name, corev1.EventTypeNormal, "ServerReleased", "Delete", "Removed the etcd pre-terminate hook from Machine %s", machine.Name)
+	return nil
+}
+
+// Discard deletes a Machine that is not part of the restored cluster. It skips the drain and the removal of the etcd member.
+func (w *Writer) Discard(ctx context.Context, machine *clusterv1.Machine) error {
+	if !machine.DeletionTimestamp.IsZero() && !etcd.HasHook(machine) {
+		return nil
+	}
+	if w.sharesNodeWithRestoredServer(machine) {
+		// Cluster API deletes a Machine's Node by name, which would delete the restored server's Node.
+		withNode := machine.DeepCopy()
+		machine.Status.NodeRef = clusterv1.MachineNodeReference{}
+		if err := w.Client.Status().Patch(ctx, machine, client.MergeFrom(withNode)); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("removing the nodeRef of Machine %s: %w", machine.Name, err)
+		}
+	}
+	before := machine.DeepCopy()
+	etcd.RemoveHook(machine)
+	metav1.SetMetaDataAnnotation(&machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation, "")
+	metav1.SetMetaDataAnnotation(&machine.ObjectMeta, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation, "")
+	if err := w.Client.Patch(ctx, machine, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("removing the pre-terminate hook of Machine %s: %w", machine.Name, err)
+	}
+	if !machine.DeletionTimestamp.IsZero() {
+		return nil
+	}
+	return w.Delete(ctx, machine, "Restoring", "because it is not part of the restored cluster")
+}
+
+// sharesNodeWithRestoredServer reports whether a lost server's Machine references the Node name that the restored server uses.
+// It works before that Node registers, because K3s names an etcd member <node name>-<8 hex digits>.
+func (d *Desired) sharesNodeWithRestoredServer(machine *clusterv1.Machine) bool {
+	restored := d.Machines[d.Record.Machine]
+	if !d.Record.Restores() || restored == nil || machine.Name == restored.Name || !machine.Status.NodeRef.IsDefined() {
+		return false
+	}
+	member := d.Etcd.MemberOf(restored)
+	if member == nil {
+		return false
+	}
+	end := strings.LastIndex(member.Name, "-")
+	return end > 0 && member.Name[:end] == machine.Status.NodeRef.Name
+}

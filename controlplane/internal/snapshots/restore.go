@@ -1,0 +1,159 @@
+package snapshots
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/snapshot"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// Reasons of the checks in this package. Each check returns nil if it passes.
+const (
+	UnavailableReason  = "SnapshotUnavailable"
+	IncompatibleReason = "SnapshotIncompatible"
+	WrongTokenReason   = "SnapshotTokenMismatch"
+)
+
+// maxClockSkew is how far spec.restore.requestedAt may be in the future.
+const maxClockSkew = 5 * time.Minute
+
+// Verified returns the name of the snapshot that was verified for the current request before servers were deleted, or "".
+func (c *Catalog) Verified() string {
+	requested, verified := &c.ControlPlane.Spec.Restore, c.Record.Verified
+	if verified == nil || !verified.RequestedAt.Equal(&requested.RequestedAt) ||
+		requested.Snapshot != controlplanev1.LatestSnapshot && requested.Snapshot != verified.Snapshot {
+		return ""
+	}
+	return verified.Snapshot
+}
+
+// Resolve returns the snapshot with the given name or path. If it is not known, only its name is set; for "latest", the name is
+// then empty. The token hash is cleared if spec.restore.ignoreTokenHash is set.
+func (c *Catalog) Resolve(name string) snapshot.Snapshot {
+	wanted := c.find(name)
+	if c.ignoresTokenHash() {
+		wanted.TokenHash = ""
+	}
+	return wanted
+}
+
+// Requested resolves spec.restore.snapshot.
+func (c *Catalog) Requested() snapshot.Snapshot {
+	return c.Resolve(c.ControlPlane.Spec.Restore.Snapshot)
+}
+
+func (c *Catalog) find(name string) snapshot.Snapshot {
+	candidates := c.Known
+	if name == controlplanev1.LatestSnapshot {
+		name = cmp.Or(c.Verified(), name)
+	} else {
+		// The annotation also has the snapshots with an unknown token, which can be requested by name.
+		recorded, _ := snapshot.RecordOf(c.ControlPlane)
+		candidates = slices.Concat(candidates, recorded)
+	}
+	wanted := ptr.Deref(snapshot.Find(candidates, name), snapshot.Snapshot{})
+	if name != controlplanev1.LatestSnapshot {
+		wanted.Name = name
+	}
+	return wanted
+}
+
+func (c *Catalog) ignoresTokenHash() bool {
+	return ptr.Deref(c.ControlPlane.Spec.Restore.IgnoreTokenHash, false)
+}
+
+// CheckRequest fails if a new server could not download or read the requested snapshot.
+func (c *Catalog) CheckRequest() *refusal.Error {
+	switch wanted := c.Requested(); {
+	case c.ControlPlane.Spec.Restore.RequestedAt.After(c.Now.Add(maxClockSkew)):
+		return refusal.New(UnavailableReason, "spec.restore.requestedAt is in the future. Set it to the current time")
+	case wanted.Name == "":
+		return refusal.New(UnavailableReason, `Cannot resolve "latest": no snapshot in a bucket is known. `+
+			"Set spec.restore.snapshot to the name of a snapshot, or to the path of a file on the new server")
+	case !path.IsAbs(wanted.Name) && !c.HasBucket():
+		return refusal.New(UnavailableReason, "No bucket is configured. Set spec.kthreesConfigSpec.serverConfig.etcdSnapshots.s3 to the bucket that has the snapshot")
+	case !path.IsAbs(wanted.Name) && strings.HasPrefix(wanted.Location, "file:"):
+		return refusal.New(UnavailableReason, "Snapshot %s exists only on the disk of server %s. Make the file available on the new server, "+
+			"and set spec.restore.snapshot to its path", wanted.Name, wanted.Node)
+	case wanted.Version != "" && k3s.Compare(wanted.Version, c.ControlPlane.Spec.Version) > 0:
+		return refusal.New(IncompatibleReason, "Snapshot %s was saved by K3s %s, and an older version cannot read it: set spec.version to %s",
+			wanted.Name, wanted.Version, wanted.Version)
+	}
+	return nil
+}
+
+// CheckCAs fails if the CAs in the requested snapshot do not trust the current CAs. The operator could not connect to the
+// restored server, and no other server could join it.
+func (c *Catalog) CheckCAs(set *certs.Set) *refusal.Error {
+	wanted := c.Requested()
+	if set == nil || wanted.Created.IsZero() || !wanted.Created.Time.Before(set.CompatibleSince()) {
+		return nil
+	}
+	return refusal.New(IncompatibleReason, "Snapshot %s has CAs that are incompatible with the current ones, because the CAs were rotated and then "+
+		"separated from their shared root. Choose a snapshot that was taken after %s", wanted.Name, text.Time(set.CompatibleSince()))
+}
+
+// CheckToken fails if the named snapshot is known to be encrypted with a token other than the current one.
+func (c *Catalog) CheckToken(name string) *refusal.Error {
+	wanted := c.Resolve(name)
+	if wanted.TokenHash == "" || c.Token == nil || wanted.TokenHash == k3s.TokenHash(c.Token.Server) {
+		return nil
+	}
+	return c.wrongToken(wanted.Name, wanted.TokenHash)
+}
+
+func (c *Catalog) wrongToken(name, hash string) *refusal.Error {
+	const override = "If the current token is the right one, set spec.restore.ignoreTokenHash to true"
+	if len(c.TokenHashes) > 0 && !slices.Contains(c.TokenHashes, hash) {
+		return refusal.New(WrongTokenReason, "Snapshot %s needs an unknown token with the hash %s and may belong to a different cluster. Choose a different "+
+			"snapshot, or write that token to Secret %s. %s", name, hash, token.SecretName(c.Cluster.Name), override)
+	}
+	return refusal.New(WrongTokenReason, "Snapshot %s needs a previous token: copy key %s of Secret %s to key value of Secret %s. %s",
+		name, hash, token.SnapshotSecretName(c.Cluster.Name), token.SecretName(c.Cluster.Name), override)
+}
+
+// BucketEntry is the result of looking up the requested snapshot in the bucket.
+type BucketEntry struct {
+	Found bool
+
+	// TokenHash is the hash with which the snapshot is labeled in the bucket. It can be empty.
+	TokenHash string
+}
+
+// CheckOutlivesServers fails unless the requested snapshot is in the bucket and belongs to this cluster. Running servers are
+// deleted before the snapshot is read, so a wrong name, or a file on one of their disks, would lose all data. entry is nil if
+// the lookup failed; the caller reports that.
+func (c *Catalog) CheckOutlivesServers(entry *BucketEntry) *refusal.Error {
+	name, bucket := c.ControlPlane.Spec.Restore.Snapshot, snapshot.SettingsOf(c.ControlPlane).Bucket
+	list := fmt.Sprintf("To list this cluster's snapshots, run clusterctl k3s snapshots %s -n %s", c.Cluster.Name, c.Cluster.Namespace)
+	if path.IsAbs(name) {
+		return refusal.New(UnavailableReason, "Snapshot %s is a file, but it must be in a bucket before running servers are deleted. %s", name, list)
+	}
+	known := c.find(name)
+	if bucket == nil || known.Name == "" || entry == nil {
+		return nil // CheckRequest reports a missing bucket or name.
+	}
+	// The recorded hash comes from the server's local copy, which is more reliable than the label in the bucket.
+	switch hash := cmp.Or(known.TokenHash, entry.TokenHash); {
+	case !entry.Found:
+		return refusal.New(UnavailableReason, "Snapshot %s does not exist at %s. %s", known.Name, bucket.Location(known.Name), list)
+	case c.Token != nil && hash == k3s.TokenHash(c.Token.Server):
+	case !slices.Contains(c.TokenHashes, hash):
+		return refusal.New(WrongTokenReason, "Snapshot %s does not match any token of this cluster, so it may belong to a different cluster. %s", known.Name, list)
+	case known.TokenHash == "" && !c.ignoresTokenHash():
+		return c.wrongToken(known.Name, hash)
+	}
+	return nil
+}

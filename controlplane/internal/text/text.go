@@ -1,0 +1,37 @@
+// Package text formats the parts that condition and event messages have in common.
+package text
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/cluster-api/util/collections"
+)
+
+// Bullets formats messages as a list, in the style of Cluster API's conditions.
+func Bullets(messages []string) string { return "* " + strings.Join(messages, "\n* ") }
+
+// Time formats a time in UTC. Messages name a time instead of a countdown, which would change in every reconcile.
+func Time(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+
+// Machines returns "Machine a" or "Machines a, b", with the names sorted.
+func Machines(machines collections.Machines) string {
+	noun := "Machine "
+	if len(machines) > 1 {
+		noun = "Machines "
+	}
+	return noun + strings.Join(slices.Sorted(maps.Keys(machines)), ", ")
+}
+
+// APIError returns the API server's own message for a failed request, or the text of any other error.
+func APIError(err error) string {
+	var status apierrors.APIStatus
+	if errors.As(err, &status) {
+		return status.Status().Message
+	}
+	return err.Error()
+}

@@ -1,0 +1,63 @@
+// Package workload reads and changes a workload cluster. It does not depend on how the servers are provisioned, and uses no
+// Machine type.
+package workload
+
+import (
+	"context"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/snapshot"
+)
+
+// Cluster sends single requests to a workload cluster. [Remote] implements it for real clusters, and the controller's
+// simulation for simulated ones.
+type Cluster interface {
+	// CACerts fetches the server CA bundle from the endpoint without verifying the server.
+	CACerts(ctx context.Context) ([]byte, error)
+
+	// Connected reports whether the cluster cache has a connection, which can outlive the servers by about a minute.
+	Connected(ctx context.Context) bool
+
+	// Supervisor returns a client for the K3s supervisor. It fails if the CAs or the endpoint are not available.
+	Supervisor() (Supervisor, error)
+
+	// ServerNodes lists the server Nodes from the cache. It fails at once if the cluster is known to be unreachable.
+	ServerNodes(ctx context.Context) ([]corev1.Node, error)
+
+	// AllNodes lists all Nodes from the API server.
+	AllNodes(ctx context.Context) ([]corev1.Node, error)
+
+	CreateNode(ctx context.Context, node *corev1.Node) error
+
+	// PatchNode writes the difference between two versions of a Node. It fails with a conflict if before is stale.
+	PatchNode(ctx context.Context, before, after *corev1.Node) error
+
+	// DeleteNode deletes a Node. A missing Node is not an error.
+	DeleteNode(ctx context.Context, node *corev1.Node) error
+
+	// EtcdLeaseHolder returns the host name of the server that removes etcd members.
+	EtcdLeaseHolder(ctx context.Context) (string, error)
+
+	// Snapshots lists the snapshots in the locations that the control plane configures.
+	Snapshots(ctx context.Context, controlPlane *controlplanev1.KThreesControlPlane) ([]snapshot.Snapshot, error)
+
+	// DeleteEtcdProxy deletes the etcd proxy that the servers of cluster-api-k3s deploy, if it exists.
+	DeleteEtcdProxy(ctx context.Context) error
+}
+
+// Supervisor is the part of [k3s.Supervisor] that manages a running cluster.
+type Supervisor interface {
+	Ready(ctx context.Context) error
+	HasNode(ctx context.Context) error
+	Members(ctx context.Context) ([]k3s.Member, error)
+	ClusterUID(ctx context.Context) (types.UID, error)
+	LacksEndpointName(ctx context.Context) bool
+	CAHash(ctx context.Context) (string, error)
+	ReplaceCAs(ctx context.Context, authorities k3s.Bootstrap) error
+	FindSnapshot(ctx context.Context, bucket k3s.SnapshotBucket, name string) (tokenHash string, found bool, err error)
+	SaveSnapshotWith(ctx context.Context, name string, settings k3s.SnapshotSettings) (string, error)
+}

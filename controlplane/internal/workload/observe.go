@@ -1,0 +1,177 @@
+package workload
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/capk3s/capk3s/internal/legacy"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// probeTimeout limits each probe of a server that may not be running yet. It is short because probes are frequent, and many
+// load balancers drop packets until they have a backend.
+const probeTimeout = time.Second
+
+// Query selects what [Observe] reads.
+type Query struct {
+	// Phase is the initialization phase of the cluster.
+	Phase initialization.Phase
+
+	// ExternalDatastore skips everything that concerns etcd.
+	ExternalDatastore bool
+
+	// PreviousMembers are the names of the etcd members from before a restore. K3s never reuses a member name.
+	PreviousMembers []string
+
+	// ServerCA is the fingerprint of the server CA that the servers should use. If it is empty, their CA is not checked.
+	ServerCA string
+
+	// CAHash and LeaseHolder select the fields of [Observation] with the same names.
+	CAHash, LeaseHolder bool
+}
+
+// Observation is the state of a workload cluster. An unreachable cluster is normal, so errors are part of the state.
+type Observation struct {
+	// Ready is true if an API server was reachable and ready.
+	Ready bool
+
+	// ClusterUID is the UID of Namespace kube-system, or empty if it is unknown.
+	ClusterUID types.UID
+
+	// Nodes are the server Nodes by name. NodesErr is set if they could not be listed.
+	Nodes    map[string]*corev1.Node
+	NodesErr error
+
+	// Placeholder is the Node that [CreatePlaceholder] created, or nil.
+	Placeholder *corev1.Node
+
+	// Members is the etcd member list. MembersErr is set if it could not be read.
+	Members    []k3s.Member
+	MembersErr error
+
+	// LeaseHolder is the host name of the server that removes etcd members, or empty if it is unknown.
+	LeaseHolder string
+
+	// PreviousServers is true if, during a restore, the endpoint leads to the etcd cluster from before the restore.
+	PreviousServers bool
+
+	// PreviousCAs is true if the server behind the endpoint does not use Query.ServerCA. CAsErr is set if that is unknown.
+	PreviousCAs bool
+	CAsErr      error
+
+	// CAHash is the CA hash that the servers expect in a join token, or empty if it is unknown.
+	CAHash string
+
+	// LacksEndpointName is true if the serving certificates are not valid for the endpoint. Servers need that to join etcd.
+	LacksEndpointName bool
+}
+
+// Unreachable returns the observation of a cluster that could not be read.
+func Unreachable(cause error) Observation { return Observation{NodesErr: cause, MembersErr: cause} }
+
+// Observe reads a workload cluster. The first server and a restored server are probed directly, because the cache may still
+// hold the Nodes of an earlier cluster. All other clusters are contacted only while the cluster cache reports them as healthy.
+func Observe(ctx context.Context, c Cluster, q Query) Observation {
+	var o Observation
+	supervisor, supervisorErr := c.Supervisor()
+	if q.Phase == initialization.Starting || q.Phase == initialization.Restoring {
+		err := supervisorErr
+		if err == nil {
+			err = probe(ctx, supervisor, q)
+		}
+		if err != nil {
+			return Observation{NodesErr: err, MembersErr: err, PreviousServers: errors.Is(err, errPreviousServers)}
+		}
+		o.Ready = true
+	}
+	if o.NodesErr = o.readNodes(ctx, c); o.NodesErr != nil && !o.Ready {
+		return Unreachable(o.NodesErr)
+	}
+	o.Ready = true
+	if q.ServerCA != "" {
+		bundle, err := c.CACerts(ctx)
+		o.PreviousCAs, o.CAsErr = err == nil && certs.CertificateOf(bundle, q.ServerCA) == nil, err
+	}
+	switch {
+	case supervisorErr == nil:
+		o.readSupervisor(ctx, supervisor, q)
+	case !q.ExternalDatastore:
+		o.MembersErr = supervisorErr
+	}
+	if q.LeaseHolder && !q.ExternalDatastore {
+		// The Lease holder only affects the order in which servers are deleted, so an error does not block anything.
+		o.LeaseHolder, _ = c.EtcdLeaseHolder(ctx)
+	}
+	return o
+}
+
+var errPreviousServers = errors.New("the previous servers are reachable again")
+
+// probe returns nil if the first server, or the server that restores a snapshot, accepts requests.
+func probe(ctx context.Context, supervisor Supervisor, q Query) error {
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	if q.Phase == initialization.Starting {
+		return supervisor.HasNode(ctx)
+	}
+	members, err := supervisor.Members(ctx)
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(members, func(m k3s.Member) bool { return m.Started() && slices.Contains(q.PreviousMembers, m.Name) }) {
+		return errPreviousServers
+	}
+	return supervisor.Ready(ctx)
+}
+
+func (o *Observation) readNodes(ctx context.Context, c Cluster) error {
+	nodes, err := c.ServerNodes(ctx)
+	if err != nil {
+		return err
+	}
+	o.Nodes = make(map[string]*corev1.Node, len(nodes))
+	for i := range nodes {
+		if node := &nodes[i]; legacy.IsPlaceholderNode(node) {
+			o.Placeholder = node
+		} else {
+			o.Nodes[node.Name] = node
+		}
+	}
+	return nil
+}
+
+func (o *Observation) readSupervisor(ctx context.Context, supervisor Supervisor, q Query) {
+	if q.CAHash {
+		var err error
+		if o.CAHash, err = supervisor.CAHash(ctx); err != nil {
+			ctrl.LoggerFrom(ctx).Info("Failed to read the CA hash from the servers", "cause", err.Error())
+		}
+	}
+	if !q.ExternalDatastore {
+		if o.Members, o.MembersErr = supervisor.Members(ctx); o.MembersErr != nil {
+			return
+		}
+		o.LacksEndpointName = supervisor.LacksEndpointName(ctx)
+	}
+	// The UID is read through the supervisor, because the cluster cache can stay connected to a server that was removed from
+	// etcd. That server cannot serve reads, and its Machine is not released until the UID is known.
+	if uid, err := supervisor.ClusterUID(ctx); err == nil {
+		o.ClusterUID = uid
+	}
+}
+
+// EndpointResponds reports whether any K3s server responds at the endpoint, even one without an etcd quorum.
+func EndpointResponds(ctx context.Context, c Cluster) bool {
+	ctx, cancel := context.WithTimeout(ctx, 2*probeTimeout)
+	defer cancel()
+	_, err := c.CACerts(ctx)
+	return err == nil
+}
