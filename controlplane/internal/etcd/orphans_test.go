@@ -1,0 +1,50 @@
+package etcd
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+func TestOrphans_AreMembersAndNodesWithoutAMachine(t *testing.T) {
+	left := withNodeAnnotations("m1", map[string]string{k3s.EtcdRemovedNodeNameAnnotation: memberName("m1")})
+	unnamed := withNodeAnnotations("m1", nil)
+	for name, tc := range map[string]struct {
+		view *View
+		want []string
+	}{
+		"every server has a Machine":         {view: newView(2)},
+		"a server without a Machine":         {newView(2, withoutMachine("m1")), []string{"Node m1", "etcd member " + memberName("m1")}},
+		"a voter without a Node":             {newView(2, orphanedVoter), []string{"etcd member orphan"}},
+		"a learner without a Node":           {newView(2, withoutMachine("m1"), withoutNode("m1"), learner("m1")), []string{"etcd member " + memberName("m1")}},
+		"a member that has not started":      {view: newView(2, unstartedMember)},
+		"a Machine that recorded its member": {view: newView(2, withoutNode("m1"))},
+		"a Node that left etcd":              {view: newView(2, withoutMachine("m1"), withoutMember("m1"), left)},
+		"a Node whose member is missing":     {view: newView(2, withoutMachine("m1"), withoutMember("m1"))},
+		"a running Node without a member":    {newView(2, withoutMachine("m1"), withoutMember("m1"), unnamed), []string{"Node m1"}},
+		"a failed Node without a member":     {view: newView(2, withoutMachine("m1"), withoutMember("m1"), unnamed, silent("m1"))},
+	} {
+		t.Run(name, func(t *testing.T) {
+			assert.Equal(t, tc.want, tc.view.Orphans())
+			refused := tc.view.MatchesMachines()
+			if tc.want == nil {
+				assert.Nil(t, refused)
+				return
+			}
+			require.NotNil(t, refused)
+			assert.Equal(t, OrphanReason, refused.Reason)
+			assert.Contains(t, refused.Message, strings.Join(tc.want, ", "))
+		})
+	}
+}
+
+func TestMatchesMachines_NeedsTheMemberListOnlyWithEmbeddedEtcd(t *testing.T) {
+	runChecks(t, (*View).MatchesMachines, map[string]checkCase{
+		"the member list is unknown": {newView(2, membersUnknown), MembersUnknownReason, "timeout"},
+		"an external datastore":      {view: newView(2, externalDatastore, withoutMachine("m1"))},
+	})
+}

@@ -1,0 +1,41 @@
+package machines
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+)
+
+// Cluster API reads the expiry date from the KThreesConfig, and cluster-api-k3s does not set it.
+func TestAnnotateExpiry_DerivesAMissingDateFromTheNode(t *testing.T) {
+	for name, tc := range map[string]struct {
+		node  time.Time
+		known string
+		want  string
+	}{
+		"a year after the Node was created": {node: testTime.AddDate(0, 0, -100), want: "2027-08-23T12:00:00Z"},
+		"already set":                       {node: testTime, known: "2027-01-01T00:00:00Z", want: "2027-01-01T00:00:00Z"},
+		"a date in the past":                {node: testTime.AddDate(-2, 0, 0)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := newDesired(1)
+			d.Etcd.Nodes["m0"].CreationTimestamp = metav1.NewTime(tc.node)
+			config := d.Configs["m0"]
+			if tc.known != "" {
+				config.Annotations = map[string]string{clusterv1.MachineCertificatesExpiryDateAnnotation: tc.known}
+			}
+			w := &Writer{Desired: *d, Client: newClient(t, config)}
+			require.NoError(t, w.annotateExpiry(t.Context(), d.Machines["m0"], config))
+			stored := &bootstrapv1.KThreesConfig{}
+			require.NoError(t, w.Client.Get(t.Context(), client.ObjectKeyFromObject(config), stored))
+			assert.Equal(t, tc.want, stored.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation])
+		})
+	}
+}
