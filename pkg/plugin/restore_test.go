@@ -267,7 +267,7 @@ func TestRestore_ReportsADifferentRestoreInProgress(t *testing.T) {
 func TestRestore_ReportsARefusalWithTheFlagAndInJSON(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	const refusal = "the control plane still answers: set spec.restore.discardCurrentData to true"
+	const refusal = "The control plane is still reachable. Set spec.restore.discardCurrentData to true"
 	r := f.runWatched(t, "Waiting for the operator", func(context.CancelFunc) {
 		env.Refresh(t, f.controlPlane)
 		f.report(t, controlplanev1.RestoreRefusedReason, refusal)

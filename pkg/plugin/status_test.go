@@ -96,7 +96,7 @@ func TestStatus_ShowsServersWithTheirEtcdMembers(t *testing.T) {
 func TestStatus_PrintsTheInitializationMessageOnce(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	booting := "the first server, Machine m0, is booting"
+	booting := "Waiting for the first server, Machine m0, to start"
 	for conditionType, message := range map[string]string{
 		controlplanev1.InitializedCondition: booting, controlplanev1.EtcdClusterHealthyCondition: booting, controlplanev1.AvailableCondition: booting,
 		controlplanev1.ScalingUpCondition: "Scaling up from 1 to 3 replicas\n* " + booting,
@@ -122,7 +122,7 @@ func TestStatus_WithAnExternalDatastoreHasNoMembers(t *testing.T) {
 	env.Create(t, f.controlPlane)
 	f.server(t, "m0", nil)
 	conditions.Set(f.controlPlane, metav1.Condition{
-		Type: controlplanev1.EtcdClusterHealthyCondition, Status: "True", Reason: "Healthy", Message: "the servers use an external datastore",
+		Type: controlplanev1.EtcdClusterHealthyCondition, Status: "True", Reason: "Healthy", Message: "The servers use an external datastore",
 	})
 	require.NoError(t, env.Client.Status().Update(context.Background(), f.controlPlane))
 	result, r := runJSON[status](t, f, "status", "external")

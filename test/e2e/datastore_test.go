@@ -16,8 +16,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// The database's endpoint, with its password, and its CA come from a Secret. Replicas are even.
-func TestCluster_LivesInAnExternalDatabase(t *testing.T) {
+// The database's endpoint, password and CA come from a Secret. The number of replicas is even, which embedded etcd would not allow.
+func TestCluster_ScalesWithAnExternalDatastore(t *testing.T) {
 	parallel(t, 2)
 	database := startPostgres(t)
 	c := &cluster{t: t, at: management, namespace: "e2e-database", name: "database", version: version, external: true}
@@ -50,7 +50,7 @@ func TestCluster_LivesInAnExternalDatabase(t *testing.T) {
 	c.requireNoEtcd()
 }
 
-// requireNoEtcd checks that the cluster has no etcd of its own, and that nothing waits for one.
+// requireNoEtcd checks that the cluster has no embedded etcd, and that no Machine has an etcd hook or condition.
 func (c *cluster) requireNoEtcd() {
 	c.t.Helper()
 	_, err := c.workload.Members(context.Background())
@@ -64,7 +64,8 @@ func (c *cluster) requireNoEtcd() {
 		}
 	}
 	healthy := conditions.Get(c.controlPlane(), controlplanev1.EtcdClusterHealthyCondition)
-	require.Equal(c.t, "the servers use an external datastore", healthy.Message)
+	require.Equal(c.t, controlplanev1.EtcdHealthyReason, healthy.Reason)
+	require.Contains(c.t, healthy.Message, "external datastore")
 	for _, machine := range c.machines() {
 		require.Nil(c.t, conditions.Get(&machine, controlplanev1.MachineEtcdMemberHealthyCondition), machine.Name)
 		for key := range machine.Annotations {

@@ -26,23 +26,22 @@ import (
 	"github.com/capk3s/capk3s/test/chaos"
 )
 
-// silentSeconds is how long a server's Node may be known to be silent before its Machine counts as unhealthy.
+// silentSeconds is how long the Ready condition of a server's Node may be Unknown before its Machine is unhealthy.
 const silentSeconds = 10
 
-// noVersion is one that no K3s release has.
+// noVersion is a K3s version that does not exist.
 const noVersion = "v1.36.3+k3s99"
 
-// TestControlPlane_OutlivesABadVersionAndTheLossOfAllServers has a user's mistake befall the only server, then its death.
-func TestControlPlane_OutlivesABadVersionAndTheLossOfAllServers(t *testing.T) {
+func TestControlPlane_SurvivesABadVersionAndTheLossOfAllServers(t *testing.T) {
 	parallel(t, 3)
 	c := newCluster(t, "lost", 1, 0)
 	c.awaitSettled(1, 0)
 	token, lost := c.tokenSecret().Data["value"], c.servers()[0]
 
-	t.Run("a version that doesn't exist costs no server and can be taken back", func(t *testing.T) {
+	t.Run("a version that does not exist deletes no server and can be reverted", func(t *testing.T) {
 		c.t = t
 		c.patch(c.controlPlane(), fmt.Sprintf(`{"spec":{"version":%q}}`, noVersion))
-		c.eventually("a server that can't come up", func(context.Context) error {
+		c.eventually("a server that cannot start", func(context.Context) error {
 			if versions := c.controlPlane().Status.Versions; len(versions) != 1 || ptr.Deref(c.controlPlane().Status.Replicas, 0) != 2 {
 				return fmt.Errorf("versions: %v", versions)
 			}
@@ -53,7 +52,7 @@ func TestControlPlane_OutlivesABadVersionAndTheLossOfAllServers(t *testing.T) {
 		c.awaitSettled(1, 0)
 		assert.Equal(t, []string{lost.Name}, c.serverNames())
 	})
-	t.Run("after all servers are lost the user lets the cluster be initialized again", func(t *testing.T) {
+	t.Run("the annotation initializes the cluster again after all servers are lost", func(t *testing.T) {
 		c.t = t // See "Delete all servers" in docs/deletion.md.
 		c.killServer(lost.Name)
 		require.NoError(t, c.at.Client.Delete(t.Context(), &lost))
@@ -67,9 +66,9 @@ func TestControlPlane_OutlivesABadVersionAndTheLossOfAllServers(t *testing.T) {
 		c.awaitMachineGone(lost.Name)
 		c.awaitSettled(1, 0)
 		c.requireSecretsKept(token)
-		assert.NotContains(t, c.controlPlane().Annotations, controlplanev1.AllowInitAnnotation, "it counts once")
+		assert.NotContains(t, c.controlPlane().Annotations, controlplanev1.AllowInitAnnotation, "the annotation is removed after use")
 	})
-	t.Run("a server that lost its disk and began anew isn't taken for the same cluster", func(t *testing.T) {
+	t.Run("a server that restarts with an empty disk is reported as a different cluster", func(t *testing.T) {
 		c.t = t
 		server, err := c.at.Host.Open(c.namespace, c.serverNames()[0])
 		require.NoError(t, err)
@@ -79,7 +78,7 @@ func TestControlPlane_OutlivesABadVersionAndTheLossOfAllServers(t *testing.T) {
 		}
 		require.NoError(t, server.Start(t.Context()))
 		c.eventually("a warning", func(context.Context) error {
-			if message := conditions.GetMessage(c.controlPlane(), controlplanev1.AvailableCondition); !strings.Contains(message, "another cluster answers") {
+			if message := conditions.GetMessage(c.controlPlane(), controlplanev1.AvailableCondition); !strings.Contains(message, "the UID of Namespace kube-system changed") {
 				return fmt.Errorf("none yet: %q", message)
 			}
 			return nil
@@ -90,28 +89,28 @@ func TestControlPlane_OutlivesABadVersionAndTheLossOfAllServers(t *testing.T) {
 	c.t = t
 }
 
-// releaseBootingServer is a user who knows that K3s can't start on the server that has no Node. Once it is being deleted, it
-// is released as docs/deletion.md describes.
+// releaseBootingServer waits until the Machine of the server without a Node is being deleted, and then removes its
+// pre-terminate hook as docs/deletion.md describes.
 func (c *cluster) releaseBootingServer() {
 	c.t.Helper()
 	machines := c.machines()
 	i := slices.IndexFunc(machines, func(m clusterv1.Machine) bool { return isServer(&m) && !m.Status.NodeRef.IsDefined() })
 	require.GreaterOrEqual(c.t, i, 0, "no server is booting")
 	booting := &machines[i]
-	c.eventually("the end of Machine "+booting.Name, func(ctx context.Context) error {
+	c.eventually("the deletion of Machine "+booting.Name, func(ctx context.Context) error {
 		if err := c.at.Client.Get(ctx, client.ObjectKeyFromObject(booting), booting); err != nil {
 			return client.IgnoreNotFound(err)
 		}
 		if booting.DeletionTimestamp.IsZero() {
-			return errors.New("it isn't being deleted yet")
+			return errors.New("the Machine is not being deleted yet")
 		}
 		released := booting.DeepCopy()
 		delete(released.Annotations, controlplanev1.PreTerminateHookAnnotation)
-		return errors.Join(errors.New("it is still there"), client.IgnoreNotFound(c.at.Client.Patch(ctx, released, client.MergeFrom(booting))))
+		return errors.Join(errors.New("the Machine still exists"), client.IgnoreNotFound(c.at.Client.Patch(ctx, released, client.MergeFrom(booting))))
 	})
 }
 
-// checkHealth has Cluster API watch the health of the servers and leave the unhealthy ones to their control plane.
+// checkHealth creates a MachineHealthCheck for the servers.
 func (c *cluster) checkHealth(ctx context.Context) {
 	c.t.Helper()
 	c.create(ctx, &clusterv1.MachineHealthCheck{
@@ -129,7 +128,7 @@ func (c *cluster) checkHealth(ctx context.Context) {
 	})
 }
 
-// killServer pulls the plug of a server for good.
+// killServer powers off a server without a shutdown.
 func (c *cluster) killServer(name string) {
 	c.t.Helper()
 	machine, err := c.at.Host.Open(c.namespace, name)
@@ -138,8 +137,8 @@ func (c *cluster) killServer(name string) {
 	require.NoError(c.t, machine.Kill(context.Background()))
 }
 
-// replaceDeadServer kills one of so many servers, whose health is watched, and waits until it is replaced. Its member
-// must be gone before another one joins.
+// replaceDeadServer kills a server and waits until remediation has replaced it. The number of servers must never exceed the
+// given one, because the dead etcd member has to be removed before a new one joins.
 func (c *cluster) replaceDeadServer(token []byte, servers int) {
 	c.t.Helper()
 	dead, version := c.servers()[0].Name, c.controlPlane().Spec.Version
@@ -157,11 +156,11 @@ func (c *cluster) replaceDeadServer(token []byte, servers int) {
 // awaitMachineGone waits until a Machine is deleted.
 func (c *cluster) awaitMachineGone(name string) {
 	c.t.Helper()
-	c.eventually("the end of Machine "+name, func(ctx context.Context) error {
+	c.eventually("the deletion of Machine "+name, func(ctx context.Context) error {
 		err := c.at.Client.Get(ctx, client.ObjectKey{Namespace: c.namespace, Name: name}, &clusterv1.Machine{})
 		if apierrors.IsNotFound(err) {
 			return nil
 		}
-		return errors.Join(errors.New("it is still there"), err)
+		return errors.Join(errors.New("the Machine still exists"), err)
 	})
 }

@@ -18,9 +18,8 @@ import (
 	"github.com/capk3s/capk3s/test/chaos"
 )
 
-// TestRename_AnotherControlPlaneTakesTheServersOver gives a control plane another name as Git does, and then follows the
-// documentation.
-func TestRename_AnotherControlPlaneTakesTheServersOver(t *testing.T) {
+// The control plane is renamed as a GitOps tool would do it, and then recovered with the commands in docs/gitops.md.
+func TestRename_NewControlPlaneAdoptsTheServers(t *testing.T) {
 	parallel(t, 2)
 	c, ctx := newCluster(t, "renamed", 1, 1), t.Context()
 	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: version})
@@ -29,9 +28,9 @@ func TestRename_AnotherControlPlaneTakesTheServersOver(t *testing.T) {
 	c.create(ctx, another)
 	c.patch(get(c, &clusterv1.Cluster{}), `{"spec":{"controlPlaneRef":{"name":"another"}}}`)
 	require.NoError(t, c.at.Client.Delete(ctx, old))
-	c.eventually("the old one waits", func(context.Context) error {
+	c.eventually("the previous control plane to wait for the workers", func(context.Context) error {
 		cp := c.controlPlane()
-		if deleting := conditions.Get(cp, controlplanev1.DeletingCondition); deleting == nil || !strings.Contains(deleting.Message, "Don't remove the finalizer") {
+		if deleting := conditions.Get(cp, controlplanev1.DeletingCondition); deleting == nil || !strings.Contains(deleting.Message, "Do not remove the finalizer") {
 			return fmt.Errorf("conditions: %s", summary(cp))
 		}
 		return nil

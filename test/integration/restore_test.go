@@ -30,7 +30,7 @@ var restores = []struct {
 	{late: "-ca"},
 }
 
-// What a restore, and the loss of a part, may not break.
+// TestRestore restores the objects of the management cluster, completely or in part, while the servers keep running.
 func TestRestore(t *testing.T) {
 	t.Parallel()
 	var orders atomic.Int64
@@ -43,14 +43,14 @@ func TestRestore(t *testing.T) {
 			})
 		}
 		for name, test := range map[string]func(*fixture){
-			"of what was deleted by hand gives the same bytes": putsBackWhatIsLost,
-			"recovers what the garbage collector took":         recoversWhatTheGarbageCollectorTook,
-			"without Machines initializes nothing":             initializesNothingWithoutMachines,
-			"after Git was applied gives the same bytes":       makesNoKeysWhenGitComesFirst,
-			"of an older token lets nobody join with it":       letsNobodyJoinWithAnOlderToken,
-			"of another CA gives it to nobody":                 usesOnlyTheServersCAs,
-			"leaves a foreign Secret of our name":              func(s *fixture) { leavesAForeignSecret(s, corev1.SecretTypeOpaque) },
-			"leaves a foreign Secret of our name and our type": func(s *fixture) { leavesAForeignSecret(s, clusterv1.ClusterSecretType) },
+			"restores manually deleted Secrets with the same values":     putsBackWhatIsLost,
+			"restores garbage-collected Secrets":                         restoresGarbageCollectedSecrets,
+			"without Machines initializes nothing":                       initializesNothingWithoutMachines,
+			"keeps the keys if Git was applied first":                    generatesNoKeysIfGitIsAppliedFirst,
+			"withholds an older token from new machines":                 withholdsAnOlderToken,
+			"withholds a different CA from new machines":                 usesOnlyTheServersCAs,
+			"does not change a foreign Secret with a CA's name":          func(s *fixture) { leavesAForeignSecret(s, corev1.SecretTypeOpaque) },
+			"does not change a foreign Secret with a CA's name and type": func(s *fixture) { leavesAForeignSecret(s, clusterv1.ClusterSecretType) },
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
@@ -61,8 +61,8 @@ func TestRestore(t *testing.T) {
 	totals.Print("restore orders tried", "%d, with %d clusters", orders.Load(), clusters)
 }
 
-// In whatever order a backup comes back, and however late a part of it, there is no new token, no new CA and no
-// second initialization, and the cluster can grow afterwards.
+// keepsTheCluster checks that no restore order or delay causes a new token, a new CA or a second initialization, and that the
+// cluster can scale up afterwards.
 func keepsTheCluster(s *fixture, random *rand.Rand) (orders int) {
 	s.Helper()
 	for _, restore := range restores {
@@ -88,7 +88,7 @@ func (s *fixture) awaitSettled(servers, workers int) {
 	s.await(fmt.Sprintf("%d servers and %d workers", servers, workers), func() {}, func() error { return s.settled(servers, workers) })
 }
 
-// restoreShuffled loses everything and restores it in a random order, some of it late.
+// restoreShuffled deletes all objects and restores them in a random order, some of them with a delay.
 func (s *fixture) restoreShuffled(random *rand.Rand, paused bool, late string) {
 	s.Helper()
 	objects := mapped(s.backup(), velero)
@@ -126,7 +126,7 @@ func (s *fixture) restoreShuffled(random *rand.Rand, paused bool, late string) {
 	}
 }
 
-// grow adds a pair of servers, since etcd wants them odd, and a worker.
+// grow adds a worker and two servers, because etcd needs an odd number.
 func (s *fixture) grow() {
 	s.Helper()
 	s.scale(3)
@@ -135,9 +135,9 @@ func (s *fixture) grow() {
 	s.requireSecretsKept()
 }
 
-// A backup that kept the UIDs of their owners: the real garbage collector takes the token and the CAs away, and the
-// operator puts the same bytes back.
-func recoversWhatTheGarbageCollectorTook(s *fixture) {
+// The restored Secrets have stale owner UIDs, so the real garbage collector deletes the token and the CAs. The operator
+// restores them with the same values.
+func restoresGarbageCollectedSecrets(s *fixture) {
 	s.Helper()
 	stale := mapped(s.backup(), func(object *unstructured.Unstructured) *unstructured.Unstructured {
 		restored := velero(object)
@@ -164,13 +164,13 @@ func recoversWhatTheGarbageCollectorTook(s *fixture) {
 	})
 	s.restore(only(true), rand.New(rand.NewPCG(0, 0)), never)
 	s.awaitSettled(1, 1)
-	require.NotContains(s, s.readSecrets(), s.name+"-root", "the garbage collector was there: no server has the root's key")
+	require.NotContains(s, s.readSecrets(), s.name+"-root", "the root key cannot be restored, because no server has it")
 	delete(s.secrets, s.name+"-root")
 	s.requireSecretsKept()
 	s.grow()
 }
 
-// Servers that the backup doesn't know of live on. Nobody initializes a second cluster beside them.
+// The backup has no Machines, but their servers still run. The operator must not initialize a second cluster.
 func initializesNothingWithoutMachines(s *fixture) {
 	s.Helper()
 	without := mapped(s.backup(), func(object *unstructured.Unstructured) *unstructured.Unstructured {
@@ -182,7 +182,7 @@ func initializesNothingWithoutMachines(s *fixture) {
 	})
 	s.wipe()
 	s.restore(without, rand.New(rand.NewPCG(0, 0)), never)
-	s.await("a word about the lost Machines", func() {}, func() error {
+	s.await("a message about the lost Machines", func() {}, func() error {
 		message := conditions.GetMessage(s.controlPlane(), controlplanev1.ScalingUpCondition)
 		if !strings.Contains(message, controlplanev1.AllowInitAnnotation) {
 			return fmt.Errorf("it says %q", message)
@@ -193,21 +193,21 @@ func initializesNothingWithoutMachines(s *fixture) {
 	s.requireSecretsKept()
 }
 
-// In a new management cluster Git is applied before the backup is restored. All that tells of the cluster are its
-// servers, which run on.
-func makesNoKeysWhenGitComesFirst(s *fixture) {
+// In a new management cluster, Git is applied before the backup is restored. The running servers are the only evidence that
+// the cluster exists.
+func generatesNoKeysIfGitIsAppliedFirst(s *fixture) {
 	s.Helper()
 	backup := mapped(s.backup(), velero)
 	s.wipe()
 	s.create()
-	s.await("a word about the living server", func() {}, func() error {
+	s.await("a message about the running server", func() {}, func() error {
 		message := conditions.GetMessage(s.controlPlane(), controlplanev1.ScalingUpCondition)
-		if !strings.Contains(message, "a K3s server answers at the control plane endpoint") {
+		if !strings.Contains(message, "K3s server responds at the control plane endpoint") {
 			return fmt.Errorf("it says %q", message)
 		}
 		return nil
 	})
-	require.Empty(s, s.readSecrets(), "no key is made")
+	require.Empty(s, s.readSecrets(), "no key is generated")
 	require.Empty(s, list(s, &clusterv1.MachineList{}).Items)
 
 	s.restore(backup, rand.New(rand.NewPCG(0, 0)), never)
@@ -216,7 +216,7 @@ func makesNoKeysWhenGitComesFirst(s *fixture) {
 	s.grow()
 }
 
-// A Secret of another system has the very name of the server CA's.
+// A Secret of a different application has the name of the server CA's Secret.
 func leavesAForeignSecret(s *fixture, kind corev1.SecretType) {
 	s.Helper()
 	name := s.name + "-ca"
@@ -241,9 +241,9 @@ func leavesAForeignSecret(s *fixture, kind corev1.SecretType) {
 	after := &corev1.Secret{ObjectMeta: s.metaOf(name)}
 	s.env.Refresh(s, after)
 	require.Equal(s, foreign, after, "not even its metadata changed")
-	require.Len(s, list(s, &clusterv1.MachineList{}).Items, 2, "nothing is made meanwhile")
+	require.Len(s, list(s, &clusterv1.MachineList{}).Items, 2, "no Machine is created meanwhile")
 
-	// Once it has another name, the CA comes back from a server.
+	// Once the foreign Secret is deleted, the CA is restored from a server.
 	require.NoError(s, s.env.Client.Delete(background, after))
 	s.awaitSettled(3, 1)
 	s.requireSecretsKept()
@@ -260,8 +260,8 @@ func (s *fixture) awaitReason(condition, reason string) {
 	})
 }
 
-// The update policy puts an older token over the one that the servers were rotated to.
-func letsNobodyJoinWithAnOlderToken(s *fixture) {
+// A restore overwrites the rotated token with an older one.
+func withholdsAnOlderToken(s *fixture) {
 	s.Helper()
 	const rotated = "0123456789abcdef0123456789abcdef"
 	old := string(s.secrets[s.name+"-token"]["value"])
@@ -276,7 +276,7 @@ func letsNobodyJoinWithAnOlderToken(s *fixture) {
 	s.awaitReason(controlplanev1.TokenAvailableCondition, controlplanev1.TokenDriftedReason)
 	s.scale(5)
 	s.addWorker(s.name + "-w2")
-	s.await("a word from the worker", func() {}, func() error {
+	s.await("the worker's TokenAvailable condition", func() {}, func() error {
 		config := &bootstrapv1.KThreesConfig{ObjectMeta: s.metaOf(s.name + "-w2")}
 		s.env.Refresh(s, config)
 		if got := conditions.GetReason(config, bootstrapv1.TokenAvailableCondition); got != controlplanev1.TokenUnverifiedReason {
@@ -284,7 +284,7 @@ func letsNobodyJoinWithAnOlderToken(s *fixture) {
 		}
 		return nil
 	})
-	require.Len(s, list(s, &clusterv1.MachineList{}).Items, 5, "three servers and two workers: no server is made")
+	require.Len(s, list(s, &clusterv1.MachineList{}).Items, 5, "three servers and two workers: no server is created")
 
 	s.setToken(rotated)
 	s.awaitSettled(5, 2)
