@@ -67,9 +67,9 @@ func TestDiff_ListsReplacedServers(t *testing.T) {
 		"what is done in place": {envtest.Version, "rollout: {snapshotPolicy: Always}", "spec.rollout", ""},
 		"a setting":             {envtest.Version, "kthreesConfigSpec: {serverConfig: {tlsSan: [a]}}", "spec.kthreesConfigSpec", "KThreesConfig is not up-to-date"},
 		"the version":           {"v1.36.4+k3s1", "", "spec.version", "Version v1.36.3+k3s1, v1.36.4+k3s1 required"},
-		"new authorities":       {envtest.Version, "rollout: {rotateCAsAfter: " + now + "}", "spec.rollout", "spec.rollout.rotateCAsAfter asks for new certificate authorities"},
+		"new authorities":       {envtest.Version, "rollout: {rotateCAsAfter: " + now + "}", "spec.rollout", "spec.rollout.rotateCAsAfter requests a CA rotation"},
 		"new authorities later": {envtest.Version, "rollout: {rotateCAsAfter: 2999-01-01T00:00:00Z}", "spec.rollout", ""},
-		"a restore":             {envtest.Version, "restore: {snapshot: s, discardCurrentData: true, requestedAt: " + now + "}", "spec.restore", "spec.restore discards what was written since snapshot s"},
+		"a restore":             {envtest.Version, "restore: {snapshot: s, discardCurrentData: true, requestedAt: " + now + "}", "spec.restore", "spec.restore discards the data written since snapshot s"},
 		"a restore if needed":   {envtest.Version, "restore: {snapshot: s, requestedAt: " + now + "}", "spec.restore", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
