@@ -2,7 +2,7 @@ package certs
 
 import "log/slog"
 
-// KubeconfigRenewedEvent is the reason of the event for a renewed kubeconfig.
+// KubeconfigRenewedEvent is the event reason used when the kubeconfig is renewed.
 //
 // Deprecated: Compare the event's reason with "KubeconfigRenewed".
 const KubeconfigRenewedEvent = "KubeconfigRenewed"

@@ -17,8 +17,8 @@ import (
 // ExpiryNotice is how long before a certificate's expiry the operator starts to warn.
 const ExpiryNotice = 90 * 24 * time.Hour
 
-// Expiring returns the expiry times, keyed by purpose, of the key pairs that expire before the given time. A chain expires when
-// its earliest certificate does.
+// Expiring returns the key pairs that expire before the given time, as a map from purpose to expiry time. A certificate chain
+// expires as soon as any of its certificates expires.
 func (s *Set) Expiring(before time.Time) map[Purpose]time.Time {
 	expiring := map[Purpose]time.Time{}
 	for purpose, pair := range s.pairs {
@@ -48,7 +48,8 @@ func KubeconfigExpiry(ctx context.Context, reader client.Reader, cluster client.
 	return KubeconfigSecretExpiry(secret), nil
 }
 
-// KubeconfigSecretExpiry is like [KubeconfigExpiry], but takes the kubeconfig Secret.
+// KubeconfigSecretExpiry returns when the client certificate in a kubeconfig Secret expires, or zero if the kubeconfig has no
+// usable certificate.
 func KubeconfigSecretExpiry(secret *corev1.Secret) time.Time {
 	config, err := clientcmd.Load(secret.Data[kubeconfigKey])
 	if err != nil || localReference(config) != "" || config.Contexts[config.CurrentContext] == nil {

@@ -65,8 +65,8 @@ func Fingerprint(bundle []byte) (string, error) {
 	return "", errNoCertificate
 }
 
-// CertificateOf returns, as PEM, the certificate in bundle that has the given [Fingerprint], or nil. Use it to extract the only
-// trusted certificate from an unverified bundle.
+// CertificateOf returns the PEM certificate in bundle that has the given [Fingerprint], or nil if there is none. Use it to trust
+// one known certificate from a bundle without trusting the rest of the bundle.
 func CertificateOf(bundle []byte, fingerprint string) []byte {
 	certificates, err := cert.ParseCertsPEM(bundle)
 	if err != nil {
@@ -85,8 +85,8 @@ func sum(data []byte) string {
 	return hex.EncodeToString(digest[:])
 }
 
-// validated returns the pair if K3s can use it for purpose. It derives a missing service account public key from the private
-// key.
+// validated returns the key pair, or an error if K3s cannot use it for purpose. If the service account pair has no public key,
+// the public key is derived from the private key.
 func (p KeyPair) validated(purpose Purpose, now time.Time) (KeyPair, error) {
 	if err := checkPublic(p.Cert); err != nil {
 		return KeyPair{}, fmt.Errorf("tls.crt %w", err)

@@ -93,8 +93,8 @@ func (k *kubeconfig) name() string { return KubeconfigSecretName(k.Cluster.Name)
 func (k *kubeconfig) create(ctx context.Context) error {
 	serverName := ""
 	if k.Keeper.Initialized {
-		// The error is ignored so that a kubeconfig always exists. If no server is reachable, tls-server-name stays unset until
-		// the endpoint changes.
+		// Create the kubeconfig even if no server is reachable, so that the cluster always has one. In that case, tls-server-name
+		// will stay unset until the endpoint changes.
 		serverName, _ = k.serverName(ctx)
 	}
 	value, err := k.generate(serverName)

@@ -51,9 +51,9 @@ func checkKubeconfig(secret *corev1.Secret) error {
 func checkSuppliedKubeconfig(secret *corev1.Secret) error {
 	if _, err := clientcmd.Load(secret.Data[kubeconfigKey]); err != nil {
 		return refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s has no valid kubeconfig in key %s, and was not created by this operator. Write a kubeconfig into that key, "+
-				"or move the data to a Secret with a different name. The operator generates a kubeconfig if the Secret does not exist, "+
-				"and does not manage the Secret if its type is not %s",
+			"Secret %s has no valid kubeconfig in key %s, and was not created by this operator. Write a valid kubeconfig into that key. "+
+				"To have the operator generate one instead, move the data to a Secret with a different name and delete this Secret. "+
+				"To manage the Secret yourself, recreate it with a type other than %s",
 			secret.Name, kubeconfigKey, clusterv1.ClusterSecretType)
 	}
 	return checkKubeconfig(secret)

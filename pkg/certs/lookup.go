@@ -46,7 +46,8 @@ func LookupPair(ctx context.Context, reader client.Reader, cluster client.Object
 	return fromSecret(purpose, secret, time.Now())
 }
 
-// LookupTrustedServerCAs is like [Set.TrustedServerCAs], but reads only the Secrets of the server CA and the root.
+// LookupTrustedServerCAs returns the CA certificates with which a client should verify the cluster's servers. It reads only the
+// server CA Secret and the root CA Secret, so it works even if the other CA Secrets are missing.
 func LookupTrustedServerCAs(ctx context.Context, reader client.Reader, cluster client.ObjectKey) ([]byte, error) {
 	serverCA, err := LookupPair(ctx, reader, cluster, ServerCA)
 	if err != nil {
@@ -117,8 +118,8 @@ func foreignSecretError(secret *corev1.Secret) error {
 		owner = controller.Kind + " " + controller.Name
 	}
 	return refusal.New(controlplanev1.ForeignSecretReason,
-		"Secret %s is not a certificate authority (it has the keys %s) and belongs to %s, so the operator does not change it. "+
-			"This cluster needs that Secret name. Use a different name for the Cluster or for the other application's Secret",
+		"Secret %s is needed for one of this cluster's certificate authorities, but it holds unrelated data (keys %s) and belongs to %s. "+
+			"The operator will not overwrite it. Use a different name for the Cluster or for the other application's Secret",
 		secret.Name, strings.Join(slices.Sorted(maps.Keys(secret.Data)), ", "), owner)
 }
 

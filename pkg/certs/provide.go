@@ -13,8 +13,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// generate creates the roots, then everything else. The first writer of a Secret wins, and each CA is signed by the stored
-// root. Concurrent or interrupted reconcilers therefore end with one consistent set.
+// generate creates the root CAs, and then the other key pairs. It never overwrites an existing key, and it signs each CA with the
+// root that is stored in the root Secret. This keeps the keys consistent even if a reconcile is interrupted or two run at once.
 func (r *reconciler) generate(ctx context.Context, secrets map[Purpose]*corev1.Secret) error {
 	if err := r.Keeper.MayGenerate(ctx); err != nil {
 		return err
@@ -56,7 +56,8 @@ func (r *reconciler) newPair(rootSecret *corev1.Secret, profile profile) (KeyPai
 	return newCA(profile.commonName, r.Now, root)
 }
 
-// createManaged is like create, but fails if a user created the Secret first.
+// createManaged creates the Secret for purpose, and reports false if it already exists. It returns an error if the existing
+// Secret was not created by this operator.
 func (r *reconciler) createManaged(ctx context.Context, secrets map[Purpose]*corev1.Secret, purpose Purpose, data map[string][]byte) (bool, error) {
 	created, err := r.create(ctx, secrets, purpose, data)
 	if err == nil && !clustersecret.IsMarked(secrets[purpose]) {
@@ -76,8 +77,8 @@ func (r *reconciler) create(ctx context.Context, secrets map[Purpose]*corev1.Sec
 	return created, nil
 }
 
-// restore creates the missing Secrets from the key pairs of a running server. The Secrets were either lost, or never existed
-// because K3s generated the keys, as in cluster-api-k3s clusters.
+// restore creates the missing CA Secrets from the key pairs of a running server. A Secret may be missing because it was deleted,
+// or because the cluster was created by cluster-api-k3s, which lets K3s generate some of the keys.
 func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Secret, missing []Purpose) error {
 	pairs, err := r.Recover(ctx)
 	if err != nil {
@@ -98,7 +99,7 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 		validated, err := r.validateRecovered(purpose, pair)
 		if err != nil {
 			lost = append(lost, purpose)
-			rejections = append(rejections, fmt.Sprintf(" The server's key pair for Secret %s was not used: %v.", r.name(purpose), err))
+			rejections = append(rejections, fmt.Sprintf(" The key pair that a server returned for Secret %s was rejected: %v.", r.name(purpose), err))
 			continue
 		}
 		created, err := r.create(ctx, secrets, purpose, validated.data())
@@ -116,7 +117,7 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 	return refusal.New(controlplanev1.CertificatesLostReason,
 		"Could not restore the missing %s from a server.%s No new keys are generated, because the cluster depends on the existing keys. "+
 			"The operator keeps trying, but needs a reachable server, and cannot read keys from a cluster with an external datastore. "+
-			"Restore each Secret from a backup, or create it with type cluster.x-k8s.io/secret and copy %s and %s from %s. See docs/disaster-recovery.md",
+			"Restore each Secret from a backup. Without a backup, create it with type cluster.x-k8s.io/secret, and copy %s and %s from %s. See docs/disaster-recovery.md",
 		r.names(lost), strings.Join(rejections, ""), certKey, keyKey, serverFiles(lost)).RetryIn(recoveryRetry)
 }
 
@@ -139,7 +140,8 @@ func (r *reconciler) correctEtcdCA(ctx context.Context, secrets map[Purpose]*cor
 	return nil
 }
 
-// validateRecovered validates a key pair from a server, and checks it against the recorded fingerprint, if there is one.
+// validateRecovered validates a key pair that was read from a server. If a fingerprint was saved for purpose, the key must match
+// it.
 func (r *reconciler) validateRecovered(purpose Purpose, pair KeyPair) (KeyPair, error) {
 	validated, err := pair.validated(purpose, r.Now)
 	if err != nil {

@@ -70,7 +70,7 @@ var profiles = []profile{
 	{ServiceAccount, "", "", "server/tls/service.key", "Service"},
 }
 
-// requiredPurposes are the key pairs that every cluster needs.
+// requiredPurposes lists the key pairs that every cluster needs.
 var requiredPurposes = []Purpose{ServerCA, ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA, ServiceAccount}
 
 // allPurposes adds the optional root to requiredPurposes. The root comes first because it signs the CAs.

@@ -16,12 +16,12 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// Reasons of certificate events.
+// Event reasons for the cluster's CAs.
 const (
-	// CreatedEvent reports that the CAs of a new cluster were generated.
+	// CreatedEvent is the event reason used when the CAs of a new cluster are generated.
 	CreatedEvent = "CertificatesCreated"
 
-	// RestoredEvent reports that a lost CA was restored.
+	// RestoredEvent is the event reason used when a missing CA Secret is restored.
 	RestoredEvent = "CertificateRestored"
 )
 
@@ -33,27 +33,31 @@ type Input struct {
 	// Keeper reads and writes the CA Secrets.
 	clustersecret.Keeper
 
-	// Fingerprints are the recorded [Set.Fingerprints] of the keys that the cluster uses. They are empty if none were recorded,
-	// as for a cluster-api-k3s cluster. Recovered keys must match them. A Secret with a different key, or a server CA whose hash
-	// differs from the entry [CAHashKey], is used only after a server has verified it.
+	// Fingerprints identifies the keys that the cluster is known to use, as saved from an earlier [Set.Fingerprints] call. It is
+	// empty if none were saved, for example in a cluster adopted from cluster-api-k3s.
+	//
+	// A key that is recovered from a server must match its fingerprint. If the key in a Secret does not match, it is used only
+	// after a server has verified it. The same applies if the server CA's hash differs from the [CAHashKey] entry.
 	Fingerprints map[string]string
 
 	// Recover reads the key pairs from a running server, whose identity it must verify. It is called only if a Secret is
 	// missing. The ServiceAccount pair may lack its public key. An error is logged, and the Secrets are reported as lost.
 	Recover func(ctx context.Context) (map[Purpose]KeyPair, error)
 
-	// RotateBefore requests the rotation of CAs that were created before this time. Zero requests no rotation.
+	// RotateBefore requests a rotation of the CAs that were created before this time. If it is zero, no CA is rotated.
 	RotateBefore time.Time
 
-	// OldestWorker returns when the cluster's oldest worker was created, or zero if it has none. It is called only by a
-	// rotation that would separate the client CA from a shared root. Nil means that there are no workers.
+	// OldestWorker returns the creation time of the cluster's oldest worker, or zero if there are no workers. A nil function also
+	// means that there are no workers. It is called only before a rotation gives the client CA its own root CA, because that
+	// could lock out old workers; see [Set.ReplaceWorkersBefore].
 	OldestWorker func(ctx context.Context) (time.Time, error)
 
-	// FormerInUse reports whether some servers may still use the previous CAs after a rotation.
+	// FormerInUse is true if some servers may still use the CAs that the last rotation replaced.
 	FormerInUse bool
 
-	// Unverifiable reports that the cluster is about to be restored from a snapshot, and that the Secrets are the only record of
-	// its keys. The keys are then used unless a server reports different keys.
+	// Unverifiable is true if the cluster is about to be restored from a snapshot, and only the Secrets are left to say which
+	// keys it uses. The keys in the Secrets are then used without verification, unless a server responds and reports different
+	// keys.
 	Unverifiable bool
 
 	// Verify is called only if an initialized cluster has keys that do not match Fingerprints. [Verifications] can cache its
@@ -61,13 +65,12 @@ type Input struct {
 	Verify VerifyFunc
 }
 
-// Reconcile returns a cluster's CAs. It generates them for a new cluster, restores lost CAs, and maintains the Secrets' owner
-// and labels. It changes the data of an existing Secret only for a rotation, or to replace an unused etcd CA that
-// cluster-api-k3s generated.
+// Reconcile returns a cluster's CAs. It generates the CAs for a new cluster, restores missing CA Secrets, and maintains the
+// Secrets' owner references and labels. It overwrites an existing CA only during a rotation, or to replace an unused etcd CA that
+// cluster-api-k3s generated. If nothing has changed, Reconcile reads only from the cache and writes nothing.
 //
-// A [*refusal.Error] explains why no usable set exists. If a different controller contests a Secret, or a rotation is not
-// possible, the set is returned together with the error. If nothing has changed, Reconcile reads only from the cache and writes
-// nothing.
+// If the CAs are not usable, Reconcile returns a [*refusal.Error] that says why. It returns both the CAs and such an error if a
+// different controller keeps claiming a Secret, or if a requested rotation is not possible.
 func Reconcile(ctx context.Context, in Input) (*Set, error) {
 	r := reconciler{in}
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
@@ -100,7 +103,8 @@ func Reconcile(ctx context.Context, in Input) (*Set, error) {
 
 type reconciler struct{ Input }
 
-// read returns the existing CA Secrets. It bypasses the cache only if an expected Secret is not cached.
+// read returns the existing CA Secrets. It reads from the cache, and falls back to the API server if an expected Secret is
+// missing.
 func (r *reconciler) read(ctx context.Context) (map[Purpose]*corev1.Secret, error) {
 	cluster := client.ObjectKeyFromObject(r.Cluster)
 	expected := requiredPurposes
@@ -143,8 +147,8 @@ func (r *reconciler) createMissing(ctx context.Context, secrets map[Purpose]*cor
 		r.names(slices.Sorted(maps.Keys(secrets))), r.names(missing))
 }
 
-// canGenerate reports whether no Secret exists, or only those of an interrupted generation by this operator. Such a generation
-// can be resumed, because no server has used its keys and the root Secret exists.
+// canGenerate reports whether the missing CAs may be generated. That is the case if no CA Secret exists, or if this operator was
+// interrupted while generating them. Resuming is safe, because the root Secret exists and no server has used the keys yet.
 func (r *reconciler) canGenerate(secrets map[Purpose]*corev1.Secret) bool {
 	for _, secret := range secrets {
 		if !clustersecret.IsMarked(secret) {
@@ -154,7 +158,8 @@ func (r *reconciler) canGenerate(secrets map[Purpose]*corev1.Secret) bool {
 	return len(secrets) == 0 || secrets[Root] != nil
 }
 
-// ensureMetadata updates the metadata of all Secrets. It continues after a contested Secret, and returns that error separately.
+// ensureMetadata updates the metadata of all CA Secrets. If a different controller keeps claiming a Secret, ensureMetadata
+// continues with the remaining Secrets and returns that error in contested.
 func (r *reconciler) ensureMetadata(ctx context.Context, secrets map[Purpose]*corev1.Secret) (contested, err error) {
 	for _, purpose := range slices.Sorted(maps.Keys(secrets)) {
 		kept, err := r.Keeper.EnsureMetadata(ctx, secrets[purpose])

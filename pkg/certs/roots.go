@@ -12,21 +12,24 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Each CA has its own root, because K3s uses a CA's whole bundle as a trust file and etcd authorizes every certificate that
-// it trusts. One Secret holds all five roots, so they are created, backed up and restored together. The server CA's root is
-// in tls.crt and tls.key. The others are in <purpose>.crt and <purpose>.key.
+// Each CA is signed by its own root CA. K3s trusts a CA's whole bundle, including the root, and etcd authorizes every certificate
+// that it trusts. With one root for all CAs, any client certificate would therefore have access to etcd.
 //
-// In a cluster from an earlier release, the root in tls.crt signed all five CAs. A rotation separates them: each CA except
-// the server CA becomes the self-signed root of its successor. The CA's name and key are then in both the previous and the
-// new bundle, so both sides accept each other's certificates, and K3s validates the new CA without being forced.
+// One Secret holds all five roots, so they are created, backed up and restored together. The server CA's root is in tls.crt and
+// tls.key. The other roots are in <purpose>.crt and <purpose>.key.
+//
+// Earlier releases signed all five CAs with the root in tls.crt. The next rotation gives each CA its own root: except for the
+// server CA, each old CA is reissued as a self-signed root, which signs the new CA. The old CA's name and key are then in both
+// the old and the new bundle. As a result, old and new servers accept each other's certificates, and K3s accepts the new CA
+// without --force.
 
-// clientAuthorities are the CAs whose bundles authenticate clients.
+// clientAuthorities lists the CAs whose bundles are used to authenticate clients.
 var clientAuthorities = []Purpose{ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA}
 
 func rootCertKey(purpose Purpose) string { return string(purpose) + ".crt" }
 func rootKeyKey(purpose Purpose) string  { return string(purpose) + ".key" }
 
-// rootsIn returns the roots of the clientAuthorities from the data of a root Secret, without validating them.
+// rootsIn returns the root CA of each CA in clientAuthorities, from the root Secret's data. The roots are not validated.
 func rootsIn(data map[string][]byte) map[Purpose]KeyPair {
 	roots := map[Purpose]KeyPair{}
 	for _, purpose := range clientAuthorities {
@@ -46,7 +49,7 @@ func withRoots(data map[string][]byte, roots map[Purpose]KeyPair) map[string][]b
 	return data
 }
 
-// newRoots generates a root for each client authority that has neither a root nor a Secret yet.
+// newRoots generates the missing root CAs for the CAs in clientAuthorities. It skips CAs whose Secret already exists.
 func newRoots(secrets map[Purpose]*corev1.Secret, now time.Time) (map[Purpose]KeyPair, error) {
 	var existing map[Purpose]KeyPair
 	if secret := secrets[Root]; secret != nil {
@@ -89,7 +92,7 @@ func (r *reconciler) ensureRoots(ctx context.Context, secrets map[Purpose]*corev
 	return r.ensureRoots(ctx, secrets)
 }
 
-// rootOf returns the root in the root Secret that must sign the CA of a new cluster.
+// rootOf returns the root CA that signs the CA for purpose in a new cluster. It reads that root from the root Secret.
 func (r *reconciler) rootOf(secret *corev1.Secret, purpose Purpose) (KeyPair, error) {
 	if purpose == ServerCA {
 		return fromSecret(Root, secret, r.Now)
@@ -101,14 +104,15 @@ func (r *reconciler) rootOf(secret *corev1.Secret, purpose Purpose) (KeyPair, er
 	return root, nil
 }
 
-// ownRoot returns the dedicated root of a CA. It returns false if the CA is under the shared root, or if the root Secret lacks
-// the CA's root.
+// ownRoot returns the root CA that signs only the CA for purpose. It returns false if the root Secret lacks that root, or if the
+// CA is signed by the server CA's root, as in clusters created by earlier releases.
 func (s *Set) ownRoot(purpose Purpose) (KeyPair, bool) {
 	ca, root := s.pairs[purpose], s.roots[purpose]
 	if purpose == ServerCA {
 		root = s.pairs[Root]
 	}
-	// If the CA and the root have the same key, an interrupted rotation has stored the root but not yet the CA's successor.
+	// A rotation can reissue the old CA as the root of the new CA. If it was interrupted before it stored the new CA, the CA and
+	// the root have the same key.
 	return root, signedBy(ca, root) || sameKey(ca, root)
 }
 
@@ -125,7 +129,7 @@ func issued(issuer, certificate *x509.Certificate) bool {
 	return bytes.Equal(certificate.RawIssuer, issuer.RawSubject) && certificate.CheckSignatureFrom(issuer) == nil
 }
 
-// asRoot returns a self-signed certificate with the name and the key of a CA. It expires with the CA's previous root.
+// asRoot reissues a CA as a self-signed root CA with the same name and key. The new certificate expires when previousRoot does.
 func asRoot(ca, previousRoot KeyPair) (KeyPair, error) {
 	certificate, err := parseCertificate(ca.Cert)
 	if err != nil {
@@ -147,8 +151,9 @@ func asRoot(ca, previousRoot KeyPair) (KeyPair, error) {
 	return KeyPair{Cert: certificatePEM(der), Key: ca.Key}, nil
 }
 
-// issuers returns the root that must sign the successor of each due CA. For a CA that leaves the shared root, it first stores a
-// dedicated root. The result is nil if the root Secret has changed since it was read.
+// issuers returns, for each CA that is due for rotation, the root CA that must sign its replacement. If a CA gets its own root in
+// this rotation, issuers first stores that root in the root Secret. It returns nil if that write conflicts with a concurrent
+// change.
 func (r *reconciler) issuers(ctx context.Context, rootSecret *corev1.Secret, set *Set, due []profile) (map[Purpose]KeyPair, error) {
 	issuers, added := map[Purpose]KeyPair{}, map[Purpose]KeyPair{}
 	for _, profile := range due {
@@ -177,7 +182,8 @@ func (r *reconciler) issuers(ctx context.Context, rootSecret *corev1.Secret, set
 	return issuers, nil
 }
 
-// maySeparate reports whether a CA can leave the shared root without locking out a worker.
+// maySeparate reports whether a rotation may give a CA its own root CA, in place of the single root that earlier releases used
+// for all CAs. It returns false if the operator must not change the root Secret, or if the change could lock out a worker.
 func (r *reconciler) maySeparate(ctx context.Context, set *Set, purpose Purpose) (bool, error) {
 	limit := set.ReplaceWorkersBefore()
 	if !set.managedRoot || purpose != ClientCA || limit.IsZero() || r.OldestWorker == nil {
@@ -187,13 +193,15 @@ func (r *reconciler) maySeparate(ctx context.Context, set *Set, purpose Purpose)
 	return err == nil && (oldest.IsZero() || oldest.After(limit)), err
 }
 
-// RotationSeparates reports whether the operator can separate the CAs from their shared root by a rotation. It is false for
-// CAs that a user supplied, and if the root Secret is missing or lacks the operator's label.
+// RotationSeparates reports whether a rotation by the operator can give each CA its own root CA, in a cluster where one root
+// signed all CAs. It is false if the user supplied the CAs, or if the root Secret is missing or lacks the managed label.
 func (s *Set) RotationSeparates() bool { return s.managedRoot }
 
-// ReplaceWorkersBefore returns when the client CA was last rotated under a shared root, or zero if it never was. An older worker
-// may have a certificate that verifies only through the shared root, so the client CA stays under that root while such a worker
-// exists.
+// ReplaceWorkersBefore returns when the client CA was last rotated, if that CA is still signed by the same root as the server CA.
+// Otherwise, or if the client CA was never rotated, it returns zero.
+//
+// A worker created before that time may have a certificate that is trusted only through the common root. A rotation therefore
+// does not give the client CA its own root until all such workers are replaced.
 func (s *Set) ReplaceWorkersBefore() time.Time {
 	created := s.afterServerRoot(s.pairs[ClientCA])
 	if created.IsZero() || !signedBy(s.pairs[ClientCA], s.pairs[Root]) {
@@ -202,8 +210,11 @@ func (s *Set) ReplaceWorkersBefore() time.Time {
 	return created.Add(backdating)
 }
 
-// CompatibleSince returns the time since which all CAs of the cluster are compatible with this set, or zero if they always were.
-// It is the time of the last rotation before the CAs were separated from a shared root.
+// CompatibleSince returns the time before which the cluster used CAs that do not trust the current CAs, or zero if it never did.
+// A snapshot taken before that time cannot be restored.
+//
+// This affects only clusters whose CAs were rotated while one root signed them all, and later got their own roots. The result is
+// the time of the last rotation under the single root.
 func (s *Set) CompatibleSince() time.Time {
 	var since time.Time
 	for _, root := range s.roots {
@@ -214,7 +225,8 @@ func (s *Set) CompatibleSince() time.Time {
 	return since
 }
 
-// afterServerRoot returns the start of a certificate's validity if it was created after the server CA's root, else zero.
+// afterServerRoot returns the certificate's NotBefore time if the certificate is newer than the server CA's root, which means
+// that a rotation created it. Otherwise it returns zero.
 func (s *Set) afterServerRoot(pair KeyPair) time.Time {
 	root, rootErr := parseCertificate(s.pairs[Root].Cert)
 	certificate, err := parseCertificate(pair.Cert)

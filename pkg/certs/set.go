@@ -20,7 +20,7 @@ type Set struct {
 	// roots holds the roots of the CAs that authenticate clients; see [rootsIn].
 	roots map[Purpose]KeyPair
 
-	// managedRoot reports that the root Secret exists and that the operator may change its data.
+	// managedRoot is true if the root Secret exists and the operator may change its data.
 	managedRoot bool
 }
 
@@ -67,8 +67,9 @@ func (s *Set) TrustedServerCAs() []byte {
 	return trustedCAs(s.pairs[ServerCA], ownRoot)
 }
 
-// trustedCAs returns the server CA's whole chain if the cluster has its own root, because servers have different CAs under that
-// root during a rotation. Otherwise it returns only the server CA, because the root may also have signed other clusters' CAs.
+// trustedCAs returns the certificates with which to verify the servers. If the root CA belongs to this cluster alone, that is the
+// server CA's whole chain, so that both the old and the new server CA are trusted during a rotation. Otherwise it is only the
+// server CA, because the root may also have signed other clusters' CAs.
 func trustedCAs(serverCA KeyPair, ownRoot bool) []byte {
 	if ownRoot {
 		return serverCA.Cert
@@ -83,11 +84,12 @@ func trustedCAs(serverCA KeyPair, ownRoot bool) []byte {
 // Fingerprints returns the [Fingerprint] of each key pair, keyed by purpose.
 func (s *Set) Fingerprints() map[string]string { return maps.Clone(s.fingerprints) }
 
-// CAHashKey is the key under which a cluster's recorded fingerprints also hold the [Set.CAHash] of its servers.
+// CAHashKey is the key of an extra entry in [Input.Fingerprints]. That entry holds the [Set.CAHash] of the server CA that the
+// servers use.
 const CAHashKey = "ca-hash"
 
-// CAHash returns the hash by which a joining machine verifies the server CA, as [k3s.CAHash] computes it; empty if the set
-// has no server CA. Unlike a fingerprint, it can change while the key stays the same.
+// CAHash returns the hash with which a joining machine verifies the server CA, or "" if the set has no server CA. The hash covers
+// a certificate rather than a key, so it can change while the CA's fingerprint stays the same. See [k3s.CAHash].
 func (s *Set) CAHash() string {
 	hash, _ := k3s.CAHash(s.ServerCABundle())
 	return hash

@@ -22,8 +22,8 @@ func NewSupervisor(cluster *clusterv1.Cluster, serverCAs []byte, clientCA *KeyPa
 	return newSupervisor(cluster, serverCAs, clientCA, now, "capk3s-controlplane", k3s.ServerOrganization, adminOrganization)
 }
 
-// SupervisorOf is [NewSupervisor] with the CAs from the cluster's Secrets, for callers other than the operator. The client
-// authenticates as a K3s server named commonName, and not as a cluster administrator.
+// SupervisorOf returns a client for a cluster's K3s supervisor, using the CAs in the cluster's Secrets. It is meant for programs
+// other than the operator. The client authenticates as a K3s server named commonName, without cluster administrator permissions.
 func SupervisorOf(ctx context.Context, reader client.Reader, cluster *clusterv1.Cluster, commonName string, now time.Time) (*k3s.Supervisor, error) {
 	key := client.ObjectKeyFromObject(cluster)
 	serverCAs, err := LookupTrustedServerCAs(ctx, reader, key)

@@ -8,11 +8,11 @@ import (
 	"k8s.io/client-go/util/cert"
 )
 
-// SharedTrust returns the CAs whose bundles accept client certificates issued by a different CA in the set. During a rotation,
-// it also checks the previous bundles.
+// SharedTrust returns the CAs that are not isolated: their bundle also accepts client certificates that were issued by a
+// different CA of the cluster. During a rotation, the previous bundles are checked as well.
 //
-// The server CA's bundle is never in the result: it verifies only servers, and workers cannot get a serving certificate from
-// any other CA.
+// The server CA is never in the result. Its bundle verifies only servers, and workers cannot get a serving certificate from any
+// other CA.
 func (s *Set) SharedTrust() []Purpose {
 	chains := map[Purpose][]*x509.Certificate{}
 	for purpose, pair := range s.pairs {

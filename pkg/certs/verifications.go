@@ -10,7 +10,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
-// verifiedLifetime is how long a successful verification is cached. The new fingerprints are recorded within that time.
+// verifiedLifetime is how long a successful verification of changed keys is cached. That is long enough for the controller to
+// save the new fingerprints, after which the keys need no verification.
 const verifiedLifetime = 10 * time.Minute
 
 // Verifications caches the results of a [VerifyFunc] per cluster. A success is cached for ten minutes, or until the keys change.

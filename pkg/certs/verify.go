@@ -58,8 +58,8 @@ func (s *Set) VerifyWith(ctx context.Context, servers *k3s.Supervisor) error {
 	return err
 }
 
-// compareCAHash returns a [*mismatchError] if the servers' CA hash differs from the set's, which would prevent Machines from
-// joining.
+// compareCAHash returns a [*mismatchError] if the servers report a different CA hash than the set has. With such a mismatch, new
+// Machines would fail to join.
 func (s *Set) compareCAHash(ctx context.Context, servers *k3s.Supervisor) error {
 	hash, err := servers.CAHash(ctx)
 	if err == nil && hash != s.CAHash() {
@@ -92,8 +92,9 @@ func sameKey(a, b KeyPair) bool {
 	return err == nil && samePublicKey(one.Public(), other)
 }
 
-// verify returns a [*refusal.Error] if an initialized cluster's keys differ from the recorded fingerprints and no server has
-// confirmed them. That happens after a manual rotation, a mistaken edit, or the restore of an old backup.
+// verify checks changed keys with a running server. The keys of an initialized cluster can differ from their saved fingerprints
+// after a manual rotation, a mistaken edit, or the restore of an old backup. It returns a [*refusal.Error] until a server
+// confirms that it uses those keys.
 func (r *reconciler) verify(ctx context.Context, set *Set) error {
 	changed := r.changed(set)
 	if len(changed) == 0 {
@@ -123,8 +124,8 @@ func (r *reconciler) verify(ctx context.Context, set *Set) error {
 		r.names(changed)).RetryIn(recoveryRetry)
 }
 
-// changed returns the purposes of keys that are neither recorded nor the successor of a recorded key. The server CA has also
-// changed if its hash differs from the recorded one.
+// changed returns the purposes whose key does not match its saved fingerprint. A key that the operator's own rotation generated
+// does not count as changed. The server CA also counts as changed if its CA hash differs from the saved hash.
 func (r *reconciler) changed(set *Set) []Purpose {
 	if !r.Initialized {
 		return nil

@@ -31,15 +31,17 @@ const (
 	// conflictAttempts limits how often a metadata patch is attempted when it conflicts with other writers.
 	conflictAttempts = 5
 
-	// takeoverInterval is the minimum time between two replacements of a Secret's foreign controller reference.
+	// takeoverInterval is how long the Keeper waits after taking a Secret from a different controller before it does so again.
 	takeoverInterval = 10 * time.Minute
 
-	// leftoverRetry is the requeue delay while a deleted cluster's Secret remains. It is a fallback for the Secret watch.
+	// leftoverRetry is the requeue delay while waiting for a deleted cluster's Secret to be garbage collected. The Secret watch
+	// normally triggers a reconcile sooner.
 	leftoverRetry = 20 * time.Second
 )
 
-// Takeovers records when a [Keeper] replaced a foreign controller reference of a Secret, which limits how often two
-// controllers overwrite each other. The zero value is ready to use, and safe for concurrent use.
+// Takeovers remembers when a [Keeper] last took a Secret from a different controller by replacing its controller reference. This
+// keeps the two controllers from overwriting each other in a tight loop. The zero value is ready to use, and safe for concurrent
+// use.
 type Takeovers struct {
 	nextAllowed Memory[types.UID, time.Time]
 }
@@ -52,7 +54,7 @@ type Keeper struct {
 	// Client reads from the cache and writes.
 	Client client.Client
 
-	// APIReader bypasses the cache. It confirms NotFound, because the cache may be stale.
+	// APIReader bypasses the cache. It is used to confirm that a Secret does not exist, because the cache may be stale.
 	APIReader client.Reader
 
 	// Recorder records events on the owner.
@@ -70,14 +72,15 @@ type Keeper struct {
 	// Now is the time of the reconcile.
 	Now time.Time
 
-	// Initialized reports whether servers may be using the cluster's keys. While it is false, the Keeper does not adopt keys of
-	// a deleted cluster with the same name that the garbage collector has not removed yet.
+	// Initialized is true if servers may be using the cluster's keys. If it is false, the Keeper does not adopt Secrets that are
+	// left over from a deleted cluster with the same name.
 	Initialized bool
 
 	// Annotations are set on the Secrets. An empty value removes the annotation.
 	Annotations map[string]string
 
-	// Takeovers must outlive the reconcile. If nil, a process-wide record is used.
+	// Takeovers rate-limits how often a Secret is taken from a different controller, so the same value must be passed in every
+	// reconcile. If it is nil, a process-wide default is used.
 	Takeovers *Takeovers
 }
 
@@ -160,7 +163,8 @@ func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte
 // Check returns a [*refusal.Error] with reason ForeignSecret if a Secret belongs to a different cluster, including a deleted
 // cluster with the same name.
 func (k *Keeper) Check(secret *corev1.Secret) error {
-	// The controller's name is not compared, because a ClusterClass generates a different control plane name each time.
+	// Compare the controller's kind and UID, but not its name: with a ClusterClass, a recreated cluster gets a different control
+	// plane name.
 	owner, controller := k.EffectiveOwner(), metav1.GetControllerOf(secret)
 	if !k.Initialized && IsMarked(secret) && controller != nil && (isK3sControlPlane(*controller) || groupKind(*controller) == owner.Kind.GroupKind()) &&
 		controller.UID != owner.Object.GetUID() {
@@ -183,14 +187,15 @@ func (k *Keeper) Check(secret *corev1.Secret) error {
 // EnsureMetadata patches a Secret's labels, annotations and owner references if they differ from the desired values, and returns
 // the resulting Secret. It never changes the data.
 //
-// A foreign controller reference is replaced at most once every ten minutes. In between, EnsureMetadata returns the unchanged
-// Secret together with a [*refusal.Error].
+// If a different controller owns the Secret, its reference is replaced at most once every ten minutes. If that controller claims
+// the Secret again sooner, EnsureMetadata returns the unchanged Secret together with a [*refusal.Error].
 func (k *Keeper) EnsureMetadata(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	return k.patchWithRetry(ctx, secret, false)
 }
 
-// Adopt is like EnsureMetadata, but also adds [controlplanev1.ManagedLabel]. Use it for a cluster-api-k3s Secret whose data this
-// operator renews. Unlike the owner reference, the label survives a restore from a backup.
+// Adopt patches a Secret's metadata as [Keeper.EnsureMetadata] does, and also adds [controlplanev1.ManagedLabel]. Use it when
+// this operator takes over renewing the data of a Secret that cluster-api-k3s created. The owner reference alone cannot mark such
+// a Secret, because it does not survive a restore from a backup.
 func (k *Keeper) Adopt(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	return k.patchWithRetry(ctx, secret, true)
 }
@@ -220,7 +225,7 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 	takeovers := cmp.Or(k.Takeovers, &defaultTakeovers)
 	if next, taken := takeovers.nextAllowed.Get(secret.UID, k.Now); taken && owners.takesOver {
 		return secret, refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s is contested: %s keeps making itself the controller. Configure it not to own the Secret. "+
+			"Secret %s has conflicting owners: %s keeps making itself the controller. Configure it not to set an owner reference on the Secret. "+
 				"Do not delete the Secret, because the cluster uses its data",
 			secret.Name, describe(owners.replaced)).RetryIn(next.Sub(k.Now))
 	}
@@ -238,8 +243,8 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 	return wanted, nil
 }
 
-// setMetadata sets the desired metadata on a Secret, in memory, and adds the managed label if mark is true. A Secret that is not
-// [Owned] gets the labels for the cache and for clusterctl move, but no owner reference.
+// setMetadata sets the desired metadata on a Secret, in memory. It adds the managed label if mark is true. Every Secret gets the
+// labels that the cache and clusterctl move select by, but only a Secret for which [Owned] is true gets an owner reference.
 func (k *Keeper) setMetadata(secret *corev1.Secret, mark bool) referencePlan {
 	labels := map[string]string{clusterctlv1.ClusterctlMoveLabel: ""}
 	if mark {
@@ -263,8 +268,8 @@ func (k *Keeper) setMetadata(secret *corev1.Secret, mark bool) referencePlan {
 	return owners
 }
 
-// Owned reports whether a control plane may own a Secret: the Secret has the Cluster API type or the managed label. Any other
-// Secret belongs to the user and outlives the cluster.
+// Owned reports whether a control plane may own a Secret, which requires the Cluster API Secret type or the managed label. Any
+// other Secret belongs to the user and is not deleted with the cluster.
 func Owned(secret *corev1.Secret) bool {
 	return secret.Type == clusterv1.ClusterSecretType || IsMarked(secret)
 }

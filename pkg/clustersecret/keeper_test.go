@@ -285,7 +285,7 @@ func TestMayGenerate(t *testing.T) {
 			other := f.Cluster.DeepCopy()
 			other.Spec.ControlPlaneRef.Name = "other"
 			require.NoError(t, env.Client.Update(context.Background(), other))
-		}, "names KThreesControlPlane other"},
+		}, "references KThreesControlPlane other"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)

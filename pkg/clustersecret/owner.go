@@ -37,7 +37,8 @@ type OwnerState struct {
 	// Object is the live control plane object with the owner's name.
 	Object client.Object
 
-	// Initialization must have the phase NotStarted only if no server uses the cluster's keys.
+	// Initialization is the cluster's initialization state. The phase NotStarted allows new keys to be generated, so it must
+	// never be reported while a server uses the cluster's keys.
 	Initialization initialization.State
 }
 
@@ -69,7 +70,7 @@ func (o Owner) CheckControlPlaneRef(cluster *clusterv1.Cluster) error {
 		return refusal.New(controlplanev1.ForeignClusterReason, "Cluster %s has no spec.controlPlaneRef. Set that field to refer to this %s",
 			cluster.Name, kind)
 	}
-	return refusal.New(controlplanev1.ForeignClusterReason, "Cluster %s names %s %s as its control plane, so this %s does not manage the cluster. "+
+	return refusal.New(controlplanev1.ForeignClusterReason, "Cluster %s references %s %s as its control plane, so this %s does not manage the cluster. "+
 		"If that is unintended, correct the Cluster's spec.controlPlaneRef",
 		cluster.Name, ref.Kind, ref.Name, kind)
 }
@@ -91,22 +92,24 @@ func isK3sControlPlane(ref metav1.OwnerReference) bool {
 	return groupKind(ref).Group == controlplanev1.GroupVersion.Group && strings.HasPrefix(ref.Kind, "KThrees")
 }
 
-// CheckControlPlaneRef is [Owner.CheckControlPlaneRef] for a KThreesControlPlane.
+// CheckControlPlaneRef returns an error if the Cluster's spec.controlPlaneRef does not reference the KThreesControlPlane. See
+// [Owner.CheckControlPlaneRef].
 func CheckControlPlaneRef(cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane) error {
 	return ControlPlaneOwner(controlPlane).CheckControlPlaneRef(cluster)
 }
 
-// Reference is [Owner.Reference] for a KThreesControlPlane.
+// Reference returns a controller reference to a KThreesControlPlane.
 func Reference(controlPlane *controlplanev1.KThreesControlPlane) metav1.OwnerReference {
 	return ControlPlaneOwner(controlPlane).Reference()
 }
 
-// HasController is [Owner.Controls] for a KThreesControlPlane.
+// HasController reports whether the KThreesControlPlane is the Secret's controller. The API version and the UID are not compared.
 func HasController(secret *corev1.Secret, controlPlane *controlplanev1.KThreesControlPlane) bool {
 	return ControlPlaneOwner(controlPlane).Controls(secret)
 }
 
-// RefersTo is [Owner.Matches] for the KThreesControlPlane with the given name.
+// RefersTo reports whether ref references the KThreesControlPlane with the given name. The API version and the UID are not
+// compared.
 func RefersTo(ref metav1.OwnerReference, controlPlane string) bool {
 	return ControlPlaneOwner(&controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Name: controlPlane}}).Matches(ref)
 }

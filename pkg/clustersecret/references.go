@@ -17,15 +17,17 @@ type referencePlan struct {
 	// wanted is the resulting list of owner references.
 	wanted []metav1.OwnerReference
 
-	// replaced lists the controller references that are removed in favor of the control plane.
+	// replaced lists the previous controller references, which the reference to the control plane replaces.
 	replaced []metav1.OwnerReference
 
-	// takesOver reports whether a replaced reference is to a foreign controller, and not just a stale UID of the control plane.
+	// takesOver is true if a replaced reference points to a different controller. It is false if the reference only had a stale
+	// UID for the same control plane.
 	takesOver bool
 }
 
-// planReferences makes ours the only controller reference. It removes stale references to the same control plane, references to
-// any KThreesConfig, and other controller references. The remaining references keep their order.
+// planReferences computes a Secret's owner references so that the control plane, given as ours, is the only controller. It
+// removes other controller references, stale references to the control plane, and references to any KThreesConfig. The remaining
+// references keep their order.
 func planReferences(current []metav1.OwnerReference, ours metav1.OwnerReference) referencePlan {
 	var plan referencePlan
 	present := func(uid types.UID) bool {
@@ -43,7 +45,8 @@ func planReferences(current []metav1.OwnerReference, ours metav1.OwnerReference)
 			plan.replaced = append(plan.replaced, ref)
 			plan.takesOver = plan.takesOver || !isOurs
 		case !isOurs && groupKind(ref) != bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind).GroupKind():
-			// Keep other owners, except KThreesConfigs: garbage collection of the Secret must never depend on one Machine.
+			// Keep other owners, except KThreesConfigs. A KThreesConfig is deleted with its Machine, and deleting a Machine must
+			// never cause the Secret to be garbage collected.
 			plan.wanted = append(plan.wanted, ref)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// legacyManagers are the field managers of cluster-api-k3s and of clusterctl, which moves that provider's Secrets.
+// legacyManagers lists the field manager names of cluster-api-k3s and of clusterctl, which recreates Secrets during a move.
 var legacyManagers = []string{"manager", "clusterctl"}
 
 // HoldsOlderProvidersData reports whether a Secret's managed fields show that only cluster-api-k3s wrote its data.
@@ -29,8 +29,8 @@ func HoldsOlderProvidersData(secret *corev1.Secret) bool {
 		})
 }
 
-// Replace overwrites a Secret's data and adds the managed label. Use it only for data that this operator wrote, or for a key
-// that cluster-api-k3s regenerated after a loss and that the servers do not use.
+// Replace overwrites a Secret's data and adds the managed label. Use it only for data that this operator wrote, or for a wrong
+// key: cluster-api-k3s generates a new key when a Secret is lost, although the servers still use the old key.
 func (k *Keeper) Replace(ctx context.Context, secret *corev1.Secret, data map[string][]byte) (*corev1.Secret, error) {
 	replaced := secret.DeepCopy()
 	replaced.Data = data

@@ -21,16 +21,18 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// OwnerReplacedEvent is the reason of the event for a replaced controller reference.
+// OwnerReplacedEvent is the event reason used when a Secret's controller reference is replaced.
 const OwnerReplacedEvent = "SecretOwnerReplaced"
 
-// Error is [refusal.Error], so errors.As finds it in the errors of the other packages.
+// Error explains why an operation is blocked. It is an alias of [refusal.Error], so errors.As also matches the errors that the
+// certs and token packages return.
 type Error = refusal.Error
 
-// Errorf calls [refusal.New].
+// Errorf returns an Error with the given condition reason and a formatted message. See [refusal.New].
 func Errorf(reason, format string, args ...any) *Error { return refusal.New(reason, format, args...) }
 
-// ContestedError reports that a different controller took a Secret back after the [Keeper] replaced its reference.
+// ContestedError reports that a different controller claimed a Secret again after the [Keeper] had replaced its controller
+// reference.
 type ContestedError struct {
 	// Secret is the Secret's name.
 	Secret string
@@ -38,7 +40,7 @@ type ContestedError struct {
 	// By is the kind and name of the other controller.
 	By string
 
-	// RetryAfter is the time until the reference is replaced again.
+	// RetryAfter is the time until the Keeper will try again to replace the Secret's controller reference.
 	RetryAfter time.Duration
 }
 
@@ -64,7 +66,7 @@ type Keeper struct {
 	// Client reads from the cache and writes.
 	Client client.Client
 
-	// APIReader bypasses the cache. It confirms NotFound.
+	// APIReader bypasses the cache. It is used to confirm that a Secret does not exist, because the cache may be stale.
 	APIReader client.Reader
 
 	// Recorder records events on ControlPlane.
@@ -80,60 +82,65 @@ type Keeper struct {
 	Now func() time.Time
 }
 
-// wrapped returns the equivalent [clustersecret.Keeper]. It leaves Now unset, because only Keep and Inherit need the time.
+// wrapped returns the equivalent [clustersecret.Keeper]. Its Now field is left unset; Keep and Inherit, which need the time, set
+// it.
 func (k *Keeper) wrapped() *clustersecret.Keeper {
 	return &clustersecret.Keeper{
 		Client: k.Client, APIReader: k.APIReader, Recorder: k.Recorder, Cluster: k.Cluster,
 		ControlPlane: (*controlplanev1.KThreesControlPlane)(k.ControlPlane),
-		// Initialized is always true so that, as in v0.1.0, a Secret with a stale owner UID is adopted.
+		// v0.1.0 adopted a Secret whose owner reference has a stale UID. Setting Initialized preserves that behavior.
 		Initialized: true,
 	}
 }
 
-// Entitled calls [clustersecret.CheckControlPlaneRef].
+// Entitled returns an error if the Cluster's spec.controlPlaneRef does not reference the control plane. See
+// [clustersecret.CheckControlPlaneRef].
 func (k *Keeper) Entitled() error {
 	return clustersecret.CheckControlPlaneRef(k.Cluster, (*controlplanev1.KThreesControlPlane)(k.ControlPlane))
 }
 
-// Get calls [clustersecret.Keeper.Get], but returns nil without an error if the Secret does not exist.
+// Get reads a Secret from the cache, and falls back to the API server. It returns nil without an error if the Secret does not
+// exist.
 func (k *Keeper) Get(ctx context.Context, name string) (*corev1.Secret, error) {
 	secret, err := k.wrapped().Get(ctx, name)
 	return secret, client.IgnoreNotFound(err)
 }
 
-// GetLive is [Keeper.Get] without the cache.
+// GetLive reads a Secret from the API server. It returns nil without an error if the Secret does not exist.
 func (k *Keeper) GetLive(ctx context.Context, name string) (*corev1.Secret, error) {
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: k.Cluster.Namespace, Name: name}, k.APIReader)
 	return secret, client.IgnoreNotFound(err)
 }
 
-// MayGenerate calls [clustersecret.Keeper.MayGenerate].
+// MayGenerate returns an error if it is not safe to generate new keys for the cluster. See [clustersecret.Keeper.MayGenerate].
 func (k *Keeper) MayGenerate(ctx context.Context) error { return k.wrapped().MayGenerate(ctx) }
 
-// Create calls [clustersecret.Keeper.Create].
+// Create creates a Secret with the managed label. If the Secret already exists, it is returned unchanged, and created is false.
 func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte) (secret *corev1.Secret, created bool, err error) {
 	return k.wrapped().Create(ctx, name, data)
 }
 
-// Check calls [clustersecret.Keeper.Check].
+// Check returns an error if a Secret belongs to a different cluster. See [clustersecret.Keeper.Check].
 func (k *Keeper) Check(secret *corev1.Secret) error { return k.wrapped().Check(secret) }
 
-// Keep calls [clustersecret.Keeper.EnsureMetadata]. A contested Secret is returned with a [*ContestedError].
+// Keep updates a Secret's labels and owner references; see [clustersecret.Keeper.EnsureMetadata]. If a different controller keeps
+// claiming the Secret, Keep returns the Secret together with a [*ContestedError].
 func (k *Keeper) Keep(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	keeper := k.wrapped()
 	keeper.Now = k.Now()
 	return asContested(keeper.EnsureMetadata(ctx, secret))
 }
 
-// Inherit calls [clustersecret.Keeper.Adopt]. A contested Secret is returned with a [*ContestedError].
+// Inherit updates a Secret's labels and owner references, and adds the managed label; see [clustersecret.Keeper.Adopt]. If a
+// different controller keeps claiming the Secret, Inherit returns the Secret together with a [*ContestedError].
 func (k *Keeper) Inherit(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	keeper := k.wrapped()
 	keeper.Now = k.Now()
 	return asContested(keeper.Adopt(ctx, secret))
 }
 
-// asContested converts the error for a contested Secret to a [*ContestedError]. That is the only error that is returned together
-// with a Secret.
+// asContested converts err to a [*ContestedError] if it comes with a Secret. The clustersecret package returns both only when a
+// different controller keeps claiming the Secret.
 func asContested(secret *corev1.Secret, err error) (*corev1.Secret, error) {
 	refused := refusal.In(err)
 	if secret == nil || refused == nil {
@@ -146,23 +153,23 @@ func asContested(secret *corev1.Secret, err error) (*corev1.Secret, error) {
 	return secret, contested
 }
 
-// IsMarked calls [clustersecret.IsMarked].
+// IsMarked reports whether a Secret has the label that marks its data as written by this operator. See [clustersecret.IsMarked].
 func IsMarked(secret *corev1.Secret) bool { return clustersecret.IsMarked(secret) }
 
-// Owned calls [clustersecret.Owned].
+// Owned reports whether a control plane may own a Secret, which requires the Cluster API Secret type or the managed label.
 func Owned(secret *corev1.Secret) bool { return clustersecret.Owned(secret) }
 
-// Reference calls [clustersecret.Reference]. The reference has the current API version, not v1beta3.
+// Reference returns a controller reference to the control plane. The reference uses the current API version, not v1beta3.
 func Reference(controlPlane *v1beta3.KThreesControlPlane) metav1.OwnerReference {
 	return clustersecret.Reference((*controlplanev1.KThreesControlPlane)(controlPlane))
 }
 
-// HasController calls [clustersecret.HasController].
+// HasController reports whether the control plane is the Secret's controller. See [clustersecret.HasController].
 func HasController(secret *corev1.Secret, controlPlane *v1beta3.KThreesControlPlane) bool {
 	return clustersecret.HasController(secret, (*controlplanev1.KThreesControlPlane)(controlPlane))
 }
 
-// RefersTo calls [clustersecret.RefersTo].
+// RefersTo reports whether ref references the KThreesControlPlane with the given name. See [clustersecret.RefersTo].
 func RefersTo(ref metav1.OwnerReference, controlPlane string) bool {
 	return clustersecret.RefersTo(ref, controlPlane)
 }

@@ -6,9 +6,11 @@ import (
 	"time"
 )
 
-// Compare orders two encoded records of one cluster by their irreversible steps: starting a restore, finishing it, choosing the
-// first server, and first responding to requests. The result is positive if a is the later record, negative if b is, and 0 if
-// these steps do not distinguish them. An empty or unreadable record precedes every readable record.
+// Compare reports which of two JSON-encoded initialization records of one cluster is newer. The result is positive if a is newer,
+// negative if b is newer, and 0 if the order cannot be determined. An empty or invalid record is older than any valid record.
+//
+// The order is derived from steps that are never undone. By priority, these are: a restore request was accepted or rejected, the
+// restore finished, the first server was chosen, and the control plane first responded.
 func Compare(a, b string) int {
 	var x, y Record
 	xReadable, yReadable := json.Unmarshal([]byte(a), &x) == nil, json.Unmarshal([]byte(b), &y) == nil

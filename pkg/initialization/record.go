@@ -22,44 +22,50 @@ type Record struct {
 	// Machine is the name of the Machine that initializes the cluster. It is empty for a cluster adopted from cluster-api-k3s.
 	Machine string `json:"machine,omitempty"`
 
-	// Served reports that the control plane has responded at least once, so the cluster has data to lose.
+	// Served is true once the control plane has responded to a request. From then on, the cluster may hold data that must not be
+	// lost.
 	Served bool `json:"served,omitempty"`
 
-	// Abandoned reports that the operator decided to replace Machine before the control plane first responded. After that
-	// Machine is deleted, a new Machine may initialize the cluster.
+	// Abandoned is true if the operator decided to replace the first server's Machine before the control plane ever responded.
+	// After that Machine is deleted, a new Machine may initialize the cluster.
 	Abandoned bool `json:"abandoned,omitempty"`
 
-	// Reinit reports that this record replaced the record of an earlier initialization.
+	// Reinit is true if this initialization replaces an earlier cluster that lost all of its servers.
 	Reinit bool `json:"reinit,omitempty"`
 
-	// ClusterUID is the UID of the workload cluster's kube-system Namespace. A different UID means that the cluster has lost its
-	// data.
+	// ClusterUID is the UID of the workload cluster's kube-system Namespace. If the Namespace later has a different UID, the
+	// cluster has lost its data.
 	ClusterUID types.UID `json:"clusterUID,omitempty"`
 
-	// Network holds the values of the Cluster's spec.clusterNetwork that the first server was created with. Later changes to the
-	// Cluster do not affect the servers. It is empty if the cluster was created by a release that ignored spec.clusterNetwork.
+	// Network is a copy of the Cluster's spec.clusterNetwork from when the first server was created. Servers use this copy, so
+	// later changes to the Cluster do not affect them. It is empty if the cluster was created by a release that ignored
+	// spec.clusterNetwork.
 	Network controlplanev1.InheritedNetwork `json:"network,omitzero"`
 
-	// Certificates holds the fingerprints of the CAs' public keys, keyed by purpose, and the servers' CA hash.
+	// Certificates identifies the CAs that the servers use. It maps each CA's purpose, such as "etcd", to its public key
+	// fingerprint. One extra entry holds the CA hash with which joining machines verify the servers.
 	Certificates map[string]string `json:"certificates,omitempty"`
 
-	// FormerCAs lists the Machines that started before the last CA rotation. They still use the previous CAs and must be
-	// replaced.
+	// FormerCAs lists the names of the Machines that started before the last CA rotation. These Machines still use the previous
+	// CAs and must be replaced.
 	FormerCAs []string `json:"formerCAs,omitempty"`
 
 	// Restore is the last snapshot restore request that was accepted or refused, or nil if there was none.
 	Restore *Restore `json:"restore,omitempty"`
 
-	// Verified is the validated restore request for which running servers are being deleted, or nil. It is written before the
-	// first deletion, because the remaining servers may then be unable to list the snapshot.
+	// Verified is a restore request that passed validation and is waiting for the running servers to be deleted, or nil. It is
+	// saved before any server is deleted, because the remaining servers may then be unable to list the snapshot for another
+	// validation.
 	Verified *Restore `json:"verified,omitempty"`
 }
 
 var errInvalidRecord = errors.New("annotation " + controlplanev1.InitializedAnnotation + " is not a valid initialization record")
 
-// GaveUp reports whether the first server was abandoned and its Machine is deleted (nil) or being deleted. A late response from
-// that server then does not count as initialization. An abandoned Machine that is not being deleted can still initialize the
-// cluster, which happens if the operator stopped before deleting it.
+// GaveUp reports whether the operator has decided to replace the first server and has begun to delete its Machine. Pass nil if
+// the Machine no longer exists. If the result is true, a late response from that server does not count as initialization.
+//
+// The decision alone is not enough: if the operator stopped before deleting the Machine, that Machine can still initialize the
+// cluster.
 func (r *Record) GaveUp(machine *clusterv1.Machine) bool {
 	return r.Abandoned && !r.Served && (machine == nil || !machine.DeletionTimestamp.IsZero())
 }

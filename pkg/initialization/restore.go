@@ -6,10 +6,11 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// Restore is the record of a snapshot restore. It is written before the restoring server is created, so that only one such
-// server exists. It later holds the result, so that a move, a backup or a reapplied manifest does not repeat the restore.
+// Restore records the progress of a snapshot restore. It is saved before the server that restores the snapshot is created, which
+// prevents a second such server. It is kept afterwards, so that clusterctl move, a restored backup or a reapplied manifest does
+// not repeat the snapshot restore.
 type Restore struct {
-	// RequestedAt is copied from spec.restore. DecidedAt is when the request was accepted or refused; see [Restore.Settles].
+	// RequestedAt is a copy of spec.restore.requestedAt. DecidedAt is when the operator accepted or rejected the request.
 	RequestedAt metav1.Time `json:"requestedAt"`
 	DecidedAt   metav1.Time `json:"decidedAt,omitzero"`
 
@@ -34,15 +35,18 @@ const (
 	RestoreRefused RestoreResult = "Refused"
 )
 
-// Settles reports whether a request was already handled: it is the recorded request, or an older request from a reverted
-// manifest. If the recorded request was dated in the future, it does not cover requests made after DecidedAt.
+// Settles reports whether the restore request with the given requestedAt time was already handled. That is true for the request
+// in r, and for older requests, which can reappear when a manifest is reverted.
+//
+// The exception is a request dated after r.DecidedAt, which is always new unless it is the request in r. Without this exception,
+// one request dated in the future would block all requests until that date.
 func (r *Restore) Settles(requestedAt metav1.Time) bool {
 	return requestedAt.Equal(&r.RequestedAt) ||
 		requestedAt.Before(&r.RequestedAt) && (r.DecidedAt.IsZero() || !requestedAt.After(r.DecidedAt.Time))
 }
 
-// Restores reports whether a restore is in progress. That includes the removal of the previous servers after the restored server
-// responds.
+// Restores reports whether a snapshot restore is in progress. A restore ends only when the restored server has responded and the
+// previous servers have been removed.
 func (r *Record) Restores() bool {
 	return r.Restore != nil && r.Restore.Result == ""
 }
@@ -52,7 +56,8 @@ func RequestedRestore(controlPlane *controlplanev1.KThreesControlPlane) *control
 	return Parse(controlPlane).RequestedRestore(controlPlane)
 }
 
-// RequestedRestore is the function [RequestedRestore] for the parsed record of controlPlane.
+// RequestedRestore returns the control plane's pending restore request, or nil if there is no request or it was already handled.
+// The receiver must be the result of [Parse] for the same control plane.
 func (p Parsed) RequestedRestore(controlPlane *controlplanev1.KThreesControlPlane) *controlplanev1.RestoreSpec {
 	requested := &controlPlane.Spec.Restore
 	if requested.Snapshot == "" || p.Err != nil || p.Record != nil && p.Record.Restore != nil && p.Record.Restore.Settles(requested.RequestedAt) {

@@ -1,5 +1,5 @@
-// Package initialization determines whether a cluster was initialized, and by which Machine. All decisions to generate keys,
-// initialize a cluster or abandon its first server are based on [Of].
+// Package initialization determines whether a cluster was initialized, and by which Machine. [Of] is the basis for every decision
+// to generate keys, to initialize a cluster, or to replace a first server that never responded.
 package initialization
 
 import (
@@ -27,8 +27,8 @@ const (
 	// no data.
 	Starting Phase = "Starting"
 
-	// Restoring means that a Machine was chosen to restore the cluster from a snapshot and has not responded yet. The previous
-	// servers' Machines are kept until it responds.
+	// Restoring means that a Machine was chosen to restore the cluster from a snapshot, and its server has not responded yet. The
+	// previous control plane Machines are kept until that server responds.
 	Restoring Phase = "Restoring"
 
 	// Served means that the control plane has responded at least once. Missing keys are never regenerated, and every server may
@@ -48,7 +48,8 @@ type State struct {
 	// Restoring.
 	Machine string
 
-	// Reason is the evidence for the phase, worded to appear in parentheses in a message. It is empty for NotStarted.
+	// Reason explains how the phase was determined, for example "according to the status of the Cluster". Messages include it in
+	// parentheses. It is empty for NotStarted.
 	Reason string
 }
 
@@ -57,31 +58,32 @@ type Facts struct {
 	Cluster      *clusterv1.Cluster
 	ControlPlane *controlplanev1.KThreesControlPlane
 
-	// Machines are all Machines of the cluster. Workers count as evidence too, because they get bootstrap data only after the
-	// control plane is initialized.
+	// Machines holds all Machines of the cluster. Workers are included because they get bootstrap data only after the control
+	// plane is initialized, which makes them evidence of initialization.
 	Machines collections.Machines
 
-	// EndpointAnswers reports that a K3s server responds at the control plane endpoint.
+	// EndpointAnswers is true if a K3s server responds at the control plane endpoint.
 	EndpointAnswers bool
 }
 
-// Of returns a cluster's initialization state. It checks metadata and specs as well as status, because backups drop the status.
+// Of returns a cluster's initialization state. It does not rely on status alone, because objects that are restored from a backup
+// have no status. It also checks the control plane's annotations and the Machines' specs.
 func Of(facts Facts) State { return Parse(facts.ControlPlane).State(facts) }
 
-// Parsed is the result of [RecordOf], for callers that evaluate one record many times.
+// Parsed holds a control plane's decoded initialization record annotation, so that callers do not have to decode it repeatedly.
 type Parsed struct {
 	// Record is nil if the annotation is missing or invalid. Err is set if it is invalid.
 	Record *Record
 	Err    error
 }
 
-// Parse decodes a control plane's record.
+// Parse decodes a control plane's initialization record annotation.
 func Parse(controlPlane *controlplanev1.KThreesControlPlane) Parsed {
 	record, err := RecordOf(controlPlane)
 	return Parsed{Record: record, Err: err}
 }
 
-// State is [Of] for the parsed record of facts.ControlPlane.
+// State returns the cluster's initialization state. The receiver must be the result of [Parse] for facts.ControlPlane.
 func (p Parsed) State(facts Facts) State {
 	record := p.Record
 	if p.Err != nil {
@@ -104,7 +106,8 @@ func (p Parsed) State(facts Facts) State {
 	case record.Abandoned:
 		return State{Phase: NotStarted}
 	}
-	// The recorded Machine is missing. These objects may come from a backup taken before that Machine initialized the cluster.
+	// The Machine that was chosen to initialize the cluster is missing. Assume that it did initialize the cluster: the objects
+	// may have been restored from a backup that was taken before the Machine finished.
 	return p.servedOrLost(facts, "annotation "+controlplanev1.InitializedAnnotation+" names Machine "+record.Machine)
 }
 
@@ -147,7 +150,8 @@ func (p Parsed) initializationEvidence(facts Facts) string {
 		return "spec.restore requests a snapshot restore"
 	}
 	for _, machine := range facts.Machines.SortedByCreationTimestamp() {
-		// The first server gets bootstrap data before the cluster is initialized. All other Machines get it only afterwards.
+		// Bootstrap data shows that the cluster was initialized, because Machines get it only afterwards. The exception is the
+		// first server, which gets it beforehand.
 		first := record != nil && record.Machine == machine.Name
 		if first && record.GaveUp(machine) {
 			continue

@@ -11,13 +11,13 @@ import (
 // Error explains why an operation is blocked. An immediate retry does not help: the cause needs time or a user's action. The
 // error becomes a condition, so it must never contain Secret data.
 type Error struct {
-	// Reason is the condition's reason, one of the constants of the API.
+	// Reason is the reason to set on the condition. It must be one of the reason constants in the API packages.
 	Reason string
 
 	// Message describes the problem and the action to take.
 	Message string
 
-	// Waiting reports that the wait is part of normal operation and needs no user action.
+	// Waiting is true if the blocked state is part of normal operation and needs no user action.
 	Waiting bool
 
 	// RetryAfter is the requeue delay. Zero means that a watch triggers the next reconcile.

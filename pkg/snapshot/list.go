@@ -43,7 +43,8 @@ func List(ctx context.Context, workload client.Reader) ([]Snapshot, error) {
 	return listExcept(ctx, workload, func(Snapshot) bool { return false })
 }
 
-// ListOf is [List] without the snapshots in S3 that are outside the bucket and folder of the control plane's spec.
+// ListOf returns the snapshots that K3s lists in the workload cluster, newest first. Unlike [List], it omits S3 snapshots outside
+// the bucket and folder that the control plane's spec configures.
 func ListOf(ctx context.Context, workload client.Reader, controlPlane *controlplanev1.KThreesControlPlane) ([]Snapshot, error) {
 	return listExcept(ctx, workload, inOtherFolder(controlPlane))
 }
@@ -70,7 +71,8 @@ func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot)
 				inBucket, onDisk = other, s
 			}
 			s = inBucket
-			// Prefer the local hash: for the S3 copy, K3s records the token from its startup, which may have been rotated since.
+			// Prefer the local copy's token hash. For the S3 copy, K3s records the hash of the token that it was started with,
+			// which is wrong if the token has been rotated since.
 			s.TokenHash = cmp.Or(onDisk.TokenHash, inBucket.TokenHash)
 		}
 		found[s.Name] = s
@@ -85,7 +87,7 @@ func (f *file) snapshot() (Snapshot, bool) {
 		Name: f.Spec.SnapshotName, Created: f.Status.CreationTime, Size: f.Status.Size.Value(), Node: f.Spec.NodeName,
 		Location: f.Spec.Location, TokenHash: f.Annotations[k3s.SnapshotTokenHashAnnotation],
 	}
-	// Oversized entries are skipped, because snapshots are recorded in an annotation of limited size.
+	// Skip entries with very long fields, because the snapshot list is stored in an annotation of limited size.
 	const maxLength = 4096
 	return s, f.Status.ReadyToUse && (s.TokenHash != "" || !s.InBucket()) && len(s.Name)+len(s.Location)+len(s.Node)+len(s.TokenHash) <= maxLength
 }

@@ -14,9 +14,11 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// inOtherFolder returns a predicate for snapshots in S3 that are not directly in the bucket and folder of the spec. K3s lists
-// the folder as a plain prefix, so the list of folder edge-1 includes edge-10. The predicate is always false if the location
-// is unknown, because it is in the workload cluster or depends on instance data.
+// inOtherFolder returns a predicate that matches S3 snapshots outside the bucket and folder configured in the spec. The filter is
+// needed because K3s lists snapshots by prefix, so the list for folder edge-1 includes those in edge-10.
+//
+// The predicate matches nothing if the folder is unknown, because it is configured in the workload cluster or depends on instance
+// data.
 func inOtherFolder(controlPlane *controlplanev1.KThreesControlPlane) func(Snapshot) bool {
 	bucket := SettingsOf(controlPlane).Bucket
 	if bucket == nil || strings.Contains(bucket.Location(""), "{{") {
@@ -41,8 +43,8 @@ func TokenHashes(ctx context.Context, reader client.Reader, cluster client.Objec
 	return hashes
 }
 
-// WithTokens removes, in place, the S3 snapshots whose token hash is not in hashes, because a different cluster wrote them to
-// the same folder. It removes nothing if hashes is empty.
+// WithTokens removes the S3 snapshots whose token hash is not in hashes. Such snapshots come from a different cluster that uses
+// the same folder. It modifies the slice in place, and removes nothing if hashes is empty.
 func WithTokens(snapshots []Snapshot, hashes []string) []Snapshot {
 	return slices.DeleteFunc(snapshots, func(s Snapshot) bool {
 		return len(hashes) > 0 && s.InBucket() && s.TokenHash != "" && !slices.Contains(hashes, s.TokenHash)

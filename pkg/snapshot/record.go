@@ -1,5 +1,7 @@
-// Package snapshot lists a cluster's etcd snapshots. K3s keeps its list in the workload cluster, so the list is lost with that
-// cluster. The control plane therefore records the newest snapshots in the management cluster; see [RecordOf].
+// Package snapshot lists a cluster's etcd snapshots.
+//
+// K3s keeps the snapshot list in the workload cluster, where it is unavailable if that cluster fails. The newest snapshots are
+// therefore also recorded in an annotation on the control plane; see [RecordOf].
 package snapshot
 
 import (
@@ -57,11 +59,12 @@ func Find(snapshots []Snapshot, name string) *Snapshot {
 	return &snapshots[i]
 }
 
-// maxRecorded limits the recorded S3 snapshots and, separately, the recorded local snapshots. With three servers, nine snapshots
-// cover three points in time.
+// maxRecorded is the maximum number of S3 snapshots in the snapshots annotation. The same limit applies separately to local
+// snapshots. With three servers, nine snapshots cover three points in time.
 const maxRecorded = 9
 
-// RecordOf returns the recorded snapshots, newest first. It omits those in S3 that are outside the bucket and folder of the spec.
+// RecordOf returns the snapshots that are recorded in the control plane's annotation, newest first. It omits S3 snapshots outside
+// the bucket and folder that the spec configures.
 func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) ([]Snapshot, error) {
 	value := controlPlane.Annotations[controlplanev1.SnapshotsAnnotation]
 	if value == "" {

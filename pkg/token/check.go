@@ -12,8 +12,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// CheckInterval is how long a successful token check is cached. A caller that runs [Reconcile] at this interval checks the token
-// with the servers at least every ten minutes. Polling is needed because a token rotation on the servers causes no watch event.
+// CheckInterval is how long a successful token check is cached. Callers should run [Reconcile] at this interval, because a token
+// rotation on the servers causes no watch event. The token is then checked with the servers at least every ten minutes.
 const CheckInterval = 5 * time.Minute
 
 // retryInterval is the delay before a failed token check or recovery is retried.
@@ -23,7 +23,7 @@ const retryInterval = 30 * time.Second
 // means that no server could check the token.
 type CheckFunc func(ctx context.Context, user, token string) (accepted bool, err error)
 
-// Checks caches the signatures of recently checked tokens.
+// Checks remembers which tokens were recently checked with the servers. It is keyed by [Token.Signature].
 type Checks = clustersecret.Memory[string, struct{}]
 
 // check verifies the server token and the agent token with the servers, and caches a success. It returns reason TokenDrifted if
@@ -44,8 +44,8 @@ func (r *reconciler) check(ctx context.Context, token *Token) *refusal.Error {
 	return nil
 }
 
-// Refusal returns the [*refusal.Error], with recovery instructions, for a token that the servers reject. The user is
-// [k3s.ServerUser] or [k3s.NodeUser].
+// Refusal returns the error to report when the servers reject a token. Its message includes recovery instructions. Pass
+// [k3s.ServerUser] as user for the server token, or [k3s.NodeUser] for the agent token.
 func Refusal(cluster *clusterv1.Cluster, user string) *refusal.Error {
 	key := serverKey
 	if user == k3s.NodeUser {

@@ -82,7 +82,8 @@ type verdictKey struct {
 	user    string
 }
 
-// Judge wraps judge with the cache: judge is skipped for the token that was last accepted for the same cluster and user.
+// Judge returns a caching version of judge. The returned function does not call judge if the servers recently accepted the same
+// token for the same cluster and user.
 func (v *Verdicts) Judge(cluster types.UID, now func() time.Time, judge JudgeFunc) JudgeFunc {
 	return func(ctx context.Context, user, token string) (Verdict, error) {
 		key, sum := verdictKey{cluster, user}, sha256.Sum256([]byte(token))

@@ -12,9 +12,11 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// restore recovers a lost token from a stored copy that the servers accept, or else from a running server. Servers with an
-// external datastore do not return their token. If rejected is not nil, it is the Secret in which cluster-api-k3s generated an
-// unusable token after the loss, and its data is replaced.
+// restore recreates a lost token. It first tries the copies in the management cluster, and uses a copy that the servers accept.
+// Otherwise it reads the token from a running server, which is not possible with an external datastore.
+//
+// The rejected argument is nil if the token Secret is missing. Otherwise it is a Secret that cluster-api-k3s recreated with a
+// wrong token, and restore overwrites its data.
 func (r *reconciler) restore(ctx context.Context, rejected *corev1.Secret) (*corev1.Secret, error) {
 	copies, err := r.Copies(ctx)
 	if err != nil {
@@ -57,8 +59,8 @@ func (r *reconciler) restore(ctx context.Context, rejected *corev1.Secret) (*cor
 // manualRecovery returns the instructions for recreating a lost token Secret. The command comes last so that it is easy to copy.
 func (r *reconciler) manualRecovery() string {
 	return fmt.Sprintf("To recover manually, restore the Secret from a backup; see docs/disaster-recovery.md. "+
-		"Without a backup, copy the files token and agent-token from /var/lib/rancher/k3s/server on any server and run this command, "+
-		"omitting the last flag if the files are identical: "+
+		"Without a backup, copy the files token and agent-token from /var/lib/rancher/k3s/server on any server. "+
+		"Then run this command, without the last flag if the two files are identical: "+
 		"kubectl create secret generic %s -n %s --type=cluster.x-k8s.io/secret --from-file=%s=token --from-file=%s",
 		r.name(), r.Cluster.Namespace, serverKey, agentKey)
 }

@@ -18,12 +18,12 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// Reasons of token events.
+// Event reasons for the join token.
 const (
-	// CreatedEvent reports that a token was generated for a new cluster.
+	// CreatedEvent is the event reason used when a token is generated for a new cluster.
 	CreatedEvent = "TokenCreated"
 
-	// RestoredEvent reports that a lost token was restored.
+	// RestoredEvent is the event reason used when a lost token is restored.
 	RestoredEvent = "TokenRestored"
 )
 
@@ -32,7 +32,8 @@ type Input struct {
 	// Keeper reads and writes the token Secret.
 	clustersecret.Keeper
 
-	// ServerCA is the cluster's server CA, whose key signs a verified token. It is empty while the CA is unavailable.
+	// ServerCA is the cluster's server CA, or empty while that CA is unavailable. Its key signs the annotation that marks the
+	// token as verified.
 	ServerCA certs.KeyPair
 
 	// Unverifiable skips the check with the servers, because the cluster is being restored from a snapshot and has no running
@@ -55,14 +56,14 @@ type Input struct {
 }
 
 // Reconcile returns a cluster's join token. It generates a token for a new cluster, restores a lost token, and maintains the
-// Secret's owner and labels. It changes the data of an existing Secret only if cluster-api-k3s wrote that data and the servers
-// reject it.
+// Secret's owner references and labels. It overwrites an existing token only if cluster-api-k3s wrote that token and the servers
+// reject it. If nothing has changed, Reconcile reads only from the cache and writes nothing.
 //
-// Machines get only a token that the servers accept: Reconcile records the verification in an annotation, which [Lookup]
-// requires.
+// Reconcile marks a verified token with an annotation on the Secret. [Lookup] requires that annotation, so Machines never get a
+// token that the servers have rejected.
 //
-// A [*refusal.Error] explains why no usable token exists. With reason TokenContested, the token is returned as well. If nothing
-// has changed, Reconcile reads only from the cache and writes nothing.
+// If the token is not usable, Reconcile returns a [*refusal.Error] that says why. If a different controller keeps claiming the
+// Secret, it returns both the token and an error with reason TokenContested.
 func Reconcile(ctx context.Context, in Input) (*Token, error) {
 	r := &reconciler{in}
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
@@ -99,7 +100,7 @@ func (r *reconciler) reconcileExisting(ctx context.Context, secret *corev1.Secre
 		if err := candidate.checkCA(secret, r.ServerCA, r.Cluster.Name); err != nil {
 			return nil, err
 		}
-		// The first interpretation is the default. A later one replaces it only if the servers accept that token.
+		// Use the first interpretation of the token, unless the servers reject it and accept a later one.
 		if signed, refused := r.verify(ctx, candidate.token(), secret); i == 0 || refused == nil {
 			chosen, signature, unverified = candidate, signed, refused
 		}
@@ -122,7 +123,7 @@ func (r *reconciler) reconcileExisting(ctx context.Context, secret *corev1.Secre
 	case kept == nil:
 		return nil, err
 	case !maps.EqualFunc(kept.Data, secret.Data, bytes.Equal):
-		// The patch was retried after a conflict and found different data, which must be verified too.
+		// The Secret's data changed while its metadata was being patched. Start over, so that the new token is verified.
 		return r.reconcileExisting(ctx, kept)
 	case unverified != nil:
 		return nil, unverified
@@ -133,9 +134,9 @@ func (r *reconciler) reconcileExisting(ctx context.Context, secret *corev1.Secre
 	return chosen.token(), err
 }
 
-// interpretations returns the possible tokens in the Secret, in the order in which to check them with the servers. A previously
-// used token comes first. Otherwise a new cluster starts with the normalized value, and an initialized cluster with the literal
-// value, which an earlier release may have used.
+// interpretations returns the possible tokens in the Secret, in the order in which to check them with the servers. A token that
+// the cluster is known to use comes first. If none is known, a new cluster prefers the normalized value. An initialized cluster
+// prefers the literal value, because an earlier release may have given that value to the servers.
 func (r *reconciler) interpretations(ctx context.Context, secret *corev1.Secret) ([]interpretation, error) {
 	interpretations, err := parseSecret(secret)
 	if err != nil {
@@ -153,7 +154,8 @@ func (r *reconciler) interpretations(ctx context.Context, secret *corev1.Secret)
 	return interpretations, nil
 }
 
-// annotate sets the annotations that [Lookup] checks. While the server CA is unavailable, the Secret keeps its CA hashes.
+// annotate sets the desired values of the token Secret's annotations, which [Lookup] checks. While the server CA is unavailable,
+// the CA hash annotations are left unchanged.
 func (r *reconciler) annotate(signature string, matchedCAHashes ...string) {
 	r.Annotations = map[string]string{controlplanev1.TokenVerifiedAnnotation: signature}
 	if hash := caHash(r.ServerCA); hash != "" {
@@ -185,7 +187,7 @@ func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Se
 	case unverified.Reason == controlplanev1.TokenDriftedReason:
 		return "", unverified
 	case verified || r.verifiedByFirstRelease(secret, token):
-		// While no server is reachable, a previously verified token stays in use.
+		// No server is reachable. The token was verified earlier, so keep using it.
 		r.Checks.Set(signature, struct{}{}, r.Now, retryInterval)
 		return signature, nil
 	}

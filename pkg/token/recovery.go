@@ -12,12 +12,12 @@ import (
 // copyKey is the key of the server token in a server's bootstrap data Secret. The agent token is under agentKey.
 const copyKey = "token"
 
-// Copy returns the extra keys that store the token in a server's bootstrap data Secret. This copy restores a lost token Secret
-// when the token cannot be read from a server, because the client CA is also lost or the datastore is external.
+// Copy returns the Secret data that backs up the token in a server's bootstrap data Secret. The backup is needed if the token
+// Secret is lost and no server can provide the token, because the client CA is also lost or the datastore is external.
 func (t Token) Copy() map[string][]byte { return t.data(copyKey) }
 
-// FromCopy returns the token stored in a server's bootstrap data Secret. Server is empty if the Secret has no token. v0.1.0 and
-// cluster-api-k3s stored no separate copy, so for their Secrets the token is parsed from the bootstrap data.
+// FromCopy returns the token that is backed up in a server's bootstrap data Secret. Server is empty if the Secret has no token.
+// Secrets written by v0.1.0 or cluster-api-k3s have no separate key for the token, so it is parsed from their bootstrap data.
 func FromCopy(data map[string][]byte) Token {
 	if server, kept := data[copyKey]; kept {
 		return Token{Server: string(server), Agent: string(data[agentKey])}

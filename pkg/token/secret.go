@@ -19,7 +19,8 @@ import (
 
 var errAgentToken = errors.New("the value is an agent token (K10<CA hash>::node:<password>), which belongs in key " + agentKey)
 
-// interpretation is one way to parse the token Secret. A Secret has several only if [tokentext.Parse] finds a value ambiguous.
+// interpretation is one way to parse the token Secret. There are several only if a value starts with a byte order mark, which
+// earlier releases treated as part of the token; see [tokentext.Parse].
 type interpretation struct {
 	server, agent tokentext.Reading
 }
@@ -37,7 +38,8 @@ func parseSecret(secret *corev1.Secret) ([]interpretation, error) {
 	if err != nil {
 		return nil, invalidToken(secret.Name, serverKey, err)
 	}
-	// The agent token may name either user: if a cluster has no agent token, K3s links server/agent-token to server/token.
+	// Do not check the user name in the agent token. It can be the server user, because K3s links the file agent-token to the
+	// server token in a cluster that has no agent token.
 	agents := []tokentext.Reading{{}}
 	if value, found := secret.Data[agentKey]; found {
 		if agents, err = tokentext.Parse(value); err != nil {
@@ -75,8 +77,9 @@ func signedIndex(interpretations []interpretation, secret *corev1.Secret, server
 	})
 }
 
-// recordedIndex returns the index of the interpretation that the cluster is known to use, or -1. It also checks the stored token
-// copies, because the signature does not survive a CA rotation or a recreated Secret.
+// recordedIndex returns the index of the interpretation that the cluster is known to use, or -1. It looks at the Secret's
+// signature annotation first. That signature is invalid after a CA rotation and missing from a recreated Secret, so the cluster's
+// token history is the fallback.
 func recordedIndex(ctx context.Context, interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair, cluster client.ObjectKey, reader client.Reader) (int, error) {
 	if len(interpretations) == 1 {
 		return 0, nil
@@ -96,8 +99,8 @@ func (r interpretation) caHashes() []string {
 	return slices.Compact(slices.DeleteFunc([]string{r.server.CAHash, r.agent.CAHash}, func(hash string) bool { return hash == "" }))
 }
 
-// checkCA returns a [*refusal.Error] if a token in the full form belongs to a different server CA. A hash that matched once stays
-// valid, so that a CA rotation does not block the cluster. Without a server CA, nothing is checked.
+// checkCA returns a [*refusal.Error] if a token contains a CA hash that does not match the server CA. A hash that matched earlier
+// is still accepted, so that a CA rotation does not invalidate the token. Nothing is checked if serverCA is empty.
 func (r interpretation) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, cluster string) error {
 	current, matched := caHash(serverCA), strings.Split(secret.Annotations[controlplanev1.TokenMatchedCAHashesAnnotation], ",")
 	for i, hash := range []string{r.server.CAHash, r.agent.CAHash} {
@@ -106,8 +109,8 @@ func (r interpretation) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, c
 		}
 		return refusal.New(controlplanev1.TokenInvalidReason,
 			"Secret %s, key %s: the CA hash in the token (K10<CA hash>::<user>:<password>) does not match the server CA in Secret %s. "+
-				"The token is from a different cluster or from before a CA rotation, or the cluster got new CAs because you did not supply yours. "+
-				"Copy the token from a server of this cluster, or supply the CAs that belong to it. To use the token with the current CAs, keep only its <password> part",
+				"The token may be from a different cluster or from before a CA rotation. If so, copy the token from a server of this cluster. "+
+				"If the operator generated CAs because yours were missing, supply the CAs that match the token. To use the token with the current CAs, keep only its <password> part",
 			secret.Name, []string{serverKey, agentKey}[i], certs.ServerCA.SecretName(cluster))
 	}
 	return nil

@@ -18,10 +18,10 @@ import (
 )
 
 const (
-	// agentSuffix forms the key of an agent token: the hash of the corresponding server token, followed by this suffix.
+	// agentSuffix is appended to a server token's hash to form the Secret key of the matching agent token.
 	agentSuffix = "." + agentKey
 
-	// currentKey holds the hash of the current server token.
+	// currentKey is the Secret key that holds the hash of the current server token.
 	currentKey = "current"
 )
 
@@ -29,8 +29,8 @@ const (
 // backup from before a rotation needs the previous token. Each server token is stored under its hash.
 func SnapshotSecretName(cluster string) string { return cluster + "-snapshot-tokens" }
 
-// KeepForSnapshots adds the current tokens to the Secret that [SnapshotSecretName] names. It never removes a server token,
-// because snapshots that need it may exist elsewhere, such as in a different bucket or on tape.
+// KeepForSnapshots adds the current tokens to the token history in the Secret <cluster>-snapshot-tokens. It never removes an old
+// server token, because a snapshot that needs the token may still exist, for example in a different bucket or on tape.
 func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current *Token) error {
 	name := SnapshotSecretName(keeper.Cluster.Name)
 	secret, err := keeper.Get(ctx, name)
@@ -40,13 +40,14 @@ func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current 
 	}
 	if err == nil && !clustersecret.IsMarked(secret) {
 		err = refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s lacks the label %s, so the operator does not store tokens in it. It may hold the only copy of a token that a snapshot needs. "+
-				"Add the label to let the operator use the Secret; its existing tokens are kept", name, controlplanev1.ManagedLabel)
+			"Secret %s lacks the label %s, so the operator does not store tokens in it. Add the label to let the operator use the Secret; "+
+				"its existing tokens will be kept. Do not delete the Secret, because it may hold the only copy of a token that a snapshot needs", name, controlplanev1.ManagedLabel)
 	}
 	if err != nil {
 		return err
 	}
-	// If a different controller contests the Secret, EnsureMetadata returns both the Secret and an error.
+	// If a different controller keeps claiming the Secret, EnsureMetadata returns both the Secret and an error. Store the token
+	// anyway.
 	secret, ownerErr := keeper.EnsureMetadata(ctx, secret)
 	if secret == nil {
 		return ownerErr
@@ -73,7 +74,8 @@ func withCurrent(stored map[string][]byte, current *Token) map[string][]byte {
 
 // Kept is a cluster's token history, as stored in the Secret <cluster>-snapshot-tokens.
 type Kept struct {
-	// ByHash holds the tokens, keyed by the [k3s.TokenHash] of the server token. Earlier releases stored no agent token.
+	// ByHash holds the tokens, keyed by the [k3s.TokenHash] of the server token. Agent is empty in entries that earlier releases
+	// wrote.
 	ByHash map[string]Token
 
 	// Current is the hash of the most recently stored token. It is empty if an earlier release wrote the Secret.
@@ -96,9 +98,9 @@ func ReadKept(ctx context.Context, cluster client.ObjectKey, readers ...client.R
 	return kept, nil
 }
 
-// Candidates returns the possible values of a lost token, the most likely first: the current token in the history, the copies
-// from bootstrap data, then the previous tokens. A previous token that lacks an agent token gets the current agent token, which
-// the workers use.
+// Candidates returns the possible values of a lost token, the most likely first. The order is: the newest token in the history,
+// the given copies from bootstrap data Secrets, then the older tokens in the history. If an older entry has no agent token, the
+// newest agent token is filled in, because the workers use that token.
 func (k Kept) Candidates(copies []Token) []Token {
 	var candidates []Token
 	current, known := k.ByHash[k.Current]

@@ -47,7 +47,7 @@ type Token struct {
 	Agent string
 }
 
-// Users are the supervisor user names with which servers and workers join.
+// Users lists the user names with which servers and workers authenticate to the K3s supervisor when they join.
 var Users = []string{k3s.ServerUser, k3s.NodeUser}
 
 // Of returns the password for a supervisor user, [k3s.ServerUser] or [k3s.NodeUser].
