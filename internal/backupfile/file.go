@@ -104,7 +104,8 @@ func (f *File) Unlock(identities ...age.Identity) error {
 	return nil
 }
 
-// UnlockWithPassphrase is [File.Unlock] with a passphrase. It takes about a second.
+// UnlockWithPassphrase decrypts the backup's file key with a passphrase, which takes about a second. It returns [ErrWrongKey] if
+// the passphrase is wrong.
 func (f *File) UnlockWithPassphrase(passphrase string) error {
 	identity, err := age.NewScryptIdentity(passphrase)
 	if err != nil {
@@ -128,7 +129,7 @@ func (f *File) encrypted() (io.Reader, error) {
 	return armor.NewReader(&trimmedLines{lines: bufio.NewScanner(input.NewTextReader(r))}), nil
 }
 
-// trimmedLines drops blank lines and the white space around lines, which age's armor forbids.
+// trimmedLines is a reader that drops blank lines and the white space around each line, because age's ASCII armor allows neither.
 type trimmedLines struct {
 	lines   *bufio.Scanner
 	pending bytes.Buffer

@@ -57,8 +57,9 @@ func Passphrase(content []byte) string {
 // legacyPassphrase returns the passphrase that releases up to v0.6.0 derived from a passphrase file.
 func legacyPassphrase(content []byte) string { return strings.TrimRight(string(content), "\r\n") }
 
-// Passphrases returns the passphrases that a backup may have been encrypted with, the most likely first. Releases up to v0.6.0 did not
-// decode the passphrase file, so the list includes its raw bytes, and the same text in the encodings of common editors and shells.
+// Passphrases returns the passphrases to try when decrypting a backup, most likely first. content is the content of the
+// passphrase file. Releases up to v0.6.0 used that file's raw bytes, so the passphrase of an old backup depends on the file's
+// encoding. The list therefore also has the raw bytes, and the text as common editors and shells would have encoded it.
 func Passphrases(content []byte) []string {
 	plain := Passphrase(content)
 	all := []string{plain, legacyPassphrase(content)}

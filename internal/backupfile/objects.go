@@ -12,16 +12,17 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-// The size limits of one object are higher than any object that the API server can store, even after JSON escaping.
+// These limits apply to each object in a backup. They are high enough for any object that the API server can store, even after
+// JSON escaping.
 const (
 	maxObjectBytes = 10 << 20
 	maxObjectNodes = 300_000
 )
 
 var (
-	errNoList         = errors.New("it does not contain a list of objects")
+	errNoList         = errors.New("the file does not contain a list of objects")
 	errObjectTooLarge = fmt.Errorf("an object exceeds the limit of %d MiB or %d values", maxObjectBytes>>20, maxObjectNodes)
-	errTooManyObjects = fmt.Errorf("it exceeds the limit of %d objects", input.MaxObjects)
+	errTooManyObjects = fmt.Errorf("the backup exceeds the limit of %d objects", input.MaxObjects)
 )
 
 // Each decrypts the unlocked backup and calls visit with each object in turn, until visit returns an error. Damage near the end of the
@@ -110,8 +111,8 @@ func decodeItem(decoder *json.Decoder) (*unstructured.Unstructured, error) {
 	return object, object.UnmarshalJSON(encoded)
 }
 
-// countNodes counts the values of valid JSON. Unlike [input.CountValues], it ignores the content of strings, so that no stored
-// ConfigMap exceeds the limit.
+// countNodes counts the values in a JSON document. Unlike [input.CountValues], it ignores punctuation inside strings. Otherwise a
+// ConfigMap that contains a large JSON or YAML file could exceed the limit.
 func countNodes(encoded []byte) int {
 	count, inString := 0, false
 	for i := 0; i < len(encoded); i++ {

@@ -1,7 +1,7 @@
-// Package clusternetwork applies a Cluster's spec.clusterNetwork to its servers.
+// Package clusternetwork applies a Cluster's spec.clusterNetwork to its K3s servers.
 //
-// The values are read once, when the first server is created, because K3s cannot change them later. They are stored in the initialization
-// record, and copied to an annotation on each server's KThreesConfig.
+// The values are read only once, when the first server is created, because K3s cannot change them later. They are stored in the
+// control plane's initialization record annotation, and copied to an annotation on each server's KThreesConfig.
 package clusternetwork
 
 import (
@@ -48,7 +48,8 @@ func Annotation(network Network) string {
 	return string(value)
 }
 
-// Apply returns a shallow copy of the spec in which the inherited network settings fill in those that no field or drop-in file sets.
+// Apply returns a shallow copy of the spec with the Cluster's network settings filled in. A setting is filled in only if neither
+// the spec's own field nor a K3s drop-in file sets it.
 func Apply(network Network, spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThreesConfigSpec {
 	applied, dropIns := *spec, k3s.Config{}.WithDropIns(spec)
 	server := &applied.ServerConfig
@@ -64,7 +65,8 @@ func Apply(network Network, spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KT
 	return &applied
 }
 
-// Differences returns a warning for each network setting of the Cluster that the servers do not use. spec is the result of [Apply].
+// Differences returns a warning for each spec.clusterNetwork setting of the Cluster that differs from the value that the servers
+// use. spec must already include the inherited settings; see [Apply].
 func Differences(cluster Network, spec *bootstrapv1.KThreesConfigSpec) []string {
 	config, err := k3s.ServerConfig(k3s.Server{}, spec)
 	if err != nil {
@@ -78,13 +80,15 @@ func Differences(cluster Network, spec *bootstrapv1.KThreesConfigSpec) []string 
 		}
 		key, _ := k3s.ServerKey(field.setting)
 		warnings = append(warnings, fmt.Sprintf("spec.clusterNetwork.%s of the Cluster is %s, but the servers use a different %s (%s). "+
-			"%s overrides the Cluster, and an existing cluster keeps its value. Set the Cluster's field to the servers' value, or remove it",
+			"%s takes precedence over the Cluster's field, and changing the Cluster's field has no effect once the cluster exists. "+
+			"Set the Cluster's field to the servers' value, or remove the field",
 			field.name, wanted.Effective(field.setting), field.setting, describe(field.setting, config, effective), key.Owner))
 	}
 	return warnings
 }
 
-// describe returns the effective value of a setting, unless it comes from a drop-in file, which may be a Secret's content.
+// describe returns the effective value of a setting for use in a message. If a drop-in file sets the value, it names the drop-in
+// directory instead, because the file's content may come from a Secret.
 func describe(setting string, config, effective k3s.Config) string {
 	if value := config.Canonical().Effective(setting); value == effective.Effective(setting) {
 		return value

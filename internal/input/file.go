@@ -11,8 +11,8 @@ import (
 // Stdin is the file name that stands for the standard input.
 const Stdin = "-"
 
-// These limits keep the plugin within 1 GB of address space, of which the Go runtime reserves about three quarters. Keep the documentation
-// in sync with them.
+// These limits let the plugin run within 1 GB of address space, even though the Go runtime reserves about three quarters of it.
+// Update the documentation if you change them.
 const (
 	// MaxKeyFile limits the size of a file that contains a passphrase, private keys or public keys.
 	MaxKeyFile = 1 << 20
@@ -38,7 +38,7 @@ type TooLargeError struct {
 	// Name is the name of the file, as [DisplayName] returns it.
 	Name string
 
-	// Limit is in bytes.
+	// Limit is the size limit in bytes.
 	Limit int64
 }
 
@@ -63,7 +63,8 @@ type File struct {
 	// opened is nil for the standard input.
 	opened *os.File
 
-	// regular is a seekable file: either opened itself, or a temporary copy of a stream. It is nil until that copy is created.
+	// regular is a seekable file with the input's content. For a regular file it is the file itself. For a pipe it is a temporary
+	// copy, and is nil until Reader creates that copy.
 	regular *os.File
 }
 
@@ -126,8 +127,8 @@ func (f *File) Head() ([]byte, error) {
 	return head, err
 }
 
-// Reader returns a new reader from the start of the file. A pipe is first copied to a temporary file, so use Reader only for
-// encrypted content.
+// Reader returns a new reader that starts at the beginning of the file. Use it only for encrypted content, because input from a
+// pipe is first copied to a temporary file on disk.
 func (f *File) Reader() (io.Reader, error) {
 	if f.regular == nil {
 		if err := f.spool(); err != nil {
@@ -162,8 +163,9 @@ func (f *File) Close() {
 	}
 }
 
-// CountValues estimates the number of values in a YAML or JSON document without parsing it, by counting the punctuation that introduces a
-// value. A decoded value takes hundreds of bytes, so the size of a document alone does not bound its memory use.
+// CountValues estimates the number of values in a YAML or JSON document by counting punctuation, without parsing the document.
+// Callers limit this number as well as the size in bytes, because even a tiny value takes hundreds of bytes of memory once it is
+// decoded.
 func CountValues(document []byte) int {
 	count := 0
 	for i, b := range document {

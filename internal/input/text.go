@@ -29,7 +29,7 @@ func NewTextReader(r io.Reader) io.Reader {
 	return &lineEnds{from: transform.NewReader(buffered, decoder)}
 }
 
-// Text converts content as [NewTextReader] does.
+// Text converts content to UTF-8 with LF line endings and no byte order mark. See [NewTextReader] for the supported encodings.
 func Text(content []byte) []byte {
 	text, _ := io.ReadAll(NewTextReader(bytes.NewReader(content))) // The decoders replace invalid input and never fail.
 	return text
@@ -62,7 +62,7 @@ func encodingOf(head string) encoding.Encoding {
 	return encoding.Nop
 }
 
-// lineEnds replaces CRLF and CR by LF.
+// lineEnds is a reader that replaces CRLF and CR with LF.
 type lineEnds struct {
 	from    io.Reader
 	afterCR bool

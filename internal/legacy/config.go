@@ -10,8 +10,12 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// WorkerConfig returns the config.yaml that v0.1.0 and v0.6.0 rendered for a worker, for use with [SameWorker]. Those releases did not
-// read drop-in files or the KubeletConfiguration, split labels and taints, add node-ip, or recognize flags with leading dashes.
+// WorkerConfig returns the config.yaml that v0.1.0 and v0.6.0 rendered for a worker, so that [SameWorker] can compare bootstrap
+// data from those releases. They differed from the current release in these ways:
+//   - They ignored drop-in files and the KubeletConfiguration.
+//   - They did not split comma-separated labels and taints.
+//   - They did not add the kubelet's node-ip flag.
+//   - They did not recognize flags with leading dashes.
 func WorkerConfig(agent k3s.Agent, spec bootstrapv1.KThreesConfigSpec) (k3s.Config, error) {
 	spec.Files, spec.AgentConfig.KubeletConfiguration = nil, apiextensionsv1.JSON{}
 	config, err := k3s.AgentConfig(agent, &spec)

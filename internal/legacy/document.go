@@ -17,19 +17,19 @@ import (
 // maxUnpacked limits the size of decompressed data. It equals the limit on the total size of a spec's files.
 const maxUnpacked = 16 << 20
 
-// These errors have fixed texts, because the parsers' errors quote the bootstrap data, which contains secrets.
+// These errors replace the parsers' own errors, which could quote secrets from the bootstrap data.
 var (
-	errFormat   = errors.New("it is neither a cloud-config nor an Ignition config")
-	errEncoding = errors.New("its encoding is unknown or invalid")
-	errTooLarge = errors.New("it is too large to decompress")
+	errFormat   = errors.New("the data is neither a cloud-config nor an Ignition config")
+	errEncoding = errors.New("the content has an unknown or invalid encoding")
+	errTooLarge = errors.New("the content is too large to decompress")
 )
 
 // document is parsed bootstrap data.
 type document struct {
-	// gzipped is true if the whole document is compressed. templated is true if cloud-init renders it with Jinja.
+	// gzipped is true if the whole document is compressed. templated is true if the document is a Jinja template for cloud-init.
 	gzipped, templated bool
 
-	// files are the entries of write_files or storage.files, in order.
+	// files lists the entries of write_files (cloud-config) or storage.files (Ignition), in order.
 	files []file
 
 	// rest is the document without its files, as JSON with sorted keys.
@@ -43,11 +43,11 @@ type object map[string]json.RawMessage
 type file struct {
 	Path string `json:"path"`
 
-	// Encoding and Content belong to a cloud-config.
+	// Encoding and Content are set only in a cloud-config.
 	Encoding string `json:"encoding"`
 	Content  string `json:"content"`
 
-	// Contents belongs to an Ignition config.
+	// Contents is set only in an Ignition config.
 	Contents resource `json:"contents"`
 
 	// entry is the whole file entry as JSON with sorted keys. attributes is the same JSON without the content.
@@ -67,7 +67,8 @@ func (f *file) UnmarshalJSON(entry []byte) (err error) {
 	if err := errors.Join(json.Unmarshal(entry, (*plain)(f)), json.Unmarshal(entry, &fields)); err != nil {
 		return err
 	}
-	// In an Ignition config, append holds the content. In a cloud-config it is a flag.
+	// The append field differs between the formats: Ignition uses it for the content to append, and cloud-config for a boolean.
+	// Convert the Ignition form to a boolean and separate content.
 	var appended []resource
 	if json.Unmarshal(fields["append"], &appended) == nil && len(appended) == 1 && f.Contents.Source == "" {
 		f.Contents, fields["append"] = appended[0], json.RawMessage("true")
@@ -91,14 +92,14 @@ func parseDocument(data []byte) (*document, error) {
 	if doc.templated = bytes.HasPrefix(data, []byte("## template: jinja\n")); doc.templated {
 		data = normalizeTags(data)
 	}
-	// Ignition's JSON is YAML too.
+	// The YAML parser handles both formats, because an Ignition config is JSON, which is valid YAML.
 	if data, err = yaml.YAMLToJSON(data); err != nil || doc.split(data) != nil {
 		return nil, errFormat
 	}
 	return doc, nil
 }
 
-// split sets files and rest from the document as JSON.
+// split separates the file entries of a JSON document from its other fields, and stores the two parts in d.files and d.rest.
 func (d *document) split(data []byte) (err error) {
 	var top, storage object
 	if err := json.Unmarshal(data, &top); err != nil {
@@ -106,7 +107,8 @@ func (d *document) split(data []byte) (err error) {
 	}
 	files := top["write_files"]
 	delete(top, "write_files")
-	// v0.1.0 and v0.6.0 wrote the runcmd entry as a list of words. None of them needs quoting, so joining them gives today's form.
+	// v0.1.0 and v0.6.0 wrote the runcmd entry as a list of words, and the current release writes it as one string. Join the
+	// words so that both forms compare equal. None of the words needs quoting.
 	var commands [][]string
 	if json.Unmarshal(top["runcmd"], &commands) == nil && len(commands) == 1 {
 		if top["runcmd"], err = json.Marshal([]string{strings.Join(commands[0], " ")}); err != nil {
@@ -127,11 +129,13 @@ func (d *document) split(data []byte) (err error) {
 }
 
 var (
-	// rawPlaceholder matches a placeholder such as {{ .NodeIP }} with its braces escaped as v0.1.0 and v0.6.0 did.
+	// rawPlaceholder matches a placeholder such as {{ .NodeIP }} inside a Jinja raw block, which is how v0.1.0 and v0.6.0 escaped
+	// it.
 	rawPlaceholder = regexp.MustCompile(`\{% raw %\}\{\{([^{}]*\}\})\{% endraw %\}`)
 
-	// escapedName matches the old, escaped form of the hostname and failure domain expressions. They are now written unescaped, because
-	// some infrastructure providers replace them textually.
+	// escapedName matches the Jinja expressions for the hostname and the failure domain as earlier releases wrote them, with
+	// escaping filters. The current release omits the filters, because some infrastructure providers search for the plain
+	// expression and replace it.
 	escapedName = regexp.MustCompile(`\{\{ \(+ds\.meta_data\|default\(\{\}\)\)\.(hostname|failuredomain)\|string(?:\|tojson\)\[1:-1\])+ \}\}`)
 )
 
@@ -141,7 +145,7 @@ func normalizeTags(data []byte) []byte {
 	return escapedName.ReplaceAll(data, []byte("{{ ds.meta_data.$1 }}"))
 }
 
-// unescapeJinja restores the text that the operator escaped in a template.
+// unescapeJinja turns an escaped Jinja delimiter, such as {{ '{{' }}, back into the literal text.
 var unescapeJinja = strings.NewReplacer("{{ '{{' }}", "{{", "{{ '{%' }}", "{%", "{{ '{#' }}", "{#")
 
 // contentOf returns the decoded content of a file, or nil if the document does not write it. Jinja expressions stay as they are.
@@ -154,7 +158,8 @@ func (d *document) contentOf(path string) ([]byte, error) {
 	return nil, nil
 }
 
-// unescaped returns the file with Jinja escapes removed. Only plain-text files in a templated document have them.
+// unescaped returns the file with the Jinja escapes removed from its content. Content is escaped only if the document is a Jinja
+// template and the file has no encoding.
 func (d *document) unescaped(f file) file {
 	if d.templated && f.Encoding == "" {
 		f.Content = unescapeJinja.Replace(f.Content)

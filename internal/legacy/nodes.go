@@ -6,7 +6,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// standInLabel is v0.1.0's name of [controlplanev1.PlaceholderNodeLabel].
+// standInLabel is the key that v0.1.0 used for [controlplanev1.PlaceholderNodeLabel].
 const standInLabel = "controlplane.cluster.x-k8s.io/k3s-stand-in"
 
 // IsPlaceholderNode reports whether the operator, in any release, created the Node so that K3s would remove an etcd member.

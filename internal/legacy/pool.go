@@ -5,21 +5,24 @@ import (
 	"slices"
 )
 
-// The operator writes these files regardless of the user's settings, and they differ between releases.
+// These are the paths of the operator's own files in the bootstrap data. The files differ between releases even if the user's
+// spec is the same, so [SameWorker] ignores them.
 const (
 	scriptPath = "/etc/cluster-api/k3s/bootstrap.sh"
 
-	// mountsPath is absent from the bootstrap data of v0.1.0.
+	// mountsPath is a systemd drop-in file that v0.1.0 did not write. Its absence identifies bootstrap data from that release.
 	mountsPath = "/etc/systemd/system/k3s-agent.service.d/10-mounts.conf"
 
-	// sharedShellPath is present if the user's commands run in one shell. They always did in v0.1.0, and never did in v0.6.0.
+	// sharedShellPath is the script that runs all of the user's commands in one shell. Neither v0.1.0 nor v0.6.0 wrote it: v0.1.0
+	// always used one shell, and v0.6.0 never did.
 	sharedShellPath = "/etc/cluster-api/k3s/shared.sh"
 )
 
-// SameWorker reports whether a worker's bootstrap data from v0.1.0 or v0.6.0 equals newly rendered data, apart from the operator's own
-// scripts. The data is compared because those releases did not record its inputs. It returns false if either cannot be parsed.
+// SameWorker reports whether a worker's bootstrap data stored by v0.1.0 or v0.6.0 is equivalent to newly rendered data, ignoring
+// the operator's own scripts. Those releases did not record which spec they rendered, so comparing the data is the only way to
+// detect a change. It returns false if either argument cannot be parsed.
 //
-// If the operator starts to add a new file to every worker's data, exclude that file from this comparison.
+// If a future release adds a file to the bootstrap data of every worker, exclude that file from this comparison.
 func SameWorker(stored, rendered []byte) bool {
 	a, err := parseDocument(stored)
 	if err != nil {
@@ -36,7 +39,8 @@ func (d *document) has(path string) bool {
 	return slices.ContainsFunc(d.files, func(f file) bool { return f.Path == path })
 }
 
-// sharesShell reports whether a worker has commands that share a shell.
+// sharesShell reports whether the bootstrap data runs the user's preK3sCommands and postK3sCommands in a single shell. It returns
+// false if there are no such commands.
 func (d *document) sharesShell() bool {
 	hasCommands := d.has("/etc/cluster-api/k3s/preK3sCommands/000") || d.has("/etc/cluster-api/k3s/postK3sCommands/000")
 	return hasCommands && (d.has(sharedShellPath) || !d.has(mountsPath))

@@ -2,7 +2,7 @@ package legacy
 
 import bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 
-// orderAnnotation is v0.1.0's name of [bootstrapv1.BootstrapRoleAnnotation].
+// orderAnnotation is the key that v0.1.0 used for [bootstrapv1.BootstrapRoleAnnotation].
 const orderAnnotation = "bootstrap.cluster.x-k8s.io/k3s-order"
 
 var roleOfOrder = map[string]string{

@@ -16,11 +16,12 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// withheldAnnotation was set by v0.1.0 on the token Secret while machines must not be given the token.
+// withheldAnnotation is the annotation with which v0.1.0 marked a token Secret whose token must not be given to new machines.
 const withheldAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-withheld"
 
-// TokenWasVerified reports whether v0.1.0 treated the server token in the token Secret as verified: it initialized the cluster with that
-// token, and did not withhold it from machines. v0.1.0 wrote no [controlplanev1.TokenVerifiedAnnotation].
+// TokenWasVerified reports whether serverToken can be trusted as the cluster's token, based on what v0.1.0 stored. That release
+// did not write [controlplanev1.TokenVerifiedAnnotation]. The result is true if v0.1.0 initialized the cluster with this token,
+// and did not mark the token Secret as unusable for new machines.
 //
 // It may call [TokenDigest], which is slow.
 func TokenWasVerified(controlPlane *controlplanev1.KThreesControlPlane, secret *corev1.Secret, serverToken string) bool {
@@ -40,7 +41,8 @@ const (
 // digestMutex serializes scrypt calls, to bound memory use when many clusters are reconciled at once after an operator upgrade.
 var digestMutex sync.Mutex
 
-// TokenDigest returns v0.1.0's salted digest of a token. It takes about 0.1 s and 32 MiB.
+// TokenDigest returns the salted scrypt digest of a token, in the format that v0.1.0 stored. A call takes about 0.1 s and 32 MiB
+// of memory.
 func TokenDigest(token string, salt []byte) string {
 	digestMutex.Lock()
 	defer digestMutex.Unlock()

@@ -12,7 +12,7 @@ import (
 // objects larger than 3 MiB.
 const MaxDocument = 4 << 20
 
-// Position is a line of a file.
+// Position identifies a line in an input file.
 type Position struct {
 	File string
 	Line int
@@ -24,7 +24,7 @@ func (p Position) errorf(format string, args ...any) error {
 	return fmt.Errorf("%s, line %d: %s", p.File, p.Line, fmt.Sprintf(format, args...))
 }
 
-// document is the text between two document markers.
+// document is one YAML document in a file: the text between two "---" markers.
 type document struct {
 	start Position
 	text  []byte
@@ -99,7 +99,7 @@ func (d document) check() error {
 }
 
 func (d document) tooLarge(how string) error {
-	return d.start.errorf("the document%s exceeds the limit of %d MiB or %d values. Split it, or leave it out", how, MaxDocument>>20, input.MaxValues)
+	return d.start.errorf("the document%s exceeds the limit of %d MiB or %d values. Split the document, or remove it from the input", how, MaxDocument>>20, input.MaxValues)
 }
 
 func tooManyObjects(at Position) error {

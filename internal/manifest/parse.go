@@ -16,7 +16,7 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-// maxListDepth limits the nesting of lists, because each level is decoded again.
+// maxListDepth limits how deeply lists may be nested, because the content is decoded again at each level.
 const maxListDepth = 4
 
 // identifier matches an API version, a kind or a namespace. These values appear in output, so they must not be arbitrary text.
@@ -64,7 +64,8 @@ func (p *parser) parseYAML(d document) error {
 	return p.add(encoded, at, metav1.TypeMeta{}, 0)
 }
 
-// parseJSON reads a sequence of JSON values. Like kubectl, it falls back to YAML, whose flow style starts in the same way.
+// parseJSON parses a document that consists of one or more JSON values. Like kubectl, it falls back to YAML if that fails,
+// because a YAML document can also start with a brace or a bracket.
 func (p *parser) parseJSON(d document) error {
 	decoder := json.NewDecoder(bytes.NewReader(d.text))
 	at, counted := d.start, 0
@@ -85,7 +86,8 @@ func (p *parser) parseJSON(d document) error {
 	}
 }
 
-// recoverJSON handles the text from offset on, which is not valid JSON.
+// recoverJSON is called when the text at offset is not valid JSON. It tries to parse the text as YAML, and otherwise returns an
+// error with the line of the JSON syntax error.
 func (p *parser) recoverJSON(d document, first bool, offset int) error {
 	rest := document{start: d.atOffset(offset), text: d.text[offset:]}
 	if first || bytes.HasPrefix(bytes.TrimSpace(rest.text), []byte("#")) {
@@ -111,7 +113,8 @@ type header struct {
 	Items json.RawMessage `json:"items"`
 }
 
-// add adds an object, or the items of a list or an array. The items of a typed list may lack the type, and then get itemType.
+// add adds the encoded object to p.objects. If the object is a list or a JSON array, it adds the items instead. itemType supplies
+// the apiVersion and kind for an object that omits them, as the items of a typed list such as PodList may do.
 func (p *parser) add(encoded []byte, at Position, itemType metav1.TypeMeta, depth int) error {
 	switch {
 	case string(encoded) == "null":
@@ -132,9 +135,9 @@ func (p *parser) add(encoded []byte, at Position, itemType metav1.TypeMeta, dept
 	case len(p.objects) == input.MaxObjects:
 		return tooManyObjects(at)
 	}
-	// Quotes and escapes make JSON larger than YAML.
+	// The limit is twice the input limit, because quotes and escapes make an object larger in JSON than in YAML.
 	if p.size += len(encoded); p.size > 2*input.MaxManifests {
-		return at.errorf("as JSON with its aliases expanded, the input is larger than the limit of %d MiB", 2*input.MaxManifests>>20)
+		return at.errorf("the input is larger than the limit of %d MiB after its YAML aliases are expanded and it is converted to JSON", 2*input.MaxManifests>>20)
 	}
 	p.objects = append(p.objects, Object{TypeMeta: h.TypeMeta, Namespace: h.Metadata.Namespace, Name: h.Metadata.Name, Source: at, encoded: encoded})
 	return nil

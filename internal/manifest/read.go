@@ -19,7 +19,7 @@ import (
 const MaxFiles = 10_000
 
 var (
-	// extensions are the file extensions that kubectl reads from a directory.
+	// extensions lists the file extensions that kubectl reads from a directory.
 	extensions = []string{".json", ".yaml", ".yml"}
 
 	errTooManyFiles = fmt.Errorf("the input exceeds the limit of %d files: pass only the manifests of this cluster", MaxFiles)
@@ -27,7 +27,7 @@ var (
 
 // Set is the result of [Read].
 type Set struct {
-	// Objects are in the order of the input. A list is replaced by its items.
+	// Objects holds the objects in the order in which they were read. A List object is replaced by its items.
 	Objects []Object
 
 	// Unread lists the skipped entries of directories: subdirectories, and files with other extensions. Hidden entries are omitted.

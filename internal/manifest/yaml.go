@@ -15,14 +15,15 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-// maxNodes allows a key and a value for each value that [input.CountValues] counts.
+// maxNodes limits the number of YAML nodes in a document. It is twice [input.MaxValues], because a map entry counts as one value
+// but has two nodes.
 const maxNodes = 2*input.MaxValues + 1
 
 var (
 	// syntaxError matches the errors of YAML's scanner and parser. Their messages are constants; other errors quote the input.
 	syntaxError = regexp.MustCompile(`^yaml: line (\d+): ([^\n]*)$`)
 
-	// parserProblem matches the errors in which the YAML library counts lines from 0.
+	// parserProblem matches the YAML errors whose line numbers start at 0. In all other errors they start at 1.
 	parserProblem = regexp.MustCompile(`^(did not find expected (key|node content|'-' indicator|',' or|<)|found undefined tag handle)`)
 
 	unknownAnchor = regexp.MustCompile(`^yaml: unknown anchor '(.*)' referenced$`)
@@ -35,7 +36,8 @@ func yamlToJSON(d document) ([]byte, Position, error) {
 		return nil, at, err
 	}
 	if large {
-		// Each parsing step leaves up to 60 MB of garbage. Collect it now, or the heap would grow to twice the total.
+		// Parsing a large document leaves up to 60 MB of garbage per step. Collect it after each step, to keep the peak memory
+		// use low.
 		runtime.GC()
 		defer runtime.GC()
 	}
@@ -64,7 +66,7 @@ func inspect(d document) (start Position, large bool, err error) {
 	}
 	left := budget{bytes: MaxDocument, nodes: maxNodes}
 	if !left.spend(top) {
-		return d.start, false, d.tooLarge(", as JSON with its aliases expanded,")
+		return d.start, false, d.tooLarge(", once converted to JSON with its aliases expanded,")
 	}
 	return d.at(top.Line), left.bytes < MaxDocument*3/4 || left.nodes < maxNodes*3/4, nil
 }

@@ -16,8 +16,8 @@ import (
 // DropIns holds the current content of drop-in files that come from Secrets, by Secret name and key.
 type DropIns map[bootstrapv1.SecretFileSource][]byte
 
-// ReadDropIns reads the Secrets that the specs' drop-in files reference, trying the readers in order. It skips a missing Secret, which the
-// bootstrap provider reports.
+// ReadDropIns reads the content of the specs' drop-in files that come from Secrets, trying each reader in order. A missing Secret
+// is skipped, because the bootstrap controller reports it.
 func ReadDropIns(ctx context.Context, namespace string, specs []*bootstrapv1.KThreesConfigSpec, readers ...client.Reader) (DropIns, error) {
 	dropIns := DropIns{}
 	for _, spec := range specs {

@@ -25,10 +25,10 @@ type Input struct {
 	// Network holds the network settings that the servers inherited from the Cluster.
 	Network clusternetwork.Network
 
-	// Servers are the servers that have joined the cluster.
+	// Servers lists the servers that have joined the cluster, oldest first.
 	Servers []Server
 
-	// DropIns holds the content of drop-in files from Secrets. Files that are missing from it are not checked.
+	// DropIns holds the content of the drop-in files that come from Secrets. A file that has no entry here is not validated.
 	DropIns DropIns
 }
 
@@ -39,8 +39,10 @@ type Server struct {
 	Config  *bootstrapv1.KThreesConfig
 }
 
-// JoinedServers returns the servers that have joined the cluster, oldest first. configs is keyed by Machine name. A server without a
-// nodeRef may still be booting with wrong settings, so it is included only if no Machine has a nodeRef, as after a move.
+// JoinedServers returns the servers that have joined the cluster, oldest first. configs is keyed by Machine name.
+//
+// Machines without a nodeRef are excluded, because their settings may be wrong and prevent them from joining. If no Machine has a
+// nodeRef, as after a clusterctl move, every Machine with a provider ID is included instead.
 func JoinedServers(machines collections.Machines, configs map[string]*bootstrapv1.KThreesConfig) []Server {
 	joined := machines.Filter(collections.HasNode())
 	if len(joined) == 0 {
@@ -57,15 +59,15 @@ func JoinedServers(machines collections.Machines, configs map[string]*bootstrapv
 
 // Result holds the validation messages for the user.
 type Result struct {
-	// Errors say why no new server can be created from the spec.
+	// Errors lists the problems that prevent new servers from being created.
 	Errors []string
 
-	// Warnings name settings that do not have the intended effect. They do not block any operation.
+	// Warnings lists the problems that do not block any operation, such as a setting that K3s ignores.
 	Warnings []string
 }
 
-// Check validates the spec. A problem that a running server also has is only a warning: that server proves that the configuration works,
-// and an operator upgrade must not block a running cluster.
+// Check validates the spec. An invalid K3s setting is reported only as a warning if a running server has the same problem. That
+// server proves that the configuration works, and a stricter check in a new operator release must not block a running cluster.
 func Check(in Input) Result {
 	var result Result
 	var err error
@@ -93,8 +95,8 @@ func Check(in Input) Result {
 	return result
 }
 
-// Conflict returns a message if a new server could not join, because the spec changes a setting that must be the same on all servers.
-// Otherwise it returns "".
+// Conflict returns a message if the spec changes a setting that must be the same on all servers, which would prevent a new server
+// from joining. Otherwise it returns "".
 func Conflict(in Input) string {
 	if message, certain := in.conflict(); certain {
 		return message
@@ -102,8 +104,9 @@ func Conflict(in Input) string {
 	return ""
 }
 
-// conflict implements [Conflict]. The message is empty if the spec matches any joined server, because that server was able to join.
-// certain is false if a command or an unreadable file may override the setting.
+// conflict returns a message if the spec changes a setting that must be the same on all servers. The message is empty if the spec
+// agrees with at least one existing server, because that server was able to join. certain is false if a command or a file with
+// unknown content might override the setting.
 func (in Input) conflict() (message string, certain bool) {
 	spec := in.effectiveSpec()
 	for _, server := range slices.Backward(in.Servers) {
@@ -115,7 +118,7 @@ func (in Input) conflict() (message string, certain bool) {
 		certain = !k3s.MaySetElsewhere(running, key.Name) && !k3s.MaySetElsewhere(spec, key.Name)
 		consequence := "so a new server cannot join"
 		if !certain {
-			consequence = "unless a command or another file sets it. A server with a different value cannot join"
+			consequence = "so a new server cannot join unless a command or a file sets the same value"
 		}
 		message = fmt.Sprintf("%s (%s) differs from the value on Machine %s, %s. Restore the previous value, in its field or in a file in %s",
 			key.Owner, key.Name, server.Machine, consequence, k3s.DropInDir)
@@ -123,11 +126,13 @@ func (in Input) conflict() (message string, certain bool) {
 	return message, certain
 }
 
-// DatastoreMessage is the error for [DatastoreChanged].
-const DatastoreMessage = "serverConfig.datastore (datastore-endpoint) differs from the running servers, and a cluster cannot move between " +
+// DatastoreMessage tells the user that a cluster cannot switch between embedded etcd and an external datastore. Report it if
+// [DatastoreChanged] returns true.
+const DatastoreMessage = "serverConfig.datastore (datastore-endpoint) differs from the running servers, but a cluster cannot switch between " +
 	"the embedded etcd and an external datastore. Restore the previous setting"
 
-// DatastoreChanged reports whether the spec switches between embedded etcd and an external datastore, compared with the oldest server.
+// DatastoreChanged reports whether the spec would switch the cluster from embedded etcd to an external datastore, or the reverse.
+// The oldest server determines which of the two the cluster uses now.
 func DatastoreChanged(in Input) bool {
 	return len(in.Servers) > 0 && k3s.UsesDatastore(in.specOf(in.Servers[0])) != k3s.UsesDatastore(in.effectiveSpec())
 }
@@ -144,7 +149,7 @@ func (in Input) specOf(server Server) *bootstrapv1.KThreesConfigSpec {
 	return clusternetwork.Apply(network, in.DropIns.Resolve(&server.Config.Spec))
 }
 
-// serverHasProblem reports whether a server has the same problem.
+// serverHasProblem reports whether validating the spec of an existing server yields the given problem.
 func (in Input) serverHasProblem(server Server, problem k3s.Problem) bool {
 	// Ignore the index in files[N], because the file may have a different position in the server's spec.
 	withoutIndex := func(message string) string {
@@ -158,7 +163,8 @@ func (in Input) serverHasProblem(server Server, problem k3s.Problem) bool {
 	})
 }
 
-// inheritedHint returns a sentence to append to message if a field that it names is inherited from the Cluster. Otherwise it returns "".
+// inheritedHint returns a sentence to append to a validation message if the message mentions a CIDR that is inherited from the
+// Cluster. Otherwise it returns "".
 func (in Input) inheritedHint(message string, effective *bootstrapv1.KThreesConfigSpec) string {
 	hint := ""
 	own, applied := &in.Spec.ServerConfig, &effective.ServerConfig

@@ -8,7 +8,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Worker returns the problems of a worker's effective configuration, and of the Jinja and placeholders in its spec.
+// Worker validates a worker's spec and returns a warning for each problem. It checks the effective K3s configuration, and the
+// Jinja expressions and placeholders in the spec.
 func Worker(spec *bootstrapv1.KThreesConfigSpec, version string) []string {
 	var warnings []string
 	for _, problem := range k3s.CheckAgent(k3s.Agent{Taints: WorkerTaints()}, spec, version) {

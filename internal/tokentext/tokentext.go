@@ -18,11 +18,11 @@ type Reading struct {
 	CAHash, User string
 }
 
-// Parse returns the possible interpretations of a token value. Like K3s with its token file, it ignores surrounding white space and takes
-// the password from the full form. It also decodes the value as [input.Text] does. Errors never quote the value.
+// Parse returns the passwords that the value of a token Secret can stand for. It converts the value to UTF-8, ignores surrounding
+// white space, and extracts the password if the token is in K3s' full form. Errors never quote the value.
 //
-// A value has two interpretations if it starts with a byte order mark and is also a valid token with the mark. Releases up to v0.6.0 kept
-// the mark in the password, and their clusters still use it. That literal interpretation comes first.
+// There is usually one result. There can be two if the value starts with a byte order mark, because releases up to v0.6.0 kept
+// the mark in the password, and the clusters that they created still use it. The password with the mark comes first.
 func Parse(value []byte) ([]Reading, error) {
 	cleaned, err := clean(value)
 	literal := Reading{Password: string(value)}

@@ -11,13 +11,14 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// LaterServerKeys are K3s server settings that were not in v0.1.0's table. That release accepted them in agentConfig.extraConfig, where
-// they took effect on servers. The current version accepts them only in serverConfig.extraConfig.
+// LaterServerKeys lists the K3s server settings that v0.1.0 did not recognize. v0.1.0 therefore accepted them in
+// agentConfig.extraConfig, and applied them to servers. The current API version accepts them only in serverConfig.extraConfig.
 var LaterServerKeys = []string{"etcd-snapshot-restrictions", "write-kubeconfig-name"}
 
-// implied is a field that exists only in the current API version, with the value that preserves v1beta3's behavior.
+// implied is a field that exists only in the current API version, together with the value that makes an object behave as it did
+// in v1beta3.
 type implied struct {
-	// parent is the object that holds the field; nil if it is absent.
+	// parent is the map that contains the field. It is nil if the object has no such map.
 	parent map[string]any
 
 	field, value string
@@ -29,8 +30,8 @@ var (
 	badHostName   = regexp.MustCompile(`^[.-]|[.-]$|[.][.-]|-[.]`)
 )
 
-// impliedFields returns the fields that an object needs in the current version to keep its meaning and to be valid. The
-// result points into fields.
+// impliedFields returns the fields that must be added to a v1beta3 object so that it is valid and behaves the same in the current
+// API version. The parent maps in the result are not copies, so writing to them modifies the object.
 func impliedFields(kind string, fields map[string]any) []implied {
 	var found []implied
 	config := objectAt(fields, kinds[kind].config)
@@ -52,8 +53,9 @@ func impliedFields(kind string, fields map[string]any) []implied {
 	return found
 }
 
-// ToCurrent converts the spec and status of a v1beta3 object to the current version. It returns a [*ForeignError] for an object of
-// cluster-api-k3s. The result passes the current version's validation, because clusterctl move and backups write that version.
+// ToCurrent converts the spec and status of a v1beta3 object to the current API version. It returns a [*ForeignError] if
+// cluster-api-k3s wrote the object. The result must pass the current version's validation, because clusterctl move and backup
+// tools recreate objects in that version.
 func ToCurrent(kind string, fields map[string]any) (map[string]any, error) {
 	if err := CheckOwn(kind, fields); err != nil {
 		return nil, err
@@ -67,7 +69,8 @@ func ToCurrent(kind string, fields map[string]any) (map[string]any, error) {
 	return fields, moveServerKeys(objectAt(fields, kinds[kind].config))
 }
 
-// FromCurrent converts the spec and status of an object to v1beta3, and drops the values that v1beta3 implies.
+// FromCurrent converts an object's spec and status from the current API version to v1beta3. It omits the fields that [ToCurrent]
+// would add again with the same values.
 func FromCurrent(kind string, fields map[string]any) map[string]any {
 	fields = runtime.DeepCopyJSON(fields)
 	for _, i := range impliedFields(kind, fields) {
@@ -78,8 +81,8 @@ func FromCurrent(kind string, fields map[string]any) map[string]any {
 	return fields
 }
 
-// moveServerKeys moves [LaterServerKeys] to serverConfig.extraConfig. A value that is already there takes precedence, as it did
-// in v0.1.0.
+// moveServerKeys moves the settings in [LaterServerKeys] from agentConfig.extraConfig to serverConfig.extraConfig. If both maps
+// have a setting, the serverConfig value takes precedence, as it did in v0.1.0.
 func moveServerKeys(config map[string]any) error {
 	agent := objectAt(config, "agentConfig")
 	extra := objectAt(agent, "extraConfig")

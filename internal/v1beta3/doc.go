@@ -1,19 +1,22 @@
-// Package v1beta3 describes how API version v1beta3 differs from the current one.
+// Package v1beta3 describes how API version v1beta3 differs from the current API version.
 //
-// v1beta3 is the API of release v0.1.0. It is served with the current fields, but keeps that release's meaning and validation
-// (convert.go). cluster-api-k3s has a different API version with the same name, whose objects are recognized and left unchanged
-// (foreign.go, stored.go).
+// v1beta3 is the API of release v0.1.0. It now has the same fields as the current version, but keeps the behavior and the
+// validation rules of v0.1.0. convert.go converts between the two versions.
+//
+// cluster-api-k3s defines an incompatible API version that is also named v1beta3. foreign.go and stored.go detect its objects, so
+// that the operator leaves them unchanged.
 package v1beta3
 
 // Version is the name of the API version.
 const Version = "v1beta3"
 
-// paths locate the parts of a kind, as dot-separated field names. A kind that lacks a part has an empty path.
+// paths holds the dot-separated field paths at which a kind embeds the bootstrap spec and the control plane spec. A path is empty
+// if the kind does not embed that spec.
 type paths struct {
 	// config is the path of the KThreesConfigSpec.
 	config string
 
-	// controlPlane is the path of the fields that a control plane shares with its template.
+	// controlPlane is the path of the control plane spec: the fields that KThreesControlPlane and its template have in common.
 	controlPlane string
 }
 

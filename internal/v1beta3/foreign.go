@@ -7,21 +7,22 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// ForeignAdvice explains why a v1beta3 object of cluster-api-k3s is rejected, and what the user should do.
-const ForeignAdvice = "cluster-api-k3s has a different API version v1beta3, which this operator cannot convert. " +
+// ForeignAdvice is the message for a v1beta3 object written by cluster-api-k3s. It explains why the object is rejected and what
+// to do.
+const ForeignAdvice = "cluster-api-k3s defines its own, incompatible v1beta3 API, which this operator cannot convert. " +
 	"Keep or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md"
 
-// ForeignField is a field that only the v1beta3 of cluster-api-k3s has, or that has a different type there.
+// ForeignField is a field that exists only in the v1beta3 API of cluster-api-k3s, or that has a different type there.
 type ForeignField struct {
-	// Path has the field names, from the root of the object.
+	// Path lists the field names that lead from the root of the object to the field.
 	Path []string
 
 	// Type is the field's OpenAPI type in cluster-api-k3s: string, boolean or object.
 	Type string
 }
 
-// ForeignFields returns the fields that identify an object of the given kind as belonging to cluster-api-k3s. They follow that project's
-// unreleased Go types at its commits 9ecec49, 32764bc and 5a11b85.
+// ForeignFields returns the fields that identify a v1beta3 object of the given kind as written by cluster-api-k3s.
+// cluster-api-k3s has not released v1beta3, so the list is based on its Go types at commits 9ecec49, 32764bc and 5a11b85.
 func ForeignFields(kind string) []ForeignField {
 	var fields []ForeignField
 	add := func(parent, openAPIType string, names ...string) {
@@ -50,19 +51,19 @@ func ForeignFields(kind string) []ForeignField {
 	return fields
 }
 
-// ForeignError reports that an object belongs to the v1beta3 of cluster-api-k3s. It names fields, never their values.
+// ForeignError reports that a v1beta3 object was written by cluster-api-k3s. The error names fields, but never their values.
 type ForeignError struct {
-	// Fields are the paths of the fields by which the object was recognized.
+	// Fields lists the paths of the fields that identify the object as written by cluster-api-k3s.
 	Fields []string
 }
 
 // Error names the fields and appends [ForeignAdvice].
 func (e *ForeignError) Error() string {
-	return fmt.Sprintf("the object has fields of cluster-api-k3s (%s): %s", strings.Join(e.Fields, ", "), ForeignAdvice)
+	return fmt.Sprintf("the object has cluster-api-k3s fields (%s): %s", strings.Join(e.Fields, ", "), ForeignAdvice)
 }
 
-// CheckOwn returns a [*ForeignError] if a v1beta3 object has any of the [ForeignFields]. Nil does not prove that this project
-// wrote the object.
+// CheckOwn returns a [*ForeignError] if a v1beta3 object has a field that identifies it as written by cluster-api-k3s. A nil
+// result does not prove that this project wrote the object, because those fields are optional.
 func CheckOwn(kind string, object map[string]any) error {
 	var found []string
 	for _, field := range ForeignFields(kind) {

@@ -34,23 +34,25 @@ func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.Grou
 	return stored, nil
 }
 
-// Guard blocks the operator while any v1beta3 object of cluster-api-k3s is stored. One such object stops all work, because the other
-// objects probably have the same origin even if they cannot be recognized.
+// Guard keeps the operator from migrating or reconciling anything while the API server stores v1beta3 objects written by
+// cluster-api-k3s. A single such object blocks all work: the other objects were probably written by cluster-api-k3s as well, even
+// if no field identifies them.
 type Guard struct {
 	// Reader must bypass the cache.
 	Reader client.Reader
 
-	// Recorder records a warning event for each object of cluster-api-k3s.
+	// Recorder is used to emit a warning event for each object written by cluster-api-k3s.
 	Recorder events.EventRecorder
 
-	// Kinds are the kinds to check.
+	// Kinds lists the API kinds whose stored objects are checked.
 	Kinds []schema.GroupKind
 
 	// Namespace restricts the check. Empty means all namespaces.
 	Namespace string
 }
 
-// Wait returns once no object of cluster-api-k3s is stored. It only returns an error when the context ends.
+// Wait blocks until the API server stores no v1beta3 objects written by cluster-api-k3s. It returns an error only if the context
+// ends.
 func (g *Guard) Wait(ctx context.Context) error {
 	log := ctrl.LoggerFrom(ctx)
 	// The first attempts may fail until the API server can reach this process's conversion webhook.
@@ -61,14 +63,14 @@ func (g *Guard) Wait(ctx context.Context) error {
 		case err != nil:
 			log.Error(err, "Waiting for the stored v1beta3 objects to be readable")
 		case len(foreign) > 0:
-			log.Error(nil, "Nothing is migrated or reconciled, because objects of cluster-api-k3s are stored: "+ForeignAdvice,
+			log.Error(nil, "Migration and reconciliation are blocked, because v1beta3 objects written by cluster-api-k3s exist: "+ForeignAdvice,
 				"count", len(foreign), "firstKind", foreign[0].GetKind(), "first", klog.KObj(foreign[0]))
 		}
 		return err == nil && len(foreign) == 0, nil
 	})
 }
 
-// reportForeign returns the objects of cluster-api-k3s, and records an event for each.
+// reportForeign returns the stored objects that cluster-api-k3s wrote, and emits a warning event for each.
 func (g *Guard) reportForeign(ctx context.Context) ([]*unstructured.Unstructured, error) {
 	var foreign []*unstructured.Unstructured
 	for _, kind := range g.Kinds {
@@ -80,7 +82,7 @@ func (g *Guard) reportForeign(ctx context.Context) ([]*unstructured.Unstructured
 			}
 			for _, object := range list.Items {
 				if err := CheckOwn(kind.Kind, object.Object); err != nil {
-					g.Recorder.Eventf(&object, nil, corev1.EventTypeWarning, "ForeignAPIVersion", "Migrate", "Nothing is migrated or reconciled, because %v", err)
+					g.Recorder.Eventf(&object, nil, corev1.EventTypeWarning, "ForeignAPIVersion", "Migrate", "Migration and reconciliation are blocked, because %v", err)
 					foreign = append(foreign, &object)
 				}
 			}

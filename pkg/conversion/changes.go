@@ -17,8 +17,8 @@ import (
 
 // change records a field whose value does not survive a round trip through a different API version.
 type change struct {
-	// Path is the path of the field. A list item is identified by its index and the checksum of its converted value, so that the same item
-	// is found after the list has changed.
+	// Path is the path of the field. A list item in the path is written as index:checksum, where the checksum covers the
+	// converted item. The checksum finds the item again if its index changes.
 	Path []string `json:"path"`
 
 	// Converted is the checksum of the field's value after the round trip. It is empty if the field was dropped.
@@ -59,8 +59,8 @@ func changes(original, returned any, path ...string) []change {
 	return []change{{Path: path, Converted: checksum(returned), Original: original}}
 }
 
-// undo restores the original value of each recorded field that was not modified since the conversion. It locates all fields before it
-// writes any, because a write changes the checksum of the enclosing list item.
+// undo restores the fields that an earlier conversion changed, except those that were modified since. It locates all fields
+// before it writes any, because list items are identified by their checksums, which a write would change.
 func undo(fields map[string]any, changes []change) {
 	var writes []func()
 	for _, c := range changes {
@@ -73,7 +73,8 @@ func undo(fields map[string]any, changes []change) {
 	}
 }
 
-// find returns a function that restores the field's original value, or nil if the field was modified since the conversion.
+// find locates the changed field in fields, and returns a function that restores its original value. It returns nil if the field
+// was modified after the conversion.
 func (c change) find(fields any) func() {
 	value, write := fields, func() {}
 	for i, name := range c.Path {
@@ -83,7 +84,8 @@ func (c change) find(fields any) func() {
 				if c.Converted != "" || c.Original == nil {
 					return nil
 				}
-				// The parent object is absent, because it has no other fields in this version. Create it together with the field.
+				// The conversion dropped the whole parent object, because this was its only field. Recreate the parent together
+				// with the field.
 				return func() { _ = unstructured.SetNestedField(parent, c.Original, c.Path[i:]...) }
 			}
 			value = parent[name]
@@ -113,8 +115,8 @@ func (c change) find(fields any) func() {
 
 func itemName(index int, item any) string { return strconv.Itoa(index) + ":" + checksum(item) }
 
-// findItem returns the index of the named list item: its recorded index or, if the item moved, the index of an equal item. It returns -1
-// if there is none.
+// findItem returns the index of the list item that name identifies, or -1 if there is none. name has the form index:checksum. If
+// the item at that index has a different checksum, the rest of the list is searched, because the item may have moved.
 func findItem(list []any, name string) int {
 	index, sum, _ := strings.Cut(name, ":")
 	if i, err := strconv.Atoi(index); err == nil && i < len(list) && checksum(list[i]) == sum {
@@ -123,7 +125,8 @@ func findItem(list []any, name string) int {
 	return slices.IndexFunc(list, func(item any) bool { return checksum(item) == sum })
 }
 
-// checksum returns a short hash of a value, or "" for nil. It only has to distinguish the values of a single field.
+// checksum returns a short hash of a value, or "" for nil. A short hash is enough, because it is only compared with other values
+// of the same field.
 func checksum(value any) string {
 	if value == nil {
 		return ""

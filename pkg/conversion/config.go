@@ -20,8 +20,8 @@ const (
 	externalCloudProvider = "external"
 )
 
-// specFromV1Beta2 converts the config spec of both control planes and KThreesConfigs. They must convert identically, because the two are
-// compared to decide whether a server is up to date.
+// specFromV1Beta2 converts a v1beta2 config spec to the storage version. It is used for both KThreesControlPlanes and
+// KThreesConfigs. The two must convert identically, because their specs are compared to decide whether a server is up to date.
 func specFromV1Beta2(old *bootstrapv1beta2.KThreesConfigSpec) bootstrapv1.KThreesConfigSpec {
 	spec := bootstrapv1.KThreesConfigSpec{
 		PreK3sCommands:  old.PreK3sCommands,
@@ -124,8 +124,8 @@ func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThrees
 	if old.AgentConfig.AirGapped {
 		old.AgentConfig.AirGappedInstallScriptPath = spec.Install.ScriptPath
 	}
-	// Omit the values that specFromV1Beta2 adds again, and use nil instead of an empty value. Otherwise, when server-side apply removes
-	// the fields that a manifest no longer has, the API server would treat the remaining object as null.
+	// Omit the values that specFromV1Beta2 adds by default, and use nil instead of empty values. Otherwise, server-side apply
+	// could remove all other fields of the enclosing object, and the API server would then treat that object as null.
 	if agent.CloudProvider == externalCloudProvider {
 		old.ServerConfig.CloudProviderName = nil
 	}
@@ -138,7 +138,8 @@ func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThrees
 	return old
 }
 
-// specFromV1Beta1 converts through v1beta2. In v1beta1, one field controls both the cloud provider and K3s' own cloud controller.
+// specFromV1Beta1 converts a v1beta1 config spec to the storage version, by way of v1beta2. The v1beta1 field
+// disableExternalCloudProvider becomes two v1beta2 fields: cloudProviderName and disableCloudController.
 func specFromV1Beta1(old *bootstrapv1beta1.KThreesConfigSpec) bootstrapv1.KThreesConfigSpec {
 	newer := bootstrapv1beta2.KThreesConfigSpec{
 		MachineSpec:  old.MachineSpec,

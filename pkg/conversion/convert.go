@@ -51,8 +51,8 @@ func v1beta3Equivalents(kind string) equivalents {
 	}
 }
 
-// Convert converts an object of this project's API to the given version. It returns an error for a v1beta3 object of cluster-api-k3s,
-// whose schema is different, so that the API server cannot store it with fields missing.
+// Convert converts an object of this project's API to the given version. It returns an error for a v1beta3 object written by
+// cluster-api-k3s. Such an object has a different schema, and converting it would silently drop fields.
 func Convert(object *unstructured.Unstructured, version string) (*unstructured.Unstructured, error) {
 	from := object.GroupVersionKind()
 	if from.Version == version {
@@ -73,7 +73,7 @@ func Convert(object *unstructured.Unstructured, version string) (*unstructured.U
 	return converted, nil
 }
 
-// convert implements [Convert] for the case that the source or the target version is the hub.
+// convert converts an object to or from the storage version. [Convert] calls it twice to convert between two other versions.
 func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, version string) (*unstructured.Unstructured, error) {
 	forward, backward, err := directions(from, version)
 	if err != nil {
@@ -92,7 +92,8 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 	delete(lost, version)
 	returned, err := backward(fields)
 	if err != nil {
-		// Users can edit the annotation. Ignore it if it produces an invalid object, or that one object would break every list request.
+		// The conversion annotation produced an invalid object, probably because a user edited it. Convert again without the
+		// annotation, because one object that fails to convert would break every list request.
 		if fields, err = forward(original); err != nil {
 			return nil, err
 		}
@@ -101,7 +102,8 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 		}
 	}
 	if from.Version != hub {
-		// Do not record status differences: v1beta3 has the current status, and a status from cluster-api-k3s is soon out of date.
+		// Do not preserve status fields that the conversion loses. The v1beta3 status loses nothing, and a status that
+		// cluster-api-k3s wrote will soon be out of date.
 		delete(original, "status")
 		delete(returned, "status")
 	}
@@ -113,7 +115,8 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 	return converted, writeChanges(converted, lost)
 }
 
-// directions returns the functions that convert spec and status to the given version, and back.
+// directions returns two functions: forward converts an object's spec and status to the given API version, and backward converts
+// them back.
 func directions(from schema.GroupVersionKind, version string) (forward, backward func(map[string]any) (map[string]any, error), err error) {
 	old := version
 	if from.Version != hub {

@@ -30,7 +30,8 @@ func configStatusTo(status *bootstrapv1.KThreesConfigStatus) bootstrapv1beta1.KT
 	}
 }
 
-// controlPlaneStatusFrom converts the status fields that Cluster API relies on until the control plane is next reconciled.
+// controlPlaneStatusFrom converts a v1beta2 control plane status to the storage version. It converts only the fields that Cluster
+// API needs until the next reconcile recomputes the status.
 func controlPlaneStatusFrom(old *controlplanev1beta2.KThreesControlPlaneStatus) controlplanev1.KThreesControlPlaneStatus {
 	status := controlplanev1.KThreesControlPlaneStatus{
 		Conditions:         conditionsFrom(old.Conditions),
@@ -78,9 +79,11 @@ func controlPlaneStatusTo(status *controlplanev1.KThreesControlPlaneStatus) cont
 	return controlplanev1beta2.KThreesControlPlaneStatus{KThreesControlPlaneStatus: old, Version: status.Version}
 }
 
-// conditionsFrom converts the conditions that this operator wrote, and drops those of cluster-api-k3s. The True conditions of
-// cluster-api-k3s have no reason, so the API server would reject every status update. Its False conditions are recognized by their
-// severity. All Unknown conditions are dropped: the operator sets its own again, and would never update the others.
+// conditionsFrom converts v1beta1 conditions. It keeps the conditions that this operator wrote, and drops those that
+// cluster-api-k3s wrote:
+//   - True conditions without a reason. Keeping them would make the API server reject every status update.
+//   - False conditions with a severity, which only cluster-api-k3s sets.
+//   - All Unknown conditions. The operator will set its own again, but would never update those of cluster-api-k3s.
 func conditionsFrom(old []bootstrapv1beta1.Condition) []metav1.Condition {
 	var conditions []metav1.Condition
 	for _, c := range old {

@@ -51,6 +51,6 @@ func TestConvert_RefusesTheV1Beta3OfClusterAPIK3s(t *testing.T) {
 	foreign := config(t, "v1beta3", `{version: v1.33.5+k3s1, serverConfig: {clusterCidr: 10.1.0.0/16, clusterDNS: [10.2.0.1]}}`)
 	for _, version := range []string{"v1beta2", hub} {
 		_, err := Convert(foreign, version)
-		require.ErrorContains(t, err, "has fields of cluster-api-k3s (spec.version, spec.serverConfig.clusterCidr)")
+		require.ErrorContains(t, err, "has cluster-api-k3s fields (spec.version, spec.serverConfig.clusterCidr)")
 	}
 }

@@ -43,7 +43,7 @@ func splitEntries(entries []string) []string {
 	var parts []string
 	for _, entry := range entries {
 		if strings.Contains(entry, "{%") {
-			// Do not split an entry with a Jinja statement, which can enclose a comma.
+			// Do not split an entry that contains a Jinja statement, because a comma may be inside the statement.
 			parts = append(parts, entry)
 			continue
 		}

@@ -6,8 +6,8 @@ import (
 	"net/http"
 )
 
-// ReplaceCAs uploads new certificate authorities to the cluster, keyed as in [Bootstrap]. K3s rejects CAs that do not chain to the current
-// root. Each server uses the new CAs after its next restart.
+// ReplaceCAs uploads new CA certificates and keys to the cluster. K3s rejects a CA that does not chain to the cluster's current
+// root CA. Each server starts to use the new CAs when it is next restarted.
 func (s *Supervisor) ReplaceCAs(ctx context.Context, authorities Bootstrap) error {
 	_, err := s.send(ctx, s.withCert, http.MethodPut, "/v1-k3s/cert/cacerts", authorities)
 	var status *StatusError
@@ -17,7 +17,8 @@ func (s *Supervisor) ReplaceCAs(ctx context.Context, authorities Bootstrap) erro
 	return err
 }
 
-// CAHash returns the [CAHash] of the CA bundle that a verified server sends to joining machines.
+// CAHash downloads the cluster's CA bundle over a verified connection, and returns the hash that K3s expects in a full join
+// token.
 func (s *Supervisor) CAHash(ctx context.Context) (string, error) {
 	bundle, err := s.getWithRetry(ctx, s.withCert, "/cacerts", nil)
 	if err != nil {

@@ -32,7 +32,7 @@ func canonicalList(setting string, entries []string) []string {
 			name, value := parseArg(arg)
 			entries[i] = name + "=" + value
 		}
-		// K3s sorts flags by name, and keeps the order of the values of a repeated flag.
+		// Sort as K3s does: by flag name, keeping the order of a flag that is repeated.
 		sortByName(entries)
 	case setting == "node-label":
 		sortByName(entries)

@@ -8,17 +8,18 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// Problem is a mistake in the effective configuration that CRD validation cannot detect, or must accept for compatibility.
+// Problem is a mistake in the effective K3s configuration. CRD validation either cannot detect the mistake, or must accept it for
+// backward compatibility.
 type Problem struct {
 	// Message begins with a field path relative to the KThreesConfigSpec. It quotes no values and nothing from a Secret.
 	Message string
 
-	// Fatal reports that K3s cannot run with the configuration. If it is false, a setting merely does not have the intended effect.
+	// Fatal is true if K3s would not run with this configuration. If it is false, the problem is only a warning.
 	Fatal bool
 }
 
-// CheckServer returns the problems of a server's effective configuration. It returns nil if [ServerConfig] fails. endpoint may be the zero
-// value if it is not known yet.
+// CheckServer validates a server's effective K3s configuration and returns the problems. It returns nil if [ServerConfig] fails.
+// endpoint may be the zero value if it is not known yet.
 func CheckServer(spec *bootstrapv1.KThreesConfigSpec, endpoint Endpoint, version string) []Problem {
 	config, err := ServerConfig(Server{Endpoint: endpoint}, spec)
 	if err != nil {
@@ -32,7 +33,7 @@ func CheckServer(spec *bootstrapv1.KThreesConfigSpec, endpoint Endpoint, version
 	return c.problems
 }
 
-// CheckAgent is [CheckServer] for a worker.
+// CheckAgent validates a worker's effective K3s configuration and returns the problems. It returns nil if [AgentConfig] fails.
 func CheckAgent(agent Agent, spec *bootstrapv1.KThreesConfigSpec, version string) []Problem {
 	config, err := AgentConfig(agent, spec)
 	if err != nil {
@@ -54,7 +55,8 @@ type checker struct {
 	// config is the content of config.yaml. effective is config merged with the drop-in files.
 	config, effective Config
 
-	// incomplete reports that commands or unreadable drop-in files may add settings that the operator cannot evaluate.
+	// incomplete is true if the machine may have K3s settings that the operator cannot see, because a command edits config.yaml
+	// or the content of a drop-in file is unknown.
 	incomplete bool
 
 	problems []Problem
@@ -72,7 +74,8 @@ func (c *checker) warn(format string, args ...any) {
 	c.add(Problem{Message: fmt.Sprintf(format, args...)})
 }
 
-// fail records a fatal problem. If the configuration is incomplete, it records a warning, because an unknown setting may fix it.
+// fail records a problem that would prevent K3s from running. The problem is only a warning if the machine may have settings that
+// the operator cannot see, because those settings might fix it.
 func (c *checker) fail(format string, args ...any) {
 	c.add(Problem{Message: fmt.Sprintf(format, args...), Fatal: !c.incomplete})
 }

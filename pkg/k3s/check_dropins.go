@@ -7,7 +7,8 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// choices are the values that K3s accepts for a setting. The CRDs enforce them for the fields.
+// choices lists the allowed values of the K3s settings that are enums. It is used to check drop-in files, because CRD validation
+// covers only the typed fields.
 var choices = map[string][]string{
 	"egress-selector-mode":        {"agent", "cluster", "pod", "disabled"},
 	"flannel-backend":             {"none", "vxlan", "host-gw", "wireguard-native", "tailscale"},
@@ -23,7 +24,7 @@ func (c *checker) checkDropIns() {
 	for i := range c.files {
 		file := &c.files[i]
 		if file.err != nil {
-			c.fail("%s %v, so K3s does not start. Correct the file", file.field(), file.err)
+			c.fail("%s %v, so K3s will not start. Correct the file", file.field(), file.err)
 		}
 		for _, setting := range file.settings {
 			if c.checkKey(file, setting) && !setting.appends {
@@ -33,7 +34,8 @@ func (c *checker) checkDropIns() {
 	}
 }
 
-// checkKey reports whether the user may set the key of a drop-in file, and adds a problem if not.
+// checkKey validates one setting of a drop-in file and records any problem. It returns false if the file should not contain the
+// setting.
 func (c *checker) checkKey(file *dropIn, setting dropInSetting) bool {
 	name := setting.name
 	key, known := lookupKey(name)
@@ -49,9 +51,9 @@ func (c *checker) checkKey(file *dropIn, setting dropInSetting) bool {
 	case !c.server && !key.Agent:
 		c.warn("%s has %s that a K3s agent does not support, so the agent may not start. Remove it", file.field(), quoted)
 	case c.server && !key.Server || !key.existsIn(c.version):
-		c.warn("%s has %s that K3s %s does not support and ignores. Correct or remove it", file.field(), quoted, c.version)
+		c.warn("%s has %s that K3s %s does not support and will ignore. Correct or remove it", file.field(), quoted, c.version)
 	case strings.HasPrefix(name, "cluster-reset") && c.effective.Effective(name) != c.effective.defaultOf(name):
-		c.fail("%s sets %s, which resets etcd at every start. Remove it, and use spec.restore", file.field(), name)
+		c.fail("%s sets %s, which would reset etcd every time K3s starts. Remove it, and use spec.restore", file.field(), name)
 	case key.OperatorOwned() && setting.value != false:
 		c.warn("%s sets %s, which the operator manages, so the machine may not join the cluster. Remove it", file.field(), name)
 	case name == "datastore-endpoint" && file.secret:
@@ -66,7 +68,8 @@ func (c *checker) checkKey(file *dropIn, setting dropInSetting) bool {
 	return false
 }
 
-// checkReplaced warns if a drop-in key without a plus sign overrides a value, or discards list entries, of config.yaml.
+// checkReplaced warns if a setting in a drop-in file overrides a different value in config.yaml, or discards entries of a list in
+// it. K3s replaces a list unless the key in the drop-in file ends with a plus sign.
 func (c *checker) checkReplaced(file *dropIn, name string) {
 	key, _ := lookupKey(name)
 	before, after := c.config.Canonical(), c.effective.Canonical()
@@ -116,7 +119,7 @@ func (c *checker) origin(setting, entry string) string {
 	case setting == "kubelet-arg" && flag == "node-ip":
 		return "the dual-stack addresses in node-ip"
 	case c.spec.Profile == bootstrapv1.ProfileCIS && slices.Contains([]string{"kubelet-arg", "kube-apiserver-arg", "kube-controller-manager-arg"}, setting):
-		return "the flags of profile cis"
+		return "the flags that the cis profile adds"
 	}
 	return sourceOf(c.spec, nil, setting)
 }

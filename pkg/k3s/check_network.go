@@ -11,7 +11,7 @@ import (
 func (c *checker) checkNetwork() {
 	if ports := c.effective.Effective("service-node-port-range"); !isComputed(ports) {
 		if _, err := utilnet.ParsePortRange(ports); err != nil {
-			c.fail("%s is not a range of ports, so K3s does not start. Write it as 30000-32767", c.source("service-node-port-range"))
+			c.fail("%s is not a valid port range, so K3s will not start. Use a range such as 30000-32767", c.source("service-node-port-range"))
 		}
 	}
 	pods, podsKnown := c.ranges("cluster-cidr")
@@ -20,7 +20,8 @@ func (c *checker) checkNetwork() {
 		return
 	}
 	both := c.source("cluster-cidr") + " and " + c.source("service-cidr")
-	// K3s chooses the IP family of a default CIDR from the node's address, so the family of an unset CIDR is unknown here.
+	// If only one of the two CIDRs is set, do not compare their IP families. K3s chooses the family of the other from the node's
+	// address, which is unknown here.
 	bothSet := c.effective["cluster-cidr"] != nil && c.effective["service-cidr"] != nil
 	sameFamilies := slices.EqualFunc(pods, services, func(a, b netip.Prefix) bool { return a.Addr().Is4() == b.Addr().Is4() })
 	if !sameFamilies && (bothSet || len(pods) != len(services)) {
@@ -33,7 +34,7 @@ func (c *checker) checkNetwork() {
 	if len(pods) == 2 && c.effective.needsKubeletNodeIP(true) && !c.incomplete &&
 		!strings.Contains(strings.Join(c.effective.argValues("kubelet-arg", "node-ip"), ""), ",") {
 		c.warn("agentConfig.nodeIPs needs an IPv4 and an IPv6 address in a dual-stack cluster without a cloud controller. Otherwise the " +
-			"Node has one address, and K3s' network policy controller stops K3s. Set it for servers and workers")
+			"Node will have only one address, and K3s will exit when its network policy controller fails. Set nodeIPs for servers and workers")
 	}
 }
 
@@ -44,7 +45,7 @@ func (c *checker) ranges(setting string) ([]netip.Prefix, bool) {
 		prefix, err := netip.ParsePrefix(entry)
 		if err != nil {
 			if !isComputed(entry) {
-				c.fail("%s has an entry that is not a CIDR. Write it as 10.42.0.0/16", c.source(setting))
+				c.fail("%s has an entry that is not a CIDR. Use a value such as 10.42.0.0/16", c.source(setting))
 			}
 			return nil, false
 		}
@@ -67,7 +68,7 @@ func (c *checker) checkClusterDNS(services []netip.Prefix) {
 		address, err := netip.ParseAddr(entry)
 		switch {
 		case err != nil:
-			c.fail("%s has an entry that is not an IP address. Write it as 10.43.0.10", c.source("cluster-dns"))
+			c.fail("%s has an entry that is not an IP address. Use a value such as 10.43.0.10", c.source("cluster-dns"))
 		case !ownDNS && !slices.ContainsFunc(services, func(p netip.Prefix) bool { return p.Contains(address) }):
 			c.fail("%s must be within %s, whose default is 10.43.0.0/16, unless coredns is disabled",
 				c.source("cluster-dns"), c.source("service-cidr"))

@@ -22,11 +22,11 @@ func (c *checker) checkArgs() {
 		for _, arg := range c.effective.Strings(setting) {
 			masked, _ := maskExpressions(arg)
 			if name := argName(masked); !strings.Contains(arg, "{%") && (name == "" || name[0] == '-' || strings.ContainsAny(name, " \t")) {
-				c.fail("%s has an entry that is not a flag, so the component does not start. Write name=value or --name=value", c.source(setting))
+				c.fail("%s has an entry that is not a flag, so the component will not start. Write name=value or --name=value", c.source(setting))
 			}
 		}
 	}
-	// CRD validation rejects these conflicts only when the flag is written without leading dashes.
+	// Warn if kubelet-arg repeats a flag that a dedicated field sets. CRD validation misses this if the flag has leading dashes.
 	for _, field := range []struct{ name, flag, value string }{
 		{"providerID", "provider-id", c.spec.AgentConfig.ProviderID},
 		{"cloudProvider", "cloud-provider", c.spec.AgentConfig.CloudProvider},
@@ -49,11 +49,11 @@ func (c *checker) checkLabels() {
 	for _, label := range literals(c.effective.Strings("node-label")) {
 		switch name, _, found := strings.Cut(label, "="); {
 		case !found || strings.Contains(label, ",") || len(validation.IsQualifiedName(name)) > 0:
-			c.fail("%s has an entry that is not a single key=value, so the Node does not become ready. Write each label as its own entry",
+			c.fail("%s has an entry that is not a single key=value, so the Node will not become ready. Write each label as its own entry",
 				c.source("node-label"))
 		case kubernetesLabel.MatchString(name) && !kubeletLabel.MatchString(name):
-			c.fail("%s has a restricted kubernetes.io or k8s.io label, so the kubelet does not start. "+
-				"Set it in the metadata of the machine template", c.source("node-label"))
+			c.fail("%s has a restricted kubernetes.io or k8s.io label, so the kubelet will not start. "+
+				"Set the label in the machine template's metadata instead", c.source("node-label"))
 		}
 	}
 }
@@ -65,13 +65,13 @@ func (c *checker) checkTaints() {
 	for _, taint := range literals(c.effective.Strings("node-taint")) {
 		parts := taintForm.FindStringSubmatch(taint)
 		if parts == nil {
-			c.fail("%s has an entry that is not a single key=value:effect, so K3s does not start. Write each taint as its own entry",
+			c.fail("%s has an entry that is not a single key=value:effect, so K3s will not start. Write each taint as its own entry",
 				c.source("node-taint"))
 			continue
 		}
 		identity := parts[1] + ":" + parts[2]
 		if slices.Contains(seen, identity) {
-			c.fail("%s has two taints with the same key and effect, so K3s does not start. Remove one of them", c.source("node-taint"))
+			c.fail("%s has two taints with the same key and effect, so K3s will not start. Remove one of them", c.source("node-taint"))
 		}
 		seen = append(seen, identity)
 	}
@@ -85,5 +85,5 @@ func literals(entries []string) []string {
 // placeholder matches the words that infrastructure providers replace, such as PROVIDER_ID, ${NODE_IP} and %NODE_IP%.
 var placeholder = regexp.MustCompile(`[A-Z0-9]+_[A-Z0-9]+|[$%<@]`)
 
-// isComputed reports whether the machine or the infrastructure provider may replace a part of a value.
+// isComputed reports whether a value contains a template expression or a placeholder, so that its final text is not known yet.
 func isComputed(value string) bool { return hasExpression(value) || placeholder.MatchString(value) }

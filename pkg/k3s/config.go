@@ -17,15 +17,15 @@ const ConfigPath = "/etc/rancher/k3s/config.yaml"
 // Config is the content of K3s' config.yaml, keyed by setting name. A value is a string, a bool, an int64 or a []string.
 type Config map[string]any
 
-// Server holds the settings of a server that the operator provides, as opposed to those from the user's spec.
+// Server holds the server settings that come from the operator and not from the user's spec.
 type Server struct {
-	// Init reports whether the server initializes the cluster. All other servers join the cluster at Endpoint.
+	// Init is true if the server initializes the cluster. All other servers join the cluster at Endpoint.
 	Init bool
 
 	// Endpoint is the control plane endpoint.
 	Endpoint Endpoint
 
-	// Token is the server token in its full form.
+	// Token is the server token in K3s' full form, K10<CA hash>::server:<password>.
 	Token string
 
 	// AgentToken is the password with which agents join. It is empty if they use the server token.
@@ -67,7 +67,7 @@ func ServerConfig(server Server, spec *bootstrapv1.KThreesConfigSpec) (Config, e
 	return c, nil
 }
 
-// Agent holds the settings of an agent that the operator provides, as opposed to those from the user's spec.
+// Agent holds the agent settings that come from the operator and not from the user's spec.
 type Agent struct {
 	// Endpoint is the control plane endpoint.
 	Endpoint Endpoint
@@ -75,7 +75,8 @@ type Agent struct {
 	// Token is the token with which the agent joins, in its full form.
 	Token string
 
-	// Taints are added to the user's taints when the Node registers. Each is key=value:effect or key:effect.
+	// Taints lists the taints that the Node registers with, in addition to the user's. Each has the form key=value:effect or
+	// key:effect.
 	Taints []string
 }
 
@@ -101,9 +102,10 @@ func AgentConfig(agent Agent, spec *bootstrapv1.KThreesConfigSpec) (Config, erro
 	return c, nil
 }
 
-// complete normalizes labels and taints, and adds the settings that derive from the user's settings and drop-in files.
+// complete finishes a config after the user's settings were added. It normalizes labels and taints, copies the drop-in settings
+// that the bootstrap data depends on, and adds the settings for dual-stack and for the CIS profile.
 func (c Config) complete(spec *bootstrapv1.KThreesConfigSpec, server bool) {
-	// The API accepts several labels or taints in one entry, and K3s does not.
+	// The API accepts several comma-separated labels or taints in one entry, but K3s does not.
 	c.setList("node-label", splitEntries(c.Strings("node-label")))
 	c.setList("node-taint", withoutDuplicates(splitEntries(c.Strings("node-taint"))))
 	files := dropInsOf(spec)
@@ -117,9 +119,9 @@ func (c Config) complete(spec *bootstrapv1.KThreesConfigSpec, server bool) {
 	}
 }
 
-// needsKubeletNodeIP reports whether a dual-stack Node needs the kubelet's node-ip flag to get both addresses. K3s omits that flag while
-// its cloud controller is disabled. A worker's spec does not include that server setting, so workers get the flag either way; K3s would
-// pass the same value.
+// needsKubeletNodeIP reports whether the operator must set the kubelet's node-ip flag so that a dual-stack Node gets both
+// addresses. K3s sets that flag itself only if its cloud controller is enabled. A worker's spec does not say whether it is, so
+// workers are treated as if it were disabled. That is harmless, because K3s would set the same value.
 func (c Config) needsKubeletNodeIP(server bool) bool {
 	return !slices.Contains(c.argValues("kubelet-arg", "cloud-provider"), "external") && (!server || c["disable-cloud-controller"] == true)
 }
@@ -133,19 +135,20 @@ func (c Config) HasDatastore() bool {
 	return endpoint != ""
 }
 
-// HasSnapshotBucket reports whether the server's own configuration names an S3 bucket for snapshots. A bucket that is configured by a
-// Secret in the workload cluster does not count, because K3s can save snapshots there but cannot restore them.
+// HasSnapshotBucket reports whether the server's own configuration specifies an S3 bucket for snapshots. A bucket that is
+// configured by a Secret in the workload cluster does not count, because K3s can save snapshots to it but cannot restore from it.
 func (c Config) HasSnapshotBucket() bool {
 	enabled, _ := c["etcd-s3"].(bool)
 	bucket, _ := c["etcd-s3-bucket"].(string)
 	return enabled && bucket != ""
 }
 
-// addFields adds the settings of the typed fields in one part of the spec, serverConfig or agentConfig, as mapped by the keys table.
+// addFields adds the K3s settings that the spec's typed fields set. part selects the fields, and is "serverConfig" or
+// "agentConfig". The keys table maps each setting to its field.
 func (c Config) addFields(part string, spec *bootstrapv1.KThreesConfigSpec) {
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(spec)
 	if err != nil {
-		// Converting this project's API types cannot fail.
+		// Converting a KThreesConfigSpec to unstructured cannot fail.
 		panic(err)
 	}
 	for _, key := range keys {
@@ -161,7 +164,8 @@ func (c Config) addFields(part string, spec *bootstrapv1.KThreesConfigSpec) {
 				c[key.Name] = append(c.Strings(key.Name), element.(string))
 			}
 		case map[string]any:
-			// An object's presence enables a boolean setting, such as etcd-s3. Other objects are Secret references, which are skipped.
+			// If the setting is a boolean, such as etcd-s3, the presence of the object enables it. Any other object is a Secret
+			// reference, whose value the caller supplies.
 			if key.Type == Bool {
 				c[key.Name] = true
 			}

@@ -16,8 +16,8 @@ import (
 
 var keyForm = regexp.MustCompile(`^[a-z0-9][a-z0-9-]*$`)
 
-// addExtra adds the settings of an extraConfig map. path is the map's field path, for errors. It rejects a setting that a typed field has
-// already set in fields. Null values are skipped.
+// addExtra adds the settings of an extraConfig map to c, skipping null values. It returns an error if a setting is also in
+// fields, which holds the settings from the spec's typed fields. path is the field path of the map, and is used in errors.
 func (c Config) addExtra(path string, extra bootstrapv1.ExtraConfig, fields Config, check func(name string) (Type, error)) error {
 	for _, name := range slices.Sorted(maps.Keys(extra)) {
 		raw := bytes.TrimSpace(extra[name].Raw)
@@ -40,8 +40,8 @@ func (c Config) addExtra(path string, extra bootstrapv1.ExtraConfig, fields Conf
 	return nil
 }
 
-// checkServerKey returns the type of a setting, or an error if serverConfig.extraConfig may not contain it. A setting that is not in the
-// keys table is allowed and has the empty type, because a server ignores unknown settings.
+// checkServerKey returns the type of a setting, or an error if serverConfig.extraConfig may not contain it. For an unknown
+// setting it returns an empty type and no error, because a K3s server ignores unknown settings.
 func checkServerKey(name string) (Type, error) {
 	key, known := ServerKey(name)
 	if _, ofAgent := AgentKey(name); !known && ofAgent {
@@ -62,8 +62,8 @@ func checkAgentKey(name string) (Type, error) {
 	return checkKey(name, key, known)
 }
 
-// checkWorkerKey is [checkAgentKey] for a worker. It also rejects unknown settings, which a server ignores but which prevent an agent
-// from starting.
+// checkWorkerKey returns the type of a setting, or an error if a worker's agentConfig.extraConfig may not contain it. Unlike
+// [checkAgentKey], it rejects unknown settings, because they would prevent the K3s agent from starting.
 func checkWorkerKey(name string) (Type, error) {
 	kind, err := checkAgentKey(name)
 	if err == nil && kind == "" {

@@ -14,14 +14,14 @@ func (c Config) YAML() ([]byte, error) {
 	return c.YAMLFunc(func(s string) string { return s })
 }
 
-// YAMLFunc is like [Config.YAML], but passes each string value through text first. The result is double-quoted, so a template expression
-// is preserved only if it contains no double quotes or backslashes.
+// YAMLFunc encodes config.yaml with sorted keys, passing each string value through text first. Every string is double-quoted, so
+// a template expression stays intact only if it contains no double quotes or backslashes.
 func (c Config) YAMLFunc(text func(string) string) ([]byte, error) {
 	return c.encode(text, false)
 }
 
-// CompactYAMLFunc is like [Config.YAMLFunc], but uses the layout of cluster-api-k3s: lists are not indented, and a string is unquoted
-// unless it contains braces or K3s could parse it as a different type.
+// CompactYAMLFunc encodes config.yaml in the format that cluster-api-k3s used, passing each string value through text first.
+// Lists are not indented. A string is quoted only if it contains braces or if K3s could parse it as a different type.
 func (c Config) CompactYAMLFunc(text func(string) string) ([]byte, error) {
 	return c.encode(text, true)
 }
@@ -56,7 +56,7 @@ func (c Config) encode(text func(string) string, compact bool) ([]byte, error) {
 // simpleText matches printable ASCII without braces, double quotes and backslashes.
 var simpleText = regexp.MustCompile(`^[ !#-\[\]-z|~]+$`)
 
-// unquote removes the forced quotes from those strings in a node that the YAML encoder would not quote by default.
+// unquote removes the double quotes from each string in a YAML node, unless the YAML encoder would quote that string by default.
 func unquote(node *yaml.Node) {
 	for _, element := range node.Content {
 		unquote(element)

@@ -37,30 +37,33 @@ type dropIn struct {
 	index int
 	path  string
 
-	// secret reports that the content comes from a Secret, so messages must not quote any part of it.
+	// secret is true if the content comes from a Secret, in which case messages must not quote any part of it.
 	secret bool
 
-	// opaque reports that the settings are unknown: the content was not read or cannot be parsed, or the machine computes it.
+	// opaque is true if the file's settings are unknown, because its content was not read, cannot be parsed, or is generated on
+	// the machine.
 	opaque bool
 
-	// err is the reason why K3s cannot start with this file, or nil. Its text completes a sentence that begins with the file's path.
+	// err is set if the file is invalid and would prevent K3s from starting. Its text is written to follow the file's path, as in
+	// "PATH is not a YAML map of settings".
 	err error
 
 	settings []dropInSetting
 }
 
-// dropInSetting is a key of a drop-in file. Its value has one of the types of a [Config], and is nil for an empty list.
+// dropInSetting is one key and its value in a drop-in file. The value is a string, a bool, an int64 or a []string, or nil for an
+// empty list.
 type dropInSetting struct {
 	name    string
 	value   any
 	appends bool
 }
 
-// field names the file at the start of a message.
+// field returns the prefix for messages about the file, in the form "files[index]: path".
 func (d *dropIn) field() string { return fmt.Sprintf("files[%d]: %s", d.index, d.path) }
 
-// dropInsOf returns the drop-in files of a spec in the order in which K3s reads them. A file with contentFrom is opaque,
-// unless the caller has copied the Secret's value into its content.
+// dropInsOf parses the drop-in files of a spec, and returns them in the order in which K3s reads them. The settings of a file
+// with contentFrom are unknown, unless the caller has copied the Secret's value into the file's content field.
 func dropInsOf(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 	var files []dropIn
 	for i := range spec.Files {
@@ -73,7 +76,8 @@ func dropInsOf(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 			d.settings, d.err = parseDropIn(content)
 			d.opaque = d.err != nil
 			if hasExpression(content) {
-				// The file may be valid once the machine has rendered it.
+				// Ignore a parse error, because the file may become valid once its template expressions are rendered on the
+				// machine.
 				d.err = nil
 			}
 		}
@@ -98,7 +102,8 @@ func dropInContent(file *bootstrapv1.File) (string, bool) {
 		content, err = gunzip(content)
 	}
 	text := string(content)
-	// Expressions are rendered only in inline text, so the same braces mean something different in other files.
+	// Template expressions are rendered only in inline, unencoded content. In other content the braces reach K3s unchanged, and
+	// parseDropIn would mistake them for an expression.
 	literalBraces := (fromSecret || file.Encoding != "") && hasExpression(text)
 	return text, err == nil && !literalBraces && !strings.Contains(text, "{%") && !strings.Contains(text, "{#")
 }
@@ -117,7 +122,8 @@ func gunzip(data []byte) ([]byte, error) {
 
 var yamlLine = regexp.MustCompile(`line [0-9]+`)
 
-// parseDropIn follows readConfigFile in K3s' pkg/configfilearg. An error does not quote the content.
+// parseDropIn parses a drop-in file in the same way as K3s does (readConfigFile in pkg/configfilearg). Errors never quote the
+// content.
 func parseDropIn(content string) ([]dropInSetting, error) {
 	masked, unmask := maskExpressions(content)
 	var document yamlv2.MapSlice
@@ -161,8 +167,8 @@ func yamlText(value any) string {
 	return strings.TrimSpace(fmt.Sprint(value))
 }
 
-// flagValue returns the value of a setting whose flag is passed once for each of texts. A list setting keeps all values, and any other
-// setting keeps the last.
+// flagValue returns the value that K3s uses when a setting is passed once for each element of texts. A list setting gets all the
+// elements, and any other setting gets the last one.
 func flagValue(name string, texts []string) (any, error) {
 	key, known := lookupKey(name)
 	switch {

@@ -18,8 +18,9 @@ func (c Config) WithDropIns(spec *bootstrapv1.KThreesConfigSpec) Config {
 	return c.merge(dropInsOf(spec))
 }
 
-// WithLeadingDropIns is like [Config.WithDropIns], but for comparing specs. It stops at the first file whose content is unknown, because
-// that file's effect depends on its position among the others. It also returns the paths of the merged files.
+// WithLeadingDropIns merges the spec's drop-in files into the config, up to the first file whose content is unknown. It returns
+// the result and the paths of the merged files. Use it to compare specs: the remaining files must be compared as files, because
+// their order relative to the unknown file affects the result.
 func (c Config) WithLeadingDropIns(spec *bootstrapv1.KThreesConfigSpec) (merged Config, paths []string) {
 	files := dropInsOf(spec)
 	if i := slices.IndexFunc(files, func(d dropIn) bool { return d.opaque }); i >= 0 {
@@ -31,7 +32,8 @@ func (c Config) WithLeadingDropIns(spec *bootstrapv1.KThreesConfigSpec) (merged 
 	return c.merge(files), paths
 }
 
-// merge applies K3s' rules: a later key replaces an earlier one, and a key that ends with a plus sign appends to it.
+// merge returns the config with the drop-in files applied, following K3s' rules. A later value replaces an earlier one, unless
+// its key ends with a plus sign, in which case it is appended.
 func (c Config) merge(files []dropIn) Config {
 	merged := maps.Clone(c)
 	for _, file := range files {
@@ -59,15 +61,16 @@ func (c Config) apply(setting dropInSetting) {
 
 var plainPath = regexp.MustCompile(`^(/[A-Za-z0-9_.-]+)+$`)
 
-// adoptDropIns copies into config.yaml the drop-in settings on which the rest of the bootstrap data depends, such as the
-// directory for the CAs. K3s reads the same values with and without the copies.
+// adoptDropIns copies some settings from the drop-in files into config.yaml, because the rest of the bootstrap data is generated
+// from config.yaml. For example, data-dir determines where the CAs are written. Copying does not change the values that K3s
+// reads.
 func (c Config) adoptDropIns(files []dropIn, server bool) {
 	if len(files) == 0 {
 		return
 	}
 	effective := c.merge(files)
 	for _, name := range []string{"data-dir", "private-registry"} {
-		// The bootstrap script supports only paths without special characters.
+		// Skip a path with special characters, because the bootstrap script does not support them.
 		if dir := path.Clean(effective.text(name)); effective[name] != c[name] && plainPath.MatchString(dir) {
 			c[name] = dir
 		}
@@ -88,8 +91,8 @@ func UsesDatastore(spec *bootstrapv1.KThreesConfigSpec) bool {
 	return c.WithDropIns(spec).HasDatastore()
 }
 
-// MaySetElsewhere reports whether a machine may get a setting from a source that the operator cannot evaluate: a command or a script that
-// mentions the setting, or a drop-in file whose content is unknown.
+// MaySetElsewhere reports whether the named K3s setting might be set in a way that the operator cannot evaluate. This is the case
+// if a command or a script mentions the setting, or if the content of any drop-in file is unknown.
 func MaySetElsewhere(spec *bootstrapv1.KThreesConfigSpec, name string) bool {
 	texts := slices.Concat(spec.PreK3sCommands, []string{spec.CloudConfig.AdditionalConfig, spec.Ignition.AdditionalConfig})
 	for i := range spec.Files {
@@ -101,14 +104,15 @@ func MaySetElsewhere(spec *bootstrapv1.KThreesConfigSpec, name string) bool {
 		slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, name+":") || strings.Contains(text, "--"+name) })
 }
 
-// Conflict returns the first field that must be the same on all servers but whose effective value differs between two specs. It returns ""
-// if there is none.
+// Conflict compares the settings that must be the same on all servers. It returns the path of the first field whose effective
+// value differs between the two specs, or "" if there is none.
 func Conflict(a, b *bootstrapv1.KThreesConfigSpec) string {
 	key, _ := ConflictingKey(a, b)
 	return key.Owner
 }
 
-// ConflictingKey is like [Conflict], but returns the setting's [Key].
+// ConflictingKey returns the first K3s setting that must be the same on all servers but differs between two specs. found is false
+// if there is none.
 func ConflictingKey(a, b *bootstrapv1.KThreesConfigSpec) (key Key, found bool) {
 	if equality.Semantic.DeepEqual(a, b) {
 		return Key{}, false

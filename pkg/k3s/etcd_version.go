@@ -8,23 +8,24 @@ import (
 
 // etcdChange is the point in K3s' releases at which the embedded etcd gets a new minor version.
 type etcdChange struct {
-	// Releases before possible have the old etcd version, and releases from certain onward have the new one. Releases in between are
-	// treated as if they could have either.
+	// possible is the first K3s version that may include the new etcd version, and certain is the first one known to include it.
+	// A version between the two is treated as if it could include the old or the new etcd version.
 	possible, certain semver.Version
 
-	// through is the first release whose old etcd version can be upgraded safely. All servers must run it, or a later one, first.
+	// through is the earliest K3s release from which it is safe to upgrade to the new etcd version. All servers must run this
+	// release or a later one before the upgrade.
 	through string
 }
 
 var etcdChanges = []etcdChange{
-	// Unless the cluster first ran etcd 3.5.26 or a later 3.5, etcd 3.6 can revive removed members, and the cluster can lose quorum.
-	// v1.33.7+k3s3 and v1.33.8 have 3.5.26; v1.33.13 has 3.6.12.
+	// A cluster must run etcd 3.5.26 or later before it is upgraded to 3.6. Otherwise removed members can reappear, and the
+	// cluster can lose quorum. K3s v1.33.7+k3s3 and v1.33.8 include etcd 3.5.26, and v1.33.13 includes 3.6.12.
 	{possible: semver.MustParse("1.33.9-0"), certain: semver.MustParse("1.33.13-0"), through: "v1.33.7+k3s3"},
-	// etcd supports no rolling upgrade to 3.7 from a release before 3.6.11.
+	// etcd supports a rolling upgrade to 3.7 only from 3.6.11 or later.
 	{possible: semver.MustParse("1.37.0-0"), certain: semver.MustParse("1.37.0-0"), through: "v1.36.2+k3s1"},
 }
 
-// between reports whether etcd's minor version may change in an upgrade from one release to a later one.
+// between reports whether an upgrade between the two K3s releases may include this change of the etcd version.
 func (c etcdChange) between(from, to string) bool {
 	first, err := ParseVersion(from)
 	second, nextErr := ParseVersion(to)
@@ -37,12 +38,12 @@ func ChangesEtcd(from, to string) bool {
 	return slices.ContainsFunc(etcdChanges, func(c etcdChange) bool { return c.between(from, to) })
 }
 
-// UpgradeThrough checks an upgrade of servers with embedded etcd from the running versions to the version to. If the upgrade
-// is unsafe, it returns the oldest running version, and the release that all servers must run first. That release is never
-// older than a running one, because servers cannot be downgraded.
+// UpgradeThrough checks whether servers with embedded etcd can be upgraded directly from the running versions to the target
+// version. If they cannot, from is the oldest running version, and through is the intermediate release that all servers must run
+// first. through is never older than any running version, because servers cannot be downgraded.
 //
-// Both results are empty if the upgrade is safe, or if a server with the new etcd has already joined. Running versions that
-// cannot be parsed are skipped.
+// Both results are empty if the direct upgrade is safe, or if a server with the new etcd version has already joined. Running
+// versions that cannot be parsed are ignored.
 func UpgradeThrough(running []string, to string) (from, through string) {
 	running = slices.DeleteFunc(slices.Clone(running), func(version string) bool {
 		_, err := ParseVersion(version)

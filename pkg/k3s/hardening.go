@@ -8,7 +8,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// These files are referenced by the settings of a hardened server. The paths are relative to the data directory.
+// The K3s settings of the CIS profile refer to these paths, which are relative to K3s' data directory.
 const (
 	// AuditPolicyFile is kube-apiserver's audit policy.
 	AuditPolicyFile = "server/audit.yaml"
@@ -20,7 +20,7 @@ const (
 	auditLogDir = "server/logs"
 )
 
-// strongCiphers are the TLS 1.2 cipher suites that the CIS benchmark allows for the kubelet.
+// strongCiphers lists the TLS 1.2 cipher suites that the CIS benchmark allows for the kubelet.
 const strongCiphers = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384," +
 	"TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256," +
 	"TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305,TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305"
@@ -29,7 +29,8 @@ const strongCiphers = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WIT
 // sources.
 func (c Config) harden(effective Config, spec *bootstrapv1.KThreesConfigSpec, server bool) {
 	c.setIfUnset(effective, "protect-kernel-defaults", true)
-	// Skip flags that would override the user's KubeletConfiguration. A decoding error is reported when bootstrap data is rendered.
+	// Skip the flags that would override a field of the user's KubeletConfiguration. A decoding error can be ignored here,
+	// because it is reported when the bootstrap data is rendered.
 	var kubelet map[string]json.RawMessage
 	_ = json.Unmarshal(spec.AgentConfig.KubeletConfiguration.Raw, &kubelet)
 	if kubelet["streamingConnectionIdleTimeout"] == nil {

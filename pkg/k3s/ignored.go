@@ -6,13 +6,15 @@ import (
 	"strings"
 )
 
-// components are the packaged components that the disable setting accepts. It also accepts the name of any other manifest on the server.
+// components lists the packaged K3s components that the disable setting accepts. That setting also accepts the name of any other
+// manifest on the server.
 var components = []string{
 	"ccm", "coredns", "gateway-api-crd", "local-storage", "metrics-server", "rolebindings", "runtimes", "servicelb", "traefik",
 }
 
-// WithoutIgnored removes the server settings that the given K3s version ignores because they are misspelled or too new. It returns the
-// remaining settings, and a message for each removed one. Removing them does not change the server's behavior.
+// WithoutIgnored returns a copy of the server config without the settings that the given K3s version would ignore, because they
+// are misspelled or were added in a later version. It also returns a warning for each removed setting. Removing these settings
+// does not change the server's behavior.
 func (c Config) WithoutIgnored(version string) (kept Config, ignored []string) {
 	kept = maps.Clone(c)
 	for _, name := range c.Keys() {

@@ -38,35 +38,35 @@ type Key struct {
 	// Short is the one-letter form that K3s also accepts. It is empty if there is none.
 	Short string
 
-	// Alias reports whether this is an older name of another setting.
+	// Alias is true if the name is an older name for another setting.
 	Alias bool
 
 	// Type is the type of the setting's value.
 	Type Type
 
-	// Default is K3s' default as text: either a value, or the name of the setting whose value is inherited. It is empty if the default is
-	// a zero value, or depends on the version or the machine.
+	// Default is K3s' default value as text. If the setting defaults to the value of another setting, Default is that setting's
+	// name. It is empty if the default is the zero value, or if it depends on the K3s version or the machine.
 	Default string
 
-	// Server reports whether K3s servers support the setting. A server ignores unsupported settings.
+	// Server is true if K3s servers support the setting. A server ignores unsupported settings.
 	Server bool
 
-	// Agent reports whether K3s agents support the setting. An unsupported setting prevents an agent from starting.
+	// Agent is true if K3s agents support the setting. An unsupported setting prevents an agent from starting.
 	Agent bool
 
-	// Owner is the source of the setting's value: [OwnerOperator], or a field of KThreesConfigSpec such as serverConfig.tlsSan. It is
-	// empty for settings that belong in extraConfig.
+	// Owner is the KThreesConfigSpec field that sets this setting, such as serverConfig.tlsSan. It is [OwnerOperator] if only the
+	// operator may set the setting, and empty if users set it in extraConfig.
 	Owner string
 
-	// InExtra reports whether extraConfig may contain the setting although a field owns it, because the field was added later. Setting
-	// both is an error.
+	// InExtra is true if the setting is allowed in extraConfig even though it has a dedicated field. This keeps specs valid that
+	// were written before the field was added. Using both the field and extraConfig is an error.
 	InExtra bool
 
-	// Since lists, in ascending order, the first release with the setting in each minor version that received it. It is empty if all
-	// releases have the setting.
+	// Since lists the K3s releases that introduced the setting, oldest first. It has one entry per minor version, because K3s
+	// backports new settings. It is empty if all releases have the setting.
 	Since []string
 
-	// Critical reports whether the setting must be the same on all servers. K3s rejects a joining server with a different value.
+	// Critical is true if the setting must be the same on all servers. K3s rejects a joining server with a different value.
 	Critical bool
 }
 
@@ -75,7 +75,7 @@ func (k Key) OperatorOwned() bool {
 	return k.Owner == OwnerOperator
 }
 
-// isIn reports whether a release of K3s has the setting.
+// existsIn reports whether the given K3s release has the setting.
 func (k Key) existsIn(version string) bool {
 	for _, first := range k.Since {
 		if SameMinor(first, version) {
@@ -85,14 +85,14 @@ func (k Key) existsIn(version string) bool {
 	return len(k.Since) == 0 || Compare(version, k.Since[len(k.Since)-1]) > 0
 }
 
-// ServerKey returns the named setting, and whether K3s servers support it.
+// ServerKey looks up a setting by name, and reports whether K3s servers support it.
 func ServerKey(name string) (Key, bool) {
 	key, found := lookupKey(name)
 	return key, found && key.Server
 }
 
-// AgentKey returns the named setting, and whether K3s agents support it. Owner is empty for a setting whose field is in serverConfig,
-// because serverConfig does not apply to workers.
+// AgentKey looks up a setting by name, and reports whether K3s agents support it. If the setting's field is in serverConfig, the
+// returned Owner is empty, because serverConfig does not apply to workers.
 func AgentKey(name string) (Key, bool) {
 	key, found := lookupKey(name)
 	return key.forAgent(), found && key.Agent
@@ -103,7 +103,8 @@ func ServerKeys() []Key {
 	return slices.DeleteFunc(slices.Clone(keys), func(key Key) bool { return !key.Server })
 }
 
-// AgentKeys returns all agent settings, sorted by name, with Owner adjusted as in [AgentKey].
+// AgentKeys returns all settings that K3s agents support, sorted by name. Owner is empty for a setting whose field is in
+// serverConfig.
 func AgentKeys() []Key {
 	var agentKeys []Key
 	for _, key := range keys {

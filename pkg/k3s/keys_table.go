@@ -2,10 +2,11 @@ package k3s
 
 import "github.com/blang/semver/v4"
 
-// firstVersionAfterKeys is the first Kubernetes version whose K3s releases may have settings that are not in [keys].
+// firstVersionAfterKeys is the first Kubernetes version that the [keys] table does not cover. From this version on, an unknown
+// setting may be new and not misspelled.
 var firstVersionAfterKeys = semver.MustParse("1.38.0-0")
 
-// keys are all settings of K3s 1.33 to 1.37, including hidden ones, sorted by name.
+// keys lists all config.yaml settings of K3s 1.33 to 1.37, including hidden ones, sorted by name.
 var keys = []Key{
 	{Name: "advertise-address", Type: String, Server: true, Owner: "serverConfig.advertiseAddress"},
 	{Name: "advertise-port", Type: Int, Default: "https-listen-port", Server: true, Owner: "serverConfig.advertisePort"},

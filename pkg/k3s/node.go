@@ -47,17 +47,17 @@ func IsControlPlaneNode(node *corev1.Node) bool {
 	return ok
 }
 
-// EtcdMemberName is the name of the Node's etcd member, or empty when it has none.
+// EtcdMemberName returns the name of the Node's etcd member, or "" if the Node has none.
 func EtcdMemberName(node *corev1.Node) string {
 	return node.Annotations[EtcdNodeNameAnnotation]
 }
 
-// LeftEtcd reports whether K3s has removed the Node's etcd member.
+// LeftEtcd reports whether K3s has removed the Node's member from the etcd cluster.
 func LeftEtcd(node *corev1.Node) bool {
 	return EtcdMemberName(node) == "" && node.Annotations[EtcdRemovedNodeNameAnnotation] != ""
 }
 
-// NodeReady is the status of the Node's Ready condition; Unknown when it has none.
+// NodeReady returns the status of the Node's Ready condition, or Unknown if the condition is missing.
 func NodeReady(node *corev1.Node) metav1.ConditionStatus {
 	if c := nodeCondition(node, corev1.NodeReady); c != nil {
 		return metav1.ConditionStatus(c.Status)
@@ -65,7 +65,8 @@ func NodeReady(node *corev1.Node) metav1.ConditionStatus {
 	return metav1.ConditionUnknown
 }
 
-// VoterHeartbeat returns the last heartbeat of the Node's EtcdIsVoter condition; zero when it has none.
+// VoterHeartbeat returns the last heartbeat time of the Node's EtcdIsVoter condition, or the zero time if the condition is
+// missing.
 func VoterHeartbeat(node *corev1.Node) time.Time {
 	if c := nodeCondition(node, EtcdIsVoterCondition); c != nil {
 		return c.LastHeartbeatTime.Time
@@ -73,8 +74,9 @@ func VoterHeartbeat(node *corev1.Node) time.Time {
 	return time.Time{}
 }
 
-// Voter returns whether the etcd leader reports the Node's member as a healthy voter, and K3s' message. last is the newest heartbeat of
-// any Node. The status is Unknown if the EtcdIsVoter condition is missing, or if its heartbeat is long before last.
+// Voter returns the status and the message of the Node's EtcdIsVoter condition, which is True if its etcd member is a healthy
+// voter. The status is Unknown if the condition is missing or stale. It is stale if its heartbeat is much older than last, the
+// newest heartbeat of all Nodes.
 func Voter(node *corev1.Node, last time.Time) (status metav1.ConditionStatus, message string) {
 	c := nodeCondition(node, EtcdIsVoterCondition)
 	if c == nil {
@@ -86,7 +88,8 @@ func Voter(node *corev1.Node, last time.Time) (status metav1.ConditionStatus, me
 	return metav1.ConditionStatus(c.Status), c.Message
 }
 
-// DownSince returns the time at which the Node became not ready, or its etcd member unhealthy. It returns false if both are healthy.
+// DownSince returns the time at which the Node stopped being ready or, for a ready Node, at which its etcd member became
+// unhealthy. It returns false if neither has happened.
 func DownSince(node *corev1.Node) (time.Time, bool) {
 	if c := nodeCondition(node, corev1.NodeReady); c != nil && c.Status != corev1.ConditionTrue {
 		return c.LastTransitionTime.Time, true

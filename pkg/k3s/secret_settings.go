@@ -12,7 +12,7 @@ type SecretKeyError struct {
 	// Secret is the name of the Secret, and Key is the key in its data.
 	Secret, Key string
 
-	// Missing reports whether the Secret lacks the key.
+	// Missing is true if the Secret does not have the key.
 	Missing bool
 
 	problem string
@@ -35,12 +35,12 @@ func SecretSetting(secret, key string, data []byte) (string, error) {
 	return text, nil
 }
 
-// S3Credentials is the content of the Secret that serverConfig.etcdSnapshots.s3.secret names.
+// S3Credentials holds the content of the Secret that serverConfig.etcdSnapshots.s3.secret references.
 type S3Credentials struct {
-	// Settings holds the access key, the secret key and, if there is one, the session token.
+	// Settings holds the S3 access key, the secret key and the optional session token, keyed by their K3s setting names.
 	Settings Config
 
-	// EndpointCA is the CA bundle of the endpoint as PEM; nil if the Secret has none.
+	// EndpointCA is the S3 endpoint's CA bundle in PEM format. It is nil if the Secret has none.
 	EndpointCA []byte
 }
 

@@ -18,8 +18,8 @@ import (
 // ParseSchedule parses a snapshot schedule with the parser that K3s uses.
 func ParseSchedule(schedule string) (cron.Schedule, error) {
 	if !strings.Contains(schedule, " ") && strings.Contains(schedule, "TZ=") {
-		// The cron parser panics on a schedule that has only a time zone.
-		return nil, errors.New("it has only a time zone")
+		// Return an error here, because the cron parser would panic on a schedule that consists only of a time zone.
+		return nil, errors.New("the schedule has a time zone but no cron fields")
 	}
 	return cron.ParseStandard(schedule)
 }
@@ -60,7 +60,7 @@ func scheduleProblem(schedule string) string {
 	if err != nil {
 		return fmt.Sprintf("%q cannot be parsed: %v. %s", schedule, err, example)
 	}
-	// Next searches five years ahead, so starting in a leap year also finds a schedule for February 29.
+	// Check that the schedule ever runs. Next searches only five years ahead, so start in a leap year to find February 29.
 	if times.Next(time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)).IsZero() {
 		return fmt.Sprintf("%q matches no date. %s", schedule, example)
 	}

@@ -22,7 +22,7 @@ func TestCheckSnapshotSettings_NamesOnlySettingsThatK3sCannotUse(t *testing.T) {
 		{`etcdSnapshots: {schedule: daily, disabled: true}`, ""},
 		{schedule("0 0 */6 * * *"), "schedule"},
 		{schedule("0 0 30 2 *"), "matches no date"},
-		{schedule("TZ=UTC"), "only a time zone"},
+		{schedule("TZ=UTC"), "a time zone but no cron fields"},
 		{schedule("CRON_TZ=Europe/Nowhere 0 3 * * *"), "Europe/Nowhere"},
 		{`extraConfig: {etcd-snapshot-schedule-cron: ""}`, "extraConfig.etcd-snapshot-schedule-cron"},
 		{s3(`folder: f`), ""},

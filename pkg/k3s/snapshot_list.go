@@ -12,7 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// SnapshotTokenHashAnnotation on an ETCDSnapshotFile holds the [TokenHash] of the server token that the snapshot needs.
+// SnapshotTokenHashAnnotation is set by K3s on an ETCDSnapshotFile. Its value is the [TokenHash] of the server token that is
+// needed to restore the snapshot.
 const SnapshotTokenHashAnnotation = "etcd.k3s.cattle.io/snapshot-token-hash" //nolint:gosec // This is an annotation key, not a credential.
 
 // snapshotListTimeout limits a listing of the bucket, for which K3s reads the metadata of every object.
@@ -26,8 +27,9 @@ type snapshotListRequest struct {
 	} `json:"s3"`
 }
 
-// FindSnapshot lists the bucket through a server, and reports whether the named snapshot is directly in the bucket's folder. This also
-// verifies the S3 endpoint and credentials. tokenHash is empty if K3s reports none.
+// FindSnapshot reports whether the named snapshot exists in the bucket's folder, not counting subfolders. A K3s server lists the
+// bucket, so the call also verifies the S3 endpoint and credentials. tokenHash is the [TokenHash] of the server token that can
+// restore the snapshot, or empty if K3s reports none.
 func (s *Supervisor) FindSnapshot(ctx context.Context, bucket SnapshotBucket, name string) (tokenHash string, found bool, err error) {
 	request := snapshotListRequest{Operation: "list"}
 	request.S3.SnapshotBucket, request.S3.Timeout.Duration = bucket, snapshotListTimeout

@@ -6,14 +6,15 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// s3RetentionInherited lists the releases of March 2026, since which etcd-s3-retention defaults to etcd-snapshot-retention. In earlier
-// releases that have the setting, it defaults to 5.
+// s3RetentionInherited lists the first K3s releases (March 2026) in which etcd-s3-retention defaults to the value of
+// etcd-snapshot-retention. In earlier releases that have etcd-s3-retention, it defaults to 5.
 var s3RetentionInherited = Key{Since: []string{"v1.33.10+k3s1", "v1.34.6+k3s1", "v1.35.3+k3s1"}}
 
-// S3Retention returns how many snapshots a server with this spec and K3s version keeps in the bucket, and how many the spec requests. The
-// two differ if the spec relies on a default that the K3s release does not have.
+// S3Retention returns the number of snapshots that a server keeps in the S3 bucket, and the number that the spec requests. They
+// differ if the spec expects etcd-s3-retention to default to etcd-snapshot-retention, but the K3s version defaults it to 5.
 //
-// [Config.WithoutDefaults] deliberately ignores this difference, because an operator upgrade must not replace Machines.
+// [Config.WithoutDefaults] deliberately ignores this difference between K3s versions, because an operator upgrade must not
+// replace Machines.
 func S3Retention(spec *bootstrapv1.KThreesConfigSpec, version string) (kept, requested int) {
 	const name = "etcd-s3-retention"
 	c := snapshotConfig(spec, S3Credentials{})

@@ -13,7 +13,7 @@ import (
 
 // SnapshotSettings are the effective settings with which a server saves etcd snapshots.
 type SnapshotSettings struct {
-	// Disabled reports whether scheduled snapshots are off.
+	// Disabled is true if scheduled snapshots are turned off.
 	Disabled bool
 
 	// Schedule is the cron expression of scheduled snapshots.
@@ -25,7 +25,8 @@ type SnapshotSettings struct {
 	// Timeout limits each S3 operation.
 	Timeout time.Duration
 
-	// Bucket is nil if S3 is disabled, or if it is configured only by etcd-s3-config-secret in the workload cluster.
+	// Bucket holds the S3 settings. It is nil if S3 is disabled, or if the settings are only in the workload cluster Secret that
+	// etcd-s3-config-secret references.
 	Bucket *SnapshotBucket
 }
 
@@ -45,7 +46,8 @@ func snapshotConfig(spec *bootstrapv1.KThreesConfigSpec, credentials S3Credentia
 		ServerConfig: bootstrapv1.ServerConfig{EtcdSnapshots: spec.ServerConfig.EtcdSnapshots},
 	})
 	maps.Copy(c, credentials.Settings)
-	// K3s accepts the CA as a path or as base64. Use base64, because servers created before the CA was added do not have the file.
+	// K3s accepts the CA bundle as a file path or as base64. Use base64, because a server that was created before the CA was
+	// configured does not have the file.
 	c.setString("etcd-s3-endpoint-ca", base64.StdEncoding.EncodeToString(credentials.EndpointCA))
 	for name, value := range spec.ServerConfig.ExtraConfig {
 		if strings.HasPrefix(name, "etcd-") {
@@ -55,8 +57,9 @@ func snapshotConfig(spec *bootstrapv1.KThreesConfigSpec, credentials S3Credentia
 	return c.merge(snapshotDropIns(spec))
 }
 
-// snapshotDropIns returns the drop-in files, or nil if any of their snapshot settings cannot be determined. A snapshot request replaces
-// all of the server's S3 settings, so a request with only some of them, such as a bucket without its keys, would fail.
+// snapshotDropIns returns the spec's drop-in files for reading snapshot settings. It returns nil if the operator cannot determine
+// all of those settings. Using only some of them would make snapshots fail, for example with a bucket but no access keys, because
+// the S3 settings in a snapshot request replace all of the server's own.
 func snapshotDropIns(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 	files := dropInsOf(spec)
 	computed := func(s dropInSetting) bool {

@@ -35,7 +35,7 @@ type SnapshotBucket struct {
 	SecretKey    string `json:"secretKey,omitempty"`
 	SessionToken string `json:"sessionToken,omitempty"`
 
-	// EndpointCA is the endpoint's CA bundle, as base64-encoded PEM.
+	// EndpointCA is the S3 endpoint's CA bundle, as base64-encoded PEM.
 	EndpointCA string `json:"endpointCA,omitempty"`
 }
 
@@ -59,14 +59,15 @@ type snapshotS3 struct {
 	Timeout metav1.Duration `json:"timeout"`
 }
 
-// SaveSnapshot is like [Supervisor.SaveSnapshotWith], with K3s' default directory and S3 timeout.
+// SaveSnapshot saves an etcd snapshot in K3s' default directory, and uploads it with the default S3 timeout if bucket is not nil.
+// See [Supervisor.SaveSnapshotWith] for details.
 func (s *Supervisor) SaveSnapshot(ctx context.Context, name string, bucket *SnapshotBucket) (string, error) {
 	return s.SaveSnapshotWith(ctx, name, SnapshotSettings{Timeout: snapshotTimeout, Bucket: bucket})
 }
 
-// SaveSnapshotWith saves an etcd snapshot to a server's disk, and uploads it if the settings name a bucket. It returns the snapshot's full
-// name, to which K3s appends the server's name and the time. K3s keeps the newest five snapshots with the same prefix. The call can take
-// minutes.
+// SaveSnapshotWith saves an etcd snapshot to a server's disk, and uploads it if the settings include a bucket. The call can take
+// minutes. It returns the snapshot's full name, which is name followed by the server's name and the time. K3s keeps the newest
+// five snapshots whose names have the same prefix.
 func (s *Supervisor) SaveSnapshotWith(ctx context.Context, name string, settings SnapshotSettings) (string, error) {
 	// Close the connection so that a retry can reach a different server, in case this one has a full disk or cannot reach the bucket.
 	defer s.withCert.CloseIdleConnections()
@@ -74,8 +75,9 @@ func (s *Supervisor) SaveSnapshotWith(ctx context.Context, name string, settings
 	created, err := s.postSnapshot(ctx, name, settings)
 	var status *StatusError
 	if settings.Dir != "" && errors.As(err, &status) && status.Code == http.StatusInternalServerError {
-		// K3s returns status 500 if the directory is missing. Retry with the default directory: a server that predates the setting does
-		// not have the new one, and the rollout that would create it may be waiting for this snapshot.
+		// K3s returns status 500 if the snapshot directory does not exist, which happens on a server that was created before
+		// etcd-snapshot-dir was set. Retry with the default directory, because the rollout that replaces that server may be
+		// waiting for this snapshot.
 		settings.Dir = ""
 		created, err = s.postSnapshot(ctx, name, settings)
 	}

@@ -23,7 +23,7 @@ import (
 )
 
 const (
-	// supervisorTimeout limits each request. A healthy supervisor responds to /db/info within its own limit of 2 s.
+	// supervisorTimeout limits each request. It is longer than the 2 s timeout that K3s itself applies to /db/info.
 	supervisorTimeout = 4 * time.Second
 
 	// supervisorAttempts is the number of attempts for a read. The endpoint may route to a server that is starting or was removed, and a new
@@ -58,7 +58,7 @@ type Member struct {
 	IsLearner  bool     `json:"isLearner"`
 }
 
-// Started reports whether the member has joined. Until then, etcd lists it without a name or client URLs.
+// Started reports whether the etcd member has joined the cluster. Until it has, etcd lists it without a name or client URLs.
 func (m Member) Started() bool {
 	return m.Name != ""
 }
@@ -79,7 +79,7 @@ type Supervisor struct {
 	withCert  *http.Client
 	anonymous *http.Client
 
-	// lackedName is true if the server's certificate in the last verified handshake did not include the endpoint's host.
+	// lackedName is true if the endpoint's host was missing from the server's certificate in the last successful TLS handshake.
 	lackedName atomic.Bool
 }
 
@@ -112,12 +112,13 @@ const ServerOrganization = "k3s:server"
 // ServerName is a DNS name that every K3s server's certificate includes.
 const ServerName = "kubernetes"
 
-// servingOrganization is the organization in every K3s server's certificate. It must be checked, because any holder of the agent token can
-// get a certificate from the server CA for any name, but not one with an organization.
+// servingOrganization is the organization in every K3s server's certificate. Clients must check it to detect an impostor: any
+// holder of the agent token can get a certificate for any name from the server CA, but not one with an organization.
 const servingOrganization = "k3s"
 
-// verifyingConfig returns a TLS config that trusts a K3s server certificate issued by roots for [ServerName] or the endpoint's host. The
-// endpoint's host is not required, because after the endpoint changes, the certificates lack it until the servers are replaced.
+// verifyingConfig returns a TLS config that accepts only a K3s server certificate issued by roots. The certificate must include
+// either the endpoint's host or [ServerName]. ServerName is accepted because, after the endpoint changes, the certificates will
+// not include the new host until the servers are replaced.
 func (s *Supervisor) verifyingConfig(roots *x509.CertPool) *tls.Config {
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS12,
@@ -144,8 +145,8 @@ func (s *Supervisor) verifyingConfig(roots *x509.CertPool) *tls.Config {
 	}
 }
 
-// HasEndpointName reports whether the responding server's certificate includes the endpoint's host. Other clients require that name,
-// because they do not accept [ServerName].
+// HasEndpointName reports whether the responding server's certificate includes the endpoint's host. This client also accepts
+// [ServerName], but other clients will fail to connect if the host is missing.
 func (s *Supervisor) HasEndpointName(ctx context.Context) (bool, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.endpoint.URL()+"/ping", http.NoBody)
 	if err != nil {
@@ -158,8 +159,9 @@ func (s *Supervisor) HasEndpointName(ctx context.Context) (bool, error) {
 	return res.TLS.PeerCertificates[0].VerifyHostname(s.endpoint.Host) == nil, res.Body.Close()
 }
 
-// LacksEndpointName reports whether the servers' certificates are known to omit the endpoint's host, in which case no server can join. It
-// sends a request only if the host was missing in the last TLS handshake.
+// LacksEndpointName reports whether the control plane endpoint's host is missing from the servers' certificates, which prevents
+// new servers from joining. If the last TLS handshake showed no such problem, it returns false without a request. Otherwise it
+// checks again, and returns true if that request fails.
 func (s *Supervisor) LacksEndpointName(ctx context.Context) bool {
 	if !s.lackedName.Load() {
 		return false
@@ -176,14 +178,15 @@ func (s *Supervisor) Close() {
 	s.anonymous.CloseIdleConnections()
 }
 
-// Ready returns nil when a kube-apiserver behind the endpoint is ready.
+// Ready returns an error unless a kube-apiserver behind the endpoint is ready.
 func (s *Supervisor) Ready(ctx context.Context) error {
 	_, err := s.get(ctx, s.withCert, "/readyz", nil)
 	return err
 }
 
-// HasNode returns nil if at least one Node is registered. Readiness alone is not enough: kube-apiserver responds before the kubelet
-// starts, and K3s exits if the kubelet fails. The client certificate must also have administrator permissions.
+// HasNode returns an error unless at least one Node has registered, which shows that the kubelet has started. [Supervisor.Ready]
+// does not show this: kube-apiserver is ready before the kubelet starts, and K3s will exit if the kubelet fails. The client
+// certificate needs administrator permissions.
 func (s *Supervisor) HasNode(ctx context.Context) error {
 	body, err := s.get(ctx, s.withCert, "/api/v1/nodes?limit=1", nil)
 	if err != nil {
@@ -199,8 +202,8 @@ func (s *Supervisor) HasNode(ctx context.Context) error {
 	return nil
 }
 
-// ClusterUID returns the UID of Namespace kube-system, which changes when a cluster starts with an empty datastore. The client certificate
-// must also have administrator permissions.
+// ClusterUID returns the UID of Namespace kube-system, which changes when a cluster starts with an empty datastore. The client
+// certificate needs administrator permissions.
 func (s *Supervisor) ClusterUID(ctx context.Context) (types.UID, error) {
 	body, err := s.getWithRetry(ctx, s.withCert, "/api/v1/namespaces/"+metav1.NamespaceSystem, nil)
 	if err != nil {
@@ -233,7 +236,8 @@ func (s *Supervisor) ServerBootstrap(ctx context.Context) (Bootstrap, error) {
 	return decodeBootstrap(s.getWithRetry(ctx, s.withCert, "/v1-k3s/server-bootstrap", nil))
 }
 
-// ServerBootstrapByToken is like [Supervisor.ServerBootstrap], but authenticates with a server token in its short form.
+// ServerBootstrapByToken downloads the cluster's CAs, their keys and the password file. It authenticates with the server token,
+// which must be in the short form (only the password).
 func (s *Supervisor) ServerBootstrapByToken(ctx context.Context, token string) (Bootstrap, error) {
 	return decodeBootstrap(s.getWithRetry(ctx, s.anonymous, "/v1-k3s/server-bootstrap",
 		func(r *http.Request) { r.SetBasicAuth("server", token) }))
@@ -254,8 +258,8 @@ func decodeBootstrap(body []byte, err error) (Bootstrap, error) {
 // AcceptsToken reports whether the servers accept a short-form token for user, which is [ServerUser] or [NodeUser]. It works with any
 // datastore. An error means that the result is unknown.
 func (s *Supervisor) AcceptsToken(ctx context.Context, user, token string) (bool, error) {
-	// A GET of /v1-k3s/token returns 405 only to an authenticated server. /db/info cannot be used, because without embedded etcd it
-	// returns the same response to every client.
+	// Test the server token with GET /v1-k3s/token: K3s responds with 405 if the token is valid, and with 401 if it is not.
+	// /db/info is unsuitable, because without embedded etcd its response does not depend on the token.
 	path, accepted := "/v1-k3s/token", http.StatusMethodNotAllowed
 	if user == NodeUser {
 		path, accepted = "/v1-k3s/config", http.StatusOK
@@ -304,12 +308,13 @@ func (s *Supervisor) get(ctx context.Context, c *http.Client, path string, prepa
 	return s.do(c, req)
 }
 
-// send sends content as a JSON body. It sets the content type, because K3s sees an empty body in a form-encoded request.
+// send sends a request with content as its JSON body. It must set the content type, because K3s would see an empty body if the
+// request were treated as a form.
 func (s *Supervisor) send(ctx context.Context, c *http.Client, method, path string, content any) ([]byte, error) {
 	body, err := json.Marshal(content)
 	if err != nil {
 		// Do not wrap err: it could quote a private key.
-		return nil, fmt.Errorf("encoding the request for %s", path)
+		return nil, fmt.Errorf("the request body for %s cannot be encoded as JSON", path)
 	}
 	req, err := http.NewRequestWithContext(ctx, method, s.endpoint.URL()+path, bytes.NewReader(body))
 	if err != nil {
@@ -340,8 +345,8 @@ func (s *Supervisor) do(c *http.Client, req *http.Request) ([]byte, error) {
 
 var errTimeout = errors.New("the request timed out")
 
-// withoutAddresses removes the addresses from a network error. The text appears in a condition, which must not change with the local port
-// of each attempt.
+// withoutAddresses removes the IP addresses and ports from a network error. The error appears in a condition message, which would
+// otherwise change on every attempt because the local port differs.
 func withoutAddresses(err error) error {
 	var network *net.OpError
 	switch {

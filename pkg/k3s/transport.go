@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// connectTimeout limits the dial and the TLS handshake, which Go continues after a request has timed out. It is client-go's
-// handshake timeout.
+// connectTimeout limits the dial and the TLS handshake. They need their own limit, because Go continues them after the request
+// has timed out. The value matches client-go's handshake timeout.
 const connectTimeout = 10 * time.Second
 
 var proxyFromEnvironment = utilnet.NewProxierWithNoProxyCIDR(http.ProxyFromEnvironment)

@@ -42,7 +42,7 @@ func ParseVersion(s string) (Version, error) {
 	return Version{Kubernetes: kubernetes, Build: build}, nil
 }
 
-// Compare is negative if v is older than w, zero if they are the same release, positive if v is newer.
+// Compare returns a negative number if v is older than w, zero if they are the same release, and a positive number if v is newer.
 func (v Version) Compare(w Version) int {
 	if order := v.Kubernetes.Compare(w.Kubernetes); order != 0 {
 		return order
@@ -50,8 +50,8 @@ func (v Version) Compare(w Version) int {
 	return cmp.Compare(v.Build, w.Build)
 }
 
-// Compare is negative if version a is older than b, zero if they are the same, and positive if a is newer. Unlike semantic versioning, it
-// distinguishes v1.36.3+k3s1 from v1.36.3+k3s2. Invalid versions sort first, in lexical order.
+// Compare returns a negative number if version a is older than b, zero if they are the same, and a positive number if a is newer.
+// Unlike semantic versioning, it distinguishes v1.36.3+k3s1 from v1.36.3+k3s2. Invalid versions sort first, in lexical order.
 func Compare(a, b string) int {
 	first, _ := ParseVersion(a)
 	second, _ := ParseVersion(b)
