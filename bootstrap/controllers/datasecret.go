@@ -26,11 +26,11 @@ const (
 	formatKey = "format"
 )
 
-// kind is the GroupVersionKind of a KThreesConfig, which controls its bootstrap data Secret.
+// kind is the GroupVersionKind of KThreesConfig, for use in the owner references of bootstrap data Secrets.
 var kind = bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind)
 
-// isDataSecretOf reports whether the Secret holds the config's bootstrap data. After a restore, the owner reference may be missing or have
-// the UID of the previous config.
+// isDataSecretOf reports whether the Secret holds the KThreesConfig's bootstrap data. It tolerates a missing owner reference or a
+// stale owner UID, because restoring the objects from a backup can cause both.
 func isDataSecretOf(secret *corev1.Secret, config *bootstrapv1.KThreesConfig, cluster string) bool {
 	if secret.Type != clusterv1.ClusterSecretType || secret.Labels[clusterv1.ClusterNameLabel] != cluster {
 		return false
@@ -83,11 +83,12 @@ func (r *Reconciler) writeDataSecret(ctx context.Context, s *scope, node *nodeco
 	return nil
 }
 
-// denial matches the API server's own part of an admission error. The rest comes from a webhook or a policy, and may quote the
-// Secret's data.
+// denial matches the part of an admission error that the API server generates. Only that part is safe to report, because the rest
+// comes from a webhook or policy and may quote the Secret's data.
 var denial = regexp.MustCompile(`exceeded quota: .*|(admission webhook|ValidatingAdmissionPolicy) .*? denied (the )?request`)
 
-// writeError converts an admission denial to a refusal, because a user must resolve it. Other errors are only wrapped.
+// writeError wraps an error from writing the bootstrap data Secret. If admission control denied the write, it returns a
+// [*refusal.Error], which is reported in a condition, because only the user can fix the cause.
 func writeError(name string, err error) error {
 	if denied := denial.FindString(err.Error()); denied != "" {
 		return refusal.New(bootstrapv1.InternalErrorReason, "Cannot write the bootstrap data Secret %s: %s", name, denied).
@@ -98,7 +99,7 @@ func writeError(name string, err error) error {
 
 func (r *Reconciler) patchSecret(ctx context.Context, s *scope, wanted *corev1.Secret) error {
 	current := s.secret
-	// The data is compared separately, because DeepEqual would use reflection for every byte.
+	// Compare Data with bytes.Equal, because DeepEqual uses reflection for every byte and is much slower.
 	if equality.Semantic.DeepEqual(current.ObjectMeta, wanted.ObjectMeta) && maps.EqualFunc(current.Data, wanted.Data, bytes.Equal) {
 		return nil
 	}
@@ -106,8 +107,8 @@ func (r *Reconciler) patchSecret(ctx context.Context, s *scope, wanted *corev1.S
 	if err := r.Client.Patch(ctx, wanted, patch); err != nil {
 		err = writeError(wanted.Name, err)
 		if denied := refusal.In(err); denied != nil && s.config.Status.DataSecretName != "" {
-			// The existing data is still usable. A denied update must not make a running Machine unready, even if a restore lost the
-			// status.
+			// The update was denied, but the existing bootstrap data is still usable, so the Machine must stay ready. Set the
+			// conditions explicitly, because they may have been lost when the KThreesConfig was restored from a backup.
 			setAvailable(s)
 			return errors.New(denied.Message)
 		}

@@ -82,7 +82,7 @@ func TestReconcile_DoesNotInitializeAgainAfterRestore(t *testing.T) {
 	require.NoError(t, env.Client.DeleteAllOf(ctx, &corev1.ConfigMap{}, client.InNamespace(f.cluster.Namespace)))
 	late := f.machine("late", bootstrapv1.RoleInit)
 	result := f.mustReconcile(late)
-	f.requireWaiting(late, bootstrapv1.WaitingForControlPlaneReason, "Machine first may already have started it")
+	f.requireWaiting(late, bootstrapv1.WaitingForControlPlaneReason, "Machine first may already be initializing it")
 	require.Equal(t, lockRetry, result.RequeueAfter)
 	require.False(t, f.lockIsHeld())
 

@@ -23,7 +23,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// readNode reads the inputs of the bootstrap data. It returns a [*refusal.Error] if an input is missing or unusable.
+// readNode reads everything needed to render the bootstrap data, such as the CAs, the token and the referenced Secrets. It
+// returns a [*refusal.Error] if one of them is missing or invalid.
 func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role) (*nodeconfig.Node, error) {
 	node := &nodeconfig.Node{Role: role, Version: s.owner.version, Endpoint: k3s.EndpointOf(s.cluster), WorkerTaints: speccheck.WorkerTaints()}
 	key := client.ObjectKeyFromObject(s.cluster)
@@ -48,13 +49,14 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 		return nil, specRefusal(err)
 	}
 	if node.Network, err = clusternetwork.OfConfig(s.config); err != nil {
-		return nil, refusal.New(bootstrapv1.InvalidConfigReason, "The %v. Delete the Machine so that it is replaced", err)
+		return nil, refusal.New(bootstrapv1.InvalidConfigReason, "Cannot read the cluster network settings: %v. Delete the Machine so that it is replaced", err)
 	}
 	return node, nil
 }
 
-// secretGetter reads the Secrets that a config references, and watches those that are not in the cache. A Secret that exists
-// is watched too: its content may turn out to be invalid, and a MachinePool needs every change.
+// secretGetter returns a function that reads the Secrets that a KThreesConfig references. The function starts a watch on each
+// Secret that is not cached, so that a change triggers a reconcile. This includes Secrets that already exist, because the user
+// may need to fix their content, and because a MachinePool's bootstrap data must reflect every change.
 func (r *Reconciler) secretGetter(ctx context.Context, config *bootstrapv1.KThreesConfig) nodeconfig.SecretGetter {
 	return func(name string) (*corev1.Secret, error) {
 		key := client.ObjectKey{Namespace: config.Namespace, Name: name}
@@ -68,7 +70,8 @@ func (r *Reconciler) secretGetter(ctx context.Context, config *bootstrapv1.KThre
 	}
 }
 
-// setUnavailable sets a condition to False if err is NotFound or a refusal, and returns a refusal. It returns other errors unchanged.
+// setUnavailable handles an error from looking up the token or the CAs. If err is NotFound or a [*refusal.Error], it sets the
+// given condition to False and returns a [*refusal.Error]. Other errors are returned unchanged.
 func setUnavailable(config *bootstrapv1.KThreesConfig, err error, condition, reason, message string) error {
 	refused := refusal.In(err)
 	if apierrors.IsNotFound(err) {
@@ -81,7 +84,8 @@ func setUnavailable(config *bootstrapv1.KThreesConfig, err error, condition, rea
 	return refused
 }
 
-// specRefusal converts a [*nodeconfig.SpecError] to a refusal. It returns other errors unchanged.
+// specRefusal converts a [*nodeconfig.SpecError] to a [*refusal.Error], so that the problem is reported in a condition. Other
+// errors are returned unchanged.
 func specRefusal(err error) error {
 	problem, found := errors.AsType[*nodeconfig.SpecError](err)
 	switch {
@@ -93,7 +97,8 @@ func specRefusal(err error) error {
 	return invalid(problem)
 }
 
-// assemble returns the node's settings and files, with the encoding options for its infrastructure and the snapshot to restore.
+// assemble returns the node's settings and files. It also sets the encoding options that the infrastructure provider needs and,
+// if the server restores etcd, the snapshot to restore.
 func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	m, err := node.Assemble()
 	if err != nil {
@@ -107,12 +112,13 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	return m, err
 }
 
-// snapshotOf returns the snapshot that a restored server starts from. K3s can download it only with the server's own S3 settings.
+// snapshotOf returns the etcd snapshot that the server should restore. It returns an error if the snapshot is not a local file
+// and the server has no S3 bucket configured, because K3s would be unable to download it.
 func snapshotOf(config *bootstrapv1.KThreesConfig, settings k3s.Config) (string, error) {
 	snapshot := config.Annotations[bootstrapv1.RestoreSnapshotAnnotation]
 	switch {
 	case snapshot == "":
-		return "", refusal.New(bootstrapv1.InvalidConfigReason, "The snapshot to restore is unknown: the annotation %s is missing",
+		return "", refusal.New(bootstrapv1.InvalidConfigReason, "Cannot determine which snapshot to restore: the annotation %s is missing",
 			bootstrapv1.RestoreSnapshotAnnotation)
 	case !path.IsAbs(snapshot) && !settings.HasSnapshotBucket():
 		return "", refusal.New(bootstrapv1.InvalidConfigReason, "Snapshot %s cannot be downloaded because no S3 bucket is configured. Set "+

@@ -29,8 +29,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// lockRetry is the requeue interval while a server waits to initialize the cluster. The init lock is a ConfigMap that is not
-// watched, and it is contended only while the first server starts.
+// lockRetry is the requeue interval while a server waits for the init lock. The lock's ConfigMap is polled rather than watched,
+// because the lock is only contended while the first server starts.
 const lockRetry = 10 * time.Second
 
 // Reconciler generates the bootstrap data of KThreesConfigs.
@@ -38,7 +38,7 @@ type Reconciler struct {
 	// Client reads from a cache that holds only Secrets with the cluster name label.
 	Client client.Client
 
-	// APIReader reads without a cache.
+	// APIReader reads directly from the API server, bypassing the cache.
 	APIReader client.Reader
 
 	// Recorder writes events.
@@ -48,7 +48,8 @@ type Reconciler struct {
 	// objects are reconciled.
 	WatchFilterValue string
 
-	// initLocksReleased maps the key of a KThreesConfig to its UID once the config has released its cluster's init lock.
+	// initLocksReleased tracks the KThreesConfigs for which the init lock has already been released. It maps each config's
+	// ObjectKey to its UID.
 	initLocksReleased sync.Map
 
 	unlabelled unlabelledSecrets
@@ -82,8 +83,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return r.report(ctx, s, original, err)
 }
 
-// read returns the scope of a reconcile. It returns nil if the config has no owner or Cluster, is being deleted, or does not match
-// the watch filter. The filter is checked here because events of related objects bypass the predicate.
+// read fetches the KThreesConfig, its Machine or MachinePool, and its Cluster. It returns nil if there is nothing to reconcile:
+// an object is missing, the config or its owner is being deleted, or the config does not match the watch filter. The filter must
+// be checked here because events from related objects bypass the predicate.
 func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, error) {
 	config := &bootstrapv1.KThreesConfig{}
 	if err := r.Client.Get(ctx, key, config); err != nil {
@@ -110,7 +112,8 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, er
 	return &scope{config: config, owner: owner, cluster: cluster}, nil
 }
 
-// reconcile keeps or generates the bootstrap data. It returns a [*refusal.Error] if the data is not available.
+// reconcile generates the bootstrap data, unless the Machine already has it. If the data is not available, it returns a
+// [*refusal.Error] that explains why.
 func (r *Reconciler) reconcile(ctx context.Context, s *scope) error {
 	name := cmp.Or(s.owner.dataSecretName, s.config.Name)
 	// The API reader is a fallback, because the cache holds only Secrets with the cluster name label.
@@ -135,8 +138,8 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) error {
 	return r.generateData(ctx, s)
 }
 
-// keepData handles a Machine whose bootstrap data must not change. It restores the status, which a move or a restore loses, and
-// repairs the Secret's owner reference.
+// keepData reconciles a KThreesConfig whose Machine already has bootstrap data, without changing that data. It repairs the
+// config's status and the Secret's owner reference, which can be lost in a clusterctl move or a restore from backup.
 func (r *Reconciler) keepData(ctx context.Context, s *scope, name string) error {
 	setDataSecret(s.config, name)
 	if err := r.releaseInitLock(ctx, s); err != nil {
@@ -200,8 +203,8 @@ func (r *Reconciler) generateData(ctx context.Context, s *scope) error {
 	return nil
 }
 
-// secretData returns the content of the bootstrap data Secret: the data, its format and, for a server, a copy of the token. The
-// same inputs give the same bytes.
+// secretData returns the Data of the bootstrap data Secret: the rendered bootstrap data, its format and, for a server, a copy of
+// the cluster token. The result is deterministic.
 func secretData(s *scope, node *nodeconfig.Node) (map[string][]byte, error) {
 	machine, err := assemble(s, node)
 	if err != nil {
@@ -218,7 +221,8 @@ func secretData(s *scope, node *nodeconfig.Node) (map[string][]byte, error) {
 	return content, checkFitsSecret(content)
 }
 
-// confirmUnused reads the owner without the cache, and returns errStaleOwner if the owner already uses bootstrap data.
+// confirmUnused guards against overwriting bootstrap data that is in use. It reads the Machine or MachinePool from the API
+// server, and returns errStaleOwner if the object already has a dataSecretName that the cache did not show.
 func (r *Reconciler) confirmUnused(ctx context.Context, s *scope) error {
 	live, err := readOwner(ctx, r.APIReader, s.owner.kind, client.ObjectKeyFromObject(s.owner), s.config.Name)
 	if err != nil {
@@ -232,7 +236,8 @@ func (r *Reconciler) confirmUnused(ctx context.Context, s *scope) error {
 
 var errStaleOwner = errors.New("the cached Machine or MachinePool is stale")
 
-// takeInitLock acquires the cluster's init lock. The lock is a second safeguard: only one Machine is assigned the init role.
+// takeInitLock acquires the lock that allows only one server to initialize the cluster. The lock is an extra safeguard, because
+// the control plane controller already assigns the init role to only one Machine.
 func (r *Reconciler) takeInitLock(ctx context.Context, s *scope) error {
 	servers := &clusterv1.MachineList{}
 	err := r.Client.List(ctx, servers, client.InNamespace(s.config.Namespace),
@@ -250,8 +255,9 @@ func (r *Reconciler) takeInitLock(ctx context.Context, s *scope) error {
 		s.cluster.Name, s.cluster.Name).RetryIn(lockRetry)
 }
 
-// releaseInitLock releases the init lock once the control plane is initialized. It also runs for servers without a role, because
-// cluster-api-k3s may have left its lock. ConfigMaps are not cached, so the lock is released only once per config.
+// releaseInitLock releases the init lock once the control plane is initialized. It also does so for servers without a role
+// annotation, because cluster-api-k3s created those and may have left its lock behind. The lock is an uncached ConfigMap, so it
+// is released only once per KThreesConfig to save API requests.
 func (r *Reconciler) releaseInitLock(ctx context.Context, s *scope) error {
 	if !s.owner.controlPlane || legacy.BootstrapRole(s.config) == bootstrapv1.RoleJoin ||
 		!conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition) {
@@ -262,7 +268,7 @@ func (r *Reconciler) releaseInitLock(ctx context.Context, s *scope) error {
 		return nil
 	}
 	if !locking.NewControlPlaneInitMutex(r.Client).Unlock(ctx, s.cluster) {
-		return fmt.Errorf("releasing the init lock of Cluster %s", s.cluster.Name)
+		return fmt.Errorf("failed to release the init lock of Cluster %s", s.cluster.Name)
 	}
 	r.initLocksReleased.Store(key, s.config.UID)
 	return nil

@@ -37,21 +37,21 @@ type owner struct {
 
 	controlPlane bool
 
-	// infrastructure is the kind of the owner's infrastructure machine or pool.
+	// infrastructure is the kind of the infrastructure machine or machine pool, for example AWSMachine.
 	infrastructure string
 
 	// joined is true if the Machine has a Node, and therefore no longer needs its bootstrap data.
 	joined bool
 }
 
-// machine returns the owner if it is a Machine, else nil.
+// machine returns the KThreesConfig's owner as a Machine, or nil if the owner is a MachinePool.
 func (o *owner) machine() *clusterv1.Machine {
 	machine, _ := o.Object.(*clusterv1.Machine)
 	return machine
 }
 
-// findOwner returns the Machine or MachinePool that owns and references the config, or nil if there is none. It ignores the UID of
-// the owner reference, which is stale after a restore until Cluster API repairs it.
+// findOwner returns the Machine or MachinePool that owns and references the KThreesConfig, or nil if there is none. It ignores
+// the UID in the owner reference, because after a restore from backup that UID is stale until Cluster API updates it.
 func findOwner(ctx context.Context, reader client.Reader, config *bootstrapv1.KThreesConfig) (*owner, error) {
 	for _, ref := range config.OwnerReferences {
 		group, err := schema.ParseGroupVersion(ref.APIVersion)
@@ -74,7 +74,8 @@ func isOwnedByMachinePool(config *bootstrapv1.KThreesConfig) bool {
 	return slices.ContainsFunc(config.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.Kind == machinePoolKind })
 }
 
-// readOwner reads a Machine or MachinePool. It returns nil for other kinds, and if the object does not reference the config.
+// readOwner fetches a Machine or MachinePool. It returns nil if kind is neither of these, or if the object does not reference the
+// named KThreesConfig.
 func readOwner(ctx context.Context, reader client.Reader, kind string, key client.ObjectKey, config string) (*owner, error) {
 	switch kind {
 	case machineKind:
@@ -128,20 +129,21 @@ func configNameOf(bootstrap clusterv1.Bootstrap) string {
 	return ref.Name
 }
 
-// dockerKinds are the infrastructure machines and pools of Cluster API's docker provider.
+// dockerKinds lists the infrastructure kinds of the Cluster API Docker provider.
 var dockerKinds = []string{"DockerMachine", "DockerMachinePool", "DevMachine", "DevMachinePool"}
 
-// onDocker reports whether the Docker provider runs the bootstrap data. That provider does not use cloud-init, does not decompress
-// files, and has no size limit.
+// onDocker reports whether the machine uses the Cluster API Docker provider. That provider interprets the bootstrap data itself
+// instead of running cloud-init. It cannot decompress files, and has no size limit.
 func (o *owner) onDocker() bool {
 	return slices.Contains(dockerKinds, o.infrastructure)
 }
 
-// limitedClouds are the prefixes of the infrastructure kinds for the clouds in sizeLimits.
+// limitedClouds lists the prefixes of infrastructure kinds, such as AWS for AWSMachine, whose cloud limits the user data size.
+// The limits are in sizeLimits.
 var limitedClouds = []string{"AWS", "HCloud", "OpenStack", "Azure", "GCP"}
 
-// onLimitedCloud reports whether the owner runs on a cloud that limits the size of user data. The infrastructure providers for
-// these clouds do not replace placeholders in the data.
+// onLimitedCloud reports whether the machine runs on a cloud that limits the user data size. Compressing inline files is safe on
+// these clouds, because their infrastructure providers do not replace placeholders in the bootstrap data.
 func (o *owner) onLimitedCloud() bool {
 	return slices.ContainsFunc(limitedClouds, func(prefix string) bool { return strings.HasPrefix(o.infrastructure, prefix) })
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // readPeers returns the IP addresses of the cluster's other servers, oldest first. It includes Machines that are being deleted,
-// because the control plane keeps them running until a new server has the etcd data.
+// because the pre-terminate hook keeps those running until a new server has a copy of the etcd data.
 func (r *Reconciler) readPeers(ctx context.Context, s *scope) ([]netip.Addr, error) {
 	servers, err := collections.GetFilteredMachinesForCluster(ctx, r.Client, s.cluster, collections.ControlPlaneMachines(s.cluster.Name))
 	if err != nil {

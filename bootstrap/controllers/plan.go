@@ -17,7 +17,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// invalid returns an InvalidConfig refusal for an error that begins with a field path relative to the spec.
+// invalid converts a validation error to a [*refusal.Error] with the reason InvalidConfig. It prepends "spec.", so the message of
+// err must start with a field path.
 func invalid(err error) *refusal.Error {
 	return refusal.New(bootstrapv1.InvalidConfigReason, "spec.%v", err)
 }
@@ -32,13 +33,14 @@ func checkPreconditions(s *scope) error {
 	return nil
 }
 
-// clusterSecretNames returns the names of the Secrets that hold a cluster's token, CAs, kubeconfig and records.
+// clusterSecretNames returns the names of the Secrets that the control plane manages for a cluster: the token, the CAs, the
+// kubeconfig and the backup of the KThreesControlPlane's annotations.
 func clusterSecretNames(cluster string) []string {
 	return append(certs.SecretNames(cluster), token.SecretName(cluster), token.SnapshotSecretName(cluster), clustersecret.RecordsSecretName(cluster))
 }
 
-// nameIsFree rejects a config whose bootstrap data Secret could take the name of a control plane Secret, of this cluster or of
-// any current or future cluster in the namespace.
+// nameIsFree rejects a KThreesConfig whose name ends in a suffix that control plane Secrets use, such as -token. The bootstrap
+// data Secret is named after the config, so it could collide with a Secret of any current or future cluster in the namespace.
 func nameIsFree(s *scope) *refusal.Error {
 	for _, suffix := range clusterSecretNames("") {
 		if strings.HasSuffix(s.config.Name, suffix) {
@@ -77,8 +79,9 @@ func endpointIsKnown(s *scope) *refusal.Error {
 	return refusal.Wait(bootstrapv1.WaitingForEndpointReason, "Waiting for spec.controlPlaneEndpoint of Cluster %s", s.cluster.Name)
 }
 
-// chooseRole returns the role of the machine. A server with the init role joins instead if the cluster is already initialized, for
-// example after a restore. The reinit and restore roles always apply, because the user requested them.
+// chooseRole decides whether the machine initializes, restores or joins the cluster. A server annotated with the init role joins
+// instead if the cluster is already initialized, for example after a restore. The reinit and restore roles are never overridden,
+// because the user explicitly requested them.
 func chooseRole(s *scope) (bootdata.Role, error) {
 	initialized := conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition)
 	assigned := legacy.BootstrapRole(s.config)
@@ -97,8 +100,8 @@ func chooseRole(s *scope) (bootdata.Role, error) {
 	return "", refusal.Wait(bootstrapv1.WaitingForControlPlaneReason, "Waiting for the control plane of Cluster %s to be initialized", s.cluster.Name)
 }
 
-// noOtherFirstServer blocks initialization if a different server has bootstrap data or a Node. That server may have initialized
-// the cluster, even if no status records it.
+// noOtherFirstServer prevents this server from initializing the cluster if any other server already has bootstrap data or a Node.
+// The other server may have initialized the cluster even though the Cluster's status does not show it.
 func noOtherFirstServer(s *scope, servers []clusterv1.Machine) *refusal.Error {
 	for i := range servers {
 		other := &servers[i]
@@ -106,9 +109,9 @@ func noOtherFirstServer(s *scope, servers []clusterv1.Machine) *refusal.Error {
 			continue
 		}
 		if other.Spec.Bootstrap.DataSecretName != nil || other.Status.NodeRef.IsDefined() {
-			// Changes to the other Machine do not trigger a reconcile of this config, so the wait needs a retry.
+			// Requeue explicitly, because changes to another server's Machine do not trigger a reconcile of this KThreesConfig.
 			return refusal.Wait(bootstrapv1.WaitingForControlPlaneReason,
-				"Waiting for the control plane of Cluster %s to be initialized: Machine %s may already have started it",
+				"Waiting for the control plane of Cluster %s to be initialized: Machine %s may already be initializing it",
 				s.cluster.Name, other.Name).RetryIn(lockRetry)
 		}
 	}

@@ -21,11 +21,13 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// inputsAnnotation on a MachinePool's bootstrap data Secret is the digest of the data and of the inputs that it was rendered from.
+// inputsAnnotation is set on a MachinePool's bootstrap data Secret. It holds a digest of the bootstrap data and its inputs, which
+// is used to detect when the data must be rendered again.
 const inputsAnnotation = "bootstrap.cluster.x-k8s.io/k3s-inputs"
 
-// poolIsCurrent reports whether a MachinePool can keep its stored bootstrap data instead of the newly rendered data. It compares
-// inputs, because the rendering changes with the operator's version, and some providers replace instances when the data changes.
+// poolIsCurrent reports whether a MachinePool's stored bootstrap data is up to date. It compares the inputs rather than only the
+// rendered output, which can differ between operator versions. This avoids needless updates, which would make some infrastructure
+// providers replace the pool's instances.
 func poolIsCurrent(s *scope, node *nodeconfig.Node, rendered map[string][]byte) bool {
 	if s.secret == nil {
 		return false
@@ -40,8 +42,9 @@ func poolIsCurrent(s *scope, node *nodeconfig.Node, rendered map[string][]byte) 
 	return bytes.Equal(stored[formatKey], rendered[formatKey]) && legacy.SameWorker(stored[valueKey], renderAsEarlierRelease(s, node))
 }
 
-// renderAsEarlierRelease renders a worker's bootstrap data for comparison with data from releases that stored no digest. It uses their
-// config.yaml and ignores spec.compatibility, which they lacked. It returns nil if the data cannot be rendered.
+// renderAsEarlierRelease renders a worker's bootstrap data the way earlier releases did: with their config.yaml, and ignoring
+// spec.compatibility. Those releases stored no input digest, so their Secrets can only be checked by comparing the data. It
+// returns nil if rendering fails.
 func renderAsEarlierRelease(s *scope, node *nodeconfig.Node) []byte {
 	machine, err := assemble(s, node)
 	if err != nil {
@@ -63,11 +66,11 @@ func annotatePoolData(s *scope, node *nodeconfig.Node, secret *corev1.Secret) {
 	}
 }
 
-// poolDigest returns the value of [inputsAnnotation]. It is an HMAC, so that a reader of the annotation cannot test guesses of a
-// secret. Its key is the service account key, which no rotation changes.
+// poolDigest hashes a MachinePool's bootstrap data and its inputs, for [inputsAnnotation]. It uses an HMAC so that the annotation
+// cannot be used to brute-force secret inputs. The HMAC key is the cluster's service account key, which is never rotated.
 //
-// The digest is stored: a change to its computation renders the data of every MachinePool again. A new input may be added only
-// if it is left out when empty.
+// The digest is persisted, so changing how it is computed would regenerate the bootstrap data of every MachinePool. A new input
+// is safe to add only if it does not affect the digest when it is empty.
 func poolDigest(s *scope, node *nodeconfig.Node, data map[string][]byte) string {
 	key, _ := node.Certs.Pair(certs.ServiceAccount)
 	mac := hmac.New(sha256.New, key.Key)
@@ -94,9 +97,9 @@ func poolDigest(s *scope, node *nodeconfig.Node, data map[string][]byte) string 
 // workerSpec returns the part of a spec that workers use, as JSON with sorted keys.
 func workerSpec(spec bootstrapv1.KThreesConfigSpec) []byte {
 	spec.ServerConfig = bootstrapv1.ServerConfig{}
-	// API version conversion may add this field when an unchanged manifest is applied again.
+	// Ignore spec.compatibility, because the conversion webhook may set it when an unchanged manifest is reapplied.
 	spec.Compatibility = ""
-	// Neither call can fail for a spec that was decoded from JSON.
+	// Errors are ignored, because a spec that was decoded from JSON can always be encoded again.
 	fields, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
 	encoded, _ := json.Marshal(fields)
 	return encoded

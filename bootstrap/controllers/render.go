@@ -26,7 +26,8 @@ var sizeLimits = []struct {
 	{"Google Cloud", 256 << 10},
 }
 
-// checkFitsSecret rejects bootstrap data that is too large for a Secret, before any lock or annotation is written.
+// checkFitsSecret returns an error if the bootstrap data is too large for a Secret. Checking this early avoids taking the init
+// lock or annotating the KThreesConfig for data that cannot be stored.
 func checkFitsSecret(content map[string][]byte) error {
 	size, limit := len(content[valueKey]), corev1.MaxSecretSize
 	for key, value := range content {

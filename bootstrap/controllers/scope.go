@@ -14,11 +14,13 @@ type scope struct {
 	owner   *owner
 	cluster *clusterv1.Cluster
 
-	// secret is the Secret with the name of the config's bootstrap data, or nil if it does not exist.
+	// secret is the bootstrap data Secret, or nil if it does not exist. It is looked up by name, so it may belong to a different
+	// owner.
 	secret *corev1.Secret
 }
 
-// dataIsFinal reports whether a Machine uses, or is about to use, its bootstrap data. Such data is never generated again.
+// dataIsFinal reports whether the bootstrap data has already been made available to a Machine. From then on, the data must not be
+// regenerated, because the machine may have booted with it.
 func (s *scope) dataIsFinal() bool {
 	return s.owner.kind == machineKind &&
 		(s.owner.dataSecretName != "" || (s.config.Status.DataSecretName != "" && s.secret != nil))

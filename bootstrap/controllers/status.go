@@ -20,7 +20,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// report writes the result of a reconcile to the status. It sends at most one patch.
+// report updates the KThreesConfig's status with the result of the reconcile, using at most one patch request.
 func (r *Reconciler) report(ctx context.Context, s *scope, original *bootstrapv1.KThreesConfig, err error) (ctrl.Result, error) {
 	result := ctrl.Result{}
 	switch refused := refusal.In(err); {
@@ -31,7 +31,7 @@ func (r *Reconciler) report(ctx context.Context, s *scope, original *bootstrapv1
 		r.setRefused(s.config, refused)
 		err = nil
 	case errors.Is(err, errStaleOwner):
-		// The watch on the owner triggers a new reconcile when the cache catches up.
+		// No requeue is needed: the Machine or MachinePool watch will trigger a reconcile when the cache catches up.
 		return ctrl.Result{}, nil
 	case !conditions.IsTrue(s.config, bootstrapv1.DataSecretAvailableCondition):
 		setCondition(s.config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionFalse, bootstrapv1.InternalErrorReason,
@@ -49,8 +49,8 @@ func (r *Reconciler) report(ctx context.Context, s *scope, original *bootstrapv1
 	return result, err
 }
 
-// setAvailable sets DataSecretAvailable to True. It also sets the token and CA conditions, because the data could not have been
-// generated without them.
+// setAvailable sets the DataSecretAvailable condition to True. It also sets TokenAvailable and CertificatesAvailable to True,
+// because the bootstrap data could not have been generated without the token and the CAs.
 func setAvailable(s *scope) {
 	setAvailableCondition(s.config, bootstrapv1.CertificatesAvailableCondition)
 	setAvailableCondition(s.config, bootstrapv1.TokenAvailableCondition)
@@ -103,7 +103,7 @@ func (r *Reconciler) patchStatus(ctx context.Context, config, original *bootstra
 	if equality.Semantic.DeepEqual(config.Status, original.Status) {
 		return nil
 	}
-	// The base copies the current metadata, so that the patch contains only the status.
+	// Diff against a copy that differs only in its status, so that the patch contains no metadata changes.
 	base := config.DeepCopy()
 	base.Status = original.Status
 	if err := r.Client.Status().Patch(ctx, config, client.MergeFrom(base)); client.IgnoreNotFound(err) != nil {
@@ -112,8 +112,9 @@ func (r *Reconciler) patchStatus(ctx context.Context, config, original *bootstra
 	return nil
 }
 
-// annotateExpiry records on the config when the machine's certificates expire, before the data can be used. Cluster API and an
-// alert read the annotation. MachinePools are skipped, because their machines start at different times.
+// annotateExpiry annotates the KThreesConfig with the expiry date of the machine's certificates, which Cluster API and an
+// alerting rule read. It must be called before the bootstrap data is published. MachinePools are skipped, because their machines
+// start at different times and so have no common expiry date.
 func (r *Reconciler) annotateExpiry(ctx context.Context, s *scope) error {
 	if s.owner.kind == machinePoolKind {
 		return nil

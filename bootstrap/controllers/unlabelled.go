@@ -19,20 +19,20 @@ import (
 )
 
 const (
-	// watchTimeout is the maximum duration of a watch on a Secret, so that watches for deleted configs end.
+	// watchTimeout limits how long a Secret is watched, so that watches are not leaked when a KThreesConfig is deleted.
 	watchTimeout = 10 * time.Minute
 
-	// watchRetry is the delay before configs are reconciled after a watch failed.
+	// watchRetry is how long to wait before requeuing the affected KThreesConfigs when a Secret watch fails.
 	watchRetry = 10 * time.Second
 
-	// changeDelay is the delay before configs are reconciled after a change. It prevents a busy loop when a watch starts with an
-	// older version than the config read.
+	// changeDelay is how long to wait before requeuing the affected KThreesConfigs when a Secret changes. The delay prevents a busy
+	// loop if a new watch reports an older resourceVersion than the reconciler read, which looks like a change.
 	changeDelay = time.Second
 )
 
-// unlabelledSecrets triggers a reconcile when a referenced Secret without the cluster name label changes. The cache omits such
-// Secrets, because thousands of unrelated Secrets would cost memory and CPU. Instead, each referenced Secret gets its own watch
-// for a limited time after a config reads it.
+// unlabelledSecrets triggers a reconcile when a referenced Secret that lacks the cluster name label changes. The manager does not
+// cache or watch such Secrets, because thousands of unrelated Secrets would waste memory and CPU. Instead, a temporary watch is
+// started for each one that a KThreesConfig reads.
 type unlabelledSecrets struct {
 	client client.WithWatch
 
@@ -46,13 +46,13 @@ type unlabelledSecrets struct {
 }
 
 type watchedSecret struct {
-	// version is the resourceVersion that the configs read, or empty if the Secret did not exist.
+	// version is the Secret's resourceVersion when the reconciler read it, or empty if the Secret did not exist.
 	version string
 	configs sets.Set[reconcile.Request]
 	stop    context.CancelFunc
 }
 
-// start is called by the controller when it starts.
+// start stores the controller's context and work queue. The controller calls it on startup, as it does for any event source.
 func (u *unlabelledSecrets) start(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -60,7 +60,8 @@ func (u *unlabelledSecrets) start(ctx context.Context, queue workqueue.TypedRate
 	return nil
 }
 
-// await enqueues the config as soon as the Secret's resourceVersion differs from version.
+// await watches the Secret in the background, and enqueues the KThreesConfig once the Secret's resourceVersion differs from the
+// given version.
 func (u *unlabelledSecrets) await(secret client.ObjectKey, version string, config client.ObjectKey) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -96,7 +97,8 @@ func (u *unlabelledSecrets) watch(ctx context.Context, secret client.ObjectKey, 
 	}
 }
 
-// awaitChange returns nil when the Secret's resourceVersion differs from version. The first event has the current version.
+// awaitChange blocks until the Secret's resourceVersion differs from the given version. A change made before the call is also
+// detected, because a watch starts with an event for the Secret's current state.
 func (u *unlabelledSecrets) awaitChange(ctx context.Context, secret client.ObjectKey, version string) error {
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("SecretList"))

@@ -12,18 +12,19 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// settingsIgnoredEvent is the reason of the event that warns about settings without the intended effect.
+// settingsIgnoredEvent is the event reason for warnings about settings that will not work as intended.
 const settingsIgnoredEvent = "SettingsIgnored"
 
-// warnAboutSettings records one event that lists the problems in a machine's effective configuration. These problems do not block
-// the bootstrap data, because earlier releases accepted such specs and workers may be running with them.
+// warnAboutSettings records one Warning event that lists the problems in a machine's effective configuration. The bootstrap data
+// is still generated, because earlier releases accepted such specs and existing workers may be using them.
 func (r *Reconciler) warnAboutSettings(s *scope, node *nodeconfig.Node) {
 	spec := node.EffectiveSpec()
 	var warnings []string
 	if node.Role == bootdata.Worker {
 		warnings = speccheck.Worker(spec, s.owner.version)
 	} else {
-		// The SpecValid condition reports most of these problems, but a server may not belong to a KThreesControlPlane.
+		// A KThreesControlPlane reports most server configuration problems in its SpecValid condition. Check them here anyway,
+		// because not every server belongs to a KThreesControlPlane.
 		for _, problem := range k3s.CheckServer(spec, k3s.EndpointOf(s.cluster), s.owner.version) {
 			warnings = append(warnings, problem.Message)
 		}

@@ -69,7 +69,7 @@ func requestFor(namespace, name string) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}}}
 }
 
-// clusterPredicate passes Cluster updates only if they change a field that a config may be waiting for.
+// clusterPredicate filters out Cluster updates unless they change a field that a KThreesConfig may be waiting for.
 func clusterPredicate() predicate.Predicate {
 	type waitedFor struct {
 		paused, provisioned, initialized bool
@@ -100,8 +100,9 @@ const secretIndex = "secrets"
 // clusterIndexKey returns the index key for a cluster's token and CAs. The slash prevents a collision with a Secret name.
 func clusterIndexKey(cluster string) string { return "cluster/" + cluster }
 
-// secretKeys returns a config's index keys: its bootstrap data Secret and, while the data can still be rendered, the input
-// Secrets.
+// secretKeys returns the index keys for the Secrets that a KThreesConfig depends on. The bootstrap data Secret is always
+// included. The token, the CAs and the Secrets referenced in the spec are included only while the bootstrap data may still be
+// rendered.
 func secretKeys(object client.Object) []string {
 	config := object.(*bootstrapv1.KThreesConfig)
 	keys := []string{config.Name}
@@ -130,7 +131,7 @@ func (r *Reconciler) secretToConfigs(ctx context.Context, object client.Object) 
 
 func (r *Reconciler) requests(ctx context.Context, namespace string, matching client.ListOption) []reconcile.Request {
 	configs := &bootstrapv1.KThreesConfigList{}
-	// Deep copies of hundreds of configs would dominate the cost of this function.
+	// Disable deep copies. Only the names are read, and copying hundreds of KThreesConfigs would be expensive.
 	if err := r.Client.List(ctx, configs, client.InNamespace(namespace), matching, client.UnsafeDisableDeepCopy); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list KThreesConfigs")
 		return nil

@@ -12,8 +12,8 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 )
 
-// Check returns an error if the bootstrap data of a server with that version of K3s cannot be rendered from the spec.
-// Otherwise it returns the settings that K3s would ignore because their names are wrong, and the [Notices].
+// Check returns an error if the spec cannot be rendered into bootstrap data for a server with the given K3s version. Otherwise it
+// returns warnings about misnamed settings that K3s would ignore, followed by the warnings from [Notices].
 func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
 	m, err := joiningServer(spec, version)
 	if err != nil {
@@ -26,8 +26,9 @@ func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []strin
 	return slices.Concat(ignored, bootdata.SkippedRegistryKeys(m.Registries), cloudconfig.Notices(spec)), nil
 }
 
-// checkEncoding returns the error that the bootstrap provider would report. It runs in every reconcile, so it does not encode a
-// cloud-config that is far below the size limit: that cannot fail once the plan and additionalConfig are valid.
+// checkEncoding returns the error, if any, that the bootstrap controller would report when it encodes the bootstrap data. It runs
+// on every reconcile, so to save time it skips encoding a cloud-config that is far below the size limit. Encoding such a
+// cloud-config cannot fail once its files and additionalConfig are valid.
 func checkEncoding(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) error {
 	plan, err := m.Plan()
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package rendered checks and compares KThreesConfigSpecs by the configuration that they produce on a machine.
+// Package rendered validates and compares KThreesConfigSpecs based on the configuration that they produce on a machine.
 package rendered
 
 import (
@@ -14,14 +14,16 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Equal reports whether both specs produce the same configuration on a server with the given K3s version. It makes no difference
-// whether a field is absent, null, empty or set to its default, or whether a setting is in a field, in extraConfig or in an inline
-// drop-in file. External values, such as the token and the content of Secrets, are assumed to be the same.
+// Equal reports whether two specs produce the same configuration on a server with the given K3s version.
+//
+// An absent, null or empty field is equal to one that is set to its default. It also does not matter whether a setting comes from
+// a dedicated field, from extraConfig or from an inline drop-in file. Values outside the spec, such as the token and Secret
+// contents, are not compared.
 func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 	if equality.Semantic.DeepEqual(a, b) {
 		return true
 	}
-	// A spec that cannot be rendered differs from every other spec, so that correcting it triggers a rollout.
+	// Treat a spec that cannot be rendered as different from any other spec, so that fixing it triggers a rollout.
 	first, err := render(a, version)
 	if err != nil {
 		return false
@@ -39,26 +41,28 @@ func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 	return reflect.DeepEqual(first, second)
 }
 
-// server is the comparable configuration of a joining server. The first server uses no additional part of the spec.
+// server is a joining server's configuration, normalized for comparison. Comparing joining servers is sufficient, because the
+// server that initializes the cluster uses no additional spec fields.
 type server struct {
 	plan    bootdata.Plan
 	secrets []bootstrapv1.SecretFileSource
 
-	// settings are the effective K3s settings, without default values and keys that K3s ignores.
+	// settings holds the effective K3s settings, excluding default values and keys that K3s ignores.
 	settings k3s.Config
 
-	// settingsFiles are config.yaml and the merged drop-in files, by path. They are removed from plan.
+	// settingsFiles holds config.yaml and the drop-in files that were merged into settings, keyed by path. They are kept out of
+	// plan so that their formatting does not affect the comparison.
 	settingsFiles map[string]bootdata.File
 
-	// These fields select the encoding of the plan. Compression is compared too, because uncompressed data may exceed a cloud's
-	// limit.
+	// These fields determine how the bootstrap data is encoded. Compression counts as a difference, because a machine may fail to
+	// start if its uncompressed data exceeds the cloud's size limit.
 	ignition         bool
 	additionalConfig string
 	cloudConfig      bootstrapv1.CloudConfigSpec
 	compression      bootstrapv1.Compression
 }
 
-// joiningServer assembles a joining server from the spec alone, without values from the cluster or from Secrets.
+// joiningServer builds a joining server's configuration from the spec alone, without reading the Cluster or any Secrets.
 func joiningServer(spec *bootstrapv1.KThreesConfigSpec, version string) (bootdata.Machine, error) {
 	content, err := nodeconfig.InlineContent(spec)
 	if err != nil {
@@ -109,16 +113,19 @@ func withoutSettingsFiles(plan *bootdata.Plan, dropIns []string) map[string]boot
 	return removed
 }
 
-// secretsOf returns the spec's Secret references. It skips inline files, so that their number does not affect a comparison.
+// secretsOf returns the spec's Secret references. Inline files are omitted, because each would add an empty entry and make
+// otherwise equal specs differ.
 func secretsOf(spec bootstrapv1.KThreesConfigSpec) []bootstrapv1.SecretFileSource {
 	spec.Files = slices.DeleteFunc(slices.Clone(spec.Files), func(file bootstrapv1.File) bool { return file.ContentFrom.Secret.Name == "" })
 	return bootdata.SecretsOf(&spec)
 }
 
-// dropDefaults clears values that equal the defaults of the install script, cloud-init and Ignition. The bootstrap data keeps
-// these values, because a custom install script may have different defaults.
+// dropDefaults clears values that equal the defaults of the install script, cloud-init and Ignition, so that they compare equal
+// to unset values. This is done only for comparisons. Real bootstrap data keeps the values, because a custom install script may
+// have different defaults.
 func dropDefaults(m *bootdata.Machine) {
-	// Objects that v0.6.0 converted lack spec.compatibility, and an unchanged manifest must replace no Machine.
+	// Ignore spec.compatibility. Objects converted by release v0.6.0 do not have it, and reapplying an unchanged manifest, which
+	// sets it, must not trigger a rollout.
 	m.ClusterAPIK3s = false
 	dropDefault(&m.Install.ScriptURL, "https://get.k3s.io")
 	dropDefault(&m.Install.ArtifactURL, "https://github.com/k3s-io/k3s/releases/download")
@@ -126,7 +133,8 @@ func dropDefaults(m *bootdata.Machine) {
 		m.Kubelet = nil
 	}
 	for i := range m.Files {
-		// Appending keeps the file's existing owner and permissions, so explicit values are not defaults there.
+		// Skip files that are appended to. For those, an unset owner or mode keeps the existing one, so unset is not equivalent to
+		// root:root or 0644.
 		if file := &m.Files[i]; !file.Append {
 			dropDefault(&file.Owner, "root:root")
 			dropDefault(&file.Permissions, "0644")

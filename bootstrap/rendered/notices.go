@@ -5,8 +5,9 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
 )
 
-// Notices returns warnings about fields that probably lack the intended effect, such as Jinja that is not rendered. Each warning
-// starts with a field path relative to the spec, and never quotes the value. Warnings do not block Machine creation.
+// Notices returns warnings about spec fields that are unlikely to work as intended, such as Jinja that will not be rendered. Each
+// warning starts with the field's path relative to the spec, and never includes the field's value. Warnings do not block Machine
+// creation.
 func Notices(spec *bootstrapv1.KThreesConfigSpec) []string {
 	return cloudconfig.Notices(spec)
 }

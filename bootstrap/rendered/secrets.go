@@ -18,9 +18,9 @@ import (
 // keyMaterialSize is the space that CheckWithSecrets reserves in the bootstrap data Secret for the CAs and the token.
 const keyMaterialSize = 32 << 10
 
-// CheckWithSecrets renders the bootstrap data of a restored server with the content of the Secrets that the spec references.
-// problem says what the user must correct, and is nil if the data can be rendered. It never quotes a Secret's content. err
-// means that a Secret could not be read.
+// CheckWithSecrets checks that the bootstrap data for a server that restores an etcd snapshot can be rendered, including the
+// Secrets that the spec references. If it cannot, problem describes what the user must fix, without including any Secret data.
+// err is non-nil only if a Secret could not be read.
 func CheckWithSecrets(
 	ctx context.Context, reader client.Reader, namespace string, spec *bootstrapv1.KThreesConfigSpec, version string,
 ) (problem, err error) {
@@ -48,8 +48,9 @@ func checkRestoredServer(spec *bootstrapv1.KThreesConfigSpec, node *nodeconfig.N
 	return err
 }
 
-// HoldsClusterKey reports whether a value of a Secret may be a token, a CA key, a kubeconfig or bootstrap data. An empty key
-// means all values. The certificate in such a Secret is public.
+// HoldsClusterKey reports whether the Secret's value under key may contain cluster credentials: a token, a CA key, a kubeconfig
+// or bootstrap data. If key is empty, the check applies to the whole Secret. It returns false for the key tls.crt, because
+// certificates are public.
 func HoldsClusterKey(secret *corev1.Secret, key string) bool {
 	return nodeconfig.HoldsClusterKey(secret, key)
 }

@@ -3,7 +3,7 @@ package crd
 
 import "embed"
 
-// Bases holds the generated CRDs in the directory bases.
+// Bases is an embedded file system that contains the generated CRD manifests, as bases/*.yaml.
 //
 //go:embed bases/*.yaml
 var Bases embed.FS

@@ -2,15 +2,15 @@ package v1beta1
 
 // ServerConfig configures the K3s server. Each field's description gives its config.yaml key in parentheses.
 type ServerConfig struct {
-	// kubeAPIServerArg are flags of kube-apiserver as name=value (kube-apiserver-arg).
+	// kubeAPIServerArg lists additional kube-apiserver flags, each as name=value (kube-apiserver-arg).
 	// +optional
 	KubeAPIServerArg []string `json:"kubeAPIServerArg,omitempty"`
 
-	// kubeControllerManagerArgs are flags of kube-controller-manager as name=value (kube-controller-manager-arg).
+	// kubeControllerManagerArgs lists additional kube-controller-manager flags, each as name=value (kube-controller-manager-arg).
 	// +optional
 	KubeControllerManagerArgs []string `json:"kubeControllerManagerArgs,omitempty"`
 
-	// kubeSchedulerArgs are flags of kube-scheduler as name=value (kube-scheduler-arg).
+	// kubeSchedulerArgs lists additional kube-scheduler flags, each as name=value (kube-scheduler-arg).
 	// +optional
 	KubeSchedulerArgs []string `json:"kubeSchedulerArgs,omitempty"`
 
@@ -34,15 +34,15 @@ type ServerConfig struct {
 	// +optional
 	AdvertisePort string `json:"advertisePort,omitempty"`
 
-	// clusterCidr are the CIDRs of pods, separated by commas (cluster-cidr).
+	// clusterCidr is a comma-separated list of pod CIDRs (cluster-cidr).
 	// +optional
 	ClusterCidr string `json:"clusterCidr,omitempty"`
 
-	// serviceCidr are the CIDRs of Services, separated by commas (service-cidr).
+	// serviceCidr is a comma-separated list of Service CIDRs (service-cidr).
 	// +optional
 	ServiceCidr string `json:"serviceCidr,omitempty"`
 
-	// clusterDNS are the addresses of the DNS Service, separated by commas (cluster-dns).
+	// clusterDNS is a comma-separated list of IP addresses for the cluster DNS Service (cluster-dns).
 	// +optional
 	ClusterDNS string `json:"clusterDNS,omitempty"`
 
@@ -50,23 +50,23 @@ type ServerConfig struct {
 	// +optional
 	ClusterDomain string `json:"clusterDomain,omitempty"`
 
-	// disableComponents are packaged components that are not deployed (disable).
+	// disableComponents lists the packaged components that K3s should not deploy, for example traefik (disable).
 	// +optional
 	DisableComponents []string `json:"disableComponents,omitempty"`
 
-	// disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
-	// v1beta1.
+	// disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field is ignored in
+	// API versions other than v1beta1.
 	// +optional
 	DisableExternalCloudProvider bool `json:"disableExternalCloudProvider,omitempty"`
 }
 
 // AgentConfig configures the K3s agent. Each field's description gives its config.yaml key in parentheses.
 type AgentConfig struct {
-	// nodeLabels are labels of the Node at registration (node-label).
+	// nodeLabels lists the labels that the Node registers with (node-label).
 	// +optional
 	NodeLabels []string `json:"nodeLabels,omitempty"`
 
-	// nodeTaints are taints of the Node at registration (node-taint).
+	// nodeTaints lists the taints that the Node registers with (node-taint).
 	// +optional
 	NodeTaints []string `json:"nodeTaints,omitempty"`
 
@@ -74,11 +74,11 @@ type AgentConfig struct {
 	// +optional
 	PrivateRegistry string `json:"privateRegistry,omitempty"`
 
-	// kubeletArgs are flags of the kubelet as name=value (kubelet-arg).
+	// kubeletArgs lists additional kubelet flags, each as name=value (kubelet-arg).
 	// +optional
 	KubeletArgs []string `json:"kubeletArgs,omitempty"`
 
-	// kubeProxyArgs are flags of kube-proxy as name=value (kube-proxy-arg).
+	// kubeProxyArgs lists additional kube-proxy flags, each as name=value (kube-proxy-arg).
 	// +optional
 	KubeProxyArgs []string `json:"kubeProxyArgs,omitempty"`
 

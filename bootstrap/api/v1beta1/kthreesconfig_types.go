@@ -40,22 +40,22 @@ type Encoding string
 
 // File is a file that is written to the machine.
 type File struct {
-	// path of the file.
+	// path is the path of the file on the machine.
 	Path string `json:"path"`
 
-	// owner of the file as user:group.
+	// owner is the owner of the file, as user:group.
 	// +optional
 	Owner string `json:"owner,omitempty"`
 
-	// permissions of the file in octal notation.
+	// permissions is the file mode in octal notation.
 	// +optional
 	Permissions string `json:"permissions,omitempty"`
 
-	// encoding of the content.
+	// encoding specifies how the file content is encoded.
 	// +optional
 	Encoding Encoding `json:"encoding,omitempty"`
 
-	// content of the file.
+	// content is the inline content of the file.
 	// +optional
 	Content string `json:"content,omitempty"`
 
@@ -72,10 +72,10 @@ type FileSource struct {
 
 // SecretFileSource selects a key of a Secret in the same namespace.
 type SecretFileSource struct {
-	// name of the Secret.
+	// name is the name of the Secret.
 	Name string `json:"name"`
 
-	// key of the Secret's data.
+	// key is the key to read from the Secret's data.
 	Key string `json:"key"`
 }
 
@@ -118,14 +118,14 @@ type Condition struct {
 	// status of the condition: True, False or Unknown.
 	Status string `json:"status"`
 
-	// severity of a condition that is False.
+	// severity indicates how serious the condition is. It is set only when the status is False.
 	// +optional
 	Severity string `json:"severity,omitempty"`
 
 	// lastTransitionTime is the time of the last status change.
 	LastTransitionTime metav1.Time `json:"lastTransitionTime"`
 
-	// reason for the status, in CamelCase.
+	// reason is the reason for the condition's last transition, in CamelCase.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 

@@ -1,6 +1,8 @@
-// Package v1beta3 is the bootstrap API of release v0.1.0. Its kinds are read and written as API version v1beta3, and
-// have the fields of v1beta4. A pointer converts to the other version's type, as in (*v1beta4.KThreesConfig)(object).
-// To change the version of a stored object, read it in the other version instead: the API server converts its meaning.
+// Package v1beta3 contains the bootstrap API of release v0.1.0. Its types have the same fields as the v1beta4 types, but clients
+// read and write them as API version v1beta3.
+//
+// A Go conversion such as (*v1beta4.KThreesConfig)(object) changes only the Go type. It does not account for defaults that differ
+// between the versions. To convert a stored object, get it from the API server in the version that you need.
 //
 // Deprecated: Use [github.com/capk3s/capk3s/bootstrap/api/v1beta4].
 //
@@ -19,11 +21,11 @@ import (
 )
 
 var (
-	// GroupVersion is the group and version of the objects of this package.
+	// GroupVersion is the API group and version of the types in this package.
 	GroupVersion = schema.GroupVersion{Group: v1beta4.GroupVersion.Group, Version: "v1beta3"}
 
-	// AddToScheme registers the kinds of this package with a scheme. It also registers v1beta4, which the reconcilers
-	// and the other packages of this module use.
+	// AddToScheme adds the v1beta3 types to a scheme. It also adds the v1beta4 types, because the reconcilers and the other
+	// packages in this module need them.
 	AddToScheme = addToScheme
 )
 
@@ -33,21 +35,21 @@ func addToScheme(scheme *runtime.Scheme) error {
 	return v1beta4.AddToScheme(scheme)
 }
 
-// OrderAnnotation is the previous name of [v1beta4.BootstrapRoleAnnotation]. The operator still reads it, but no longer
-// sets it.
+// OrderAnnotation selects whether a server initializes or joins the cluster. [v1beta4.BootstrapRoleAnnotation] has replaced it.
+// The operator still reads OrderAnnotation on existing KThreesConfigs, but no longer sets it.
 const OrderAnnotation = "bootstrap.cluster.x-k8s.io/k3s-order"
 
-// Values of [OrderAnnotation].
+// These are the valid values of [OrderAnnotation].
 const (
 	OrderInit     = "init"
 	OrderInitAnew = "init-anew"
 	OrderJoin     = "join"
 )
 
-// NotAvailableReason is the same as Cluster API's NotAvailableReason.
+// NotAvailableReason means that the bootstrap data, token or CAs are not available. It is Cluster API's standard reason.
 const NotAvailableReason = clusterv1.NotAvailableReason
 
-// These constants are the same as in v1beta4.
+// These constants are re-exported from package v1beta4, where they are documented.
 const (
 	AvailableReason                = v1beta4.AvailableReason
 	Base64                         = v1beta4.Base64
@@ -77,66 +79,66 @@ const (
 )
 
 type (
-	// AgentConfig is the same as in v1beta4.
+	// AgentConfig is an alias for [v1beta4.AgentConfig].
 	AgentConfig = v1beta4.AgentConfig
-	// Compression is the same as in v1beta4.
+	// Compression is an alias for [v1beta4.Compression].
 	Compression = v1beta4.Compression
-	// DatastoreSpec is the same as in v1beta4.
+	// DatastoreSpec is an alias for [v1beta4.DatastoreSpec].
 	DatastoreSpec = v1beta4.DatastoreSpec
-	// Encoding is the same as in v1beta4.
+	// Encoding is an alias for [v1beta4.Encoding].
 	Encoding = v1beta4.Encoding
-	// EnvironmentValue is the same as in v1beta4.
+	// EnvironmentValue is an alias for [v1beta4.EnvironmentValue].
 	EnvironmentValue = v1beta4.EnvironmentValue
-	// EtcdSnapshotsSpec is the same as in v1beta4.
+	// EtcdSnapshotsSpec is an alias for [v1beta4.EtcdSnapshotsSpec].
 	EtcdSnapshotsSpec = v1beta4.EtcdSnapshotsSpec
-	// ExtraConfig is the same as in v1beta4.
+	// ExtraConfig is an alias for [v1beta4.ExtraConfig].
 	ExtraConfig = v1beta4.ExtraConfig
-	// File is the same as in v1beta4.
+	// File is an alias for [v1beta4.File].
 	File = v1beta4.File
-	// FileSource is the same as in v1beta4.
+	// FileSource is an alias for [v1beta4.FileSource].
 	FileSource = v1beta4.FileSource
-	// Format is the same as in v1beta4.
+	// Format is an alias for [v1beta4.Format].
 	Format = v1beta4.Format
-	// IgnitionSpec is the same as in v1beta4.
+	// IgnitionSpec is an alias for [v1beta4.IgnitionSpec].
 	IgnitionSpec = v1beta4.IgnitionSpec
-	// InstallSpec is the same as in v1beta4.
+	// InstallSpec is an alias for [v1beta4.InstallSpec].
 	InstallSpec = v1beta4.InstallSpec
-	// KThreesConfigInitializationStatus is the same as in v1beta4.
+	// KThreesConfigInitializationStatus is an alias for [v1beta4.KThreesConfigInitializationStatus].
 	KThreesConfigInitializationStatus = v1beta4.KThreesConfigInitializationStatus
-	// KThreesConfigSpec is the same as in v1beta4.
+	// KThreesConfigSpec is an alias for [v1beta4.KThreesConfigSpec].
 	KThreesConfigSpec = v1beta4.KThreesConfigSpec
-	// KThreesConfigStatus is the same as in v1beta4.
+	// KThreesConfigStatus is an alias for [v1beta4.KThreesConfigStatus].
 	KThreesConfigStatus = v1beta4.KThreesConfigStatus
-	// KThreesConfigTemplateResource is the same as in v1beta4.
+	// KThreesConfigTemplateResource is an alias for [v1beta4.KThreesConfigTemplateResource].
 	KThreesConfigTemplateResource = v1beta4.KThreesConfigTemplateResource
-	// KThreesConfigTemplateSpec is the same as in v1beta4.
+	// KThreesConfigTemplateSpec is an alias for [v1beta4.KThreesConfigTemplateSpec].
 	KThreesConfigTemplateSpec = v1beta4.KThreesConfigTemplateSpec
-	// Profile is the same as in v1beta4.
+	// Profile is an alias for [v1beta4.Profile].
 	Profile = v1beta4.Profile
-	// ProxySpec is the same as in v1beta4.
+	// ProxySpec is an alias for [v1beta4.ProxySpec].
 	ProxySpec = v1beta4.ProxySpec
-	// RegistriesSpec is the same as in v1beta4.
+	// RegistriesSpec is an alias for [v1beta4.RegistriesSpec].
 	RegistriesSpec = v1beta4.RegistriesSpec
-	// SecretFileSource is the same as in v1beta4.
+	// SecretFileSource is an alias for [v1beta4.SecretFileSource].
 	SecretFileSource = v1beta4.SecretFileSource
-	// SecretReference is the same as in v1beta4.
+	// SecretReference is an alias for [v1beta4.SecretReference].
 	SecretReference = v1beta4.SecretReference
-	// ServerConfig is the same as in v1beta4.
+	// ServerConfig is an alias for [v1beta4.ServerConfig].
 	ServerConfig = v1beta4.ServerConfig
-	// SnapshotS3Spec is the same as in v1beta4.
+	// SnapshotS3Spec is an alias for [v1beta4.SnapshotS3Spec].
 	SnapshotS3Spec = v1beta4.SnapshotS3Spec
 )
 
-// KThreesConfig is a [v1beta4.KThreesConfig] in API version v1beta3. It is not an alias, because a scheme
-// maps each Go type to one version.
+// KThreesConfig is the v1beta3 version of [v1beta4.KThreesConfig]. It is a separate type rather than an alias, because a
+// runtime.Scheme needs a distinct Go type for each API version.
 type KThreesConfig v1beta4.KThreesConfig
 
-// GetConditions returns the conditions of the status.
+// GetConditions returns the object's status conditions.
 func (in *KThreesConfig) GetConditions() []metav1.Condition {
 	return (*v1beta4.KThreesConfig)(in).GetConditions()
 }
 
-// SetConditions sets the conditions of the status.
+// SetConditions sets the object's status conditions.
 func (in *KThreesConfig) SetConditions(conditions []metav1.Condition) {
 	(*v1beta4.KThreesConfig)(in).SetConditions(conditions)
 }
@@ -146,7 +148,7 @@ func (in *KThreesConfig) DeepCopyInto(out *KThreesConfig) {
 	(*v1beta4.KThreesConfig)(in).DeepCopyInto((*v1beta4.KThreesConfig)(out))
 }
 
-// DeepCopy returns a copy, or nil for nil.
+// DeepCopy returns a deep copy of the receiver, or nil if the receiver is nil.
 func (in *KThreesConfig) DeepCopy() *KThreesConfig {
 	return (*KThreesConfig)((*v1beta4.KThreesConfig)(in).DeepCopy())
 }
@@ -176,7 +178,7 @@ func (in *KThreesConfigList) DeepCopyInto(out *KThreesConfigList) {
 	}
 }
 
-// DeepCopy returns a copy, or nil for nil.
+// DeepCopy returns a deep copy of the receiver, or nil if the receiver is nil.
 func (in *KThreesConfigList) DeepCopy() *KThreesConfigList {
 	if in == nil {
 		return nil
@@ -194,8 +196,8 @@ func (in *KThreesConfigList) DeepCopyObject() runtime.Object {
 	return in.DeepCopy()
 }
 
-// KThreesConfigTemplate is a [v1beta4.KThreesConfigTemplate] in API version v1beta3. It is not an alias, because a scheme
-// maps each Go type to one version.
+// KThreesConfigTemplate is the v1beta3 version of [v1beta4.KThreesConfigTemplate]. It is a separate type rather than an alias,
+// because a runtime.Scheme needs a distinct Go type for each API version.
 type KThreesConfigTemplate v1beta4.KThreesConfigTemplate
 
 // DeepCopyInto copies the receiver into out.
@@ -203,7 +205,7 @@ func (in *KThreesConfigTemplate) DeepCopyInto(out *KThreesConfigTemplate) {
 	(*v1beta4.KThreesConfigTemplate)(in).DeepCopyInto((*v1beta4.KThreesConfigTemplate)(out))
 }
 
-// DeepCopy returns a copy, or nil for nil.
+// DeepCopy returns a deep copy of the receiver, or nil if the receiver is nil.
 func (in *KThreesConfigTemplate) DeepCopy() *KThreesConfigTemplate {
 	return (*KThreesConfigTemplate)((*v1beta4.KThreesConfigTemplate)(in).DeepCopy())
 }
@@ -233,7 +235,7 @@ func (in *KThreesConfigTemplateList) DeepCopyInto(out *KThreesConfigTemplateList
 	}
 }
 
-// DeepCopy returns a copy, or nil for nil.
+// DeepCopy returns a deep copy of the receiver, or nil if the receiver is nil.
 func (in *KThreesConfigTemplateList) DeepCopy() *KThreesConfigTemplateList {
 	if in == nil {
 		return nil

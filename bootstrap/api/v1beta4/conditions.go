@@ -2,7 +2,7 @@ package v1beta4
 
 import clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-// Conditions of a KThreesConfig.
+// These are the KThreesConfig condition types.
 const (
 	// ReadyCondition summarizes the other conditions; Cluster API mirrors it to the Machine.
 	ReadyCondition = clusterv1.ReadyCondition
@@ -17,7 +17,7 @@ const (
 	TokenAvailableCondition = "TokenAvailable"
 )
 
-// Reasons of the conditions of a KThreesConfig.
+// These are the reasons used in KThreesConfig conditions.
 const (
 	// AvailableReason means that the bootstrap data, token or CAs exist.
 	AvailableReason = clusterv1.AvailableReason
@@ -52,9 +52,11 @@ const (
 	// InvalidConfigReason means that the spec cannot be rendered. The message names the field to correct.
 	InvalidConfigReason = "InvalidConfig"
 
-	// ForeignSecretReason means that the name of the bootstrap data Secret is taken by, or reserved for, a different owner.
+	// ForeignSecretReason means that the bootstrap data Secret cannot be written, because an unrelated Secret with that name
+	// already exists or the name is reserved for a control plane Secret.
 	ForeignSecretReason = "ForeignSecret"
 
-	// DataSecretLostReason means that the bootstrap data Secret was deleted. A Machine's data is not generated again.
+	// DataSecretLostReason means that a Machine's bootstrap data Secret was deleted. Bootstrap data is generated only once per
+	// Machine, so the Machine must be replaced.
 	DataSecretLostReason = "DataSecretLost"
 )

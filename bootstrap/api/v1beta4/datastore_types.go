@@ -3,14 +3,15 @@ package v1beta4
 // DatastoreSpec configures an external datastore, which replaces the embedded etcd.
 // +kubebuilder:validation:XValidation:rule="has(self.endpoint) != has(self.endpointFrom)",message="exactly one of endpoint and endpointFrom must be set"
 type DatastoreSpec struct {
-	// endpoint is the data source name without a password, for example postgres://k3s@db.example.com:5432/k3s
-	// (datastore-endpoint).
+	// endpoint is the datastore's connection string, for example postgres://k3s@db.example.com:5432/k3s (datastore-endpoint). If
+	// the connection string needs a password, use endpointFrom instead.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	Endpoint string `json:"endpoint,omitempty"`
 
-	// endpointFrom references a Secret that holds the data source name. Use it if the name contains a password.
+	// endpointFrom references a Secret that holds the datastore's connection string. Use it instead of endpoint if the connection
+	// string contains a password.
 	// +optional
 	EndpointFrom FileSource `json:"endpointFrom,omitempty,omitzero"`
 
@@ -22,7 +23,7 @@ type DatastoreSpec struct {
 
 // SecretReference references a Secret in the namespace of the KThreesConfig.
 type SecretReference struct {
-	// name of the Secret.
+	// name is the name of the Secret.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -64,7 +65,7 @@ type EtcdSnapshotsSpec struct {
 	// +optional
 	Compress *bool `json:"compress,omitempty"`
 
-	// s3 also uploads snapshots to an S3 bucket (etcd-s3).
+	// s3 configures an S3 bucket to upload snapshots to (etcd-s3). The snapshots are also kept on the server.
 	// +optional
 	S3 SnapshotS3Spec `json:"s3,omitempty,omitzero"`
 }
@@ -83,22 +84,22 @@ type SnapshotS3Spec struct {
 	// +kubebuilder:validation:MaxLength=512
 	Endpoint string `json:"endpoint,omitempty"`
 
-	// region of the bucket (etcd-s3-region). Defaults to us-east-1.
+	// region is the bucket's region (etcd-s3-region). Defaults to us-east-1.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	Region string `json:"region,omitempty"`
 
-	// folder in the bucket (etcd-s3-folder).
+	// folder is the folder in the bucket where snapshots are stored (etcd-s3-folder).
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Folder string `json:"folder,omitempty"`
 
-	// retention is the total number of snapshots to keep in the bucket for all servers (etcd-s3-retention). Defaults to
-	// etcdSnapshots.retention, except in K3s releases from August 2025 to early March 2026, where it defaults to 5. On those
-	// releases, setting it equal to etcdSnapshots.retention triggers no rollout, and the SnapshotsUpToDate condition reports that K3s
-	// must be restarted.
+	// retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Defaults to
+	// etcdSnapshots.retention, but to 5 in K3s releases from August 2025 to early March 2026. Setting this field to the same value
+	// as etcdSnapshots.retention does not trigger a rollout. Servers on those releases then keep using 5, and the SnapshotsUpToDate
+	// condition reports that they need a restart.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
@@ -129,8 +130,8 @@ type SnapshotS3Spec struct {
 	Secret SecretReference `json:"secret,omitempty,omitzero"`
 }
 
-// HasDatastore reports whether the servers use an external datastore. Older specs set datastore-endpoint in extraConfig, where K3s
-// treats an empty value as no datastore.
+// HasDatastore reports whether the servers use an external datastore. It also checks datastore-endpoint in extraConfig, which
+// older specs use instead of the datastore field. As in K3s, an empty datastore-endpoint means no external datastore.
 func (c *ServerConfig) HasDatastore() bool {
 	extra, found := c.ExtraConfig["datastore-endpoint"]
 	return found && string(extra.Raw) != `""` || c.Datastore != DatastoreSpec{}

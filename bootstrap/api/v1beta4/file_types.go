@@ -5,17 +5,19 @@ package v1beta4
 type Encoding string
 
 const (
-	// Base64 content is decoded by the controller.
+	// Base64 means that the content is base64-encoded. The controller decodes it.
 	Base64 Encoding = "base64"
 
-	// Gzip content is decompressed on the machine. It can be used only with contentFrom.
+	// Gzip means that the content is gzip-compressed. It is decompressed on the machine. This encoding requires contentFrom.
 	Gzip Encoding = "gzip"
 
-	// GzipBase64 content is decoded by the controller and decompressed on the machine.
+	// GzipBase64 means that the content is gzip-compressed and then base64-encoded. The controller decodes it, and the machine
+	// decompresses it.
 	GzipBase64 Encoding = "gzip+base64"
 )
 
-// File is a file to write to the machine. Its content is written byte for byte, unless compatibility is ClusterAPIK3s.
+// File defines a file to write to the machine. The content is written exactly as given, with no newline added, unless
+// spec.compatibility is ClusterAPIK3s.
 // +kubebuilder:validation:XValidation:rule="!(has(self.content) && has(self.contentFrom))",message="content and contentFrom are mutually exclusive"
 // +kubebuilder:validation:XValidation:rule="!has(self.content) || !has(self.encoding) || self.encoding != 'gzip'",message="encoding gzip cannot be used with inline content; use encoding gzip+base64"
 type File struct {
@@ -34,8 +36,8 @@ type File struct {
 	// +kubebuilder:validation:MaxLength=256
 	Owner string `json:"owner,omitempty"`
 
-	// permissions of the file in octal notation, for example "0640". Defaults to "0644" for content and "0600"
-	// for contentFrom.
+	// permissions is the file mode in octal notation, for example "0640". Defaults to "0644" if content is set, and to "0600" if
+	// contentFrom is set.
 	// +optional
 	// +kubebuilder:validation:MinLength=3
 	// +kubebuilder:validation:MaxLength=5
@@ -50,14 +52,15 @@ type File struct {
 	// +optional
 	Append *bool `json:"append,omitempty"`
 
-	// content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as {{
-	// ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
+	// content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as
+	// {{ ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=10240
 	Content string `json:"content,omitempty"`
 
-	// contentFrom references a Secret that holds the content. Expressions are not rendered, unless compatibility is ClusterAPIK3s.
+	// contentFrom references a Secret that holds the content. Instance data expressions in the Secret's value are rendered only if
+	// spec.compatibility is ClusterAPIK3s.
 	// +optional
 	ContentFrom FileSource `json:"contentFrom,omitempty,omitzero"`
 }
@@ -77,7 +80,7 @@ type SecretFileSource struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
 
-	// key of the Secret's data.
+	// key is the key to read from the Secret's data.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253

@@ -6,16 +6,16 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// KThreesConfigKind is the kind name of KThreesConfig. Typed clients leave an object's Kind field empty.
+// KThreesConfigKind is the kind of a KThreesConfig. Use it instead of an object's Kind field, which typed clients leave empty.
 const KThreesConfigKind = "KThreesConfig"
 
 var (
-	// GroupVersion is the group and version of the objects of this package.
+	// GroupVersion is the API group and version of the types in this package.
 	GroupVersion = schema.GroupVersion{Group: "bootstrap.cluster.x-k8s.io", Version: "v1beta4"}
 
 	schemeBuilder = runtime.NewSchemeBuilder(addKnownTypes)
 
-	// AddToScheme registers the objects of this package with a scheme.
+	// AddToScheme adds the types in this package to a scheme.
 	AddToScheme = schemeBuilder.AddToScheme
 )
 

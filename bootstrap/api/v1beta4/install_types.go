@@ -1,7 +1,7 @@
 package v1beta4
 
-// InstallSpec configures how K3s is installed. By default, the script at https://get.k3s.io downloads the Machine's version from
-// the K3s releases.
+// InstallSpec configures how K3s is installed. By default, the machine runs the install script from https://get.k3s.io, which
+// downloads the Machine's K3s version from GitHub.
 // +kubebuilder:validation:MinProperties=1
 // +kubebuilder:validation:XValidation:rule="!has(self.scriptURL) || !has(self.scriptPath)",message="scriptURL and scriptPath are mutually exclusive"
 // +kubebuilder:validation:XValidation:rule="!has(self.airGapped) || !self.airGapped || !(has(self.scriptURL) || has(self.artifactURL))",message="scriptURL and artifactURL cannot be set when airGapped is true; use scriptPath for a local install script"
@@ -13,7 +13,8 @@ type InstallSpec struct {
 	// +kubebuilder:validation:Pattern=`^https?://[^\s]+$`
 	ScriptURL string `json:"scriptURL,omitempty"`
 
-	// scriptPath is the path of a local install script, provided by the machine image or by files.
+	// scriptPath is the path of an install script on the machine. The script must be part of the machine image or be listed in
+	// spec.files.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=512
@@ -28,8 +29,8 @@ type InstallSpec struct {
 	// +kubebuilder:validation:Pattern=`^[0-9a-f]{64}$`
 	ScriptSHA256 string `json:"scriptSHA256,omitempty"`
 
-	// airGapped disables downloads. The machine image or files must provide the install script (scriptPath, by default
-	// /opt/install.sh) and a K3s binary of the Machine's version.
+	// airGapped disables downloads. The install script (scriptPath, by default /opt/install.sh) and a K3s binary of the Machine's
+	// version must be part of the machine image or be listed in spec.files.
 	// +optional
 	AirGapped *bool `json:"airGapped,omitempty"`
 
@@ -42,8 +43,8 @@ type InstallSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.endsWith('/download')",message="must end with /download, because older install scripts always append that suffix"
 	ArtifactURL string `json:"artifactURL,omitempty"`
 
-	// caFile is the path of a CA bundle that downloads trust instead of the system CAs. It requires curl or GNU wget on the machine;
-	// BusyBox wget does not support it.
+	// caFile is the path of a CA bundle that is used instead of the system CAs to verify downloads. It requires curl or GNU wget on
+	// the machine; BusyBox wget does not support it.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=512
@@ -90,7 +91,7 @@ type ProxySpec struct {
 	NoProxy []string `json:"noProxy,omitempty"`
 }
 
-// CloudConfigSpec holds the settings for format cloud-config.
+// CloudConfigSpec holds the settings that apply when the bootstrap data format is cloud-config.
 // +kubebuilder:validation:MinProperties=1
 type CloudConfigSpec struct {
 	// additionalConfig is a YAML cloud-config whose keys are added to the generated one, for example users, ntp, mounts or packages.
@@ -101,12 +102,12 @@ type CloudConfigSpec struct {
 	AdditionalConfig string `json:"additionalConfig,omitempty"`
 }
 
-// IgnitionSpec holds the settings for format ignition.
+// IgnitionSpec holds the settings that apply when the bootstrap data format is ignition.
 // +kubebuilder:validation:MinProperties=1
 type IgnitionSpec struct {
-	// additionalConfig is merged with the generated config, for example to add disks, users, kernel arguments or units. It is an
-	// Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). Use files to write
-	// files.
+	// additionalConfig is merged with the generated Ignition config, for example to add disks, users, kernel arguments or units. It
+	// must be an Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). To write
+	// files, use spec.files.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=65536

@@ -7,36 +7,35 @@ import apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1
 // +kubebuilder:validation:MaxProperties=100
 type ExtraConfig map[string]apiextensionsv1.JSON
 
-// ServerConfig configures the K3s server. Each field's description gives its config.yaml key in parentheses. An immutable field
-// can still change between unset and its default value.
+// ServerConfig configures the K3s server. Each field's description gives its config.yaml key in parentheses. Immutable fields
+// allow one kind of change: from unset to the default value, or back.
 // +kubebuilder:validation:XValidation:rule="!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())",message="clusterCidr and serviceCidr must have the same IP families in the same order"
 // +kubebuilder:validation:XValidation:rule="!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p, self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))",message="clusterCidr and serviceCidr must not overlap"
 // +kubebuilder:validation:XValidation:rule="!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a, isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents) && self.disableComponents.exists(d, d.contains('coredns')) || self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))",message="clusterDNS must be within serviceCidr, unless disableComponents includes coredns"
 // +kubebuilder:validation:XValidation:rule="!has(self.datastore) || !(has(self.etcdArgs) || has(self.etcdSnapshots) || has(self.etcdExposeMetrics))",message="etcdArgs, etcdSnapshots and etcdExposeMetrics apply only to the embedded etcd and cannot be set with datastore"
 type ServerConfig struct {
-	// kubeAPIServerArg are flags of kube-apiserver as name=value (kube-apiserver-arg).
+	// kubeAPIServerArg lists additional kube-apiserver flags, each as name=value (kube-apiserver-arg).
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=4096
 	KubeAPIServerArg []string `json:"kubeAPIServerArg,omitempty"`
 
-	// kubeControllerManagerArgs are flags of kube-controller-manager as name=value
-	// (kube-controller-manager-arg).
+	// kubeControllerManagerArgs lists additional kube-controller-manager flags, each as name=value (kube-controller-manager-arg).
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=4096
 	KubeControllerManagerArgs []string `json:"kubeControllerManagerArgs,omitempty"`
 
-	// kubeSchedulerArgs are flags of kube-scheduler as name=value (kube-scheduler-arg).
+	// kubeSchedulerArgs lists additional kube-scheduler flags, each as name=value (kube-scheduler-arg).
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=4096
 	KubeSchedulerArgs []string `json:"kubeSchedulerArgs,omitempty"`
 
-	// etcdArgs are flags of the embedded etcd as name=value (etcd-arg).
+	// etcdArgs lists additional flags for the embedded etcd, each as name=value (etcd-arg).
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
@@ -56,7 +55,7 @@ type ServerConfig struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="must be an IP address, for example 0.0.0.0, an expression such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the infrastructure provider"
+	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="must be an IP address, for example 0.0.0.0, an expression such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure provider placeholder"
 	BindAddress string `json:"bindAddress,omitempty"`
 
 	// httpsListenPort is the port of the supervisor and the kube-apiserver (https-listen-port). Defaults to 6443.
@@ -69,7 +68,7 @@ type ServerConfig struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="must be an IP address, an expression such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the infrastructure provider"
+	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="must be an IP address, an expression such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure provider placeholder"
 	AdvertiseAddress string `json:"advertiseAddress,omitempty"`
 
 	// advertisePort is the port kube-apiserver advertises (advertise-port). Defaults to httpsListenPort.
@@ -78,8 +77,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:Maximum=65535
 	AdvertisePort int32 `json:"advertisePort,omitempty"`
 
-	// clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to the Cluster's
-	// spec.clusterNetwork.pods at the time of its creation, or else to 10.42.0.0/16.
+	// clusterCidr lists the pod CIDRs, one per IP family (cluster-cidr). Immutable. Defaults to the value that the Cluster's
+	// spec.clusterNetwork.pods had when the cluster was created, or to 10.42.0.0/16 if that was unset.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -89,8 +88,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",message="must contain at most one IPv4 CIDR and one IPv6 CIDR"
 	ClusterCidr []string `json:"clusterCidr,omitempty"`
 
-	// serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
-	// spec.clusterNetwork.services at the time of its creation, or else to 10.43.0.0/16.
+	// serviceCidr lists the Service CIDRs, one per IP family (service-cidr). Immutable. Defaults to the value that the Cluster's
+	// spec.clusterNetwork.services had when the cluster was created, or to 10.43.0.0/16 if that was unset.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -100,8 +99,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",message="must contain at most one IPv4 CIDR and one IPv6 CIDR"
 	ServiceCidr []string `json:"serviceCidr,omitempty"`
 
-	// clusterDNS are the addresses of the DNS Service, within serviceCidr (cluster-dns). Immutable. Defaults to the tenth
-	// address of each serviceCidr.
+	// clusterDNS lists the IP addresses of the cluster DNS Service (cluster-dns). They must be within serviceCidr. Immutable.
+	// Defaults to the tenth address of each Service CIDR.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -110,8 +109,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a))",message="each entry must be an IP address, for example 10.43.0.10"
 	ClusterDNS []string `json:"clusterDNS,omitempty"`
 
-	// clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the Cluster's
-	// spec.clusterNetwork.serviceDomain at the time of its creation, or else to cluster.local.
+	// clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the value that the Cluster's
+	// spec.clusterNetwork.serviceDomain had when the cluster was created, or to cluster.local if that was unset.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -122,7 +121,7 @@ type ServerConfig struct {
 	// +kubebuilder:validation:Enum=none;vxlan;host-gw;wireguard-native
 	FlannelBackend string `json:"flannelBackend,omitempty"`
 
-	// flannelIPv6Masq masquerades IPv6 traffic of pods (flannel-ipv6-masq). Immutable.
+	// flannelIPv6Masq enables masquerading for IPv6 pod traffic (flannel-ipv6-masq). Immutable.
 	// +optional
 	FlannelIPv6Masq *bool `json:"flannelIPv6Masq,omitempty"`
 
@@ -152,7 +151,7 @@ type ServerConfig struct {
 	// +optional
 	SupervisorMetrics *bool `json:"supervisorMetrics,omitempty"`
 
-	// disableComponents are packaged components that are not deployed (disable).
+	// disableComponents lists the packaged components that K3s should not deploy, for example traefik (disable).
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
@@ -206,8 +205,9 @@ type ServerConfig struct {
 	// +optional
 	EtcdSnapshots EtcdSnapshotsSpec `json:"etcdSnapshots,omitempty,omitzero"`
 
-	// datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two. The
-	// data is usable only with the cluster's token and CAs, which are deleted with the Cluster, so back up their Secrets.
+	// datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two.
+	// Back up the Secrets with the cluster's token and CAs: they are deleted with the Cluster, and the datastore's contents are
+	// unusable without them.
 	// +optional
 	Datastore DatastoreSpec `json:"datastore,omitempty,omitzero"`
 
@@ -220,14 +220,15 @@ type ServerConfig struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.providerID) || !has(self.kubeletArgs) || !self.kubeletArgs.exists(a, a.startsWith('provider-id='))",message="set either providerID or provider-id in kubeletArgs, not both"
 // +kubebuilder:validation:XValidation:rule="!has(self.cloudProvider) || !has(self.kubeletArgs) || !self.kubeletArgs.exists(a, a.startsWith('cloud-provider='))",message="set either cloudProvider or cloud-provider in kubeletArgs, not both"
 type AgentConfig struct {
-	// nodeName is the name of the Node (node-name). Defaults to the host name. In a spec that several machines share, it must contain
-	// an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder of the infrastructure provider.
+	// nodeName is the name of the Node (node-name). Defaults to the host name. If several machines share the spec, the name must
+	// differ per machine. Use an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder that the
+	// infrastructure provider replaces.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	NodeName string `json:"nodeName,omitempty"`
 
-	// nodeLabels are labels of the Node at registration as key=value (node-label).
+	// nodeLabels lists the labels that the Node registers with, each as key=value (node-label).
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -237,7 +238,7 @@ type AgentConfig struct {
 	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.startsWith('node-role.kubernetes.io/'))",message="the kubelet cannot set node-role.kubernetes.io labels; put them in the metadata of the machine template, which Cluster API syncs to the Node"
 	NodeLabels []string `json:"nodeLabels,omitempty"`
 
-	// nodeTaints are taints of the Node at registration as key=value:effect (node-taint).
+	// nodeTaints lists the taints that the Node registers with, each as key=value:effect (node-taint).
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -245,14 +246,14 @@ type AgentConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(t, t.contains('{{') || t.contains('{%') || t.contains('[[[') || t.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?(=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)?:(NoSchedule|PreferNoSchedule|NoExecute))*$'))",message="each entry must be key=value:effect or key:effect, with the effect NoSchedule, PreferNoSchedule or NoExecute"
 	NodeTaints []string `json:"nodeTaints,omitempty"`
 
-	// kubeletArgs are flags of the kubelet as name=value (kubelet-arg).
+	// kubeletArgs lists additional kubelet flags, each as name=value (kubelet-arg).
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=4096
 	KubeletArgs []string `json:"kubeletArgs,omitempty"`
 
-	// kubeProxyArgs are flags of kube-proxy as name=value (kube-proxy-arg).
+	// kubeProxyArgs lists additional kube-proxy flags, each as name=value (kube-proxy-arg).
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
@@ -266,33 +267,35 @@ type AgentConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(/[A-Za-z0-9_.-]+)+$')",message="must be an absolute path of letters, digits, dots, dashes and underscores, without a slash at the end"
 	DataDir string `json:"dataDir,omitempty"`
 
-	// nodeIPs are the addresses of the Node, one per IP family (node-ip). Instance data expressions such as {{
-	// ds.meta_data.local_ipv4 }} are rendered on the machine. A dual-stack cluster without a cloud controller needs both addresses.
+	// nodeIPs lists the Node's IP addresses, one per IP family (node-ip). Instance data expressions such as
+	// {{ ds.meta_data.local_ipv4 }} are rendered on the machine. In a dual-stack cluster without a cloud controller, set both
+	// addresses.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=2
 	// +kubebuilder:validation:items:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, an expression such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the infrastructure provider"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, an expression such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure provider placeholder"
 	NodeIPs []string `json:"nodeIPs,omitempty"`
 
-	// nodeExternalIPs are the addresses at which the Node is reached from outside, one per IP family
-	// (node-external-ip). The first one becomes a server's advertised address, unless advertiseAddress is set. The Node lists
-	// them only if K3s' cloud controller is enabled.
+	// nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). A server advertises the first
+	// address unless advertiseAddress is set. The addresses appear in the Node's status only if the K3s cloud controller is
+	// enabled.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=2
 	// +kubebuilder:validation:items:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, an expression such as {{ ds.meta_data.public_ipv4 }}, or a placeholder of the infrastructure provider"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, an expression such as {{ ds.meta_data.public_ipv4 }}, or an infrastructure provider placeholder"
 	NodeExternalIPs []string `json:"nodeExternalIPs,omitempty"`
 
 	// withNodeID appends a unique ID to the Node name (with-node-id). Use it if hosts may have the same name.
 	// +optional
 	WithNodeID *bool `json:"withNodeID,omitempty"`
 
-	// providerID is the Node's provider ID (kubelet flag provider-id), for example aws:///{{ v1.availability_zone }}/{{
-	// v1.instance_id }}. Set it only if neither a cloud controller manager nor the infrastructure provider sets the ID.
+	// providerID is the Node's provider ID (kubelet flag provider-id), for example
+	// aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}. Set it only if neither a cloud controller manager nor the
+	// infrastructure provider sets the ID.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
@@ -318,13 +321,13 @@ type AgentConfig struct {
 	// +optional
 	ProtectKernelDefaults *bool `json:"protectKernelDefaults,omitempty"`
 
-	// kubeletConfiguration has fields of a KubeletConfiguration, such as maxPods. It becomes a file in the kubelet's
-	// drop-in directory.
+	// kubeletConfiguration holds KubeletConfiguration fields, such as maxPods. They are written to a file in the kubelet's drop-in
+	// directory.
 	// +optional
 	// +kubebuilder:validation:Type=object
 	KubeletConfiguration apiextensionsv1.JSON `json:"kubeletConfiguration,omitempty,omitzero"`
 
-	// registries is the content of K3s' registries file.
+	// registries provides the K3s registries.yaml file, which configures container registry mirrors and credentials.
 	// +optional
 	Registries RegistriesSpec `json:"registries,omitempty,omitzero"`
 

@@ -13,7 +13,7 @@ const (
 	// CloudConfig is cloud-init's format; it is the default.
 	CloudConfig Format = "cloud-config"
 
-	// Ignition is the format of Flatcar Container Linux and Fedora CoreOS, in version 3.4.
+	// Ignition is the Ignition 3.4 format, which Flatcar Container Linux and Fedora CoreOS use.
 	Ignition Format = "ignition"
 )
 
@@ -36,10 +36,10 @@ const ProfileCIS Profile = "cis"
 type CommandFailurePolicy string
 
 const (
-	// FailOnCommandFailure stops the bootstrap; it is the default.
+	// FailOnCommandFailure stops the bootstrap when a command fails. It is the default.
 	FailOnCommandFailure CommandFailurePolicy = "Fail"
 
-	// IgnoreCommandFailure logs the failure and continues the bootstrap.
+	// IgnoreCommandFailure logs a failed command and continues the bootstrap.
 	IgnoreCommandFailure CommandFailurePolicy = "Ignore"
 )
 
@@ -55,15 +55,16 @@ const (
 	SharedCommandShell CommandShell = "Shared"
 )
 
-// Compatibility selects how files and commands are interpreted.
+// Compatibility selects whether files and commands are interpreted the way the cluster-api-k3s provider interprets them.
 // +kubebuilder:validation:Enum=None;ClusterAPIK3s
 type Compatibility string
 
 const (
-	// NoCompatibility interprets files and commands as their fields describe; it is the default.
+	// NoCompatibility turns off the emulation of cluster-api-k3s. It is the default.
 	NoCompatibility Compatibility = "None"
 
-	// ClusterAPIK3sCompatibility interprets files and commands as cluster-api-k3s does.
+	// ClusterAPIK3sCompatibility emulates cluster-api-k3s: files and commands are Jinja templates, text files end with a newline,
+	// and the commands run as one script.
 	ClusterAPIK3sCompatibility Compatibility = "ClusterAPIK3s"
 )
 
@@ -72,20 +73,20 @@ const (
 // +kubebuilder:validation:XValidation:rule="!has(self.cloudConfig) || !has(self.format) || self.format == 'cloud-config'",message="cloudConfig can only be set when format is cloud-config"
 // +kubebuilder:validation:XValidation:rule="!has(self.ignition) || has(self.format) && self.format == 'ignition'",message="ignition can only be set when format is ignition"
 type KThreesConfigSpec struct {
-	// format of the bootstrap data. Defaults to cloud-config.
+	// format is the format of the bootstrap data. Defaults to cloud-config.
 	// +optional
 	Format Format `json:"format,omitempty"`
 
-	// compression compresses the whole bootstrap data, for clouds with a low size limit. The infrastructure provider must pass binary
-	// data through unchanged.
+	// compression compresses the whole bootstrap data. Use it on clouds with a low user data size limit. The infrastructure
+	// provider must pass binary data through unchanged.
 	// +optional
 	Compression Compression `json:"compression,omitempty"`
 
-	// cloudConfig holds the settings for format cloud-config.
+	// cloudConfig holds the settings that apply when format is cloud-config.
 	// +optional
 	CloudConfig CloudConfigSpec `json:"cloudConfig,omitempty,omitzero"`
 
-	// ignition holds the settings for format ignition.
+	// ignition holds the settings that apply when format is ignition.
 	// +optional
 	Ignition IgnitionSpec `json:"ignition,omitempty,omitzero"`
 
@@ -102,9 +103,10 @@ type KThreesConfigSpec struct {
 	// +optional
 	Proxy ProxySpec `json:"proxy,omitempty,omitzero"`
 
-	// compatibility selects how files and commands are interpreted. With ClusterAPIK3s, as in cluster-api-k3s, they are Jinja
-	// templates, text files end with a newline, and the commands are lines of one script. Conversion from v1beta1 and v1beta2 sets
-	// this value for objects with files or commands. Changing it replaces no Machine. Defaults to None.
+	// compatibility selects how files and commands are interpreted. ClusterAPIK3s emulates the cluster-api-k3s provider: files and
+	// commands are Jinja templates, text files end with a newline, and the commands run as one script. Objects that are converted
+	// from v1beta1 or v1beta2 get ClusterAPIK3s if they have files or commands. Changing this field does not trigger a rollout.
+	// Defaults to None.
 	// +optional
 	Compatibility Compatibility `json:"compatibility,omitempty"`
 
@@ -115,15 +117,16 @@ type KThreesConfigSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(file, self.exists_one(other, other.path == file.path))",message="no two files may have the same path"
 	Files []File `json:"files,omitempty"`
 
-	// commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default, stops
-	// the bootstrap. Ignore logs the failure and continues, and variables then persist between commands without export. Conversion
-	// from v1beta1 and v1beta2 sets Ignore.
+	// commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default,
+	// stops the bootstrap. Ignore logs the failure and continues. With Ignore, later commands can also read shell variables that
+	// were not explicitly exported. Objects that are converted from v1beta1 or v1beta2 get Ignore.
 	// +optional
 	CommandFailurePolicy CommandFailurePolicy `json:"commandFailurePolicy,omitempty"`
 
-	// commandShell specifies whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
-	// inherit only exported variables and the working directory. With Shared, they also inherit functions, options and other
-	// variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+	// commandShell specifies whether the commands in preK3sCommands and postK3sCommands run in one shell. With Separate, the
+	// default, a command inherits only exported variables and the working directory from earlier commands. With Shared, it also
+	// inherits functions, shell options and unexported variables, and set -e has no effect. The default in API version v1beta3 is
+	// Shared.
 	// +optional
 	CommandShell CommandShell `json:"commandShell,omitempty"`
 

@@ -11,14 +11,15 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// This file implements how cluster-api-k3s handles files and commands. That provider pasted each file into a YAML block and each
-// command into runcmd, and rendered the whole cloud-config as a Jinja template.
+// This file emulates how the cluster-api-k3s provider handles files and commands. That provider pasted each file into a YAML
+// block and each command into runcmd, and then had cloud-init render the whole cloud-config as a Jinja template.
 
 //go:embed clusterapik3s.sh
 var oneScriptSource []byte
 
-// OneScript reports whether the commands of each list are the lines of one script, so that an if statement or a here-document
-// can span several of them. An explicit commandFailurePolicy Fail or commandShell Separate keeps them apart.
+// OneScript reports whether preK3sCommands and postK3sCommands are each joined into a single script, as in cluster-api-k3s. An if
+// statement or a here-document can then span several commands. It returns false if the spec explicitly sets commandFailurePolicy
+// to Fail or commandShell to Separate.
 func (m Machine) OneScript() bool {
 	return m.ClusterAPIK3s && m.IgnoreFailures && m.sharesShell()
 }
@@ -27,7 +28,8 @@ func (m Machine) sharesShell() bool {
 	return m.SharedShell || m.ClusterAPIK3s && !m.separateShell
 }
 
-// userFiles returns the files from the spec, with the rules of cluster-api-k3s applied if compatibility requires them.
+// userFiles returns the files from spec.files. If spec.compatibility is ClusterAPIK3s, it adjusts their permissions and
+// whitespace to match cluster-api-k3s, and marks text files as Jinja templates.
 func (m Machine) userFiles() []File {
 	if !m.ClusterAPIK3s {
 		return m.Files
@@ -38,7 +40,7 @@ func (m Machine) userFiles() []File {
 		var source bootstrapv1.File
 		if i < len(m.specFiles) {
 			source = m.specFiles[i]
-			// cluster-api-k3s used cloud-init's default mode even for files from Secrets.
+			// Do not default to 0600 for files from Secrets, because cluster-api-k3s used cloud-init's default mode for all files.
 			file.Permissions = source.Permissions
 		}
 		if source.Encoding == "" && utf8.Valid(file.Content) {
@@ -49,7 +51,8 @@ func (m Machine) userFiles() []File {
 	return files
 }
 
-// asTemplate marks a file as a Jinja template, except on the Docker provider, which writes Jinja tags literally.
+// asTemplate marks a file as a Jinja template. With the Docker provider the file stays plain text, because that provider does not
+// render Jinja.
 func (m Machine) asTemplate(file *File, template Template) {
 	file.Rendered, file.Inline = false, true
 	if !m.DockerProvider {
@@ -57,8 +60,8 @@ func (m Machine) asTemplate(file *File, template Template) {
 	}
 }
 
-// BlockText returns text as it comes out of a literal YAML block: with exactly one newline at its end, with LF for CRLF, and
-// without the indentation of its first line.
+// BlockText normalizes text the way a YAML literal block does. The result ends with exactly one newline, uses LF instead of CRLF,
+// and has the first line's indentation removed from all lines.
 func BlockText(text string) string {
 	const indent = "\n      "
 	var block map[string]string
@@ -69,11 +72,12 @@ func BlockText(text string) string {
 	return block["content"]
 }
 
-// scriptFile returns the commands of a list as one file; nil if there are none.
+// scriptFile joins the commands into a single script file in dir. It returns nil if there are no commands.
 func scriptFile(dir string, commands []string) []File {
 	if len(commands) == 0 {
 		return nil
 	}
-	// With set -e, a last line such as "test -e a && rm a" would make the dot command fail.
+	// End the script with the no-op ":". Otherwise, with set -e, sourcing the script would fail if its last line is a conditional
+	// such as "test -e a && rm a".
 	return []File{SecretFile(dir+"/000", []byte(strings.Join(commands, "\n")+"\n:\n"))}
 }

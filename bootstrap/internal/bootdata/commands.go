@@ -8,7 +8,8 @@ import (
 //go:embed shared.sh
 var sharedShellSource []byte
 
-// beforeIgnored and afterIgnored wrap a command whose failure is ignored. They export its variables for later commands.
+// beforeIgnored and afterIgnored are the shell code placed around each command when commandFailurePolicy is Ignore. beforeIgnored
+// exports all variables so that later commands can read them, and afterIgnored logs a failure.
 const (
 	beforeIgnored = "set -a\n"
 	afterIgnored  = `
@@ -17,7 +18,8 @@ boot_status=$?
 `
 )
 
-// shellFiles returns the script that runs commands in the bootstrap script's shell, or nil if each command has its own shell.
+// shellFiles returns the helper script that runs the user's commands in the same shell as the bootstrap script. It returns nil if
+// each command runs in its own shell.
 func (m Machine) shellFiles() []File {
 	if !m.sharesShell() || len(m.PreCommands)+len(m.PostCommands) == 0 {
 		return nil
@@ -29,7 +31,8 @@ func (m Machine) shellFiles() []File {
 	return []File{SecretFile(Dir+"/shared.sh", compact(source))}
 }
 
-// commandFiles returns the files of a list of commands. The bootstrap script runs them in the order of their names.
+// commandFiles returns the script files for preK3sCommands or postK3sCommands. The files are numbered, because the bootstrap
+// script runs them in name order.
 func (m Machine) commandFiles(dir string, commands []string) []File {
 	var files []File
 	if m.OneScript() {

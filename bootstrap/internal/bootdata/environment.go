@@ -16,8 +16,8 @@ const airGappedScript = "/opt/install.sh"
 // HTTP, and would otherwise connect through the proxy. K3s adds the pod and Service CIDRs and the cluster domain itself.
 var alwaysNoProxy = []string{"localhost", "127.0.0.1", "::1", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"}
 
-// environment returns the shell variable assignments that the bootstrap script sources first. It is empty for a default
-// installation.
+// environment returns the install and proxy settings as shell variable assignments, which the bootstrap script sources at
+// startup. The result is empty if all settings have their default values.
 func (m Machine) environment() string {
 	var lines strings.Builder
 	set := func(prefix, name, value string) {
@@ -51,7 +51,7 @@ func (m Machine) environment() string {
 		set("", "boot_script", airGappedScript)
 	}
 	if m.OneScript() {
-		// Under cluster-api-k3s, missing instance data did not stop the bootstrap.
+		// Log missing instance data instead of failing the bootstrap, because cluster-api-k3s did not fail in that case.
 		set("", "boot_missing", "boot_say")
 	}
 	return lines.String()
@@ -74,7 +74,7 @@ func (m Machine) exportProxy(export func(name, value string)) {
 
 var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./+-]+$`)
 
-// CommandLine returns the plan's command as a line for a shell.
+// CommandLine returns the plan's command as a single shell-quoted string.
 func (p Plan) CommandLine() string {
 	words := slices.Clone(p.Command)
 	for i, word := range words {

@@ -16,7 +16,7 @@ import (
 
 // File is a file to write to the machine. Its content is written byte for byte.
 type File struct {
-	// Path is absolute.
+	// Path is the absolute path of the file on the machine.
 	Path string
 
 	// Owner is user:group. Empty means root:root.
@@ -25,7 +25,7 @@ type File struct {
 	// Permissions is the mode in octal notation. Empty means 0644.
 	Permissions string
 
-	// Append reports whether the content is added to an existing file.
+	// Append is true if Content is appended to the file instead of replacing it.
 	Append bool
 
 	// Content is the bytes to write.
@@ -34,31 +34,35 @@ type File struct {
 	// Gzipped is true if Content must be decompressed on the machine.
 	Gzipped bool
 
-	// Rendered reports whether expressions over cloud-init's instance data in Content are rendered on the machine.
+	// Rendered is true if cloud-init instance data expressions in Content, such as {{ v1.region }}, are evaluated on the machine.
 	Rendered bool
 
-	// Template selects how Content is rendered as a full Jinja template.
+	// Template specifies whether Content is a full Jinja template, and which rendering rules apply to it.
 	Template Template
 
-	// Inline is true if Content contains text from the spec, in which an infrastructure provider may replace placeholders. Rendered
-	// implies Inline.
+	// Inline is true if Content includes text from the spec. Such text may contain placeholders that the infrastructure provider
+	// replaces. A file with Rendered set is always treated as Inline.
 	Inline bool
 }
 
-// Template selects how the content of a file is rendered as a Jinja template.
+// Template specifies whether a file's content is a full Jinja template, and which rendering rules apply to it.
 type Template int
 
 const (
-	// NoTemplate content is not a template. Only the expressions that [File.Rendered] describes are rendered.
+	// NoTemplate means that the content is not a full Jinja template. Simple instance data expressions are still evaluated if
+	// [File.Rendered] is set.
 	NoTemplate Template = iota
 
-	// SettingTemplate content is rendered like a value of config.yaml.
+	// SettingTemplate means that the content is a K3s setting. Like the values in config.yaml, it is treated as a Jinja template if
+	// it reads instance data.
 	SettingTemplate
 
-	// QuotedTemplate content is rendered like a command of cluster-api-k3s.
+	// QuotedTemplate means that the content is a Jinja template with the whitespace rules of a double-quoted YAML string, which is
+	// how cluster-api-k3s embedded commands.
 	QuotedTemplate
 
-	// BlockTemplate content is rendered like a file of cluster-api-k3s.
+	// BlockTemplate means that the content is a Jinja template with the whitespace rules of a YAML literal block, which is how
+	// cluster-api-k3s embedded files.
 	BlockTemplate
 )
 
@@ -78,8 +82,8 @@ func SecretFile(path string, content []byte) File {
 // ownerForm matches user:group, and also a user or a group alone, such as root or :adm.
 var ownerForm = regexp.MustCompile(`^[^\s:]*(:[^\s:]*)?$`)
 
-// FromAPI decodes a file of a KThreesConfig. For a file with contentFrom, secret is the referenced Secret value. An error names
-// the invalid field and never quotes the content.
+// FromAPI converts an entry of spec.files to a File and decodes its content. If the entry uses contentFrom, secret must be the
+// referenced Secret value. Errors identify the invalid field and never include the file content.
 func FromAPI(file *bootstrapv1.File, secret []byte) (File, error) {
 	f := File{
 		Path:        file.Path,
@@ -90,7 +94,7 @@ func FromAPI(file *bootstrapv1.File, secret []byte) (File, error) {
 		Rendered:    file.Encoding == "",
 	}
 	if !ownerForm.MatchString(f.Owner) {
-		return File{}, fmt.Errorf("the owner of file %s must be user:group, each a name or a number", f.Path)
+		return File{}, fmt.Errorf("the owner of file %s must be user:group, where each part is a name or a numeric ID", f.Path)
 	}
 	if file.ContentFrom.Secret.Name != "" {
 		f.Content, f.Rendered = secret, false
@@ -101,7 +105,7 @@ func FromAPI(file *bootstrapv1.File, secret []byte) (File, error) {
 	if file.Encoding == bootstrapv1.Base64 || file.Encoding == bootstrapv1.GzipBase64 {
 		decoded, err := base64.StdEncoding.DecodeString(string(withoutSpace(f.Content)))
 		if err != nil {
-			return File{}, fmt.Errorf("the content of file %s is not valid base64. Correct content or encoding", f.Path)
+			return File{}, fmt.Errorf("the content of file %s is not valid base64. Fix the content or change the encoding field", f.Path)
 		}
 		f.Content = decoded
 	}
@@ -114,9 +118,11 @@ func FromAPI(file *bootstrapv1.File, secret []byte) (File, error) {
 	return f, nil
 }
 
-// ForCloudInit adapts files to the limitations of cloud-init, and adds a file with the steps that the bootstrap script performs
-// instead. cloud-init resolves owners before it creates users, rejects numeric IDs, and stops writing at an unknown owner. It also
-// drops special mode bits, and makes a file that it appends to root-owned and world-readable.
+// ForCloudInit works around the limitations of cloud-init's write_files. It adds a file that makes the bootstrap script, instead
+// of cloud-init, set file owners, set special mode bits and append to files.
+//
+// cloud-init resolves owners before it creates users, rejects numeric IDs, and stops writing files at an unknown owner. It also
+// drops special mode bits, and appending to a file makes that file root-owned and world-readable.
 func ForCloudInit(files []File) []File {
 	var calls strings.Builder
 	call := func(words ...string) {
@@ -170,7 +176,7 @@ func checkGzip(data []byte) error {
 	return err
 }
 
-// Compress returns data gzipped.
+// Compress compresses data with gzip.
 func Compress(data []byte) ([]byte, error) {
 	var out bytes.Buffer
 	writer, err := gzip.NewWriterLevel(&out, gzip.BestCompression)

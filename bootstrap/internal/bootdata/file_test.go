@@ -88,7 +88,7 @@ func TestFromAPI_TakesOwnersThatAMachineCanUnderstand(t *testing.T) {
 			require.NoError(t, err, owner)
 			continue
 		}
-		require.EqualError(t, err, "the owner of file /f must be user:group, each a name or a number", owner)
+		require.EqualError(t, err, "the owner of file /f must be user:group, where each part is a name or a numeric ID", owner)
 	}
 }
 

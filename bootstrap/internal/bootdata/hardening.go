@@ -7,7 +7,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// kernelSettingsPath is the sysctl file of the CIS profile. The bootstrap script applies it once, and the system at every boot.
+// kernelSettingsPath is the path of the sysctl file for the CIS profile. The bootstrap script applies the file on the first boot,
+// and the operating system applies it on later boots.
 const kernelSettingsPath = "/etc/sysctl.d/90-k3s-cis.conf"
 
 //go:embed hardening

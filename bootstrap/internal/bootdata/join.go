@@ -10,8 +10,9 @@ import (
 //go:embed join.sh
 var joinScript string
 
-// joinFiles returns a script that lets a server join through its peers if the endpoint fails. A load balancer has no backend while
-// all server Machines are being deleted. The script writes a drop-in file, which is removed once K3s is up.
+// joinFiles returns a script that lets a server join through another server's address if the control plane endpoint is
+// unreachable. This happens when all existing control plane Machines are being deleted, because the load balancer then has no
+// backends. The script sets the address in a K3s drop-in file, which is removed once K3s is running.
 func (m Machine) joinFiles() []File {
 	if m.Role != JoiningServer || m.Config.HasDatastore() || len(m.Peers) == 0 {
 		return nil
@@ -23,7 +24,8 @@ func (m Machine) joinFiles() []File {
 	return []File{SecretFile(Dir+"/join.sh", []byte(strings.Replace(joinScript, "PEERS", strings.Join(urls, " "), 1)))}
 }
 
-// peerURL returns the supervisor URL of a peer. Like a load balancer, it assumes that all servers listen on the same port.
+// peerURL returns the K3s supervisor URL of another server. It assumes that all servers listen on the same port, as a load
+// balancer would.
 func (m Machine) peerURL(peer netip.Addr) string {
 	return "https://" + net.JoinHostPort(peer.String(), m.Config.Effective("https-listen-port"))
 }

@@ -12,20 +12,20 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Paths on the machine.
+// These are the paths of generated files on the machine.
 const (
-	// Dir holds the files that only the bootstrap needs. It survives a reboot, so the bootstrap can resume, and Ignition can write to
-	// it before the system starts.
+	// Dir is the directory for files that are needed only during the bootstrap. It is under /etc so that the bootstrap can resume
+	// after a reboot, and so that Ignition can write to it before the system starts.
 	Dir = "/etc/cluster-api/k3s"
 
 	// scriptPath is the path of the bootstrap script, which installs and starts K3s.
 	scriptPath = Dir + "/bootstrap.sh"
 
-	// dropInPath is a systemd drop-in that makes a server wait for its data directory. It also keeps a server that was removed from
-	// etcd from rejoining or initializing a new cluster.
+	// dropInPath is the path of a systemd drop-in that delays the K3s server until its data directory is mounted. The drop-in also
+	// prevents a server that was removed from etcd from rejoining or initializing a new cluster.
 	dropInPath = "/etc/systemd/system/k3s.service.d/10-no-rejoin.conf"
 
-	// agentDropInPath is a systemd drop-in that makes a worker wait until its data directory is mounted.
+	// agentDropInPath is the path of a systemd drop-in that delays the K3s agent until its data directory is mounted.
 	agentDropInPath = "/etc/systemd/system/k3s-agent.service.d/10-mounts.conf"
 
 	joinedPath = k3s.ConfigPath + ".d/90-join.yaml"
@@ -42,7 +42,7 @@ var plainPath = regexp.MustCompile(`^(/[A-Za-z0-9_.-]+)+$`)
 // Role is the role of a machine in its cluster.
 type Role string
 
-// Roles of a machine.
+// These are the roles that a machine can have.
 const (
 	// FirstServer initializes the cluster.
 	FirstServer Role = "first server"
@@ -50,7 +50,7 @@ const (
 	// RestoredServer restores the cluster from an etcd snapshot.
 	RestoredServer Role = "restored server"
 
-	// JoiningServer joins the servers of a cluster.
+	// JoiningServer joins an existing cluster as a server.
 	JoiningServer Role = "joining server"
 
 	// Worker joins a cluster as an agent.
@@ -68,19 +68,19 @@ type Machine struct {
 	// Endpoint is the control plane endpoint.
 	Endpoint k3s.Endpoint
 
-	// Peers are the addresses of other servers. A joining server tries them if Endpoint is unreachable.
+	// Peers lists the addresses of the other servers. A joining server tries them if the control plane endpoint is unreachable.
 	Peers []netip.Addr
 
-	// Config is K3s' config.yaml.
+	// Config holds the settings for the K3s config.yaml file.
 	Config k3s.Config
 
-	// Registries is K3s' registries file; empty if there is none.
+	// Registries is the content of the K3s registries.yaml file, or empty if there is none.
 	Registries []byte
 
-	// Kubelet has fields of a KubeletConfiguration as JSON; empty if there are none.
+	// Kubelet holds KubeletConfiguration fields as JSON, or is empty if none are set.
 	Kubelet []byte
 
-	// SettingsFiles are the files that settings in Config refer to.
+	// SettingsFiles lists the files whose paths appear in config.yaml, such as the datastore's TLS certificates.
 	SettingsFiles []File
 
 	// Hardened is true if the machine follows the K3s CIS hardening guide.
@@ -92,10 +92,11 @@ type Machine struct {
 	// Proxy configures the machine's HTTP proxies.
 	Proxy bootstrapv1.ProxySpec
 
-	// CAFiles are the certificate authorities that a first or restored server starts with.
+	// CAFiles lists the CA certificate and key files. They are written only to a server that initializes or restores the cluster.
 	CAFiles []File
 
-	// Snapshot is the snapshot that a restored server starts from: an object name in its S3 bucket, or the path of a local file.
+	// Snapshot is the etcd snapshot to restore if Role is RestoredServer. It is an object name in the S3 bucket or a local file
+	// path.
 	Snapshot string
 
 	// Files are the entries of spec.files, in order.
@@ -104,42 +105,46 @@ type Machine struct {
 	// PreCommands run before K3s is installed. PostCommands run after K3s has started.
 	PreCommands, PostCommands []string
 
-	// IgnoreFailures continues the bootstrap when one of the user's commands fails.
+	// IgnoreFailures is true if the bootstrap continues when one of the user's commands fails.
 	IgnoreFailures bool
 
 	// SharedShell runs the commands in the shell of the bootstrap script, instead of a subshell for each.
 	SharedShell bool
 
-	// ClusterAPIK3s renders files, commands and config.yaml as cluster-api-k3s does.
+	// ClusterAPIK3s is true if spec.compatibility is ClusterAPIK3s. Files, commands and config.yaml are then rendered the way the
+	// cluster-api-k3s provider rendered them.
 	ClusterAPIK3s bool
 
 	// separateShell is true if the spec explicitly sets commandShell to Separate.
 	separateShell bool
 
-	// specFiles are the sources of Files, in the same order.
+	// specFiles holds the original spec.files entries. specFiles[i] corresponds to Files[i].
 	specFiles []bootstrapv1.File
 
-	// PackInline allows compressing inline content that has no known placeholder. It is set for clouds that limit the size of user
-	// data and whose infrastructure provider replaces no placeholders.
+	// PackInline allows files with inline content to be compressed, unless they contain a known infrastructure provider
+	// placeholder. Compression would hide placeholders from the provider, so this is set only on clouds that limit the user data
+	// size and whose provider does not replace placeholders.
 	PackInline bool
 
 	// PlainFiles disables the compression of individual files in a cloud-config.
 	PlainFiles bool
 
-	// DockerProvider is true if Cluster API's Docker provider runs the data, instead of cloud-init or Ignition.
+	// DockerProvider is true if the bootstrap data is interpreted by the Cluster API Docker provider rather than by cloud-init or
+	// Ignition.
 	DockerProvider bool
 }
 
 // Plan lists the files to write and the command to run to turn a machine into a K3s node.
 type Plan struct {
-	// Files are written in this order.
+	// Files lists the files to write, in order.
 	Files []File
 
-	// Command runs once, after the files were written.
+	// Command is the command that starts the bootstrap. It runs once, after all files have been written.
 	Command []string
 }
 
-// Plan returns the machine's files and command. An error says what to change in the spec, and never quotes content or settings.
+// Plan returns the files to write and the command to run on the machine. Errors describe what to fix in the spec, and never
+// include file contents or setting values.
 func (m Machine) Plan() (Plan, error) {
 	if _, err := k3s.ParseVersion(m.Version); err != nil {
 		return Plan{}, err
@@ -172,10 +177,11 @@ func (m Machine) command() string {
 	return "server"
 }
 
-// ConfigYAML returns config.yaml, with each string replaced by the result of text.
+// ConfigYAML renders the K3s config.yaml. Each string value is passed through the text function first, so that the caller can
+// escape it.
 func (m Machine) ConfigYAML(text func(string) string) ([]byte, error) {
 	if m.ClusterAPIK3s {
-		// Commands may edit the file with sed.
+		// Use the same config.yaml layout as cluster-api-k3s, because the user's commands may edit the file with sed.
 		return m.Config.CompactYAMLFunc(text)
 	}
 	return m.Config.YAMLFunc(text)
@@ -205,7 +211,8 @@ func (m Machine) generatedFiles() ([]File, error) {
 	if m.Hardened {
 		files = append(files, m.hardeningFiles()...)
 	}
-	// K3s must wait for its data disk, or it would start with an empty directory. cloud-init's mounts can appear late in the boot.
+	// Delay K3s until its data directory is mounted, because cloud-init may mount disks late in the boot. Otherwise K3s would start
+	// with an empty data directory.
 	afterMounts := "[Unit]\nRequiresMountsFor=" + m.Config.DataDir() + "\n"
 	if m.Role == Worker {
 		files = append(files, File{Path: agentDropInPath, Content: []byte(afterMounts)})

@@ -10,8 +10,9 @@ import (
 // sentinelDir holds the file that signals a successful bootstrap to Cluster API. Only the bootstrap script may write there.
 const sentinelDir = "/run/cluster-api"
 
-// checkPaths rejects user files that would overwrite a generated file, run as part of the bootstrap, or take the path of a
-// directory. cloud-init stops writing files after the first failure.
+// checkPaths returns an error if a file in spec.files would overwrite a generated file, is in a directory reserved for the
+// bootstrap, or has the path of a directory. One bad path would break the whole bootstrap, because cloud-init stops writing files
+// after the first failure.
 func checkPaths(files, own []File) error {
 	taken := map[string]bool{joinedPath: true}
 	directories := map[string]string{}
@@ -38,7 +39,7 @@ func checkPaths(files, own []File) error {
 	return nil
 }
 
-// addDirectories maps each parent directory of a file to that file.
+// addDirectories adds every ancestor directory of file to the map, with file as the value.
 func addDirectories(directories map[string]string, file string) {
 	for dir := path.Dir(file); dir != "/" && dir != "."; dir = path.Dir(dir) {
 		directories[dir] = file

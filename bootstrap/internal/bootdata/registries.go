@@ -44,10 +44,11 @@ const registriesKeys = "mirrors (endpoint, rewrite), configs.auth (username, pas
 
 var lineNumber = regexp.MustCompile(`line [0-9]+`)
 
-// lineOf returns only the line number from a YAML error, because the full error may quote a password.
+// lineOf extracts the line number from a YAML error. The rest of the error is dropped because it may contain a registry password.
 func lineOf(err error) string { return cmp.Or(lineNumber.FindString(err.Error()), "the file") }
 
-// registriesFile returns the registries file at the path in private-registry. It fails if K3s cannot parse the content.
+// registriesFile returns the registries.yaml file, placed at the path given by the private-registry setting. It returns an error
+// if K3s would be unable to parse the content.
 func registriesFile(config k3s.Config, content []byte) (File, error) {
 	if err := yamlv2.Unmarshal(content, &registries{}); err != nil {
 		return File{}, fmt.Errorf("agentConfig.registries: %s is not valid in a K3s registries file. The supported keys are %s", lineOf(err), registriesKeys)
@@ -60,8 +61,8 @@ func registriesFile(config k3s.Config, content []byte) (File, error) {
 	return SecretFile(at, content), nil
 }
 
-// SkippedRegistryKeys returns a warning if K3s can read a registries file but skips a key in it. Without the warning, a typo is
-// found only when an image cannot be pulled.
+// SkippedRegistryKeys returns a warning if the registries file contains a key that K3s would silently ignore. Without the
+// warning, a typo would go unnoticed until an image pull fails.
 func SkippedRegistryKeys(content []byte) []string {
 	err := yamlv2.UnmarshalStrict(content, &registries{})
 	if err == nil || yamlv2.Unmarshal(content, &registries{}) != nil {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// restorePath is a systemd drop-in that restores the snapshot before K3s starts.
+// restorePath is the path of a systemd drop-in that restores the etcd snapshot before K3s starts.
 const restorePath = "/etc/systemd/system/k3s.service.d/20-restore.conf"
 
 //go:embed restore.sh
@@ -13,14 +13,14 @@ var restoreSource []byte
 
 var restoreScript = compact(restoreSource)
 
-// restoreFiles returns the files that restore a server from its snapshot. The script is in [Dir], which is emptied once K3s runs,
-// so later starts skip the restore.
+// restoreFiles returns the script and the systemd drop-in that restore the etcd snapshot before K3s starts. The restore runs only
+// once, because the script is in [Dir], which is emptied as soon as K3s is running.
 func (m Machine) restoreFiles() []File {
 	const at = Dir + "/restore.sh"
 	arguments := []string{at, m.Config.DataDir(), quoted(m.Snapshot), m.Endpoint.URL()}
 	run := "test ! -e " + at + " || exec sh " + strings.Join(arguments, " ")
-	// If the agent token differs from the snapshot's, K3s rewrites its password file at every start, and refuses the next start
-	// because the file is newer than the datastore. It accepts an older file.
+	// Backdate the K3s password file before each start. If the agent token differs from the one in the snapshot, K3s rewrites that
+	// file on every start. It would then fail on the next start, because the file would be newer than the datastore.
 	backdate := "touch -ct 200001010000 " + m.Config.DataDir() + "/server/cred/passwd"
 	return []File{
 		{Path: restorePath, Content: []byte("[Service]\nExecStartPre=/bin/sh -c " + systemdQuoted(run) + "\nExecStartPre=/bin/sh -c '" + backdate + "'\n")},

@@ -1,16 +1,16 @@
 package bootdata
 
-// snapshotDirFiles create a server's custom snapshot directory, because K3s creates only its default one. The command sorts
-// after the user's preK3sCommands, which may mount a volume there. Its failure does not keep the server from joining.
+// snapshotDirFiles returns a command that creates a custom etcd snapshot directory, because K3s only creates the default one. The
+// command runs after the user's preK3sCommands, which may mount a volume at that path. If it fails, the bootstrap continues.
 func (m Machine) snapshotDirFiles() []File {
 	dir := m.Config.Effective("etcd-snapshot-dir")
 	if dir == "" {
 		return nil
 	}
-	// The path is in a file, so that instance data in it never becomes shell code.
+	// Pass the directory name in a file rather than in the command, so that rendered instance data is never executed as shell code.
 	name := SecretFile(Dir+"/snapshot-dir", []byte(dir))
 	name.Rendered, name.Template = true, SettingTemplate
-	// K3s resolves a relative path in its server directory.
+	// Change to <data-dir>/server first, because K3s resolves a relative etcd-snapshot-dir against that directory.
 	server := m.Config.DataDir() + "/server"
 	command := "(mkdir -p -m 700 " + server + " && cd " + server + ` && mkdir -p -m 700 -- "$(cat ` + name.Path + `)") || true` + "\n"
 	return []File{name, SecretFile(Dir+"/preK3sCommands/snapshot-dir", []byte(command))}

@@ -9,24 +9,26 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// document is a cloud-config.
+// document holds the parts of a cloud-config before it is encoded as YAML.
 type document struct {
-	// files are written in this order.
+	// files lists the write_files entries, in order.
 	files []file
 
-	// run is the command line that runcmd starts. It is a string because several infrastructure providers cannot decode a list.
+	// run is the command for runcmd. It is a string rather than an argument list, because several infrastructure providers cannot
+	// parse the list form.
 	run string
 
-	// additional holds the top-level keys and values of cloudConfig.additionalConfig, alternating.
+	// additional holds the top-level YAML nodes of cloudConfig.additionalConfig, in the order key, value, key, value.
 	additional []*yaml.Node
 
-	// templated reports whether cloud-init renders the document with its instance data first.
+	// templated is true if the document is a Jinja template, which cloud-init renders with instance data before parsing it.
 	templated bool
 
 	// plain disables the compression of individual files.
 	plain bool
 
-	// packInline allows compressing inline content. See [bootdata.Machine.PackInline].
+	// packInline allows files with inline content to be compressed, unless they contain a known infrastructure provider
+	// placeholder.
 	packInline bool
 }
 
@@ -105,7 +107,7 @@ func (d document) isMounted(path string) bool {
 	return false
 }
 
-// quoted returns a double-quoted YAML string whose text Jinja does not change.
+// quoted returns text as a double-quoted YAML string. If the document is a Jinja template, Jinja delimiters in text are escaped.
 func (d document) quoted(text string) *yaml.Node {
 	if d.templated {
 		text = escape(text)
@@ -117,8 +119,8 @@ func plain(word string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: word}
 }
 
-// textNode returns a YAML literal block for plain lines of text. Other text, including templates, is double-quoted, so that every
-// byte that YAML could change is escaped.
+// textNode returns a YAML node for text. Plain lines use a literal block, for readability. Any other text, including Jinja
+// templates, is double-quoted, because that style preserves every byte.
 func textNode(text string) *yaml.Node {
 	node := &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Style: yaml.DoubleQuotedStyle, Value: text}
 	if isPlainLines(text) && !opening.MatchString(text) {

@@ -13,12 +13,12 @@ import (
 type file struct {
 	bootdata.File
 
-	// text is a Jinja template that is written instead of Content. It is empty if Content is used.
+	// text is the file's content as a Jinja template. If it is not empty, it is used instead of Content.
 	text string
 }
 
-// content returns the content and encoding of a write_files entry. Text stays readable, unless compression is allowed and saves
-// space.
+// content returns the content and encoding fields of a write_files entry. Text is left unencoded, unless compression is allowed
+// and makes it significantly smaller.
 func (d document) content(f file) (content, encoding string, err error) {
 	if f.text != "" {
 		return f.text, "", nil
@@ -32,7 +32,7 @@ func (d document) content(f file) (content, encoding string, err error) {
 	best := base64.StdEncoding.EncodeToString(f.Content)
 	encoding = "b64"
 	visible := d.mustStayUnencoded(f)
-	// Between double quotes, YAML can escape any character.
+	// Valid UTF-8 can stay unencoded even if it contains control characters, because a double-quoted YAML string can escape them.
 	if isText(f.Content) || visible && utf8.Valid(f.Content) && !bytes.HasPrefix(f.Content, []byte(byteOrderMark)) {
 		best, encoding = string(f.Content), ""
 		if d.templated {
@@ -57,16 +57,16 @@ func (d document) mustStayUnencoded(f file) bool {
 	return (f.Inline || f.Rendered) && (!d.packInline || knownPlaceholder.Match(f.Content))
 }
 
-// minCompressionSaving is the number of bytes that compression must save to justify unreadable content.
+// minCompressionSaving is the minimum number of bytes that compression must save. For smaller savings, the file is kept readable.
 const minCompressionSaving = 256
 
-// textSize estimates the size of a text in the document, where each line is indented.
+// textSize estimates how many bytes text takes up in the cloud-config, including the indentation of each line.
 func textSize(text string) int {
 	const indent = 6
 	return len(text) + indent*bytes.Count([]byte(text), []byte("\n"))
 }
 
-// isText reports whether data consists of printable characters, tabs and newlines. Anything else is sent as base64.
+// isText reports whether data contains only printable characters, tabs and newlines.
 func isText(data []byte) bool {
 	if !utf8.Valid(data) {
 		return false

@@ -12,13 +12,14 @@ const jinjaHeader = "## template: jinja\n"
 
 const byteOrderMark = "\ufeff"
 
-// emptyExpression goes before a leading byte order mark. The YAML encoder escapes every character of a string that starts with
-// this mark, including those of tags.
+// emptyExpression is a Jinja expression that renders as nothing. It is prepended to text that starts with a byte order mark.
+// Otherwise the YAML encoder would escape every character in the string, which would break its Jinja tags.
 const emptyExpression = "{{ '' }}"
 
-// These patterns define the expressions that are rendered in any text: a path into the instance data, with indices, method calls
-// and filters that have literal arguments. String literals cannot contain quotes or backslashes, so an expression with single
-// quotes keeps its meaning inside a double-quoted YAML string.
+// These patterns define the simple instance data expressions that are rendered even without cluster-api-k3s compatibility. Such
+// an expression is a path like ds.meta_data.hostname, optionally with indices, method calls and filters whose arguments are
+// literals. String literals must not contain quotes or backslashes, so that the expression can be embedded in a double-quoted
+// YAML string without escaping.
 const (
 	nameForm    = `[A-Za-z_][A-Za-z0-9_]*`
 	stringForm  = `(?:'[ !#-&(-\[\]-~]*'|"[ !#-&(-\[\]-~]*")`
@@ -45,11 +46,12 @@ func HasExpression(text string) bool {
 	return found
 }
 
-// escape returns a Jinja template that renders exactly as text.
+// escape escapes the Jinja delimiters in text, so that Jinja outputs the text unchanged.
 func escape(text string) string {
 	return escaped.ReplaceAllStringFunc(text, func(found string) string {
 		if strings.HasSuffix(found, "}}") {
-			// A raw block keeps the placeholder intact, so that the infrastructure provider can still find it.
+			// This is a placeholder such as {{ .NodeIP }}. Wrap it in a raw block instead of escaping the braces, so that the
+			// infrastructure provider can still find and replace it.
 			return "{% raw %}" + found + "{% endraw %}"
 		}
 		return escapeOpening(found)
@@ -60,8 +62,9 @@ func escapeOpening(brace string) string {
 	return "{{ '" + brace + "' }}"
 }
 
-// template returns a Jinja template that renders as text with its instance data expressions evaluated. levels is the number of
-// nested double-quoted YAML strings around the text. Values are escaped once per level, so they cannot end a string.
+// template converts text to a Jinja template in which only the instance data expressions are evaluated. levels is the number of
+// nested double-quoted YAML strings that enclose the text. Each expression's value is escaped once per level, so that a quote in
+// the value cannot terminate an enclosing string.
 func template(text string, levels int) string {
 	var out strings.Builder
 	if strings.HasPrefix(text, byteOrderMark) {
@@ -78,7 +81,8 @@ func template(text string, levels int) string {
 	return out.String()
 }
 
-// escapedValue returns a Jinja tag that escapes a value for the given number of nested double-quoted YAML strings.
+// escapedValue returns a Jinja tag that outputs the given expression, escaped for use inside double-quoted YAML strings. levels
+// is the nesting depth of those strings.
 func escapedValue(value string, levels int) string {
 	value += "|string"
 	for range levels {
@@ -94,7 +98,7 @@ func literals(text string) []string {
 	return parts
 }
 
-// scan calls expr with the source of each instance data expression in text, and literal with the text between them.
+// scan splits text at its instance data expressions. It calls expr for each expression, and literal for the text around them.
 func scan(text string, literal, expr func(string)) {
 	start := 0
 	for end := 0; end < len(text); {
@@ -122,8 +126,9 @@ var (
 	plainName = regexp.MustCompile(`[A-Za-z0-9_-]+`)
 )
 
-// withMissingDefaults rewrites an expression so that missing instance data renders as cloud-init's missing-value marker. Otherwise Jinja
-// would fail, and cloud-init would discard the whole document and still report success.
+// withMissingDefaults adds default filters to an expression, so that missing instance data renders as cloud-init's
+// CI_MISSING_JINJA_VAR marker. Without the defaults, Jinja would fail, and cloud-init would discard the whole cloud-config but
+// still report success.
 func withMissingDefaults(path string) string {
 	out := root.FindString(path)
 	rest := path[len(out):]

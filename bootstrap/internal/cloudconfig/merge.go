@@ -11,7 +11,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// generatedKeys lists the cloud-config keys that the operator generates, and the spec fields to use instead.
+// generatedKeys lists the cloud-config keys that additionalConfig must not contain because the operator generates them. Each
+// entry also names the spec fields to use instead.
 var generatedKeys = []struct{ key, fields string }{
 	{"write_files", "files"},
 	{"runcmd", "preK3sCommands or postK3sCommands"},
@@ -19,7 +20,8 @@ var generatedKeys = []struct{ key, fields string }{
 
 var lineNumber = regexp.MustCompile(`line [0-9]+`)
 
-// Parse returns the top-level keys and values of cloudConfig.additionalConfig, alternating. An error never quotes the config.
+// Parse parses cloudConfig.additionalConfig and returns its top-level YAML nodes, in the order key, value, key, value. Errors
+// never include the config's content.
 func Parse(additional string) ([]*yaml.Node, error) {
 	decoder := yaml.NewDecoder(strings.NewReader(additional))
 	var userConfig yaml.Node
@@ -48,10 +50,11 @@ func Parse(additional string) ([]*yaml.Node, error) {
 	return userConfig.Content[0].Content, nil
 }
 
-// prepareAdditional prepares the nodes of cloudConfig.additionalConfig for the document, so that Jinja changes only instance data expressions.
+// prepareAdditional rewrites the YAML nodes of cloudConfig.additionalConfig for inclusion in the cloud-config. Afterwards, Jinja
+// will evaluate their instance data expressions and leave all other text unchanged.
 func (d document) prepareAdditional(userConfig []*yaml.Node) {
 	for _, node := range nodes(userConfig) {
-		// Comments are removed, because Jinja would render them too.
+		// Remove YAML comments, because Jinja would evaluate any tags in them.
 		node.HeadComment, node.LineComment, node.FootComment = "", "", ""
 		switch {
 		case node.Kind != yaml.ScalarNode:
@@ -63,7 +66,8 @@ func (d document) prepareAdditional(userConfig []*yaml.Node) {
 			node.Style = textNode(node.Value).Style
 		}
 	}
-	// Keys are quoted, because Cluster API's Docker provider fails on an unknown unquoted word at the start of a line.
+	// Quote the top-level keys, because the Cluster API Docker provider fails to parse a line that starts with an unknown unquoted
+	// key.
 	for i := 0; i < len(userConfig); i += 2 {
 		if userConfig[i].ShortTag() == "!!str" {
 			userConfig[i].Style = yaml.DoubleQuotedStyle

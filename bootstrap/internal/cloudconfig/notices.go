@@ -13,12 +13,13 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/jinja"
 )
 
-// Notices returns warnings about fields that probably lack the intended effect. Each warning starts with a field path relative to
-// the spec, and never quotes the value. Warnings do not prevent rendering.
+// Notices returns warnings about spec fields that are unlikely to work as intended. Each warning starts with the field's path
+// relative to the spec, and never includes the field's value. Warnings do not prevent rendering.
 func Notices(spec *bootstrapv1.KThreesConfigSpec) []string {
 	n := &notices{spec: spec, templates: templates{everySetting: spec.Compatibility == bootstrapv1.ClusterAPIK3sCompatibility}}
 	n.collectFields()
-	// The checks follow the order of the document, because a Jinja variable must be set before it is read.
+	// Check the fields in the order in which they appear in the cloud-config, because a later field may read a Jinja variable that
+	// an earlier field sets.
 	n.checkFiles()
 	n.checkSettings()
 	n.checkCommands()
@@ -34,7 +35,8 @@ type notices struct {
 	spec      *bootstrapv1.KThreesConfigSpec
 	templates templates
 
-	// settings are the fields in config.yaml, verbatim those that are never rendered, and files the unencoded inline files.
+	// These slices group the spec's string fields. settings holds the fields that go into config.yaml, and verbatim holds the
+	// fields in which Jinja is never rendered. files holds unencoded inline file content. pre and post hold the commands.
 	settings, verbatim, files, pre, post []field
 
 	found []string
@@ -53,7 +55,7 @@ func (n *notices) collectFields() {
 		{"agentConfig.registries.content", spec.AgentConfig.Registries.Content},
 	}
 	spec.AgentConfig.KubeletConfiguration.Raw, spec.AgentConfig.Registries.Content = nil, ""
-	// The conversion cannot fail for a spec that was decoded from JSON.
+	// The error is ignored, because ToUnstructured cannot fail for a spec that was decoded from JSON.
 	tree, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
 	below := func(name string) []field { return stringsIn(name, tree[name]) }
 	n.settings = slices.Concat(below("serverConfig"), below("agentConfig"))
@@ -84,11 +86,11 @@ func stringsIn(path string, value any) []field {
 	return found
 }
 
-// namesInstanceData matches Jinja tags that read ds or v1. It is stricter than readsInstanceData, because files are often
-// templates for other tools.
+// namesInstanceData matches Jinja tags that read the cloud-init variables ds or v1. It ignores other instance data names, such as
+// region, because files are often templates for other tools that use the same names.
 var namesInstanceData = regexp.MustCompile(`\{[{%](?:[^}\n]*[^\w.$/-])?(?:ds|v1)[.\[]`)
 
-// checkSimpleText warns about complex Jinja in a field where only simple expressions are rendered.
+// checkSimpleText warns if a field that supports only simple instance data expressions contains more complex Jinja.
 func (n *notices) checkSimpleText(f field, action string) {
 	if slices.ContainsFunc(literals(f.value), namesInstanceData.MatchString) {
 		n.add(f.path, "contains Jinja that will not be rendered. This field supports only instance data paths with built-in filters and "+
@@ -129,8 +131,8 @@ func (n *notices) checkSettings() {
 		}
 		switch {
 		case slices.ContainsFunc(unrendered, tagOpening.MatchString):
-			n.add(f.path, "contains braces that are not a valid instance data expression, so K3s receives them as text. Correct "+
-				"the syntax and the variable and filter names, unless the infrastructure provider replaces this text")
+			n.add(f.path, "contains braces that are not a valid instance data expression, so K3s will receive them as plain text. Check "+
+				"the syntax and the variable and filter names. Ignore this warning if the infrastructure provider replaces the text")
 		case isTemplate && n.spec.Format == bootstrapv1.Ignition:
 			n.add(f.path, noJinja)
 		default:
@@ -156,8 +158,8 @@ func textsOf(parsed jinja.Template) []string {
 	return texts
 }
 
-// characterRules lists the characters that are forbidden in a field outside its expressions and placeholders. The CRDs validate these
-// fields only if they contain neither.
+// characterRules lists the characters that are invalid in the literal text of certain fields. This check complements the CRD
+// validation, which skips values that contain an expression or a placeholder.
 var characterRules = []struct {
 	paths     *regexp.Regexp
 	forbidden *regexp.Regexp
@@ -175,13 +177,14 @@ var addressFields = regexp.MustCompile(`^(?:serverConfig\.(?:bind|advertise)Addr
 func (n *notices) checkCharacters(path string, texts []string) {
 	for _, alphabet := range characterRules {
 		if alphabet.paths.MatchString(path) && alphabet.forbidden.MatchString(settingPlaceholder.ReplaceAllString(strings.Join(texts, "."), "")) {
-			n.add(path, "contains a character that is not allowed in "+alphabet.of+", such as a space or a quote, so the Node cannot "+
-				"register. Remove the character")
+			n.add(path, "contains a character that is not allowed in "+alphabet.of+", such as a space or a quote. The Node will fail to "+
+				"register unless you remove the character")
 		}
 	}
 }
 
-// checkPlaceholders reports placeholders that the infrastructure provider cannot find in the text of the data.
+// checkPlaceholders warns about placeholders that the infrastructure provider will be unable to replace, because they are
+// encoded, compressed or escaped in the bootstrap data.
 func (n *notices) checkPlaceholders() {
 	const cannot = "contains a placeholder that the infrastructure provider cannot replace, because "
 	commands := slices.Concat(n.pre, n.post)
@@ -189,7 +192,7 @@ func (n *notices) checkPlaceholders() {
 	for _, f := range fields {
 		placeholder := knownPlaceholder.FindString(f.value)
 		if placeholder == "" && (addressFields.MatchString(f.path) || f.path == "agentConfig.nodeName") {
-			// No warning is needed if a command mentions the word, because the command may replace it on the machine.
+			// Skip the warning if a command contains the same placeholder, because that command may replace it on the machine.
 			word := settingPlaceholder.FindString(f.value)
 			if !slices.ContainsFunc(commands, func(command field) bool { return strings.Contains(command.value, word) }) {
 				placeholder = word
@@ -198,13 +201,13 @@ func (n *notices) checkPlaceholders() {
 		switch {
 		case placeholder == "":
 		case n.spec.Format == bootstrapv1.Ignition:
-			n.add(f.path, cannot+"format ignition encodes all files. Use format cloud-config, or set the value in preK3sCommands")
+			n.add(f.path, cannot+"Ignition configs store all files base64-encoded. Set format to cloud-config, or set the value in preK3sCommands")
 		case n.spec.Compression != "":
-			n.add(f.path, cannot+"the bootstrap data is compressed. Remove compression")
+			n.add(f.path, cannot+"the bootstrap data is compressed. Remove the compression field")
 		case strings.HasPrefix(f.value, byteOrderMark):
-			n.add(f.path, cannot+"text that starts with a byte order mark is encoded. Remove the byte order mark")
+			n.add(f.path, cannot+"the content starts with a byte order mark and will therefore be base64-encoded. Remove the byte order mark")
 		case strings.HasPrefix(placeholder, "[[[") && strings.ContainsAny(placeholder, `"\`):
-			n.add(f.path, cannot+"YAML may escape its double quotes and backslashes. Use backquotes instead")
+			n.add(f.path, cannot+"the placeholder's double quotes and backslashes may be escaped in YAML. Use backquotes in the placeholder instead")
 		}
 	}
 }

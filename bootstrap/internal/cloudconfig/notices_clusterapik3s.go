@@ -11,10 +11,12 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/jinja"
 )
 
-// This file warns about behavior of cluster-api-k3s that compatibility ClusterAPIK3s cannot preserve.
+// This file contains warnings for specs that rely on cluster-api-k3s behavior that this operator does not emulate, even when
+// spec.compatibility is ClusterAPIK3s.
 
-// meantAsJinja matches skipped tags that cluster-api-k3s may have rendered. Other tags, such as {{ .Name }} or ${#list}, worked
-// only without cloud-init, and were plain text there too.
+// meantAsJinja matches unsupported tags that look like real Jinja, which cluster-api-k3s may have rendered. Other tags, such as
+// {{ .Name }} or ${#list}, need no warning. With cluster-api-k3s they worked only on machines without cloud-init, where they were
+// also left as plain text.
 var meantAsJinja = regexp.MustCompile(`^\{%.*%\}$|^\{[{%][-+]?\s*[A-Za-z_('"]`)
 
 func (n *notices) checkFilesAsTemplates() {
@@ -31,7 +33,8 @@ func (n *notices) checkFilesAsTemplates() {
 	}
 }
 
-// checkTemplate warns about Jinja in text that will not be rendered. fields are the spec fields that text was built from.
+// checkTemplate warns if text contains Jinja that will not be rendered. fields lists the spec fields that make up text, so that
+// the warning can name the right one.
 func (n *notices) checkTemplate(text string, layout jinja.Layout, fields []field) {
 	parsed := n.templates.parser.Parse(text, layout)
 	report := func(part, message string) {
@@ -43,14 +46,16 @@ func (n *notices) checkTemplate(text string, layout jinja.Layout, fields []field
 	}
 	for _, tag := range parsed.Skipped {
 		if meantAsJinja.MatchString(tag) {
-			report(tag, "contains Jinja that cluster-api-k3s rendered but this operator does not. Use only instance data, built-in "+
-				"filters, if, for, set with a value, do and raw, and close each block in the same file or list of commands")
+			report(tag, "contains Jinja that cluster-api-k3s rendered but this operator does not. Only instance data, built-in "+
+				"filters and the statements if, for, set (with a value), do and raw are supported. Close each block in the file or "+
+				"command list that opens it")
 		}
 	}
 }
 
 var (
-	// installerControl matches install script variables that control steps which the bootstrap script performs itself.
+	// installerControl matches assignments to the install script variables that change the K3s service's name or startup. They
+	// conflict with the bootstrap script, which starts the service itself.
 	installerControl = regexp.MustCompile(`\bINSTALL_K3S_(?:SKIP_START|SKIP_ENABLE|NAME)=`)
 
 	namesConfig = regexp.MustCompile(`\bconfig\.yaml(?:$|[^.\w])`)
@@ -77,13 +82,14 @@ func (n *notices) checkCommandsAsTemplates() {
 	for _, f := range n.pre {
 		if installerControl.MatchString(f.value) {
 			n.add(f.path, "sets INSTALL_K3S_SKIP_START, INSTALL_K3S_SKIP_ENABLE or INSTALL_K3S_NAME, but this operator always starts the "+
-				"service k3s or k3s-agent before postK3sCommands. Remove the variable, and prepare the machine in preK3sCommands")
+				"k3s or k3s-agent service before postK3sCommands run. Remove the variable, and move any steps that must run before "+
+				"K3s starts to preK3sCommands")
 		}
 	}
 }
 
-// checkEditOfConfig warns about a command that edits a value in config.yaml which this operator quotes and cluster-api-k3s did
-// not.
+// checkEditOfConfig warns if a command appears to edit a config.yaml value that contains braces. This operator quotes such values
+// but cluster-api-k3s did not, so an edit written for cluster-api-k3s may break the quoting.
 func (n *notices) checkEditOfConfig(command field) {
 	if !namesConfig.MatchString(command.value) {
 		return
@@ -102,8 +108,9 @@ var needsOneScript = regexp.MustCompile(`\w\s*\(\)\s*\{|\b(?:then|do)\s*$|<<-?\s
 
 var statement = regexp.MustCompile(`\{%.*%\}`)
 
-// checkConvertedEarlier warns about an object that v0.6.0 appears to have converted from cluster-api-k3s. That release did not set
-// compatibility, so the object is still rendered as it was under v0.6.0.
+// checkConvertedEarlier warns if the object appears to have been converted from a cluster-api-k3s API version by release v0.6.0.
+// That release did not set spec.compatibility, so the object's files and commands may not behave as they did with
+// cluster-api-k3s.
 func (n *notices) checkConvertedEarlier() {
 	commands := slices.Concat(n.pre, n.post)
 	converted := n.spec.CommandFailurePolicy == bootstrapv1.IgnoreCommandFailure ||

@@ -23,14 +23,14 @@ func TestNotices_NameTheFieldAndTheCause(t *testing.T) {
 		{`postK3sCommands: [a, "{% if ds.hunter2 %}a{% endif %}"]`, "postK3sCommands[1]", "will not be rendered"},
 		{`cloudConfig: {additionalConfig: "fqdn: '{{ v1.a ~ v1.b }}'"}`, "cloudConfig.additionalConfig", "will not be rendered"},
 
-		{`compression: gzip, agentConfig: {providerID: PROVIDER_ID}`, "agentConfig.providerID", "Remove compression"},
-		{`compression: gzip, serverConfig: {bindAddress: NODE_IP}`, "serverConfig.bindAddress", "Remove compression"},
-		{`format: ignition, preK3sCommands: ["hunter2 [[[ .NodeIP ]]]"]`, "preK3sCommands[0]", "format ignition encodes"},
+		{`compression: gzip, agentConfig: {providerID: PROVIDER_ID}`, "agentConfig.providerID", "Remove the compression field"},
+		{`compression: gzip, serverConfig: {bindAddress: NODE_IP}`, "serverConfig.bindAddress", "Remove the compression field"},
+		{`format: ignition, preK3sCommands: ["hunter2 [[[ .NodeIP ]]]"]`, "preK3sCommands[0]", "Ignition configs store all files base64-encoded"},
 		{`files: [{path: /a, content: "\ufeffPROVIDER_ID"}]`, "files[0].content", "byte order mark"},
 		{`preK3sCommands: ['[[[ printf "hunter2" .NodeIP ]]]']`, "preK3sCommands[0]", "Use backquotes"},
 
 		{old + `files: [{path: /a, content: "{% macro hunter2() %}{% endmacro %}"}]`, "files[0].content", "that cluster-api-k3s rendered"},
-		{old + `preK3sCommands: [a, "{% if v1.hunter2 %}", b]`, "preK3sCommands[1]", "close each block"},
+		{old + `preK3sCommands: [a, "{% if v1.hunter2 %}", b]`, "preK3sCommands[1]", "Close each block"},
 		{old + `postK3sCommands: ["{{ hunter2 }}"]`, "postK3sCommands[0]", "that cluster-api-k3s rendered"},
 		{old + `files: [{path: "/{{ v1.hunter2 }}"}]`, "files[0].path", "Use a fixed value"},
 		{old + `format: ignition, preK3sCommands: [a, "{% raw %}a{% endraw %}"]`, "preK3sCommands[1]", "Ignition does not render"},

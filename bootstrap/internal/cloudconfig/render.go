@@ -9,8 +9,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Render returns the cloud-config of a machine, including the keys of the additional config if there is one. An error says what to
-// change in the spec, and never quotes content or settings.
+// Render returns the cloud-config for a machine, merged with additional (cloudConfig.additionalConfig) if that is set. Errors
+// describe what to fix in the spec, and never include file contents or setting values.
 func Render(m bootdata.Machine, additional string) ([]byte, error) {
 	plan, err := m.Plan()
 	if err != nil {
@@ -35,7 +35,8 @@ func Render(m bootdata.Machine, additional string) ([]byte, error) {
 	return data, err
 }
 
-// maxUnpacked is the size above which inline files are compressed for any provider, so that the data fits into a Secret.
+// maxUnpacked is the cloud-config size above which inline files are compressed regardless of the infrastructure provider, so that
+// the bootstrap data fits in a Secret.
 const maxUnpacked = 960 << 10
 
 // RenderCompressed returns the result of [Render] compressed with gzip, which cloud-init also accepts.

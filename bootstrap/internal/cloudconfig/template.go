@@ -14,15 +14,18 @@ var tagOpening = regexp.MustCompile(`\{[{%]`)
 // readsInstanceData matches a Jinja tag that refers to instance data.
 var readsInstanceData = regexp.MustCompile(`\{[{%](?:.*[^\w.$])?` + jinja.Roots + `\b`)
 
-// templates translates the texts of one document that may use full Jinja. Callers must pass the texts in document order.
+// templates converts the files and settings of one cloud-config to Jinja templates. They must be passed in the order in which
+// they appear in the cloud-config, because a later one may read a variable that an earlier one sets.
 type templates struct {
 	parser jinja.Parser
 
-	// everySetting treats every setting as a Jinja template, even if the setting reads no instance data.
+	// everySetting is true if all K3s settings are parsed as Jinja templates. If it is false, only settings that read instance data
+	// are parsed.
 	everySetting bool
 }
 
-// parseSetting parses a setting as full Jinja. It returns false if [template] is sufficient for the setting.
+// parseSetting parses a K3s setting as a full Jinja template. It returns false if the value does not need the full parser,
+// because it has only literal text and simple instance data expressions.
 func (t *templates) parseSetting(value string) (jinja.Template, bool) {
 	needsParser := readsInstanceData
 	if t.everySetting {
@@ -34,7 +37,7 @@ func (t *templates) parseSetting(value string) (jinja.Template, bool) {
 	return t.parser.Parse(value, jinja.Quoted), true
 }
 
-// setting returns a template for a value of config.yaml, and reports whether its rendering differs from the value.
+// setting converts a config.yaml value to a Jinja template. rendered is true if rendering the template will change the value.
 func (t *templates) setting(value string) (text string, rendered bool) {
 	// A setting is quoted twice: once in config.yaml, and again when config.yaml is embedded in the cloud-config.
 	const levels = 2
@@ -46,7 +49,8 @@ func (t *templates) setting(value string) (text string, rendered bool) {
 	return compose(parsed, levels), !isStatic || static != value
 }
 
-// translate sets the text of a file that is a Jinja template, or replaces its content if the result is the same on all machines.
+// translate parses a file that is a Jinja template. If the output is the same on every machine, it stores that output in
+// f.Content. Otherwise it stores the template in f.text, to be rendered on the machine.
 func (t *templates) translate(f *file) {
 	layout := jinja.Quoted
 	switch f.Template {
@@ -68,7 +72,7 @@ func (t *templates) translate(f *file) {
 	f.text = compose(parsed, 1)
 }
 
-// staticText returns the rendering of a template that has neither expressions nor statements.
+// staticText returns a template's output and true if the template has no expressions or statements. Otherwise it returns false.
 func staticText(parsed jinja.Template) (string, bool) {
 	if len(parsed.Parts) == 0 {
 		return "", true
@@ -76,7 +80,8 @@ func staticText(parsed jinja.Template) (string, bool) {
 	return parsed.Parts[0].Source, len(parsed.Parts) == 1 && parsed.Parts[0].Kind == jinja.Text
 }
 
-// compose converts a parsed text back to a Jinja template, and escapes values as [template] does.
+// compose converts a parsed template back to Jinja source. Each expression's value is escaped for use inside double-quoted YAML
+// strings, and levels is the nesting depth of those strings.
 func compose(parsed jinja.Template, levels int) string {
 	var out strings.Builder
 	for _, part := range parsed.Parts {
@@ -87,7 +92,7 @@ func compose(parsed jinja.Template, levels int) string {
 			}
 			text := escape(part.Source)
 			if before, found := strings.CutSuffix(text, "{"); found {
-				// An unescaped trailing brace would merge with the next Jinja delimiter.
+				// Escape a trailing "{", which would otherwise combine with the opening delimiter of the next Jinja tag.
 				text = before + escapeOpening("{")
 			}
 			out.WriteString(text)

@@ -25,7 +25,7 @@ func merge(config types.Config, additional string) (types.Config, error) {
 		if strings.HasPrefix(file.Path, bootdata.Dir+"/") ||
 			slices.ContainsFunc(config.Storage.Files, func(f types.File) bool { return f.Path == file.Path }) {
 			return types.Config{}, fmt.Errorf("ignition.additionalConfig: storage.files[%d].path: %s conflicts with spec.files "+
-				"or with a file or directory of the operator. Use a different path", i, file.Path)
+				"or with a path that is reserved for the operator. Use a different path", i, file.Path)
 		}
 	}
 	if slices.ContainsFunc(userConfig.Systemd.Units, func(u types.Unit) bool { return u.Name == unitName }) {
@@ -40,7 +40,7 @@ func Parse(additional string) (types.Config, error) {
 	data, translation := []byte(additional), report.Report{}
 	if !json.Valid(data) {
 		var err error
-		// No files directory is passed, so a Butane config cannot embed files from the controller's file system.
+		// Leave FilesDir unset, so that a Butane config cannot embed files from the controller's file system.
 		if data, translation, err = butane.TranslateBytes(data, common.TranslateBytesOptions{}); err != nil || hasProblems(translation) {
 			return types.Config{}, invalidConfigError(translation)
 		}
@@ -52,7 +52,8 @@ func Parse(additional string) (types.Config, error) {
 	return config, nil
 }
 
-// hasProblems reports whether a report has errors or warnings. A warning means that a part of the config has no effect.
+// hasProblems reports whether an Ignition validation report contains errors or warnings. Warnings count because they mean that
+// part of the config would be ignored.
 func hasProblems(found report.Report) bool {
 	return slices.ContainsFunc(found.Entries, func(entry report.Entry) bool { return entry.Kind != report.Info })
 }
@@ -62,7 +63,7 @@ func invalidConfigError(found report.Report) error {
 		"Butane config (YAML, up to fcos 1.5.0 or flatcar 1.1.0)%s", types.MaxVersion, problems(found))
 }
 
-// problems formats the messages and locations in a report, without the values from the config.
+// problems formats the messages and locations in an Ignition validation report. It does not include any values from the config.
 func problems(found report.Report) string {
 	var out strings.Builder
 	for _, entry := range found.Entries {

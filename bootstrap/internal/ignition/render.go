@@ -21,8 +21,8 @@ import (
 // unitName is the systemd unit that runs the bootstrap script.
 const unitName = "k3s-bootstrap.service"
 
-// Render returns the Ignition config of a machine, merged with the additional config if there is one. An error says what to change
-// in the spec, and never quotes content or settings.
+// Render returns the Ignition config for a machine, merged with additional (ignition.additionalConfig) if that is set. Errors
+// describe what to fix in the spec, and never include file contents or setting values.
 func Render(m bootdata.Machine, additional string) ([]byte, error) {
 	for _, check := range []func(bootdata.Machine) error{rejectExpressions, rejectVolatilePaths} {
 		if err := check(m); err != nil {
@@ -93,7 +93,7 @@ func modeOf(file bootdata.File) (int, error) {
 	return int(mode), nil
 }
 
-// owner splits user:group, each a name or a number.
+// owner parses a user:group string into an Ignition user and group. Each part can be a name or a numeric ID.
 func owner(text string) (types.NodeUser, types.NodeGroup) {
 	user, group, _ := strings.Cut(text, ":")
 	userID, userName := idOrName(user)
@@ -130,8 +130,8 @@ func resource(file bootdata.File) (types.Resource, error) {
 	return r, nil
 }
 
-// unit returns a systemd unit that runs the command at each boot until it succeeds, because these systems often reboot for
-// updates.
+// unit returns a systemd unit that runs the command on every boot until it has succeeded once. Flatcar and Fedora CoreOS reboot
+// automatically for updates, which can interrupt the bootstrap.
 func unit(command []string) string {
 	return strings.Join([]string{
 		"[Unit]",
@@ -166,7 +166,7 @@ func rejectExpressions(m bootdata.Machine) error {
 		commands []string
 	}{{"preK3sCommands", m.PreCommands}, {"postK3sCommands", m.PostCommands}} {
 		if i := slices.IndexFunc(list.commands, cloudconfig.HasExpression); i >= 0 {
-			return fmt.Errorf("%s[%d] %s. Read the value in the command instead, for example from /run/metadata", list.field, i, advice)
+			return fmt.Errorf("%s[%d] %s. Have the command look up the value at run time instead, for example in /run/metadata", list.field, i, advice)
 		}
 	}
 	for _, key := range m.Config.Keys() {
@@ -178,7 +178,7 @@ func rejectExpressions(m bootdata.Machine) error {
 	return nil
 }
 
-// volatile lists the directories that are mounted at boot, which hides any file that Ignition wrote there.
+// volatile lists the directories that are mounted after Ignition runs. The mount would hide any file that Ignition wrote there.
 var volatile = []string{"/run/", "/tmp/", "/dev/", "/proc/", "/sys/"}
 
 func rejectVolatilePaths(m bootdata.Machine) error {
@@ -193,7 +193,7 @@ func rejectVolatilePaths(m bootdata.Machine) error {
 	return nil
 }
 
-// fieldOf returns the API field that a K3s setting comes from.
+// fieldOf returns the path of the spec field that sets the given config.yaml key.
 func fieldOf(setting string) string {
 	if key, known := k3s.ServerKey(setting); known && key.Owner != "" {
 		return key.Owner

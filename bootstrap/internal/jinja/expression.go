@@ -6,17 +6,19 @@ import (
 	"strings"
 )
 
-// Missing is the prefix that cloud-init puts before the name of instance data that does not exist.
+// Missing is the marker that cloud-init renders, followed by the variable's name, when an instance data variable is undefined.
 const Missing = "CI_MISSING_JINJA_VAR/"
 
-// Roots is a regular expression for the top-level names of cloud-init's instance data and the aliases of its v1 keys.
+// Roots is a regular expression that matches the top-level variables in cloud-init's instance data. These include shortcuts for
+// the keys under v1, such as region for v1.region.
 const Roots = `(?:ds|v1|sys_info|merged_cfg|merged_system_cfg|features|availability_zone|cloud_id|cloud_name|distro|` +
 	`distro_release|distro_version|instance_id|kernel_release|local_hostname|machine|platform|public_ssh_keys|` +
 	`python_version|region|subplatform|system_platform|variant)`
 
 var root = regexp.MustCompile(`^` + Roots + `$`)
 
-// These are the built-in names of Jinja 3.1. cloud-init adds no filters or tests.
+// These lists define the filters, tests, functions, keywords and operators that the parser accepts. They are Jinja 3.1 built-ins;
+// cloud-init adds no filters or tests of its own.
 var (
 	filters = strings.Fields(`abs attr batch capitalize center count d default dictsort e escape filesizeformat first float
 		forceescape format groupby indent int items join last length list lower map max min pprint random reject rejectattr replace
@@ -30,16 +32,17 @@ var (
 	operators = strings.Fields(`+ - * / // % ** ~ == != < <= > >= in and or`)
 )
 
-// code parses the tokens of one tag. Each method consumes a construct and returns its rewritten source.
+// code is a recursive descent parser for the tokens in one Jinja tag. Each parsing method consumes one grammar rule and returns
+// the rewritten Jinja source for it.
 type code struct {
 	tokens []token
 	failed bool
 
-	// variables are the names that the tag reads, other than Jinja's own.
+	// variables lists the variables that the tag reads, excluding Jinja built-ins.
 	variables []string
 
-	// guarded is true if the tag handles an undefined variable, indents if it uses the indent filter, and subtracts if it contains a
-	// binary minus.
+	// guarded is true if the tag handles undefined variables, for example with the default filter. indents is true if the tag uses
+	// the indent filter. subtracts is true if the tag contains a subtraction.
 	guarded, indents, subtracts bool
 }
 
@@ -86,7 +89,8 @@ func (c *code) expression() string {
 	return out
 }
 
-// operation parses operands and binary operators. It ignores precedence, because the output keeps their order.
+// operation parses a sequence of operands and binary operators. Operator precedence can be ignored, because the tokens are
+// written back in their original order.
 func (c *code) operation() string {
 	out, before := "", "and"
 	for {
@@ -103,7 +107,7 @@ func (c *code) operation() string {
 			after = "not in"
 		}
 		if (before == "+" || after == "+") && !strings.HasPrefix(operand, "'") {
-			// Jinja fails when an operand of + is undefined, so the operand gets a default.
+			// Add a default filter, because Jinja would fail if an operand of + were undefined.
 			operand = "((" + operand + ")|default('" + Missing + "operand'))"
 		}
 		if out += operand; after == "" {
@@ -131,7 +135,7 @@ func (c *code) operand() string {
 	}
 }
 
-// builtin parses a filter or a test, with its arguments in parentheses if it has any.
+// builtin parses a Jinja filter or test name, followed by optional arguments in parentheses. The name must be in known.
 func (c *code) builtin(known []string) string {
 	name := c.name()
 	c.require(slices.Contains(known, name))
@@ -193,7 +197,7 @@ func (c *code) pair() string {
 	return key + ": " + c.expression()
 }
 
-// list parses items with commas between them, and the closing bracket.
+// list parses comma-separated items up to and including the closing bracket.
 func (c *code) list(closing string, item func() string) string {
 	out := ""
 	for !c.failed && !c.at(closing) {
@@ -221,8 +225,8 @@ func (c *code) arguments() string {
 	})
 }
 
-// accesses parses the attributes, items, slices and method calls after a value. Each gets a default for an undefined value,
-// because Jinja would fail otherwise.
+// accesses parses the attribute lookups, indices, slices and method calls that follow a value. It inserts a default filter before
+// each one, because Jinja would fail if the value were undefined.
 func (c *code) accesses(out string) string {
 	name := "value"
 	if nextToken(out).text == out && nextToken(out).kind == nameToken {
@@ -312,7 +316,7 @@ func (c *code) targets() []string {
 	return names
 }
 
-// IsExpression reports whether source, the inside of an expression tag, is valid.
+// IsExpression reports whether source, given without the surrounding {{ and }}, is a valid Jinja expression.
 func IsExpression(source string) bool {
 	tokens, _, ok := tokenize(source+" }}", "}}")
 	c := code{tokens: tokens}

@@ -6,41 +6,43 @@ import (
 	"strings"
 )
 
-// Kind is the kind of a [Part].
+// Kind specifies whether a [Part] is text, an expression or a statement.
 type Kind int
 
-// Kinds of parts.
+// These are the possible values of [Kind].
 const (
 	Text Kind = iota
 	Expression
 	Statement
 )
 
-// Part is a piece of a template. The source of an expression or a statement has no delimiters.
+// Part is a piece of literal text, an expression or a statement in a template. Source does not include the tag's delimiters.
 type Part struct {
 	Kind   Kind
 	Source string
 }
 
-// Template is a parsed text. Comments, raw blocks and whitespace control are already applied.
+// Template is a parsed Jinja template. Comments have been removed, raw blocks converted to text, and whitespace control applied.
 type Template struct {
 	// Parts never contains two consecutive Text parts.
 	Parts []Part
 
-	// Skipped lists the tags that were treated as text because they are invalid, unsupported, unbalanced or read an unknown variable.
-	// A tag that is not closed on its line is represented by its opening delimiter.
+	// Skipped lists the tags that were kept as plain text because they are invalid, unsupported or unbalanced, or read an unknown
+	// variable. If a tag is not closed on the same line, only its opening delimiter is listed.
 	Skipped []string
 }
 
-// Layout says how a text is embedded in the cloud-config of cluster-api-k3s, which decides how Jinja treats its whitespace.
+// Layout specifies how cluster-api-k3s embedded a text in its cloud-config. The layout affects which whitespace Jinja removes
+// around tags, and the parser reproduces that behavior.
 type Layout int
 
 const (
-	// Quoted text has its newlines and tabs escaped, so Jinja removes only spaces.
+	// Quoted is the layout of a double-quoted YAML string. Newlines and tabs are escaped there, so Jinja's whitespace control
+	// removes only spaces.
 	Quoted Layout = iota
 
-	// Block text is indented in a YAML block. When Jinja removes the newline after a statement, the indentation of the next
-	// line becomes content.
+	// Block is the layout of an indented YAML literal block. When Jinja removes the newline after a statement, the next line's
+	// indentation becomes part of the content.
 	Block
 )
 
@@ -56,13 +58,14 @@ var (
 	rawEnd   = regexp.MustCompile(`\{%[-+]?\s*endraw\s*[-+]?%\}`)
 )
 
-// Parser parses the texts of one document in order, so a text can read variables that an earlier text sets. The zero value is
-// ready to use.
+// Parser parses the Jinja templates of one cloud-config in order. It remembers the variables that each template sets, so that
+// later templates can read them. The zero value is ready to use.
 type Parser struct {
 	assigned []string
 }
 
-// Parse never fails: a tag that cloud-init could not render becomes text, and is listed in [Template.Skipped].
+// Parse parses text as a Jinja template. It never fails: a tag that cloud-init would be unable to render is kept as plain text
+// and listed in [Template.Skipped].
 func (p *Parser) Parse(text string, layout Layout) Template {
 	s := scanner{text: text, layout: layout, assigned: slices.Clone(p.assigned)}
 	if s.scan(); !balanced(s.Parts) {
@@ -82,7 +85,7 @@ type scanner struct {
 	assigned     []string
 	noStatements bool
 
-	// at is the offset of the next byte to consume. pending is consumed text that is not yet in Parts.
+	// at is the offset of the next byte to read. pending holds literal text that has been read but not yet added to Parts.
 	at      int
 	pending []byte
 }
@@ -166,10 +169,12 @@ func (s *scanner) tag() bool {
 		part.Source, assigned = c.statement()
 	} else {
 		part = Part{Expression, c.expression()}
-		// A default does not guard {{ v1.local-hostname|default(1) }}, because Jinja parses the hyphen as a subtraction.
+		// Reject unknown variables unless the tag handles undefined values, for example with a default filter. A subtraction is an
+		// exception: Jinja parses {{ v1.local-hostname|default(1) }} as v1.local minus hostname, and would fail despite the default.
 		c.require(c.guarded && !c.subtracts || !slices.ContainsFunc(c.variables, s.unknown))
 		if c.indents && s.layout == Block {
-			// Under cluster-api-k3s, the indent filter compensated for the indentation of the YAML block, so that indentation is removed.
+			// Templates written for cluster-api-k3s use the indent filter to match the indentation of the enclosing YAML block. There
+			// is no such block here, so remove that indentation from the value.
 			part.Source = "(" + part.Source + ")|string|replace(" + quote("\n"+blockIndent) + ", " + quote("\n") + ")"
 		}
 	}
@@ -189,7 +194,7 @@ func (s *scanner) unknown(variable string) bool {
 	return !root.MatchString(variable) && !slices.Contains(s.assigned, variable)
 }
 
-// stripped returns the characters that a minus sign in a delimiter removes.
+// stripped returns the whitespace characters that Jinja strips next to a delimiter with a minus sign, such as {%- or -%}.
 func (s *scanner) stripped() string {
 	if s.layout == Block {
 		return whitespace
@@ -197,15 +202,15 @@ func (s *scanner) stripped() string {
 	return " "
 }
 
-// before applies the whitespace control at the start of the current tag.
+// before strips the whitespace that precedes the current tag if the tag opens with a minus sign, as in {%-.
 func (s *scanner) before() {
 	if s.text[s.at+2] == '-' {
 		s.pending = []byte(strings.TrimRight(string(s.pending), s.stripped()))
 	}
 }
 
-// consume skips a tag and applies its whitespace control. trims is true if the tag is subject to Jinja's trim_blocks option, which
-// cloud-init enables.
+// consume advances past a tag and strips the surrounding whitespace as Jinja would. trims is true for statements and comments:
+// Jinja removes the newline after those, because cloud-init enables the trim_blocks option.
 func (s *scanner) consume(length int, trims bool) {
 	s.before()
 	start := s.at
@@ -213,7 +218,8 @@ func (s *scanner) consume(length int, trims bool) {
 	rest, control := s.text[s.at:], s.text[s.at-3]
 	switch {
 	case s.layout == Block && rest == "\n":
-		// The file must end with exactly one newline. If the tag is on its own line, the previous line provides that newline.
+		// The tag is at the end of the file, which must end with exactly one newline. If the tag is on its own line, skip its
+		// newline, because the previous line already ends with one.
 		if trims && start > 0 && s.text[start-1] == '\n' && s.text[start+2] != '-' {
 			s.at++
 		}
@@ -221,7 +227,8 @@ func (s *scanner) consume(length int, trims bool) {
 		s.at += len(rest) - len(strings.TrimLeft(rest, s.stripped()))
 	case s.layout == Block && trims && control != '+' && strings.HasPrefix(rest, "\n"):
 		s.at++
-		// YAML derives a block's indentation from its first line, so indentation after a leading tag does not become content.
+		// Jinja removes the newline after the tag, so the next line's YAML indentation becomes part of the content. That does not
+		// happen if the first line of the text is a tag, because YAML infers a block's indentation from its first line.
 		if !s.startsWithTag() {
 			s.pending = append(s.pending, blockIndent...)
 		}
@@ -230,7 +237,7 @@ func (s *scanner) consume(length int, trims bool) {
 
 var tagLine = regexp.MustCompile(`^(?:\{%[^\n%]*%\}|\{#[^\n#]*#\})\n`)
 
-// startsWithTag reports whether the first line of the text is a statement or a comment that leaves no text.
+// startsWithTag reports whether the first line consists of a single Jinja statement or comment, and so produces no output.
 func (s *scanner) startsWithTag() bool {
 	return tagLine.MatchString(s.text) && !rawStart.MatchString(s.text)
 }

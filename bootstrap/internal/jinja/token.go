@@ -32,11 +32,11 @@ var tokenForms = []struct {
 	{operatorToken, regexp.MustCompile(`^(?:\*\*|//|[=!<>]=|[-+*/%~<>=|.,:()\[\]{}])`)},
 }
 
-// maxTokens limits the length of a tag, and with it the depth of the parser's recursion.
+// maxTokens limits the number of tokens in a tag, which also bounds the parser's recursion depth.
 const maxTokens = 1000
 
-// tokenize splits text, which starts inside a tag, into tokens up to the closing delimiter. length includes the delimiter. ok is
-// false if the tag is not closed or contains an invalid token.
+// tokenize splits the contents of a Jinja tag into tokens. text must start just after the opening delimiter. length is the number
+// of bytes consumed, including the closing delimiter. ok is false if the tag is unclosed or contains an invalid token.
 func tokenize(text, closing string) (tokens []token, length int, ok bool) {
 	braces := 0
 	for rest := text; len(tokens) < maxTokens; {
@@ -91,7 +91,8 @@ func unquote(literal string) string {
 	return value.String()
 }
 
-// quote returns a Jinja expression for a string. Characters that YAML would escape are written as character codes.
+// quote returns a Jinja expression that evaluates to the given string. Characters that would need escaping in YAML are written as
+// numeric character codes.
 func quote(value string) string {
 	var format strings.Builder
 	var codes []string

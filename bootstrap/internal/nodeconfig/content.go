@@ -14,13 +14,15 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// secretDir is the directory on the node for files that come from Secrets and that config.yaml refers to.
+// secretDir is the directory on the node for files copied from Secrets, such as the datastore's TLS certificates.
 const secretDir = "/etc/rancher/k3s/secret"
 
-// maxFilesSize limits the total uncompressed size of spec.files, because many files can copy the same large Secret.
+// maxFilesSize limits the total uncompressed size of spec.files. Without a limit, many entries that reference the same large
+// Secret could exhaust the controller's memory.
 const maxFilesSize = 16 << 20
 
-// Content is a spec together with the content of the Secrets that it references. Never store or log a Content.
+// Content holds a KThreesConfigSpec and the data of the Secrets that it references. It contains credentials, so never store or
+// log it.
 type Content struct {
 	// Files are the decoded entries of spec.files.
 	Files []bootdata.File
@@ -28,16 +30,17 @@ type Content struct {
 	// Registries is the K3s registries file, or empty if there is none.
 	Registries []byte
 
-	// spec is a shallow copy of the spec in which drop-in files from Secrets have their content, so that package k3s merges them.
+	// spec is a shallow copy of the KThreesConfigSpec. K3s drop-in files that come from Secrets are inlined in the copy, so that
+	// package k3s can merge their settings.
 	spec bootstrapv1.KThreesConfigSpec
 
-	// settings are the K3s settings that come from Secrets, and settingsFiles are the files that those settings refer to.
+	// settings holds the K3s settings derived from Secrets. settingsFiles holds the files that those settings point to.
 	settings      k3s.Config
 	settingsFiles []bootdata.File
 }
 
-// ReadContent reads the Secrets that a node with the given role needs. Secrets for servers are not read for a worker. It
-// returns a [*SpecError] if a Secret is missing or unusable.
+// ReadContent reads the Secrets that the spec references. For a worker, it skips those that only servers need, such as the
+// datastore and S3 credentials. It returns a [*SpecError] if a Secret is missing or invalid.
 func ReadContent(spec *bootstrapv1.KThreesConfigSpec, role bootdata.Role, get SecretGetter) (*Content, error) {
 	c := &Content{spec: *spec, settings: k3s.Config{}, Registries: []byte(spec.AgentConfig.Registries.Content)}
 	c.spec.Files = slices.Clone(spec.Files)
@@ -53,8 +56,8 @@ func ReadContent(spec *bootstrapv1.KThreesConfigSpec, role bootdata.Role, get Se
 	return c, nil
 }
 
-// InlineContent returns the content of a spec without reading Secrets, for checking and comparing specs. A file from a Secret
-// gets the name of its encoding as content, so that a change of the encoding is still a difference.
+// InlineContent builds a Content without reading any Secrets, for validating and comparing specs. For a file that comes from a
+// Secret, the encoding name is used as dummy content, so that a comparison still detects a changed encoding.
 func InlineContent(spec *bootstrapv1.KThreesConfigSpec) (*Content, error) {
 	c := &Content{spec: *spec, Registries: []byte(spec.AgentConfig.Registries.Content)}
 	for i, file := range spec.Files {

@@ -1,5 +1,5 @@
-// Package nodeconfig assembles a K3s node's config.yaml and the files that it refers to. The bootstrap controller and package
-// rendered both use it, so specs are checked and compared by the code that also produces the bootstrap data.
+// Package nodeconfig assembles a K3s node's config.yaml and the files that it references. The bootstrap controller uses it to
+// generate bootstrap data, and package rendered uses it to validate and compare specs, so the two always agree.
 package nodeconfig
 
 import (
@@ -15,7 +15,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// Node holds the inputs of a node's configuration. Checking a spec requires only Role, Version and Content.
+// Node holds the inputs for generating a node's configuration. To validate a spec, only Role, Version and Content need to be set.
 type Node struct {
 	Role     bootdata.Role
 	Version  string
@@ -26,23 +26,25 @@ type Node struct {
 	Token *token.Token
 	Certs *certs.Set
 
-	// Network holds the values that a server inherits from its Cluster.
+	// Network holds the network settings that a server inherits from the Cluster's spec.clusterNetwork.
 	Network clusternetwork.Network
 
-	// Peers are the addresses of the other servers. Only a joining server uses them.
+	// Peers lists the addresses of the other servers. It is used only for a server that joins an existing cluster.
 	Peers []netip.Addr
 
-	// WorkerTaints are added to the taints of the spec when a worker registers.
+	// WorkerTaints lists the taints that a worker registers with, in addition to those in the spec.
 	WorkerTaints []string
 }
 
-// EffectiveSpec returns the spec with the inherited network and the content of drop-in files from Secrets. Never store or log it.
+// EffectiveSpec returns the spec with the Cluster's network settings applied and with K3s drop-in files from Secrets inlined. The
+// result may contain credentials, so never store or log it.
 func (n *Node) EffectiveSpec() *bootstrapv1.KThreesConfigSpec {
 	return clusternetwork.Apply(n.Network, &n.Content.spec)
 }
 
-// Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. A worker gets the server token only
-// if the cluster has no agent token. Only a first or restored server gets the CAs.
+// Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. A worker gets the agent token, or the
+// server token if the cluster has no agent token. The CAs are included only for a server that initializes or restores the
+// cluster.
 func (n *Node) Assemble() (bootdata.Machine, error) {
 	spec := n.EffectiveSpec()
 	m := bootdata.FromSpec(spec)
@@ -72,7 +74,8 @@ func (n *Node) Assemble() (bootdata.Machine, error) {
 	return m, nil
 }
 
-// tokens returns the token that the node joins with, in the secure format, and the agent token that a server accepts.
+// tokens returns the node's join token in the K3s secure format (K10...), and the agent token that a server should accept from
+// workers.
 func (n *Node) tokens() (join, agent string, err error) {
 	if n.Token == nil {
 		return "", "", nil
@@ -92,7 +95,8 @@ func (n *Node) tokens() (join, agent string, err error) {
 
 // SpecError is a problem in a spec or in a Secret that the spec references. It never quotes the content of a Secret.
 type SpecError struct {
-	// Missing names the Secret or key that Field references and that does not exist. Both are empty for other problems.
+	// Missing describes a referenced Secret or Secret key that does not exist, and Field is the spec field that references it. Both
+	// are empty for other kinds of errors.
 	Missing, Field string
 
 	message string

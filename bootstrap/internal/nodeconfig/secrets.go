@@ -36,7 +36,8 @@ func (get SecretGetter) value(source bootstrapv1.FileSource, field string) ([]by
 	return value, nil
 }
 
-// secret returns a Secret if the value of key may be copied to a node. An empty key means all values.
+// secret fetches the named Secret. It returns an error if the value under key contains cluster credentials, which must not be
+// copied to a node. If key is empty, the check applies to the whole Secret.
 func (get SecretGetter) secret(name, key, field string) (*corev1.Secret, error) {
 	secret, err := get(name)
 	switch {
@@ -46,13 +47,14 @@ func (get SecretGetter) secret(name, key, field string) (*corev1.Secret, error) 
 		return nil, err
 	case HoldsClusterKey(secret, key):
 		return nil, invalid("%s: Secret %s contains cluster credentials and cannot be copied to a machine. "+
-			"Reference a different Secret, or only the key %s", field, name, corev1.TLSCertKey)
+			"Reference a different Secret, or reference only the public certificate (key %s)", field, name, corev1.TLSCertKey)
 	}
 	return secret, nil
 }
 
-// HoldsClusterKey reports whether a value of a Secret may be a token, a CA key, a kubeconfig or bootstrap data. An empty key
-// means all values. The certificate in such a Secret is public.
+// HoldsClusterKey reports whether the Secret's value under key may contain cluster credentials: a token, a CA key, a kubeconfig
+// or bootstrap data. If key is empty, the check applies to the whole Secret. It returns false for the key tls.crt, because
+// certificates are public.
 func HoldsClusterKey(secret *corev1.Secret, key string) bool {
 	cluster := secret.Labels[clusterv1.ClusterNameLabel]
 	names := append(certs.SecretNames(cluster), token.SecretName(cluster), token.SnapshotSecretName(cluster))
@@ -62,7 +64,8 @@ func HoldsClusterKey(secret *corev1.Secret, key string) bool {
 // fullTokenPrefix matches the start of a K3s token in the secure format, which includes the CA hash.
 var fullTokenPrefix = regexp.MustCompile(`K10[0-9a-f]{64}::`)
 
-// checkTokenNotExposed rejects a token in the fields that are visible to every user who can read Nodes.
+// checkTokenNotExposed returns an error if a join token appears in a field that ends up on the Node object, where anyone who can
+// read Nodes would see it.
 func checkTokenNotExposed(agent *bootstrapv1.AgentConfig, tokens *token.Token) error {
 	hasToken := func(text string) bool {
 		return fullTokenPrefix.MatchString(text) ||

@@ -1,4 +1,5 @@
-// Package userdata selects the encoder of bootstrap data, so that the checks of a spec encode it as the bootstrap provider does.
+// Package userdata encodes bootstrap data as a cloud-config or an Ignition config, depending on the spec. Both the bootstrap
+// controller and spec validation use it, so they always encode a spec the same way.
 package userdata
 
 import (
@@ -8,7 +9,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/ignition"
 )
 
-// Render returns the bootstrap data in the format of the spec. An error begins with the path of a field.
+// Render returns the bootstrap data in the format that the spec selects. Error messages start with the path of the invalid field.
 func Render(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) ([]byte, error) {
 	switch {
 	case spec.Format == bootstrapv1.Ignition:

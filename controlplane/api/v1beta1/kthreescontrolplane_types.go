@@ -23,7 +23,7 @@ type KThreesControlPlaneSpec struct {
 	// +optional
 	KThreesConfigSpec bootstrapv1beta1.KThreesConfigSpec `json:"kthreesConfigSpec,omitempty,omitzero"`
 
-	// upgradeAfter triggers a rollout at the given time, which replaces all Machines that were created before that time.
+	// upgradeAfter schedules a rollout. Once this time has passed, all Machines that were created before it are replaced.
 	// +optional
 	// +kubebuilder:validation:Format=date-time
 	UpgradeAfter string `json:"upgradeAfter,omitempty"`
@@ -48,7 +48,7 @@ type MachineTemplate struct {
 	ObjectMeta ObjectMeta `json:"metadata,omitempty,omitzero"`
 }
 
-// ObjectMeta has labels and annotations.
+// ObjectMeta holds the labels and annotations to add to the control plane Machines.
 type ObjectMeta struct {
 	// labels are added to the Machines.
 	// +optional
@@ -65,7 +65,7 @@ type RemediationStrategy struct {
 	// +optional
 	MaxRetry *int32 `json:"maxRetry,omitempty"`
 
-	// retryPeriod is the minimum time between two retries, for example 2m0s.
+	// retryPeriod is the minimum time between two remediation retries, for example 2m0s.
 	// +optional
 	RetryPeriod string `json:"retryPeriod,omitempty"`
 
@@ -76,7 +76,7 @@ type RemediationStrategy struct {
 
 // KThreesControlPlaneStatus is the observed state of a K3s control plane.
 type KThreesControlPlaneStatus struct {
-	// selector selects the control plane's Machines.
+	// selector is the label selector for the control plane Machines.
 	// +optional
 	Selector string `json:"selector,omitempty"`
 
@@ -120,20 +120,21 @@ type KThreesControlPlaneStatus struct {
 	// +optional
 	Conditions []bootstrapv1beta1.Condition `json:"conditions,omitempty"`
 
-	// lastRemediation is the last replacement of an unhealthy Machine.
+	// lastRemediation describes the most recent remediation of an unhealthy Machine.
 	// +optional
 	LastRemediation *LastRemediation `json:"lastRemediation,omitempty"`
 }
 
-// LastRemediation is the last replacement of an unhealthy Machine.
+// LastRemediation describes the most recent remediation of an unhealthy Machine.
 type LastRemediation struct {
 	// machine is the name of the Machine that was replaced.
 	Machine string `json:"machine"`
 
-	// timestamp of the replacement.
+	// timestamp is the time when the unhealthy Machine was remediated.
 	Timestamp metav1.Time `json:"timestamp"`
 
-	// retryCount is the number of retries since the last healthy period.
+	// retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
+	// minimum healthy period.
 	RetryCount int32 `json:"retryCount"`
 }
 

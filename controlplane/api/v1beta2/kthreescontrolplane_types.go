@@ -26,7 +26,7 @@ type ServersSpec struct {
 	// +optional
 	KThreesConfigSpec bootstrapv1beta2.KThreesConfigSpec `json:"kthreesConfigSpec,omitempty,omitzero"`
 
-	// rolloutAfter triggers a rollout at the given time, which replaces all Machines that were created before that time.
+	// rolloutAfter schedules a rollout. Once this time has passed, all Machines that were created before it are replaced.
 	// +optional
 	// +kubebuilder:validation:Format=date-time
 	RolloutAfter string `json:"rolloutAfter,omitempty"`
@@ -66,7 +66,7 @@ type MachineTemplate struct {
 type KThreesControlPlaneStatus struct {
 	v1beta1.KThreesControlPlaneStatus `json:",inline"`
 
-	// version is the lowest version of the servers.
+	// version is the lowest K3s version that any server runs.
 	// +optional
 	Version string `json:"version,omitempty"`
 }
@@ -102,7 +102,7 @@ type KThreesControlPlaneTemplateSpec struct {
 
 // KThreesControlPlaneTemplateResource describes the KThreesControlPlanes that are created from a template.
 type KThreesControlPlaneTemplateResource struct {
-	// metadata is unused. The API server prunes its content.
+	// metadata is unused. The API server prunes any fields that are set in it.
 	// +optional
 	ObjectMeta metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 

@@ -1,6 +1,8 @@
-// Package v1beta3 is the control plane API of release v0.1.0. Its kinds are read and written as API version v1beta3, and
-// have the fields of v1beta4. A pointer converts to the other version's type, as in (*v1beta4.KThreesControlPlane)(object).
-// To change the version of a stored object, read it in the other version instead: the API server converts its meaning.
+// Package v1beta3 contains the control plane API of release v0.1.0. Its types have the same fields as the v1beta4 types, but
+// clients read and write them as API version v1beta3.
+//
+// A Go conversion such as (*v1beta4.KThreesControlPlane)(object) changes only the Go type. It does not account for defaults that
+// differ between the versions. To convert a stored object, get it from the API server in the version that you need.
 //
 // Deprecated: Use [github.com/capk3s/capk3s/controlplane/api/v1beta4].
 //
@@ -19,11 +21,11 @@ import (
 )
 
 var (
-	// GroupVersion is the group and version of the objects of this package.
+	// GroupVersion is the API group and version of the types in this package.
 	GroupVersion = schema.GroupVersion{Group: v1beta4.GroupVersion.Group, Version: "v1beta3"}
 
-	// AddToScheme registers the kinds of this package with a scheme. It also registers v1beta4, which the reconcilers
-	// and the other packages of this module use.
+	// AddToScheme adds the v1beta3 types to a scheme. It also adds the v1beta4 types, because the reconcilers and the other
+	// packages in this module need them.
 	AddToScheme = addToScheme
 )
 
@@ -38,10 +40,11 @@ func IsKThreesControlPlane(ref clusterv1.ContractVersionedObjectReference) bool 
 	return v1beta4.IsKThreesControlPlane(ref)
 }
 
-// StandInLabel is the previous name of [v1beta4.PlaceholderNodeLabel]. The operator still reads it, but no longer sets it.
+// StandInLabel marks a placeholder Node that was created so that K3s can remove an etcd member. [v1beta4.PlaceholderNodeLabel]
+// has replaced it. The operator still recognizes StandInLabel, but no longer sets it.
 const StandInLabel = "controlplane.cluster.x-k8s.io/k3s-stand-in"
 
-// These constants are the same as in v1beta4.
+// These constants are re-exported from package v1beta4, where they are documented.
 const (
 	AdoptionFailedReason              = v1beta4.AdoptionFailedReason
 	AllowInitAnnotation               = v1beta4.AllowInitAnnotation
@@ -95,56 +98,56 @@ const (
 )
 
 type (
-	// InitializationStatus is the same as in v1beta4.
+	// InitializationStatus is an alias for [v1beta4.InitializationStatus].
 	InitializationStatus = v1beta4.InitializationStatus
-	// KThreesControlPlaneMachineTemplate is the same as in v1beta4.
+	// KThreesControlPlaneMachineTemplate is an alias for [v1beta4.KThreesControlPlaneMachineTemplate].
 	KThreesControlPlaneMachineTemplate = v1beta4.KThreesControlPlaneMachineTemplate
-	// KThreesControlPlaneMachineTemplateSpec is the same as in v1beta4.
+	// KThreesControlPlaneMachineTemplateSpec is an alias for [v1beta4.KThreesControlPlaneMachineTemplateSpec].
 	KThreesControlPlaneMachineTemplateSpec = v1beta4.KThreesControlPlaneMachineTemplateSpec
-	// KThreesControlPlaneSpec is the same as in v1beta4.
+	// KThreesControlPlaneSpec is an alias for [v1beta4.KThreesControlPlaneSpec].
 	KThreesControlPlaneSpec = v1beta4.KThreesControlPlaneSpec
-	// KThreesControlPlaneStatus is the same as in v1beta4.
+	// KThreesControlPlaneStatus is an alias for [v1beta4.KThreesControlPlaneStatus].
 	KThreesControlPlaneStatus = v1beta4.KThreesControlPlaneStatus
-	// KThreesControlPlaneTemplateMachineTemplate is the same as in v1beta4.
+	// KThreesControlPlaneTemplateMachineTemplate is an alias for [v1beta4.KThreesControlPlaneTemplateMachineTemplate].
 	KThreesControlPlaneTemplateMachineTemplate = v1beta4.KThreesControlPlaneTemplateMachineTemplate
-	// KThreesControlPlaneTemplateResource is the same as in v1beta4.
+	// KThreesControlPlaneTemplateResource is an alias for [v1beta4.KThreesControlPlaneTemplateResource].
 	KThreesControlPlaneTemplateResource = v1beta4.KThreesControlPlaneTemplateResource
-	// KThreesControlPlaneTemplateResourceSpec is the same as in v1beta4.
+	// KThreesControlPlaneTemplateResourceSpec is an alias for [v1beta4.KThreesControlPlaneTemplateResourceSpec].
 	KThreesControlPlaneTemplateResourceSpec = v1beta4.KThreesControlPlaneTemplateResourceSpec
-	// KThreesControlPlaneTemplateSpec is the same as in v1beta4.
+	// KThreesControlPlaneTemplateSpec is an alias for [v1beta4.KThreesControlPlaneTemplateSpec].
 	KThreesControlPlaneTemplateSpec = v1beta4.KThreesControlPlaneTemplateSpec
-	// LastRemediationStatus is the same as in v1beta4.
+	// LastRemediationStatus is an alias for [v1beta4.LastRemediationStatus].
 	LastRemediationStatus = v1beta4.LastRemediationStatus
-	// MachineDeletionSpec is the same as in v1beta4.
+	// MachineDeletionSpec is an alias for [v1beta4.MachineDeletionSpec].
 	MachineDeletionSpec = v1beta4.MachineDeletionSpec
-	// MachineNamingSpec is the same as in v1beta4.
+	// MachineNamingSpec is an alias for [v1beta4.MachineNamingSpec].
 	MachineNamingSpec = v1beta4.MachineNamingSpec
-	// MachineSettings is the same as in v1beta4.
+	// MachineSettings is an alias for [v1beta4.MachineSettings].
 	MachineSettings = v1beta4.MachineSettings
-	// RemediationSpec is the same as in v1beta4.
+	// RemediationSpec is an alias for [v1beta4.RemediationSpec].
 	RemediationSpec = v1beta4.RemediationSpec
-	// RollingUpdateSpec is the same as in v1beta4.
+	// RollingUpdateSpec is an alias for [v1beta4.RollingUpdateSpec].
 	RollingUpdateSpec = v1beta4.RollingUpdateSpec
-	// RolloutBeforeSpec is the same as in v1beta4.
+	// RolloutBeforeSpec is an alias for [v1beta4.RolloutBeforeSpec].
 	RolloutBeforeSpec = v1beta4.RolloutBeforeSpec
-	// RolloutSpec is the same as in v1beta4.
+	// RolloutSpec is an alias for [v1beta4.RolloutSpec].
 	RolloutSpec = v1beta4.RolloutSpec
-	// RolloutStrategy is the same as in v1beta4.
+	// RolloutStrategy is an alias for [v1beta4.RolloutStrategy].
 	RolloutStrategy = v1beta4.RolloutStrategy
-	// RolloutStrategyType is the same as in v1beta4.
+	// RolloutStrategyType is an alias for [v1beta4.RolloutStrategyType].
 	RolloutStrategyType = v1beta4.RolloutStrategyType
 )
 
-// KThreesControlPlane is a [v1beta4.KThreesControlPlane] in API version v1beta3. It is not an alias, because a scheme
-// maps each Go type to one version.
+// KThreesControlPlane is the v1beta3 version of [v1beta4.KThreesControlPlane]. It is a separate type rather than an alias,
+// because a runtime.Scheme needs a distinct Go type for each API version.
 type KThreesControlPlane v1beta4.KThreesControlPlane
 
-// GetConditions returns the conditions of the status.
+// GetConditions returns the object's status conditions.
 func (in *KThreesControlPlane) GetConditions() []metav1.Condition {
 	return (*v1beta4.KThreesControlPlane)(in).GetConditions()
 }
 
-// SetConditions sets the conditions of the status.
+// SetConditions sets the object's status conditions.
 func (in *KThreesControlPlane) SetConditions(conditions []metav1.Condition) {
 	(*v1beta4.KThreesControlPlane)(in).SetConditions(conditions)
 }
@@ -154,7 +157,7 @@ func (in *KThreesControlPlane) DeepCopyInto(out *KThreesControlPlane) {
 	(*v1beta4.KThreesControlPlane)(in).DeepCopyInto((*v1beta4.KThreesControlPlane)(out))
 }
 
-// DeepCopy returns a copy, or nil for nil.
+// DeepCopy returns a deep copy of the receiver, or nil if the receiver is nil.
 func (in *KThreesControlPlane) DeepCopy() *KThreesControlPlane {
 	return (*KThreesControlPlane)((*v1beta4.KThreesControlPlane)(in).DeepCopy())
 }
@@ -184,7 +187,7 @@ func (in *KThreesControlPlaneList) DeepCopyInto(out *KThreesControlPlaneList) {
 	}
 }
 
-// DeepCopy returns a copy, or nil for nil.
+// DeepCopy returns a deep copy of the receiver, or nil if the receiver is nil.
 func (in *KThreesControlPlaneList) DeepCopy() *KThreesControlPlaneList {
 	if in == nil {
 		return nil
@@ -202,8 +205,8 @@ func (in *KThreesControlPlaneList) DeepCopyObject() runtime.Object {
 	return in.DeepCopy()
 }
 
-// KThreesControlPlaneTemplate is a [v1beta4.KThreesControlPlaneTemplate] in API version v1beta3. It is not an alias, because a scheme
-// maps each Go type to one version.
+// KThreesControlPlaneTemplate is the v1beta3 version of [v1beta4.KThreesControlPlaneTemplate]. It is a separate type rather than
+// an alias, because a runtime.Scheme needs a distinct Go type for each API version.
 type KThreesControlPlaneTemplate v1beta4.KThreesControlPlaneTemplate
 
 // DeepCopyInto copies the receiver into out.
@@ -211,7 +214,7 @@ func (in *KThreesControlPlaneTemplate) DeepCopyInto(out *KThreesControlPlaneTemp
 	(*v1beta4.KThreesControlPlaneTemplate)(in).DeepCopyInto((*v1beta4.KThreesControlPlaneTemplate)(out))
 }
 
-// DeepCopy returns a copy, or nil for nil.
+// DeepCopy returns a deep copy of the receiver, or nil if the receiver is nil.
 func (in *KThreesControlPlaneTemplate) DeepCopy() *KThreesControlPlaneTemplate {
 	return (*KThreesControlPlaneTemplate)((*v1beta4.KThreesControlPlaneTemplate)(in).DeepCopy())
 }
@@ -241,7 +244,7 @@ func (in *KThreesControlPlaneTemplateList) DeepCopyInto(out *KThreesControlPlane
 	}
 }
 
-// DeepCopy returns a copy, or nil for nil.
+// DeepCopy returns a deep copy of the receiver, or nil if the receiver is nil.
 func (in *KThreesControlPlaneTemplateList) DeepCopy() *KThreesControlPlaneTemplateList {
 	if in == nil {
 		return nil

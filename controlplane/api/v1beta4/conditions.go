@@ -2,7 +2,7 @@ package v1beta4
 
 import clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-// Conditions of a KThreesControlPlane.
+// These are the KThreesControlPlane condition types.
 const (
 	// AvailableCondition is true when the API server is reachable, etcd has quorum, and the token and CAs are usable.
 	AvailableCondition = clusterv1.AvailableCondition
@@ -16,11 +16,11 @@ const (
 	// CertificatesAvailableCondition is true when all CAs exist and the kubeconfig is valid.
 	CertificatesAvailableCondition = "CertificatesAvailable"
 
-	// CertificatesIsolatedCondition is true when no CA accepts client certificates that a different CA issued. The condition is
-	// informational and blocks no operation.
+	// CertificatesIsolatedCondition is true when the cluster's CAs are independent, so a client certificate issued by one CA is not
+	// accepted in place of one from a different CA. The condition is informational and does not block any operation.
 	CertificatesIsolatedCondition = "CertificatesIsolated"
 
-	// EtcdClusterHealthyCondition is true when every etcd member is a healthy voter with a Machine.
+	// EtcdClusterHealthyCondition is true when every etcd member is a healthy voting member and belongs to a Machine.
 	EtcdClusterHealthyCondition = "EtcdClusterHealthy"
 
 	// SnapshotsUpToDateCondition is true when the embedded etcd has missed no scheduled snapshot.
@@ -44,11 +44,11 @@ const (
 	// RemediatingCondition is true while an unhealthy Machine is being replaced.
 	RemediatingCondition = clusterv1.RemediatingCondition
 
-	// SpecValidCondition is false while the spec needs a correction that the CRD does not enforce, such as an invalid value accepted
-	// through a cluster-api-k3s API version, or a setting that K3s would ignore.
+	// SpecValidCondition is false when the spec has a problem that CRD validation did not catch. Examples are a setting that K3s
+	// would ignore, or an invalid value that was submitted through the v1beta1 or v1beta2 API.
 	SpecValidCondition = "SpecValid"
 
-	// RestoredCondition is true once the restore that spec.restore requests is complete. It is absent if no restore was requested.
+	// RestoredCondition is true once the restore requested in spec.restore is complete. It is absent if no restore was requested.
 	RestoredCondition = "Restored"
 
 	// DeletingCondition is true while the control plane is being deleted.
@@ -64,9 +64,10 @@ const (
 	MachineEtcdMemberHealthyCondition = "EtcdMemberHealthy"
 )
 
-// These reasons are specific to this provider. All other reasons come from Cluster API.
+// These condition reasons are specific to this provider. The conditions also use standard reasons that Cluster API defines.
 const (
-	// TokenLostReason means that the token Secret is missing and could not be recovered. The message says where to find the token.
+	// TokenLostReason means that the token Secret is missing and could not be recovered. The condition message explains where to
+	// find the token.
 	TokenLostReason = "TokenLost"
 
 	// TokenDriftedReason means that the servers reject the token in the Secret.
@@ -90,28 +91,31 @@ const (
 	// AdoptionFailedReason means that a control plane Machine without a controller cannot be adopted.
 	AdoptionFailedReason = "AdoptionFailed"
 
-	// CertificatesIsolatedReason means that each certificate authority is its own trust domain.
+	// CertificatesIsolatedReason means that the cluster's CAs are independent: they are not signed by a common root CA.
 	CertificatesIsolatedReason = "Isolated"
 
-	// CertificatesShareRootReason means that certificate authorities accept each other's client certificates.
+	// CertificatesShareRootReason means that the cluster's CAs are signed by one root CA, so a client certificate issued by one CA
+	// is also accepted in place of one from the others.
 	CertificatesShareRootReason = "CertificatesShareRoot"
 
 	// CertificatesLostReason means that CA Secrets of an initialized cluster are missing.
 	CertificatesLostReason = "CertificatesLost"
 
-	// CertificatesIncompleteReason means that some certificate authorities exist and others don't.
+	// CertificatesIncompleteReason means that only some of the cluster's CA Secrets exist.
 	CertificatesIncompleteReason = "CertificatesIncomplete"
 
 	// CertificatesInvalidReason means that a Secret holds no usable certificate authority.
 	CertificatesInvalidReason = "CertificatesInvalid"
 
-	// CertificatesMismatchReason means that the servers use different keys, or a different server CA hash, than the Secrets.
+	// CertificatesMismatchReason means that the keys or certificates that the servers use differ from those in the CA Secrets. This
+	// includes a server CA with a different hash.
 	CertificatesMismatchReason = "CertificatesMismatch"
 
 	// CertificatesUnverifiedReason means that the keys in the CA Secrets have changed, and no server was reachable to verify them.
 	CertificatesUnverifiedReason = "CertificatesUnverified"
 
-	// CertificatesExpireSoonReason means that a CA, or a kubeconfig that cannot be renewed, expires within 90 days.
+	// CertificatesExpireSoonReason means that a CA expires within 90 days. It is also used for a kubeconfig that expires within 90
+	// days and cannot be renewed.
 	CertificatesExpireSoonReason = "CertificatesExpireSoon"
 
 	// CertificatesRotatingReason means that a CA rotation is in progress. All CAs remain usable.
@@ -123,8 +127,8 @@ const (
 	// EndpointNotInCertificatesReason means that the servers' certificates lack the control plane endpoint, so no server can join.
 	EndpointNotInCertificatesReason = "EndpointNotInCertificates"
 
-	// KubeconfigInvalidReason means that a user-provided kubeconfig references files or binaries, or that a new endpoint for the
-	// kubeconfig is unreachable.
+	// KubeconfigInvalidReason means that a user-provided kubeconfig was rejected because it references local files or commands. It
+	// is also used while the kubeconfig cannot be updated because a new control plane endpoint is unreachable.
 	KubeconfigInvalidReason = "KubeconfigInvalid"
 
 	// ForeignSecretReason means that a Secret that the control plane needs belongs to a different owner.
@@ -136,14 +140,16 @@ const (
 	SpecInvalidReason = "Invalid"
 	// ReplicasInvalidReason means that the number of replicas must be corrected.
 	ReplicasInvalidReason = "ReplicasInvalid"
-	// SettingsIgnoredReason means that some settings lack the intended effect, for example because of a misspelled name.
+	// SettingsIgnoredReason means that some settings in the spec will not work as intended, for example because a name is
+	// misspelled.
 	SettingsIgnoredReason = "SettingsIgnored"
 
-	// InitializedReason and NotInitializedReason are the reasons of the Initialized condition.
+	// InitializedReason and NotInitializedReason are used when the Initialized condition is true and false, respectively.
 	InitializedReason    = "Initialized"
 	NotInitializedReason = "NotInitialized"
 
-	// EtcdHealthyReason, EtcdNotHealthyReason and EtcdUnknownReason are the reasons of the etcd conditions.
+	// EtcdHealthyReason, EtcdNotHealthyReason and EtcdUnknownReason are used in the EtcdClusterHealthy and EtcdMemberHealthy
+	// conditions.
 	EtcdHealthyReason    = "Healthy"
 	EtcdNotHealthyReason = "NotHealthy"
 	EtcdUnknownReason    = "HealthUnknown"
@@ -157,21 +163,24 @@ const (
 	// SnapshotSettingsInvalidReason means that K3s cannot save or upload snapshots with the settings in the spec.
 	SnapshotSettingsInvalidReason = "SnapshotSettingsInvalid"
 
-	// SnapshotRetentionDiffersReason means that the servers keep a different number of snapshots in the bucket than the spec sets.
+	// SnapshotRetentionDiffersReason means that the S3 snapshot retention that the servers use differs from the retention in the
+	// spec.
 	SnapshotRetentionDiffersReason = "SnapshotRetentionDiffers"
 
-	// SnapshotsOnServersReason means that the snapshots are only on the disks of the servers.
+	// SnapshotsOnServersReason means that the etcd snapshots are stored only on the servers' disks, not in an S3 bucket.
 	SnapshotsOnServersReason = "SnapshotsOnServers"
 
 	// ConnectionDownReason means that the workload cluster cannot be reached.
 	ConnectionDownReason = "ConnectionDown"
 
-	// RestoredReason, RestoringReason and RestoreRefusedReason are the reasons of the Restored condition.
+	// RestoredReason, RestoringReason and RestoreRefusedReason mean that the requested restore is complete, is in progress, or was
+	// rejected, respectively.
 	RestoredReason       = "Restored"
 	RestoringReason      = "Restoring"
 	RestoreRefusedReason = "RestoreRefused"
 
-	// WaitingForWorkersDeletionReason and WaitingForMachinesDeletionReason are reasons of the Deleting condition.
+	// WaitingForWorkersDeletionReason and WaitingForMachinesDeletionReason mean that deleting the control plane is waiting for the
+	// worker Machines or for the control plane Machines, respectively, to be deleted.
 	WaitingForWorkersDeletionReason  = "WaitingForWorkersDeletion"
 	WaitingForMachinesDeletionReason = "WaitingForMachineDeletion"
 

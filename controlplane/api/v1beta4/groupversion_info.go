@@ -7,16 +7,17 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// KThreesControlPlaneKind is the kind name of KThreesControlPlane. Typed clients leave an object's Kind field empty.
+// KThreesControlPlaneKind is the kind of a KThreesControlPlane. Use it instead of an object's Kind field, which typed clients
+// leave empty.
 const KThreesControlPlaneKind = "KThreesControlPlane"
 
 var (
-	// GroupVersion is the group and version of the objects of this package.
+	// GroupVersion is the API group and version of the types in this package.
 	GroupVersion = schema.GroupVersion{Group: "controlplane.cluster.x-k8s.io", Version: "v1beta4"}
 
 	schemeBuilder = runtime.NewSchemeBuilder(addKnownTypes)
 
-	// AddToScheme registers the objects of this package with a scheme.
+	// AddToScheme adds the types in this package to a scheme.
 	AddToScheme = schemeBuilder.AddToScheme
 )
 

@@ -10,8 +10,8 @@ import (
 
 // KThreesControlPlaneSpec is the desired state of a K3s control plane.
 //
-// Settings that K3s requires to match on all servers are immutable. An invalid value that was stored through an older API version
-// can stay, and does not block changes to other fields.
+// Settings that must be identical on all K3s servers are immutable. If an invalid value was stored through an older API version,
+// other fields can still be updated without correcting that value.
 // +kubebuilder:validation:XValidation:rule="!has(self.replicas) || self.replicas % 2 == 1 || self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue() || oldSelf.?replicas.orValue(1) == self.replicas || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))",message="replicas must be odd with the embedded etcd, because an even number adds no fault tolerance; use 1, 3 or 5, or set kthreesConfigSpec.serverConfig.datastore",fieldPath=".replicas",optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule="(self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()) == (oldSelf.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || oldSelf.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()) || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint'))) || has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.files) && oldSelf.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))",message="a control plane cannot switch between the embedded etcd and an external datastore; create a new cluster and migrate the workloads"
 // +kubebuilder:validation:XValidation:rule="!has(self.restore) || !(self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())",message="restore is supported only with the embedded etcd; restore an external datastore with its own tools",fieldPath=".restore"
@@ -24,8 +24,8 @@ type KThreesControlPlaneSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self >= 1",message="replicas must be 1 or more; to remove all servers, delete the Cluster, which also deletes its data"
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// version is the K3s version of the servers, for example v1.36.3+k3s1. It can be at most one minor version above the oldest
-	// server, and cannot be lower than the version that the servers run.
+	// version is the K3s version of the servers, for example v1.36.3+k3s1. It can be at most one minor version newer than the
+	// oldest version that a server runs. Downgrades are not supported.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -123,17 +123,18 @@ type RolloutSpec struct {
 	// +optional
 	Before RolloutBeforeSpec `json:"before,omitempty,omitzero"`
 
-	// after triggers a rollout at the given time, which replaces all Machines that were created before that time.
+	// after schedules a rollout. Once this time has passed, all Machines that were created before it are replaced.
 	// +optional
 	After metav1.Time `json:"after,omitempty,omitzero"`
 
-	// rotateCAsAfter triggers a rotation at the given time, which replaces all CAs that were created before that time, and then the
-	// servers one by one. The join token and joined nodes keep working. CAs that share a root get separate roots.
+	// rotateCAsAfter schedules a CA rotation. Once this time has passed, all CAs that were created before it are replaced, and then
+	// the servers are rolled out. The join token and existing nodes keep working. If the old CAs were all signed by one root CA,
+	// the new CAs will be independent of each other.
 	// +optional
 	RotateCAsAfter metav1.Time `json:"rotateCAsAfter,omitempty,omitzero"`
 
-	// snapshotPolicy selects the rollouts that wait for a snapshot of the embedded etcd: MinorUpgrade, Always or Never. MinorUpgrade,
-	// the default, applies to rollouts that change the minor version of K3s or etcd.
+	// snapshotPolicy specifies when an etcd snapshot must be taken before a rollout starts: MinorUpgrade, Always or Never.
+	// MinorUpgrade, the default, takes a snapshot if the rollout changes the minor version of K3s or etcd.
 	// +optional
 	SnapshotPolicy SnapshotPolicy `json:"snapshotPolicy,omitempty"`
 
@@ -142,7 +143,7 @@ type RolloutSpec struct {
 	Strategy RolloutStrategy `json:"strategy,omitempty,omitzero"`
 }
 
-// SnapshotPolicy selects the rollouts before which an etcd snapshot is taken.
+// SnapshotPolicy specifies when an etcd snapshot is taken before a rollout.
 // +kubebuilder:validation:Enum=MinorUpgrade;Always;Never
 type SnapshotPolicy string
 
@@ -166,13 +167,14 @@ type RolloutBeforeSpec struct {
 	// +kubebuilder:validation:Minimum=7
 	CertificatesExpiryDays int32 `json:"certificatesExpiryDays,omitempty"`
 
-	// validation allows certificatesExpiryDays above 300 if set to Relaxed. Values of 365 or more are treated as 300, because every
-	// new Machine would be replaced immediately. Conversion from v1beta3 sets Relaxed where needed.
+	// validation can be set to Relaxed to allow certificatesExpiryDays above 300. Values of 365 or more are then treated as 300,
+	// because otherwise every new Machine would be replaced immediately. Objects that are converted from v1beta3 get Relaxed if
+	// they exceed the limit.
 	// +optional
 	Validation ValidationMode `json:"validation,omitempty"`
 }
 
-// RolloutStrategyType is a way of replacing Machines.
+// RolloutStrategyType identifies a strategy for replacing Machines during a rollout.
 // +kubebuilder:validation:Enum=RollingUpdate
 type RolloutStrategyType string
 
@@ -181,19 +183,19 @@ const RollingUpdate RolloutStrategyType = "RollingUpdate"
 
 // RolloutStrategy controls how Machines are replaced.
 type RolloutStrategy struct {
-	// type of the rollout. Defaults to RollingUpdate.
+	// type is the type of rollout strategy. Defaults to RollingUpdate.
 	// +optional
 	Type RolloutStrategyType `json:"type,omitempty"`
 
-	// rollingUpdate is the configuration of RollingUpdate.
+	// rollingUpdate holds the parameters of the RollingUpdate strategy.
 	// +optional
 	RollingUpdate RollingUpdateSpec `json:"rollingUpdate,omitempty,omitzero"`
 }
 
-// RollingUpdateSpec is the configuration of RollingUpdate.
+// RollingUpdateSpec holds the parameters of the RollingUpdate strategy.
 type RollingUpdateSpec struct {
-	// maxSurge is the number of Machines that can exist above replicas during a rollout: 1, the default, or 0. With 0, a Machine is
-	// deleted before its replacement is created, which requires at least three replicas.
+	// maxSurge is the number of extra Machines that can be created during a rollout. It must be 0 or 1, and 1 is the default. With
+	// 0, each Machine is deleted before its replacement is created, which requires at least three replicas.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self == 0 || self == 1",message="maxSurge must be the number 0 or 1"
 	MaxSurge *intstr.IntOrString `json:"maxSurge,omitempty"`
@@ -206,7 +208,7 @@ type RemediationSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	MaxRetry *int32 `json:"maxRetry,omitempty"`
 
-	// retryPeriodSeconds is the minimum time between two retries. Defaults to 0.
+	// retryPeriodSeconds is the minimum time between two remediation retries. Defaults to 0.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	RetryPeriodSeconds *int32 `json:"retryPeriodSeconds,omitempty"`
@@ -231,7 +233,7 @@ type KThreesControlPlaneStatus struct {
 	// +optional
 	Initialization InitializationStatus `json:"initialization,omitempty,omitzero"`
 
-	// selector selects the control plane's Machines, as a string for the scale subresource.
+	// selector is the label selector for the control plane Machines, in the string form that the scale subresource requires.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
@@ -241,19 +243,19 @@ type KThreesControlPlaneStatus struct {
 	// +optional
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// readyReplicas is the number of Machines with condition Ready.
+	// readyReplicas is the number of Machines whose Ready condition is true.
 	// +optional
 	ReadyReplicas *int32 `json:"readyReplicas,omitempty"`
 
-	// availableReplicas is the number of Machines with condition Available.
+	// availableReplicas is the number of Machines whose Available condition is true.
 	// +optional
 	AvailableReplicas *int32 `json:"availableReplicas,omitempty"`
 
-	// upToDateReplicas is the number of Machines with condition UpToDate.
+	// upToDateReplicas is the number of Machines whose UpToDate condition is true.
 	// +optional
 	UpToDateReplicas *int32 `json:"upToDateReplicas,omitempty"`
 
-	// versions are the versions of the servers, lowest first.
+	// versions lists the K3s versions that the servers run, lowest first.
 	// +optional
 	// +listType=map
 	// +listMapKey=version
@@ -261,7 +263,7 @@ type KThreesControlPlaneStatus struct {
 	// +kubebuilder:validation:MaxItems=100
 	Versions []clusterv1.StatusVersion `json:"versions,omitempty"`
 
-	// version is the lowest version of the servers.
+	// version is the lowest K3s version that any server runs.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
@@ -272,12 +274,13 @@ type KThreesControlPlaneStatus struct {
 	// +kubebuilder:validation:Minimum=1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// lastRemediation is the last replacement of an unhealthy Machine.
+	// lastRemediation describes the most recent remediation of an unhealthy Machine.
 	// +optional
 	LastRemediation LastRemediationStatus `json:"lastRemediation,omitempty,omitzero"`
 
-	// inheritedNetwork holds the values of the Cluster's spec.clusterNetwork at the time of its creation. They apply where
-	// kthreesConfigSpec sets none. It is empty for clusters that were created by v0.6.0 or earlier, or by cluster-api-k3s.
+	// inheritedNetwork holds the values that the Cluster's spec.clusterNetwork had when the cluster was created. They are used for
+	// network settings that kthreesConfigSpec leaves unset. The field is empty if the cluster was created by cluster-api-k3s, or by
+	// release v0.6.0 or earlier of this provider.
 	// +optional
 	InheritedNetwork InheritedNetwork `json:"inheritedNetwork,omitempty,omitzero"`
 }
@@ -290,7 +293,7 @@ type InitializationStatus struct {
 	ControlPlaneInitialized *bool `json:"controlPlaneInitialized,omitempty"`
 }
 
-// LastRemediationStatus is the last replacement of an unhealthy Machine.
+// LastRemediationStatus describes the most recent remediation of an unhealthy Machine.
 // +kubebuilder:validation:MinProperties=1
 type LastRemediationStatus struct {
 	// machine is the name of the Machine that was replaced.
@@ -299,11 +302,12 @@ type LastRemediationStatus struct {
 	// +kubebuilder:validation:MaxLength=253
 	Machine string `json:"machine,omitempty"`
 
-	// time of the replacement.
+	// time is the time when the unhealthy Machine was remediated.
 	// +required
 	Time metav1.Time `json:"time,omitempty,omitzero"`
 
-	// retryCount is the number of retries since the last healthy period.
+	// retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
+	// minimum healthy period.
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	RetryCount *int32 `json:"retryCount,omitempty"`

@@ -11,8 +11,9 @@ type MachineNamingSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\{\\\\{-?\\\\s*\\\\.random\\\\s*-?\\\\}\\\\}')",message="must contain {{ .random }}, so that Machine names are unique"
 	Template string `json:"template,omitempty"`
 
-	// validation allows any Go template action except range, template and block if set to Relaxed. The SpecValid condition reports a
-	// template that fails. Conversion from v1beta3 sets Relaxed where needed.
+	// validation can be set to Relaxed to allow any Go template action in the name template, except "range", "template" and
+	// "block". If the name template then fails to render, the SpecValid condition reports the error. Objects that are converted
+	// from v1beta3 get Relaxed if their name template requires it.
 	// +optional
 	Validation ValidationMode `json:"validation,omitempty"`
 }

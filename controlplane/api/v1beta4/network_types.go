@@ -1,23 +1,24 @@
 package v1beta4
 
-// InheritedNetwork holds the values of a Cluster's spec.clusterNetwork, under the field names of serverConfig.
+// InheritedNetwork holds network settings that were copied from a Cluster's spec.clusterNetwork. Its fields are named after the
+// corresponding serverConfig fields.
 // +kubebuilder:validation:MinProperties=1
 type InheritedNetwork struct {
-	// clusterCidr are the CIDRs of pods, from pods.cidrBlocks.
+	// clusterCidr lists the pod CIDRs, copied from the Cluster's spec.clusterNetwork.pods.cidrBlocks.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=49
 	ClusterCidr []string `json:"clusterCidr,omitempty"`
 
-	// serviceCidr are the CIDRs of Services, from services.cidrBlocks.
+	// serviceCidr lists the Service CIDRs, copied from the Cluster's spec.clusterNetwork.services.cidrBlocks.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=49
 	ServiceCidr []string `json:"serviceCidr,omitempty"`
 
-	// clusterDomain is the DNS domain of the cluster, from serviceDomain.
+	// clusterDomain is the cluster's DNS domain, copied from the Cluster's spec.clusterNetwork.serviceDomain.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253

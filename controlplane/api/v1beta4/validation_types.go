@@ -1,14 +1,15 @@
 package v1beta4
 
-// ValidationMode selects how strictly the sibling fields are validated.
+// ValidationMode selects whether the other fields in the same struct are validated with strict or relaxed rules.
 // +kubebuilder:validation:Enum=Strict;Relaxed
 type ValidationMode string
 
 const (
-	// StrictValidation applies the current rules; it is the default.
+	// StrictValidation applies the v1beta4 validation rules. It is the default.
 	StrictValidation ValidationMode = "Strict"
 
-	// RelaxedValidation applies the rules of API version v1beta3, so that objects created in that version can be moved and restored.
+	// RelaxedValidation applies the looser v1beta3 validation rules, so that objects created as v1beta3 can still be moved with
+	// clusterctl or restored from a backup.
 	RelaxedValidation ValidationMode = "Relaxed"
 )
 
