@@ -40,7 +40,8 @@ func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, 
 		NewInformer: capicontrollerutil.NewInformerFunc(scheme, managerName),
 	}
 	if o.namespace != "" {
-		// Use a field selector, because with DefaultNamespaces Cluster API's controller library cannot detect a stale cache.
+		// Restrict the cache to the namespace with a field selector. The usual DefaultNamespaces option would break the stale
+		// cache detection in Cluster API's util/controller package.
 		cacheOptions.DefaultFieldSelector = fields.OneTermEqualSelector("metadata.namespace", o.namespace)
 		// CRDs are cluster-scoped, so the namespace selector must not apply to them.
 		cacheOptions.ByObject[&apiextensionsv1.CustomResourceDefinition{}] = cache.ByObject{Field: fields.Everything()}
@@ -48,8 +49,9 @@ func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, 
 	return cacheOptions, nil
 }
 
-// secretSelector selects the Secrets to cache. It excludes Secrets without a cluster name label, of which there may be thousands. It also
-// excludes bootstrap data Secrets unless the bootstrap provider runs.
+// secretSelector returns the label selector for the Secret cache. Only Secrets with the cluster name label are cached, because a
+// management cluster may have thousands of unrelated Secrets. Bootstrap data Secrets are cached only if the bootstrap provider is
+// enabled.
 func secretSelector(o *options) (labels.Selector, error) {
 	labelled, err := labels.NewRequirement(clusterv1.ClusterNameLabel, selection.Exists, nil)
 	if err != nil {
@@ -66,8 +68,8 @@ func secretSelector(o *options) (labels.Selector, error) {
 	return selector.Add(*noBootstrapData), nil
 }
 
-// keepAppliedFields is a cache transform that drops managedFields entries to save memory. It keeps the entries of server-side apply and
-// those that the API server inferred, which the controllers need to remove stale labels and annotations.
+// keepAppliedFields is a cache transform that drops most managedFields entries to save memory. It keeps the server-side apply
+// entries and the "before-first-apply" entry, because the controllers need them to remove stale labels and annotations.
 func keepAppliedFields(object any) (any, error) {
 	accessor, err := meta.Accessor(object)
 	if err != nil {

@@ -149,7 +149,7 @@ func parseFlags(args []string) (*options, error) {
 	flags.AddManagerOptions(fs, &o.manager)
 	feature.MutableGates.AddFlag(fs)
 	logsv1.AddFlags(o.logs, fs)
-	// controller-runtime registers --kubeconfig with the standard library's flags.
+	// Add the standard library's flag set, because controller-runtime registers --kubeconfig there.
 	fs.AddGoFlagSet(flag.CommandLine)
 	if err := fs.Parse(args); err != nil {
 		return nil, fmt.Errorf("parsing flags: %w", err)
@@ -269,7 +269,7 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	return nil
 }
 
-// newClusterCache returns the ClusterCache that connects to the workload clusters with a KThreesControlPlane.
+// newClusterCache returns a ClusterCache for the workload clusters that use a KThreesControlPlane.
 func newClusterCache(ctx context.Context, mgr ctrl.Manager, o *options) (clustercache.ClusterCache, error) {
 	cacheOptions, err := clusterCacheOptions(mgr.GetClient(), o)
 	if err != nil {

@@ -21,8 +21,10 @@ import (
 // addFunc adds controllers to the manager.
 type addFunc func(context.Context, ctrl.Manager, *options) error
 
-// addVersions adds the conversion webhook, the storage version migration and the controllers from addOthers. The migration and the
-// controllers start only after a check that no stored object uses the incompatible v1beta3 of cluster-api-k3s.
+// addVersions sets up the conversion webhook, the storage version migration, and the controllers that addOthers adds.
+//
+// cluster-api-k3s has its own v1beta3 API, which this operator cannot convert. The migration and the controllers therefore start
+// only after a check has confirmed that no stored object uses that API.
 func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers addFunc) error {
 	if err := addWebhook(mgr, o); err != nil {
 		return err
@@ -40,7 +42,8 @@ func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers ad
 	if len(kinds) == 0 {
 		return addAll()
 	}
-	// The v1beta3 check needs the conversion webhook, so it runs after the manager has started.
+	// Some objects may be stored as v1beta3. Checking them requires the conversion webhook, so the check runs after the manager
+	// has started.
 	recorder := eventlog.Recorder(mgr.GetEventRecorder("crdmigrator"), mgr.GetLogger())
 	guard := &v1beta3.Guard{Reader: mgr.GetAPIReader(), Recorder: recorder, Kinds: kinds, Namespace: o.namespace}
 	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
@@ -51,7 +54,7 @@ func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers ad
 	}))
 }
 
-// usedKinds returns the kinds of this project that the selected controllers read or migrate.
+// usedKinds returns the KThrees kinds that the controllers enabled by --controllers read or migrate.
 func usedKinds(o *options) []schema.GroupKind {
 	kinds := []schema.GroupKind{{Group: bootstrapv1.GroupVersion.Group, Kind: bootstrapv1.KThreesConfigKind}}
 	if o.runs(bootstrapControllers) {
@@ -79,7 +82,8 @@ func addWebhook(mgr ctrl.Manager, o *options) error {
 	return nil
 }
 
-// addMigration adds the controller that migrates stored objects to the current API version. It is skipped if the webhook is disabled.
+// addMigration adds the controller that migrates stored objects to the current API version. It does nothing if the conversion
+// webhook is disabled.
 func addMigration(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if o.webhookPort == 0 {
 		return nil

@@ -28,8 +28,8 @@ import (
 // certificatePoll is the interval between checks for a missing webhook certificate.
 const certificatePoll = time.Second
 
-// webhookServer delays the webhook until its certificate exists, without blocking the manager. This keeps the manager working in the
-// Deployment of v0.1.0, which mounts no certificate.
+// webhookServer is a webhook server that waits for its TLS certificate instead of failing at startup. The controllers run while
+// it waits. This lets the manager run in the Deployment from v0.1.0, which does not mount a certificate.
 type webhookServer struct {
 	webhook.Server
 
@@ -48,9 +48,9 @@ func newWebhookServer(o *options, tlsOptions []func(*tls.Config)) *webhookServer
 // Start waits for the certificate, then serves until the context ends. An invalid certificate is an error.
 func (s *webhookServer) Start(ctx context.Context) error {
 	if !s.hasCertificate() {
-		klog.Warningf("Waiting for the webhook's certificate in %s. Until it exists, objects are not converted between API versions: "+
-			"only %s works, and objects that are stored in an older version cannot be read. Install the components of this release, "+
-			"or set --webhook-port=0 if the CRDs have no older version", s.options.webhookCertDir, bootstrapv1.GroupVersion.Version)
+		klog.Warningf("Waiting for the webhook's certificate in %s. Until it exists, only API version %s can be used, "+
+			"and objects stored in an older version cannot be read. Install this release's manifests, which provide the certificate. "+
+			"If the CRDs have no older version, set --webhook-port=0 instead", s.options.webhookCertDir, bootstrapv1.GroupVersion.Version)
 		exists := func(context.Context) (bool, error) { return s.hasCertificate(), nil }
 		if wait.PollUntilContextCancel(ctx, certificatePoll, false, exists) != nil {
 			return nil //nolint:nilerr // The manager is stopping.
@@ -71,14 +71,15 @@ func (s *webhookServer) hasCertificate() bool {
 	return true
 }
 
-// StartedChecker returns a readiness check that passes if the webhook is serving, or if it has no certificate and is not needed.
+// StartedChecker returns the webhook's readiness check. The check passes once the webhook is serving. Without a certificate, it
+// passes only if the webhook is not configured and no stored object needs conversion.
 func (s *webhookServer) StartedChecker() healthz.Checker {
 	serves := s.Server.StartedChecker()
 	return func(request *http.Request) error {
 		if s.certificateFound.Load() {
 			return serves(request)
 		}
-		// The directory exists if the Deployment mounts a volume for the certificate.
+		// If the certificate directory exists, the Deployment mounts a volume there, so a certificate is expected.
 		if _, err := os.Stat(s.options.webhookCertDir); err == nil || s.options.webhookRequested {
 			return fmt.Errorf("waiting for the webhook's certificate in %s", s.options.webhookCertDir)
 		}
@@ -86,7 +87,8 @@ func (s *webhookServer) StartedChecker() healthz.Checker {
 	}
 }
 
-// checkStoredVersions returns an error if the controllers need the webhook to read their objects.
+// checkStoredVersions returns an error if a CRD has objects stored in an older API version. The controllers cannot read those
+// objects until the conversion webhook is running.
 func (s *webhookServer) checkStoredVersions(ctx context.Context) error {
 	var names []string
 	if s.options.runs(bootstrapControllers) {

@@ -51,7 +51,8 @@ type management struct {
 	client.Client
 	host, namespace string
 
-	// program and flags are used to print commands for the user. Flags holds the --kubeconfig and --kubeconfig-context arguments.
+	// These fields are used to build the commands that messages suggest to the user. The flags field holds the user's
+	// --kubeconfig and --kubeconfig-context arguments, so that those commands target the same management cluster.
 	program program
 	flags   []string
 }
@@ -65,7 +66,8 @@ func (a access) clientConfig() clientcmd.ClientConfig {
 }
 
 func (a access) connect() (*management, error) {
-	// Check the size of the kubeconfig, because client-go has no limit. Skip pipes, which can be read only once.
+	// Reject an oversized kubeconfig here, because client-go would read a file of any size. Skip the check for a pipe, which can
+	// be read only once.
 	if info, err := os.Stat(a.kubeconfig); err == nil && info.Mode()&os.ModeNamedPipe == 0 {
 		if _, err := input.Read(a.kubeconfig, nil, input.MaxManifests); err != nil {
 			return nil, fmt.Errorf("reading the kubeconfig (--kubeconfig): %w", err)
@@ -214,10 +216,11 @@ func (s *clusterScope) byCluster(ctx context.Context, key client.ObjectKey) erro
 
 func (s *clusterScope) byControlPlane(ctx context.Context, key client.ObjectKey) error {
 	if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, key, s.controlPlane); err != nil {
-		// The user may have passed the Cluster's name. Templates and ClusterClasses give the control plane a different name.
+		// A common mistake is to pass the Cluster's name as the control plane's name. If a Cluster with this name exists, suggest
+		// the name of its control plane.
 		if apierrors.IsNotFound(err) && s.client.Get(ctx, key, s.cluster) == nil && controlplanev1.IsKThreesControlPlane(s.cluster.Spec.ControlPlaneRef) &&
 			s.cluster.Spec.ControlPlaneRef.Name != key.Name {
-			return notFound("there is no %s %s: for the control plane of the Cluster with this name, use %s", controlplanev1.KThreesControlPlaneKind, key,
+			return notFound("there is no %s %s, but there is a Cluster with that name. To select its control plane, use %s", controlplanev1.KThreesControlPlaneKind, key,
 				reference{kindControlPlane, s.cluster.Spec.ControlPlaneRef.Name})
 		}
 		return err
@@ -242,10 +245,11 @@ func (m *management) get(ctx context.Context, kind string, key client.ObjectKey,
 	named, isKind := findKind(key.Name)
 	switch {
 	case apierrors.IsUnexpectedServerError(err):
-		// Do not wrap the error: a 404 from a proxy must not be treated as NotFound.
+		// The response did not come from the API server. Do not wrap the error, or callers would mistake a 404 from a proxy for a
+		// missing object.
 		return fmt.Errorf("reading %s %s: %s", kind, key, err.Error())
 	case apierrors.IsNotFound(err) && isKind && kind == kindCluster.name:
-		return notFound("there is no Cluster %s in namespace %s: if you mean the kind, add a name, as in %s", key.Name, key.Namespace, reference{named, "NAME"})
+		return notFound("there is no Cluster %s in namespace %s. If you meant a resource kind, add the object's name, as in %s", key.Name, key.Namespace, reference{named, "NAME"})
 	case apierrors.IsNotFound(err):
 		return notFound("there is no %s %s in namespace %s: choose a different namespace with -n, or list the objects with %s",
 			kind, key.Name, key.Namespace, m.kubectl("get", strings.ToLower(kind)+"s", "-A"))
@@ -255,7 +259,8 @@ func (m *management) get(ctx context.Context, kind string, key client.ObjectKey,
 	return nil
 }
 
-// unlinkedError reports that a Cluster and its control plane do not refer to each other. That is normal just after they were created.
+// unlinkedError is returned if a Cluster has no controlPlaneRef, or if a control plane has no owner Cluster. Both states are
+// normal shortly after the objects are created.
 type unlinkedError struct{ error }
 
 func notFound(format string, args ...any) error {

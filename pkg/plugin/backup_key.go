@@ -16,12 +16,13 @@ import (
 	"github.com/capk3s/capk3s/internal/input"
 )
 
-// backupKey holds the age keys or the passphrase for encrypting or decrypting a backup. The passphrase is used if no key is given.
+// backupKey holds the age keys or the passphrase that encrypt or decrypt a backup. If no age key is specified, a passphrase is
+// used.
 type backupKey struct {
 	recipients, recipientFiles []string
 	identity, passphraseFile   string
 
-	// [backupKey.load] fills these fields from the flags and the files that they name.
+	// These fields hold the parsed keys and the contents of the passphrase file. They are set by load.
 	public           []age.Recipient
 	private          []age.Identity
 	passphraseSource []byte
@@ -36,7 +37,8 @@ func (k *backupKey) addFlags(flags *pflag.FlagSet) {
 
 func (k *backupKey) hasRecipients() bool { return len(k.recipients)+len(k.recipientFiles) > 0 }
 
-// load reads the keys that a backup or a restore uses, so that a wrong file is reported before any other work.
+// load reads the key files or the passphrase file. It runs first, so that an invalid file is reported before any other work is
+// done.
 func (k *backupKey) load(stdin io.Reader, restoring bool) error {
 	if !restoring && k.hasRecipients() {
 		return k.loadRecipients(stdin)
@@ -57,7 +59,8 @@ func (k *backupKey) load(stdin io.Reader, restoring bool) error {
 	if k.passphraseSource, err = input.Read(k.passphraseFile, stdin, input.MaxKeyFile); err != nil {
 		return fmt.Errorf("reading the passphrase (--passphrase-file): %w", err)
 	}
-	// Allow a passphrase of only white space for a restore, because an earlier release could encrypt a backup with it.
+	// Reject a whitespace-only passphrase for a new backup, but accept it for a restore: earlier releases could encrypt a backup
+	// with such a passphrase.
 	if len(backupfile.Passphrases(k.passphraseSource)) == 0 || !restoring && backupfile.Passphrase(k.passphraseSource) == "" {
 		return fmt.Errorf("there is no passphrase in %s", input.DisplayName(k.passphraseFile))
 	}
@@ -129,7 +132,8 @@ func (k *backupKey) encrypt(ctx context.Context, content []byte) ([]byte, error)
 	return encrypted.Bytes(), nil
 }
 
-// unlock decrypts a backup with the passphrase or the private key, whichever the file requires. Progress messages go to notes.
+// unlock decrypts a backup with the passphrase or the private key, depending on how the file was encrypted. It writes progress
+// messages to the notes writer.
 func (k *backupKey) unlock(ctx context.Context, file *backupfile.File, notes io.Writer) error {
 	switch {
 	case file.HasPassphrase() && k.identity != "" && k.passphraseFile == "":
@@ -147,13 +151,13 @@ func (k *backupKey) unlock(ctx context.Context, file *backupfile.File, notes io.
 }
 
 func (k *backupKey) unlockWithPassphrase(ctx context.Context, file *backupfile.File, notes io.Writer) error {
-	source, err := k.passphrase(ctx, "Passphrase of the backup: ")
+	source, err := k.passphrase(ctx, "Enter the backup's passphrase: ")
 	if err != nil {
 		return err
 	}
 	for i, passphrase := range backupfile.Passphrases(source) {
 		if i == 1 {
-			fmt.Fprintln(notes, "The passphrase does not match. Trying the encodings that earlier releases may have used for it.")
+			fmt.Fprintln(notes, "The passphrase did not decrypt the backup. Retrying with other text encodings of the passphrase, which earlier releases may have used.")
 		}
 		if err := ctx.Err(); err != nil {
 			return err
@@ -162,7 +166,7 @@ func (k *backupKey) unlockWithPassphrase(ctx context.Context, file *backupfile.F
 			return err
 		}
 	}
-	return errors.New("the passphrase is wrong. If v0.6.0 or earlier wrote the backup with --passphrase-file, pass that file unchanged")
+	return errors.New("the passphrase is wrong. If the backup was created with --passphrase-file by v0.6.0 or earlier, use the original passphrase file without editing it")
 }
 
 // passphrase returns the contents of --passphrase-file, or shows each prompt on the terminal and requires the same input for all.

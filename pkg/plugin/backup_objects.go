@@ -21,16 +21,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// objectCollector selects the objects that belong to a cluster. The discovery in clusterctl's library is not used, because it covers and
-// pauses a whole namespace, and fails while a Machine is being provisioned.
+// objectCollector selects the objects that belong in a cluster's backup. It does not use the object discovery of clusterctl move,
+// which pauses every Cluster in the namespace and fails while a Machine is being provisioned.
 type objectCollector struct {
 	cluster *clusterv1.Cluster
 
 	// owners holds the UIDs of the objects selected so far.
 	owners map[types.UID]bool
 
-	// names holds every string in the specs of the selected objects. An object with one of these names is selected too, because it may be a
-	// referenced template, ClusterClass or Secret.
+	// names is the set of all string values in the specs of the objects selected so far. Any of these strings may be a reference
+	// to a template, ClusterClass or Secret, so objects with a matching name are also selected.
 	names map[string]bool
 }
 
@@ -64,7 +64,8 @@ func (s *clusterScope) objects(ctx context.Context) ([]unstructured.Unstructured
 	return found, nil
 }
 
-// candidates lists the namespace's Secrets, ConfigMaps, Cluster API and provider objects, except objects that are being deleted.
+// candidates lists all objects in the namespace that could belong in a backup: Secrets, ConfigMaps, and the objects of Cluster
+// API and its providers. Objects that are being deleted are omitted.
 func (s *clusterScope) candidates(ctx context.Context) ([]unstructured.Unstructured, error) {
 	kinds, err := s.kinds(ctx)
 	if err != nil {
@@ -112,7 +113,8 @@ func (s *clusterScope) kinds(ctx context.Context) ([]schema.GroupVersionKind, er
 	kinds := []schema.GroupVersionKind{corev1.SchemeGroupVersion.WithKind("Secret"), corev1.SchemeGroupVersion.WithKind("ConfigMap")}
 	for i := range definitions.Items {
 		_, hasClusterctlLabel := definitions.Items[i].Labels[clusterctlv1.ClusterctlLabel]
-		// CRDs that were installed without clusterctl have only the provider label.
+		// Accept the provider label as well as the clusterctl label, because CRDs that were installed without clusterctl have
+		// only the provider label.
 		if _, hasProviderLabel := definitions.Items[i].Labels[clusterv1.ProviderNameLabel]; !hasClusterctlLabel && !hasProviderLabel {
 			continue
 		}
@@ -177,8 +179,11 @@ func restoreOrder(object *unstructured.Unstructured) int {
 	return 1
 }
 
-// makePortable removes the status and the metadata that Velero would not restore. That includes owner references: the owners get new UIDs
-// on restore, and the garbage collector would delete objects that reference the old UIDs. The controllers add the references again.
+// makePortable prepares an object to be created in a different management cluster. Like Velero, it removes the status and the
+// metadata that is specific to the current cluster.
+//
+// Owner references are removed too. The owners get new UIDs when they are restored, and the garbage collector would delete
+// objects that still reference the old UIDs. The controllers add the owner references again.
 func makePortable(object *unstructured.Unstructured) error {
 	if err := keepHostStatus(object); err != nil {
 		return err
@@ -194,8 +199,8 @@ func makePortable(object *unstructured.Unstructured) error {
 	return nil
 }
 
-// keepHostStatus copies the status of a Metal3 BareMetalHost into the annotation that Metal3 restores it from after clusterctl move.
-// Without the status, Metal3 would reprovision a running machine.
+// keepHostStatus saves the status of a Metal3 BareMetalHost in the baremetalhost.metal3.io/status annotation. Metal3 restores the
+// status from this annotation, as it does after clusterctl move. Without the status, Metal3 would reprovision a running machine.
 func keepHostStatus(object *unstructured.Unstructured) error {
 	status, found, _ := unstructured.NestedMap(object.Object, "status")
 	if !found || object.GroupVersionKind().GroupKind() != (schema.GroupKind{Group: "metal3.io", Kind: "BareMetalHost"}) {

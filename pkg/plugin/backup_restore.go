@@ -75,7 +75,7 @@ func indexOf(source *backupfile.File) ([]unstructured.Unstructured, error) {
 	return index, err
 }
 
-// restore creates the missing objects after the user has confirmed.
+// restore prompts for confirmation, and then creates the objects in the backup that are missing from the management cluster.
 func (b *backup) restore(ctx context.Context, m *management, source *backupfile.File, confirm func(warning string) error) error {
 	if err := b.compare(ctx, m, source); err != nil || b.missing() == 0 {
 		return err
@@ -91,7 +91,7 @@ func (b *backup) restore(ctx context.Context, m *management, source *backupfile.
 		return err
 	}
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: b.Namespace}}
-	// Ignore Forbidden: the namespace may already exist even if the user cannot create namespaces.
+	// Ignore a Forbidden error. A user who is not allowed to create namespaces can still restore into an existing namespace.
 	if err := m.Create(ctx, namespace); err != nil && !apierrors.IsAlreadyExists(err) && !apierrors.IsForbidden(err) {
 		return fmt.Errorf("creating namespace %s: %w", b.Namespace, err)
 	}
@@ -112,8 +112,9 @@ func (b *backup) restore(ctx context.Context, m *management, source *backupfile.
 	})
 }
 
-// compare records which objects of the backup already exist. It returns an error if an existing Secret has different keys, an object is
-// being deleted, or the existing Cluster must not be changed.
+// compare sets b.Existing to the objects in the backup that already exist in the management cluster. It returns an error if
+// restoring is unsafe: a token or CA Secret differs from the backup, an object is being deleted, or the existing Cluster is
+// unpaused or references different objects.
 func (b *backup) compare(ctx context.Context, m *management, source *backupfile.File) error {
 	b.Existing = nil
 	var saved *clusterv1.Cluster
@@ -139,12 +140,12 @@ func (b *backup) compareObject(ctx context.Context, m *management, object *unstr
 	case apierrors.IsNotFound(err):
 		return nil
 	case meta.IsNoMatchError(err):
-		return fmt.Errorf("the cluster at %s does not serve the kind of %s (%w): install the same providers with clusterctl init first", m.host, nameOf(object), err)
+		return fmt.Errorf("the management cluster at %s has no CRD for %s (%w): first run clusterctl init with the providers of the original management cluster", m.host, nameOf(object), err)
 	case err != nil:
 		return fmt.Errorf("reading %s: %w", nameOf(object), err)
 	case existing.GetDeletionTimestamp() != nil:
-		return fmt.Errorf("nothing was restored: %s is being deleted. Wait until the deletion finishes, then restore the backup again. The deletion does not "+
-			"finish while the Cluster is paused. Setting its spec.paused to false continues the deletion, which also deletes the machines", nameOf(object))
+		return fmt.Errorf("nothing was restored: %s is being deleted. Wait until the deletion finishes, then restore the backup again. If the Cluster is paused, "+
+			"the deletion will not finish until you set its spec.paused to false. Doing so also deletes the cluster's machines", nameOf(object))
 	}
 	isKey := object.GetKind() == "Secret" && slices.Contains(keySecrets(b.Cluster), object.GetName())
 	if isKey && !b.sameKeys(object, existing) {
@@ -156,7 +157,8 @@ func (b *backup) compareObject(ctx context.Context, m *management, object *unstr
 	return nil
 }
 
-// sameKeys reports whether two versions of a Secret hold the same keys. The same token may be written in different forms.
+// sameKeys returns true if the Secret in the backup and the existing Secret have the same data. Tokens are compared by value,
+// because the same token can be written in different formats.
 func (b *backup) sameKeys(saved, existing *unstructured.Unstructured) bool {
 	same := bytes.Equal
 	if saved.GetName() == token.SecretName(b.Cluster) {
@@ -168,8 +170,11 @@ func (b *backup) sameKeys(saved, existing *unstructured.Unstructured) bool {
 		maps.EqualFunc(first.Data, second.Data, same)
 }
 
-// checkExistingCluster returns an error if the Cluster exists and is not paused, or references different objects than the backup. Objects
-// that an active cluster lacks were deleted on purpose, such as the Machines of replaced servers, and must not be recreated.
+// checkExistingCluster returns an error if the Cluster already exists and it is unsafe to restore objects into it.
+//
+// The Cluster must be paused, and must reference the same control plane and infrastructure as the backup. If a running cluster
+// lacks objects from the backup, such as the Machines of replaced servers, they were deleted on purpose and must not be
+// recreated.
 func (b *backup) checkExistingCluster(ctx context.Context, m *management, saved *clusterv1.Cluster) error {
 	cluster := &clusterv1.Cluster{}
 	err := m.Get(ctx, client.ObjectKey{Namespace: b.Namespace, Name: b.Cluster}, cluster)
@@ -179,8 +184,8 @@ func (b *backup) checkExistingCluster(ctx context.Context, m *management, saved 
 	case err != nil:
 		return fmt.Errorf("reading Cluster %s: %w", b.Cluster, err)
 	case !annotations.IsPaused(cluster, cluster):
-		return fmt.Errorf("nothing was restored: Cluster %s/%s exists and is not paused. If it was applied from Git before this restore, set its spec.paused to true "+
-			"and restore again", b.Namespace, b.Cluster)
+		return fmt.Errorf("nothing was restored: Cluster %s/%s already exists and is not paused. If you recreated it from Git to prepare for this restore, "+
+			"set its spec.paused to true and run the command again", b.Namespace, b.Cluster)
 	}
 	for _, refs := range [][2]clusterv1.ContractVersionedObjectReference{
 		{cluster.Spec.ControlPlaneRef, saved.Spec.ControlPlaneRef}, {cluster.Spec.InfrastructureRef, saved.Spec.InfrastructureRef},
@@ -203,8 +208,9 @@ func asCluster(object *unstructured.Unstructured) (*clusterv1.Cluster, error) {
 	return cluster, nil
 }
 
-// restoreClusterRefs copies the references and the endpoint that controllers had set from the backup to a Cluster that was applied from
-// Git. Without the references, the topology controller would create a second control plane.
+// restoreClusterRefs copies controlPlaneRef, infrastructureRef and a missing controlPlaneEndpoint from the backup to an existing
+// Cluster. Controllers set these fields, so a Cluster that was recreated from Git may not have them. Without the references, the
+// topology controller would create a second control plane.
 func restoreClusterRefs(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	saved, err := asCluster(object)
 	if err != nil {
@@ -220,12 +226,13 @@ func restoreClusterRefs(ctx context.Context, m *management, object *unstructured
 		cluster.Spec.ControlPlaneEndpoint = saved.Spec.ControlPlaneEndpoint
 	}
 	if err := m.Patch(ctx, cluster, client.MergeFrom(before)); err != nil {
-		return fmt.Errorf("restoring the references of %s: %w", nameOf(object), err)
+		return fmt.Errorf("restoring controlPlaneRef and infrastructureRef in %s: %w", nameOf(object), err)
 	}
 	return nil
 }
 
-// create creates an object and restores its managedFields, so that server-side apply can still remove the fields that it set.
+// create creates an object from the backup and restores its managedFields. Without them, a later server-side apply could not
+// remove the fields that it had set before the backup.
 func create(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	managers := object.GetManagedFields()
 	object.SetManagedFields(nil)
@@ -240,7 +247,8 @@ func create(ctx context.Context, m *management, object *unstructured.Unstructure
 	return nil
 }
 
-// restoreRecords copies missing initialization and snapshot annotations from the backup to a control plane that was applied from Git.
+// restoreRecords copies the initialization record and the snapshot list annotations from the backup to an existing control plane.
+// A control plane that was recreated from Git does not have them. Existing values are not overwritten.
 func restoreRecords(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	controlPlane := &controlplanev1.KThreesControlPlane{}
 	if err := m.Get(ctx, client.ObjectKeyFromObject(object), controlPlane); err != nil {

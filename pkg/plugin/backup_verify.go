@@ -27,10 +27,11 @@ func (s *clusterScope) verifyKeys(ctx context.Context) (warnings []string, err e
 		case controlplanev1.TokenDriftedReason, controlplanev1.CertificatesMismatchReason:
 			return nil, fmt.Errorf("condition %s has the reason %s: %s", name, reason, message)
 		case controlplanev1.TokenUnverifiedReason, controlplanev1.CertificatesUnverifiedReason:
-			warnings = append(warnings, fmt.Sprintf("The backup contains unverified keys, so keep your previous backup. Condition %s: %s", name, message))
+			warnings = append(warnings, fmt.Sprintf("The operator has not verified the token or the certificate authorities in this backup, so keep your previous backup. Condition %s: %s", name, message))
 		}
 	}
-	// The conditions are stale while the cluster is paused or the operator is down, so check the Secrets, too.
+	// Also check the Secrets directly, because the conditions are out of date while the cluster is paused or the operator is
+	// down.
 	if _, err := token.Stored(ctx, s.client, client.ObjectKeyFromObject(s.cluster)); err != nil {
 		return nil, err
 	}
@@ -62,8 +63,9 @@ func (s *clusterScope) verifyKeys(ctx context.Context) (warnings []string, err e
 	return warnings, err
 }
 
-// verifyRecorded returns an error unless the Secret of a CA holds the recorded public key. Any entry of the Secret counts,
-// because during a rotation the record still names the previous CA, which is stored beside the new one.
+// verifyRecorded returns an error if a CA's Secret does not contain the key whose fingerprint is in the initialization record
+// annotation. It checks every data key in the Secret. During a CA rotation, the annotation still has the fingerprint of the
+// previous CA, which the Secret stores next to the new CA.
 func (s *clusterScope) verifyRecorded(ctx context.Context, purpose certs.Purpose, recorded string) error {
 	if recorded == "" {
 		return nil
@@ -77,8 +79,8 @@ func (s *clusterScope) verifyRecorded(ctx context.Context, purpose certs.Purpose
 			return nil
 		}
 	}
-	return fmt.Errorf("the key in Secret %s differs from the one recorded for the cluster. Restore the Secret's previous content, or, "+
-		"if you rotated the CA, wait until the operator has verified it. For details, run: %s", secret.Name, s.command("status"))
+	return fmt.Errorf("the key in Secret %s does not match the fingerprint that the operator recorded for the cluster. If you rotated the CA, "+
+		"wait until the operator has verified the new key. Otherwise restore the Secret's previous content. For details, run: %s", secret.Name, s.command("status"))
 }
 
 func (s *clusterScope) secretOf(ctx context.Context, purpose certs.Purpose) (*corev1.Secret, error) {

@@ -16,11 +16,13 @@ import (
 )
 
 func (c *command) rotateCertificates() *cobra.Command {
-	cmd := c.controlPlaneCommand("rotate", "Replace the certificate authorities, and then every server",
+	cmd := c.controlPlaneCommand("rotate", "Rotate the certificate authorities and replace all servers",
 		`Replace the certificate authorities (CAs) by setting spec.rollout.rotateCAsAfter to the current time. The operator generates
-new CAs, sends them to K3s, and replaces every server, one at a time. CAs that shared a root become independent. The join
-token does not change. Restart or replace the workers before the previous CAs expire. Copies of an old kubeconfig may stop
-working.
+new CAs, sends them to K3s, and replaces every server, one at a time. If the CAs are all signed by one root CA, as
+releases up to v0.6.0 created them, the rotation makes them independent of each other.
+
+The join token does not change. Restart or replace the workers before the previous CAs expire. Kubeconfig files that were
+downloaded before the rotation may stop working.
 
 The command refuses to rotate CAs that you provided. Rotate those with "k3s certificate rotate-ca" on a server.`,
 		func(ctx context.Context, s *clusterScope) error { return c.report(s.rotateCertificates(ctx, c.now())) })
@@ -40,12 +42,13 @@ func (s *clusterScope) rotateCertificates(ctx context.Context, now time.Time) (*
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
 		Action: "rotate", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.rotateCAsAfter", Value: after.Format(time.RFC3339),
-		Note: "The certificate authorities will be replaced, and then every server, one at a time. To wait for that, run: " + s.rolloutCommand("status"),
+		Note: "The certificate authorities will be rotated, and then the servers will be replaced one at a time. To wait for the rollout, run: " + s.rolloutCommand("status"),
 	}
-	// Check before writing the field. If the operator refuses the rotation, CertificatesAvailable stays false until the field is removed.
+	// Check that the CAs can be rotated before setting rotateCAsAfter. If the operator refused the rotation, the
+	// CertificatesAvailable condition would stay false until the user removed the field.
 	switch why, err := s.whyCAsCannotRotate(ctx, now); {
 	case apierrors.IsForbidden(err):
-		result.Note = "Skipped the check that the certificate authorities can be rotated, because you cannot read the Secrets. " +
+		result.Note = "Requested the rotation without checking that it is possible, because you lack permission to read the certificate authority Secrets. " +
 			"To see whether the operator starts the rotation, run: " + s.rolloutCommand("status")
 	case err != nil:
 		return nil, err

@@ -59,7 +59,9 @@ script does not complete plugins. The powershell script has not been tested in P
 	}
 }
 
-// routeCompletion completes the words after "clusterctl", the last of which is incomplete, and returns the exit code.
+// routeCompletion handles a shell completion request for clusterctl and returns the exit code. The words are the arguments typed
+// so far, and the last word is the one to complete. Requests for a plugin's commands go to that plugin, and all other requests go
+// to clusterctl.
 func routeCompletion(ctx context.Context, words []string, out, errOut io.Writer) int {
 	for _, p := range []program{k3sProgram, rolloutProgram} {
 		switch {

@@ -18,8 +18,9 @@ import (
 // completionTimeout limits each request, so that an unreachable management cluster does not block the shell.
 const completionTimeout = 3 * time.Second
 
-// completer returns a completion function. It offers the candidates that start with the typed text and are not already arguments, and
-// nothing if the management cluster is unreachable.
+// completer turns a function that lists candidates into a shell completion function. It keeps the candidates that start with the
+// typed text, and drops those that are already on the command line. If the management cluster is unreachable, there are no
+// completions.
 func (c *command) completer(candidates func(ctx context.Context, m *management, args []string, typed string) ([]string, error)) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		c.access.timeout = completionTimeout
@@ -83,7 +84,8 @@ func (c *command) completeContexts(_ *cobra.Command, _ []string, typed string) (
 }
 
 func (c *command) completeNamespaces(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
-	// Pass no arguments, because completer filters them out and a namespace often has the same name as its Cluster.
+	// Pass nil as the arguments. completer omits candidates that are already on the command line, which would hide a namespace
+	// that has the same name as the Cluster.
 	return c.completer(func(ctx context.Context, m *management, _ []string, _ string) ([]string, error) {
 		list := &corev1.NamespaceList{}
 		err := m.List(ctx, list)

@@ -28,8 +28,8 @@ The command compares the Cluster, its KThreesControlPlane, its MachineDeployment
 the changed fields, the affected machines, SpecValid warnings and missing templates. A template that changes in place affects
 only new machines. A different controlPlaneRef in the Cluster replaces all servers.
 
-Every other object is listed as "Not compared" (in JSON: "skipped"), with the reason. So is a live control plane,
-MachineDeployment or MachinePool that the input lacks, because pruning it would delete its machines.
+All other objects are listed as "Not compared" (in JSON: "skipped"), each with a reason. The list also includes any existing
+control plane, MachineDeployment or MachinePool that is missing from the input, because pruning it would delete its machines.
 
 The exit code is 0 if no machine would be replaced or deleted, and 1 if some would. It is 2 if the command failed, nothing
 was compared, or the API server or the operator would reject the change. It is also 2 if the effect cannot be determined:
@@ -47,7 +47,7 @@ was compared, or the API server or the operator would reject the change. It is a
 				return err
 			}
 			if undetermined := result.undetermined(); len(undetermined) > 0 {
-				return fmt.Errorf("cannot determine which machines are replaced: %s", summarize(undetermined))
+				return fmt.Errorf("cannot determine which machines would be replaced: %s", summarize(undetermined))
 			}
 			if result.removes() {
 				return errNegativeResult
@@ -64,7 +64,7 @@ was compared, or the API server or the operator would reject the change. It is a
   kubectl kustomize overlays/prod | clusterctl k3s diff my-cluster -f -`
 	cmd.Flags().VarP(&paths, "filename", "f", "A file, a directory, or - for standard input. Can be repeated.")
 	cmd.Flags().BoolVarP(&recursive, "recursive", "R", false, "Also read the subdirectories of each directory.")
-	// Read the manifests before connecting, so that invalid input is reported immediately.
+	// Read the manifests before connecting to the management cluster, so that invalid input is reported immediately.
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) (err error) {
 		if len(paths) == 0 {
 			return errors.New("-f is missing: name the files or directories with the changed manifests, or - for standard input")
@@ -80,10 +80,10 @@ type pathsFlag []string
 
 func (p *pathsFlag) String() string { return strings.Join(*p, ",") }
 
-// Type returns the type of one value.
+// Type implements pflag.Value. It returns the type name that the help text shows.
 func (*pathsFlag) Type() string { return "string" }
 
-// Set adds a path.
+// Set implements pflag.Value. It appends a path.
 func (p *pathsFlag) Set(path string) error {
 	*p = append(*p, path)
 	return nil

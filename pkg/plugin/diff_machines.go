@@ -67,7 +67,8 @@ func asControlPlane(object *unstructured.Unstructured) (*controlplanev1.KThreesC
 	return controlPlane, nil
 }
 
-// checkServerSpec returns the warnings that the condition SpecValid would have, or an error if the operator would create no server.
+// checkServerSpec runs the operator's validation on the changed control plane spec. It returns the warnings that the SpecValid
+// condition would show, or an error if the operator would reject the spec.
 func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.KThreesControlPlaneSpec, servers []clusterv1.Machine) ([]string, error) {
 	machines, configs := collections.New(), map[string]*bootstrapv1.KThreesConfig{}
 	specs := []*bootstrapv1.KThreesConfigSpec{&spec.KThreesConfigSpec}
@@ -84,7 +85,7 @@ func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.K
 	dropIns, err := speccheck.ReadDropIns(ctx, c.cluster.Namespace, specs, c.client)
 	var unread []string
 	if lacksPermission(err) {
-		unread = []string{"files: drop-in files from Secrets were not checked, because you lack permission to read the Secrets"}
+		unread = []string{"files: K3s configuration drop-ins that come from Secrets were not checked, because you lack permission to read the Secrets"}
 	} else if err != nil {
 		return nil, err
 	}
@@ -126,7 +127,7 @@ func (c *comparison) compareDeployment(ctx context.Context, source manifest.Obje
 	for i := range machines {
 		reasons := result.ConditionMessages
 		if rolloutAfter(&machines[i]) {
-			reasons = append(slices.Clone(reasons), "spec.rollout.after has passed since it was created")
+			reasons = append(slices.Clone(reasons), "the Machine was created before spec.rollout.after")
 		}
 		o.replace(&machines[i], reasons)
 	}
@@ -153,7 +154,8 @@ func (c *comparison) addWithTemplates(ctx context.Context, o objectDiff, templat
 	return err
 }
 
-// removedReplicas returns the decrease in spec.replicas. It returns 0 if the manifest omits the field, because the live value is then kept.
+// removedReplicas returns how many replicas the manifest would remove. It returns 0 if the manifest omits spec.replicas, because
+// applying it would keep the live value.
 func removedReplicas(wanted, before, after *unstructured.Unstructured) int64 {
 	if _, given, _ := unstructured.NestedFieldNoCopy(wanted.Object, "spec", "replicas"); !given {
 		return 0

@@ -31,18 +31,20 @@ func newObjectDiff(source manifest.Object, before, after *unstructured.Unstructu
 	}
 }
 
-// dryRun returns the live object, and the object that the API server would store after an update to the wanted spec.
+// dryRun replaces the live object's spec with the manifest's spec in a server-side dry run. It returns the object before and
+// after the update.
 func (c *comparison) dryRun(ctx context.Context, wanted *unstructured.Unstructured) (before, after *unstructured.Unstructured, err error) {
 	return c.dryRunWith(ctx, wanted, func(_, spec any) any { return spec })
 }
 
-// dryRunMerged is dryRun for objects whose controllers fill in fields of the spec. Fields that the manifest lacks keep their values.
+// dryRunMerged merges the manifest's spec into the live spec in a server-side dry run, and returns the object before and after.
+// Use it for objects whose controllers fill in spec fields, because fields that the manifest omits keep their live values.
 func (c *comparison) dryRunMerged(ctx context.Context, wanted *unstructured.Unstructured) (before, after *unstructured.Unstructured, err error) {
 	return c.dryRunWith(ctx, wanted, overlay)
 }
 
 func (c *comparison) dryRunWith(ctx context.Context, wanted *unstructured.Unstructured, combine func(live, wanted any) any) (before, after *unstructured.Unstructured, err error) {
-	// Retry on conflict, because a controller may update the status between the read and the dry run.
+	// Retry on conflict. A controller may update the object's status after the Get, which makes the dry-run Update fail.
 	err = retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		before = &unstructured.Unstructured{}
 		before.SetGroupVersionKind(wanted.GroupVersionKind())
@@ -51,7 +53,8 @@ func (c *comparison) dryRunWith(ctx context.Context, wanted *unstructured.Unstru
 		}
 		after = before.DeepCopy()
 		for key, value := range wanted.Object {
-			// Copy unknown top-level fields, so that the API server rejects a wrongly indented field.
+			// Copy any other top-level fields from the manifest. A spec field with the wrong indentation ends up at the top
+			// level, and the API server then rejects it as unknown.
 			if key != "metadata" && key != "status" && key != "spec" {
 				after.Object[key] = value
 			}
@@ -70,7 +73,8 @@ func lacksPermission(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "is forbidden: User ")
 }
 
-// overlay merges the fields of the wanted JSON value into a copy of the live value.
+// overlay recursively merges the JSON value wanted into live and returns the result. Fields that wanted omits keep their live
+// values. The arguments are not modified.
 func overlay(live, wanted any) any {
 	fields, isObject := live.(map[string]any)
 	changes, stillObject := wanted.(map[string]any)
@@ -94,12 +98,13 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 		return err
 	}
 	if topology, _, _ := unstructured.NestedFieldNoCopy(wanted.Object, "spec", "topology"); topology != nil {
-		c.skipUndetermined(source, "it adds a topology, whose ClusterClass would determine the machines")
+		c.skipUndetermined(source, "the manifest adds spec.topology to the Cluster, and the effect of a ClusterClass on machines cannot be predicted")
 		return nil
 	}
 	before, after, err := c.dryRunMerged(ctx, wanted)
 	if lacksPermission(err) {
-		// Merge locally if the user cannot update the Cluster, so that its references can still be compared.
+		// The user is not allowed to run a dry-run update of the Cluster. Merge the specs locally instead, so that changes to
+		// controlPlaneRef and infrastructureRef are still detected.
 		after, err = before.DeepCopy(), nil
 		after.Object["spec"] = overlay(before.Object["spec"], wanted.Object["spec"])
 	}
@@ -117,9 +122,9 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 			return err
 		}
 		for i := range servers {
-			o.replace(&servers[i], []string{"spec.controlPlaneRef names a different control plane"})
+			o.replace(&servers[i], []string{"spec.controlPlaneRef references a different control plane"})
 		}
-		const effect = "spec.controlPlaneRef changes. Deleting the previous control plane deletes its servers, the token and the certificate authorities: keep the name "
+		const effect = "spec.controlPlaneRef would change. Deleting the previous control plane would delete its servers, the token and the certificate authorities. Keep the name "
 		if len(o.Replaced) == 0 {
 			c.skipUndetermined(source, effect+c.controlPlane.Name)
 		} else {
@@ -127,7 +132,7 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 		}
 	}
 	if live := c.cluster.Spec.InfrastructureRef; live.IsDefined() && changed.Spec.InfrastructureRef != live {
-		c.skipUndetermined(source, "spec.infrastructureRef changes. Deleting the previous object may delete the network and the load balancer of all machines")
+		c.skipUndetermined(source, "spec.infrastructureRef would change. Deleting the previous infrastructure object may delete the cluster's network and load balancer")
 	}
 	c.result.Objects = append(c.result.Objects, o)
 	return nil
@@ -141,7 +146,7 @@ func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object
 		c.skipNew(source, c.workerWarnings(wanted)...)
 		return nil
 	case lacksPermission(err):
-		c.skip(source, "you lack permission to read or update it. A template that changes in place replaces no machine")
+		c.skip(source, "you lack permission to read or update the template. Changing a template in place does not replace existing machines")
 		return nil
 	case err != nil:
 		return err
@@ -169,7 +174,8 @@ func (c *comparison) workerWarnings(object *unstructured.Unstructured) []string 
 	return speccheck.Worker(&template.Spec.Template.Spec, c.controlPlane.Spec.Version)
 }
 
-// compareUnpredictable reports any change to an object, such as a MachinePool, as undetermined, because its controller decides the effect.
+// compareUnpredictable compares an object whose own controller decides whether a change replaces Machines, such as a MachinePool.
+// If any field changes, the effect is reported as undetermined.
 func (c *comparison) compareUnpredictable(ctx context.Context, source manifest.Object, wanted *unstructured.Unstructured) error {
 	before, after, err := c.dryRunMerged(ctx, wanted)
 	if apierrors.IsNotFound(err) {
@@ -180,7 +186,7 @@ func (c *comparison) compareUnpredictable(ctx context.Context, source manifest.O
 	}
 	o := newObjectDiff(source, before, after)
 	if len(o.Changed) > 0 {
-		c.skipUndetermined(source, "the effect on machines is not known for this kind, and these fields change: "+strings.Join(o.Changed, ", "))
+		c.skipUndetermined(source, "cannot predict whether changes to this kind replace machines. Changed fields: "+strings.Join(o.Changed, ", "))
 	}
 	c.result.Objects = append(c.result.Objects, o)
 	return nil

@@ -34,7 +34,7 @@ type objectDiff struct {
 	// Changed lists the paths of the changed fields. The values are omitted, because they may be secret.
 	Changed []string `json:"changedFields"`
 
-	// Ignored lists warnings about K3s settings that would not have the intended effect.
+	// Ignored lists warnings about K3s settings in the manifest that would be ignored or would not work as intended.
 	Ignored  []string          `json:"ignoredSettings,omitempty"`
 	Warnings []string          `json:"warnings,omitempty"`
 	Replaced []replacedMachine `json:"machinesToReplace"`
@@ -48,8 +48,8 @@ type replacedMachine struct {
 	Reasons []string `json:"reasons"`
 }
 
-// skippedObject is an object that was not compared. Source is empty for a live object that the input lacks. For a file or directory that
-// was not read, only Source and Reason are set.
+// skippedObject is an entry in the "Not compared" list of "diff". Source is empty if the object exists in the cluster but not in
+// the input. If the entry is a file or directory that was not read, only Source and Reason are set.
 type skippedObject struct {
 	Kind      string `json:"kind,omitempty"`
 	Namespace string `json:"namespace,omitempty"`
@@ -57,7 +57,8 @@ type skippedObject struct {
 	Source    string `json:"source,omitempty"`
 	Reason    string `json:"reason"`
 
-	// Undetermined is true if the object might replace or delete Machines, but the effect cannot be predicted. The command then fails.
+	// Undetermined is true if applying the object might replace or delete Machines, but "diff" cannot predict which ones. The
+	// command then exits with code 2.
 	Undetermined bool `json:"undetermined,omitempty"`
 }
 
@@ -109,7 +110,7 @@ func (d *specDiff) text(to io.Writer) error {
 	switch {
 	case d.removes() || len(d.undetermined()) > 0:
 	case len(d.Skipped) > 0:
-		fmt.Fprintf(w, "The compared objects would not replace any machine. Not compared: %d, listed above.\n", len(d.Skipped))
+		fmt.Fprintf(w, "The compared objects would not replace any machine. Objects that were not compared: %d (listed above).\n", len(d.Skipped))
 	default:
 		fmt.Fprintln(w, "No machine would be replaced.")
 	}

@@ -38,7 +38,7 @@ func refTo(ref clusterv1.ContractVersionedObjectReference) objectRef {
 	return objectRef{ref.GroupKind(), ref.Name}
 }
 
-// comparison decides for each object of the input whether it is compared or skipped.
+// comparison holds the state of one run of "diff", which compares the input manifests with a live cluster.
 type comparison struct {
 	*clusterScope
 	now    time.Time
@@ -47,16 +47,17 @@ type comparison struct {
 	// given holds the input objects that are in the cluster's namespace.
 	given sets.Set[objectRef]
 
-	// workers are the cluster's live MachineDeployments and MachinePools.
+	// workers lists the cluster's existing MachineDeployments and MachinePools.
 	workers []objectRef
 
-	// templates holds the templates that the control plane and the MachineDeployments use, before or after the change.
+	// templates is the set of templates that the control plane and the MachineDeployments reference, either live or in the input.
 	templates sets.Set[objectRef]
 
-	// poolParts are the bootstrap and infrastructure objects of the cluster's MachinePools.
+	// poolParts is the set of bootstrap configs and infrastructure objects that the cluster's MachinePools reference.
 	poolParts sets.Set[objectRef]
 
-	// claimed maps each control plane to the name of the Cluster that references it. The input takes precedence over the live Clusters.
+	// claimed maps each control plane to the name of the Cluster that references it. If a Cluster in the input and a live Cluster
+	// reference the same control plane, the Cluster in the input is used.
 	claimed map[objectRef]string
 
 	// served caches whether the API server serves a kind, because each lookup of an unknown kind repeats API discovery.
@@ -97,15 +98,15 @@ func (s *clusterScope) diff(ctx context.Context, manifests *manifest.Set, inputN
 	}
 	for _, missing := range c.notGiven(append([]objectRef{{controlPlaneKind, s.controlPlane.Name}}, c.workers...)) {
 		c.result.Skipped = append(c.result.Skipped, skippedObject{
-			Kind: missing.kind.Kind, Name: missing.name, Reason: "it is not in the input. If your tool prunes it, its machines are deleted",
+			Kind: missing.kind.Kind, Name: missing.name, Reason: "the object exists but is not in the input. If your deployment tool prunes it, its machines will be deleted",
 		})
 	}
 	return c.result, nil
 }
 
 func (c *comparison) nothingCompared(inputName string) error {
-	err := fmt.Errorf("there is neither %s %s nor a MachineDeployment of Cluster %s for namespace %s in %s",
-		controlPlaneKind.Kind, c.controlPlane.Name, c.cluster.Name, c.cluster.Namespace, inputName)
+	err := fmt.Errorf("nothing was compared: %s does not contain %s %s or any MachineDeployment of Cluster %s/%s",
+		inputName, controlPlaneKind.Kind, c.controlPlane.Name, c.cluster.Namespace, c.cluster.Name)
 	if len(c.result.Skipped) > 0 {
 		return fmt.Errorf("%w. Not compared: %s", err, summarize(c.result.Skipped))
 	}
@@ -121,7 +122,7 @@ func (c *comparison) readLive(ctx context.Context) error {
 	}{{clusterKind, clusters}, {deploymentKind, deployments}, {poolKind, pools}} {
 		switch err := c.client.List(ctx, list.into, client.InNamespace(c.cluster.Namespace)); {
 		case apierrors.IsForbidden(err):
-			c.result.Skipped = append(c.result.Skipped, skippedObject{Kind: list.kind.Kind, Reason: "you lack permission to list this kind, so a renamed or removed object is not detected"})
+			c.result.Skipped = append(c.result.Skipped, skippedObject{Kind: list.kind.Kind, Reason: "you lack permission to list objects of this kind, so renamed or removed objects cannot be detected"})
 		case err != nil && !meta.IsNoMatchError(err):
 			return fmt.Errorf("listing every %s in namespace %s: %w", list.kind.Kind, c.cluster.Namespace, err)
 		}
@@ -174,18 +175,18 @@ func (c *comparison) notGiven(refs []objectRef) []objectRef {
 	return slices.DeleteFunc(slices.Clone(refs), c.given.Has)
 }
 
-// handle compares an object, or records why it is skipped.
+// handle compares one input object with the live cluster, or records why the object is not compared.
 func (c *comparison) handle(ctx context.Context, o manifest.Object) error {
 	ref := refOf(o)
 	isClusterAPI := strings.HasSuffix(ref.kind.Group, clusterv1.GroupVersion.Group) ||
 		strings.EqualFold(o.Kind, controlPlaneKind.Kind) || strings.EqualFold(o.Kind, deploymentKind.Kind)
 	switch {
 	case ref.kind.Group == "kustomize.config.k8s.io":
-		c.skipUndetermined(o, "Kustomize may change the other objects. Pipe the output of kubectl kustomize to -f -")
+		c.skipUndetermined(o, "a kustomization can modify the other objects in the input. Run kubectl kustomize and pipe its output to this command with -f -")
 	case strings.Contains(o.Namespace+o.Name, "${") && isClusterAPI:
-		c.skipUndetermined(o, "its name or namespace contains a variable. Substitute the variables first")
+		c.skipUndetermined(o, "the object's name or namespace contains a ${...} variable. Substitute the variables first")
 	case !c.inNamespace(o):
-		c.skip(o, "it is in a different namespace than the Cluster")
+		c.skip(o, "the object is in a different namespace than the Cluster")
 	case !isClusterAPI && !c.templates.Has(ref) && !c.poolParts.Has(ref):
 		c.skip(o, "this kind is not compared")
 	case o.Name == "":
@@ -215,7 +216,7 @@ func (c *comparison) handleServed(ctx context.Context, o manifest.Object) error 
 	case ref == objectRef{clusterKind, c.cluster.Name}:
 		return c.compareCluster(ctx, o, wanted)
 	case ref.kind == clusterKind:
-		c.skip(o, "it is a different Cluster")
+		c.skip(o, "this is not the Cluster named on the command line")
 	case ref == objectRef{controlPlaneKind, c.controlPlane.Name}:
 		return c.compareControlPlane(ctx, o, wanted)
 	case ref.kind == controlPlaneKind:
@@ -227,11 +228,11 @@ func (c *comparison) handleServed(ctx context.Context, o manifest.Object) error 
 	case c.poolParts.Has(ref), own && ref.kind.Group == clusterv1.GroupVersion.Group && slices.Contains([]string{poolKind.Kind, "MachineSet", "Machine"}, o.Kind):
 		return c.compareUnpredictable(ctx, o, wanted)
 	case owner != "" && !own:
-		c.skip(o, "it belongs to a different Cluster")
+		c.skip(o, "the object belongs to a different Cluster")
 	case ref.kind == deploymentKind || ref.kind == poolKind:
 		c.skipUndetermined(o, "spec.clusterName is missing")
 	case strings.HasSuffix(o.Kind, clusterv1.TemplateSuffix):
-		c.skip(o, "neither the control plane nor a MachineDeployment of the Cluster uses it")
+		c.skip(o, "the template is not referenced by the Cluster's control plane or MachineDeployments")
 	default:
 		c.skip(o, "this kind is not compared")
 	}
@@ -250,32 +251,33 @@ func (c *comparison) isServed(kind schema.GroupVersionKind) (bool, error) {
 	return err == nil, nil
 }
 
-// skipControlPlane skips a control plane that has a different name than the live one.
+// skipControlPlane adds a control plane to the "Not compared" list because its name differs from the name of the cluster's
+// control plane.
 func (c *comparison) skipControlPlane(o manifest.Object) {
 	switch cluster := c.claimed[refOf(o)]; {
 	case cluster == c.cluster.Name:
-		c.skip(o, "it would replace "+c.controlPlane.Name+", and has no servers to compare")
+		c.skip(o, "this new control plane would replace "+c.controlPlane.Name+", so it has no existing servers to compare")
 	case cluster != "":
-		c.skip(o, "it belongs to Cluster "+cluster)
+		c.skip(o, "the control plane belongs to Cluster "+cluster)
 	case c.given.Has(objectRef{controlPlaneKind, c.controlPlane.Name}):
-		c.skip(o, "no Cluster references it in spec.controlPlaneRef")
+		c.skip(o, "no Cluster references this control plane in spec.controlPlaneRef")
 	default:
-		c.skipUndetermined(o, fmt.Sprintf("the Cluster's control plane is named %s. Renaming a control plane deletes its servers, the token and the "+
-			"certificate authorities: keep the name. If it belongs to a new Cluster, add that Cluster to the input", c.controlPlane.Name))
+		c.skipUndetermined(o, fmt.Sprintf("the Cluster's control plane is named %s. Do not rename it: that would delete its servers, the token and the "+
+			"certificate authorities. If this control plane belongs to a new Cluster, add that Cluster to the input", c.controlPlane.Name))
 	}
 }
 
-// skipNew skips an object that does not exist yet. A new MachineDeployment or MachinePool is undetermined if the input lacks a live one,
-// because the change may be a rename.
+// skipNew adds an object that does not exist yet to the "Not compared" list. If a new MachineDeployment or MachinePool appears
+// while an existing one is missing from the input, the change may be a rename. Its effect is then reported as undetermined.
 func (c *comparison) skipNew(o manifest.Object, warnings ...string) {
 	var missing []string
 	for _, ref := range c.notGiven(c.workers) {
 		missing = append(missing, ref.kind.Kind+" "+ref.name)
 	}
-	skip, reason := c.skip, "it does not exist yet, and would be created"
+	skip, reason := c.skip, "the object does not exist yet and would be created"
 	if kind := refOf(o).kind; len(missing) > 0 && (kind == deploymentKind || kind == poolKind) {
-		skip, reason = c.skipUndetermined, fmt.Sprintf("it does not exist yet, and the input lacks %s. If this is a rename, pruning deletes all machines of "+
-			"the previous object. If it is an addition, add the existing workers to the input", strings.Join(missing, ", "))
+		skip, reason = c.skipUndetermined, fmt.Sprintf("the object is new, and the input omits these existing objects: %s. If this is a rename, pruning the "+
+			"old object will delete all of its machines. If you are adding workers, include the existing objects in the input", strings.Join(missing, ", "))
 	}
 	skip(o, strings.Join(append([]string{reason}, warnings...), ". "))
 }
@@ -290,7 +292,7 @@ func (c *comparison) skipUnread(paths []manifest.Unread) {
 	}
 }
 
-// skip records an object that is not compared and cannot itself replace a Machine of the cluster.
+// skip adds an object to the "Not compared" list. Use it only for objects that cannot cause a Machine to be replaced.
 func (c *comparison) skip(o manifest.Object, reason string) {
 	c.result.Skipped = append(c.result.Skipped, skippedObject{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Source: o.Source.String(), Reason: reason})
 }

@@ -29,7 +29,7 @@ const (
 )
 
 // errNegativeResult exits with exitNegative and prints nothing, because the command has already printed its result.
-var errNegativeResult = errors.New("the result is negative")
+var errNegativeResult = errors.New("the command completed with a negative result")
 
 // command holds the global flags and the output stream, which all commands share.
 type command struct {
@@ -49,8 +49,8 @@ const (
 
 func (p program) binary() string { return "clusterctl-" + string(p) }
 
-// rollout returns the command prefix for the rollout verbs, such as "clusterctl rollout". Messages must name the running plugin, because
-// the other plugin may not be installed.
+// rollout returns "clusterctl rollout" or "clusterctl k3s rollout", depending on which plugin is running. Commands suggested in
+// messages must use the running plugin, because the other one may not be installed.
 func (p program) rollout() string {
 	if p == rolloutProgram {
 		return "clusterctl rollout"
@@ -58,7 +58,8 @@ func (p program) rollout() string {
 	return "clusterctl k3s rollout"
 }
 
-// examples expands the placeholders PLUGIN and ROLLOUT in a help text that both plugins share.
+// examples replaces the placeholders PLUGIN and ROLLOUT in a help text with the commands of the running plugin, such as
+// "clusterctl k3s" and "clusterctl k3s rollout".
 func (p program) examples(text string) string {
 	return strings.NewReplacer("PLUGIN", "clusterctl "+string(p), "ROLLOUT", p.rollout()).Replace(text)
 }
@@ -154,8 +155,8 @@ func (c *command) addGlobalFlags(root *cobra.Command) {
 	completeFlag(root, "output", cobra.FixedCompletions([]string{outputJSON}, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// group returns a command that only has subcommands, and shows the example of the first subcommand. An unknown subcommand is an error; by
-// default, cobra would print the help and exit with 0.
+// group returns a parent command for the given subcommands. Its help shows the examples of the first subcommand. It returns an
+// error for an unknown subcommand, whereas cobra would print the help and exit with 0.
 func group(use, short string, children ...*cobra.Command) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: use, Short: short, Example: children[0].Example, Args: cobra.ArbitraryArgs, SuggestionsMinimumDistance: 2,
@@ -193,7 +194,8 @@ func (c *command) controlPlaneCommand(use, short, long string, run func(context.
 	}
 }
 
-// withAlternative makes cmd run alternative instead of its usual action when selected returns true. The alternative takes no NAME.
+// withAlternative adds a second mode to a command, such as "backup --restore" or "restore --all". If selected returns true, cmd
+// accepts no NAME argument and runs alternative instead of its usual action.
 func withAlternative(cmd *cobra.Command, selected func() bool, alternative func(context.Context) error) *cobra.Command {
 	checkName, run := cmd.Args, cmd.RunE
 	cmd.Args = func(cmd *cobra.Command, args []string) error {

@@ -19,7 +19,7 @@ func confirm(ctx context.Context, cmd *cobra.Command) error {
 		return fmt.Errorf("reading the confirmation: %w", err)
 	}
 	if answer == "" {
-		return errors.New("nothing was changed, because the prompt received no input: see --yes in " + cmd.CommandPath() + " --help")
+		return errors.New("nothing was changed, because the confirmation prompt received no input. To run without a prompt, see the --yes flag in " + cmd.CommandPath() + " --help")
 	}
 	if answer = strings.ToLower(strings.TrimSpace(answer)); answer != "y" && answer != "yes" {
 		return errors.New("nothing was changed, because you did not confirm with y")

@@ -31,7 +31,7 @@ type restoreFlags struct {
 
 	ignoreTokenHash bool
 
-	// These flags select several clusters instead of a NAME.
+	// --all and --selector select several clusters, and are used instead of a NAME argument.
 	all, allNamespaces bool
 	selector           string
 }
@@ -61,8 +61,8 @@ Superseded (the request was changed or the control plane was deleted) or Restori
 	flags := cmd.Flags()
 	flags.StringVar(&f.from, "from", "", "The snapshot to restore: its name in the S3 bucket, \"latest\", or the path of a file on the new server.")
 	flags.BoolVar(&f.discard, "discard-current-data", false, "Restore even if the control plane is reachable. Deletes its servers and all data written since the snapshot.")
-	flags.BoolVar(&f.ignoreTokenHash, "ignore-token-hash", false, "Use the current token even if the snapshot is labelled with the hash of a different token.")
-	flags.BoolVarP(&f.yes, "yes", "y", false, "Skip the confirmation prompt, unless --discard-current-data would repeat a restore that ended less than an hour ago.")
+	flags.BoolVar(&f.ignoreTokenHash, "ignore-token-hash", false, "Restore with the current join token, even if the snapshot's metadata says that it was taken with a different token.")
+	flags.BoolVarP(&f.yes, "yes", "y", false, "Skip the confirmation prompt. The prompt is still shown if you repeat a restore with --discard-current-data within an hour.")
 	flags.BoolVar(&f.all, "all", false, "Restore all unavailable clusters in the namespace.")
 	flags.StringVarP(&f.selector, "selector", "l", "", "Restore the unavailable clusters that match this label selector, such as site=berlin.")
 	flags.BoolVarP(&f.allNamespaces, "all-namespaces", "A", false, "With --all or --selector: select Clusters in all namespaces.")
@@ -82,7 +82,8 @@ Superseded (the request was changed or the control plane was deleted) or Restori
 	})
 }
 
-// restoreSnapshots requests and follows a restore for each cluster. An error for one cluster does not stop the other restores.
+// restoreSnapshots requests a restore for each cluster and prints the progress until all restores have ended. An error for one
+// cluster does not stop the other restores.
 func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *restoreFlags, scopes []*clusterScope) error {
 	var failed error
 	var restores []*restoreTracker
@@ -93,7 +94,8 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 		switch {
 		case err != nil:
 			failed = errors.Join(failed, err)
-		// Follow a running restore instead of replacing it. With --all or --selector, that includes a restore from a different snapshot.
+		// If the same restore is already in progress, show its progress instead of requesting it again. With --all or --selector,
+		// do that for any restore in progress, even if it uses a different snapshot.
 		case (last.Reason != "" || f.all || f.selector != "") && s.isRestoring(c.now()):
 			restores = append(restores, newRestoreTracker(s))
 		default:
@@ -102,7 +104,8 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 				fmt.Fprintf(cmd.ErrOrStderr(), "%s: a different restore is in progress: %s\n", client.ObjectKeyFromObject(s.cluster),
 					oneLine(conditions.GetMessage(s.controlPlane, controlplanev1.RestoredCondition)))
 			}
-			// Prompt despite --yes if the same restore just finished, because an accidental rerun would discard data again.
+			// If the same restore finished less than an hour ago, prompt even with --yes. The command may have been rerun by
+			// accident, and would discard the cluster's data a second time.
 			prompt = prompt || f.discard && last.Status == metav1.ConditionTrue && c.now().Sub(last.LastTransitionTime.Time) < time.Hour
 		}
 	}
@@ -129,7 +132,8 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 		}
 	}
 	err := followRestores(ctx, cmd.ErrOrStderr(), restores)
-	// JSON is printed last, so that each cluster has one document, which includes the result.
+	// Print the JSON output only after the restores have ended, so that each cluster gets a single document with its final
+	// result.
 	if c.output == outputJSON {
 		for _, r := range restores {
 			failed = errors.Join(failed, c.print(&r.result))
@@ -153,7 +157,8 @@ func (s *clusterScope) checkRestore(ctx context.Context, from string) error {
 	return err
 }
 
-// snapshotOf returns the recorded snapshot that from selects. If a named snapshot is not recorded, only Name is set in the result.
+// snapshotOf resolves the value of --from against the control plane's snapshots annotation. If the annotation does not list a
+// snapshot with that name, the result has only its Name set.
 func (s *clusterScope) snapshotOf(ctx context.Context, from string) (snapshot.Snapshot, error) {
 	known, err := snapshot.RecordOf(s.controlPlane)
 	if err != nil {
@@ -196,13 +201,14 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 			continue
 		}
 		record, err := initialization.RecordOf(&controlPlanes.Items[at])
-		// Served is false in the record during a restore, so check for a restore too.
+		// Select only control planes that were initialized. A restore resets Served in the initialization record annotation, so a
+		// control plane that is being restored also counts as initialized.
 		if err != nil || record != nil && (record.Served || record.Restore != nil) {
 			found = append(found, &clusterScope{client: m, cluster: cluster, controlPlane: &controlPlanes.Items[at]})
 		}
 	}
 	if len(found) == 0 {
-		return nil, errors.New("nothing was restored: none of the selected control planes is both initialized and unavailable. " +
+		return nil, errors.New("nothing was restored: found no control plane that was initialized and is now unavailable. " +
 			"A control plane counts as available for five minutes after it was last reachable")
 	}
 	return found, nil
@@ -223,17 +229,18 @@ func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *res
 			taken = fmt.Sprintf(" of %s (%s ago)", wanted.Created.UTC().Format(time.RFC3339), duration.HumanDuration(c.now().Sub(wanted.Created.Time)))
 		}
 		if last := s.lastRestore(f); last.Status == metav1.ConditionTrue {
-			taken += fmt.Sprintf("; the same restore ended %s ago", duration.HumanDuration(c.now().Sub(last.LastTransitionTime.Time)))
+			taken += fmt.Sprintf("; an identical restore already finished %s ago", duration.HumanDuration(c.now().Sub(last.LastTransitionTime.Time)))
 		}
 		if !f.discard && conditions.IsTrue(s.controlPlane, controlplanev1.AvailableCondition) {
-			taken += "; the control plane was available recently. If it still is, the restore is refused without --discard-current-data"
+			taken += "; the control plane was recently available. If it is still reachable, the operator will refuse the restore unless you add --discard-current-data"
 		}
 		fmt.Fprintf(out, "  %s: snapshot %s%s\n", client.ObjectKeyFromObject(s.cluster), oneLine(wanted.Name), taken)
 	}
 	return confirm(ctx, cmd)
 }
 
-// lastRestore returns the Restored condition if spec.restore matches the flags, and an empty condition otherwise.
+// lastRestore returns the Restored condition if the current spec.restore requests the same restore as the command-line flags.
+// Otherwise it returns an empty condition.
 func (s *clusterScope) lastRestore(f *restoreFlags) metav1.Condition {
 	last := &s.controlPlane.Spec.Restore
 	if last.Snapshot != f.from || ptr.Deref(last.DiscardCurrentData, false) != f.discard || ptr.Deref(last.IgnoreTokenHash, false) != f.ignoreTokenHash {
@@ -276,13 +283,15 @@ func (s *clusterScope) isRestoring(now time.Time) bool {
 	return conditions.GetReason(s.controlPlane, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason && !s.requestedInFuture(now)
 }
 
-// requestedInFuture reports whether the operator ignores spec.restore because requestedAt is in the future. A typical cause is a local time
-// written with the UTC suffix Z.
+// requestedInFuture returns true if spec.restore.requestedAt is more than five minutes in the future. The operator does not act
+// on such a request. A typical cause is a local time that was written with the UTC suffix "Z".
 func (s *clusterScope) requestedInFuture(now time.Time) bool {
 	return s.controlPlane.Spec.Restore.RequestedAt.After(now.Add(5 * time.Minute))
 }
 
-// nextRequest returns requestedAt for a new restore: now, or one second after the previous request, because the value must increase.
+// nextRequest returns the spec.restore.requestedAt value for a new restore. The value must increase with each request, so it is
+// the current time or one second after the previous request, whichever is later. A previous request that is far in the future is
+// ignored.
 func (s *clusterScope) nextRequest(now time.Time) metav1.Time {
 	now = now.UTC().Truncate(time.Second)
 	if last := s.controlPlane.Spec.Restore.RequestedAt.Time; !now.After(last) && !s.requestedInFuture(now) {

@@ -23,7 +23,8 @@ import (
 // pollInterval is the interval at which the progress of restores and rollouts is read.
 const pollInterval = time.Second
 
-// restoreSuperseded is the result of a restore whose request or control plane was removed before it ended.
+// restoreSuperseded is the result of a restore that did not finish, because spec.restore was changed or the control plane was
+// deleted.
 const restoreSuperseded = "Superseded"
 
 // restoreResult is a restore request and its outcome.
@@ -46,7 +47,7 @@ type restoreTracker struct {
 	restored bool
 }
 
-// newRestoreTracker returns a tracker for the request in the control plane's spec.restore.
+// newRestoreTracker returns a tracker for the restore that is currently requested in the control plane's spec.restore.
 func newRestoreTracker(s *clusterScope) *restoreTracker {
 	request := s.controlPlane.Spec.Restore
 	return &restoreTracker{clusterScope: s, request: *request.DeepCopy(), result: restoreResult{
@@ -69,7 +70,7 @@ func followRestores(ctx context.Context, out io.Writer, restores []*restoreTrack
 			if r.result.Message != last {
 				fmt.Fprintf(out, "%s: %s\n", client.ObjectKeyFromObject(r.cluster), oneLine(r.result.Message))
 				if retry := r.retryCommand(); retry != "" && !r.restored {
-					fmt.Fprintln(out, "  To set these fields, run:", retry)
+					fmt.Fprintln(out, "  To retry the restore with the required fields set, run:", retry)
 				}
 			}
 			return r.result.Result != controlplanev1.RestoringReason
@@ -80,7 +81,7 @@ func followRestores(ctx context.Context, out io.Writer, restores []*restoreTrack
 		return len(left) == 0, nil
 	})
 	if err != nil {
-		return errors.New("interrupted: the restore continues. While it is in progress, run the same command again to follow it")
+		return errors.New("interrupted, but the restore continues in the background. To see its progress, run the same command again before the restore ends")
 	}
 	if slices.ContainsFunc(restores, func(r *restoreTracker) bool { return !r.restored }) {
 		return errNegativeResult
@@ -88,7 +89,8 @@ func followRestores(ctx context.Context, out io.Writer, restores []*restoreTrack
 	return nil
 }
 
-// poll updates the result from the Restored condition. A read error becomes the progress message, because the restore continues.
+// poll updates the restore's result from the Restored condition. A failed read is shown as a progress message and does not end
+// the wait, because the restore continues regardless.
 func (r *restoreTracker) poll(ctx context.Context) {
 	err := r.client.Get(ctx, client.ObjectKeyFromObject(r.controlPlane), r.controlPlane)
 	c, result := conditions.Get(r.controlPlane, controlplanev1.RestoredCondition), &r.result
@@ -98,7 +100,7 @@ func (r *restoreTracker) poll(ctx context.Context) {
 	case err != nil:
 		result.Message = err.Error()
 	case !r.controlPlane.Spec.Restore.RequestedAt.Equal(&r.request.RequestedAt):
-		result.Message, result.Result = "A different client changed spec.restore", restoreSuperseded
+		result.Message, result.Result = "The restore was superseded, because a different user or tool changed spec.restore", restoreSuperseded
 	case c != nil && c.ObservedGeneration >= r.controlPlane.Generation:
 		result.Message, result.Result, r.restored = c.Message, c.Reason, c.Status == metav1.ConditionTrue
 	case result.Message == "":
@@ -107,7 +109,8 @@ func (r *restoreTracker) poll(ctx context.Context) {
 	}
 }
 
-// retryCommand returns a restore command that sets the spec.restore fields named in the operator's message, or "" if none is named.
+// retryCommand returns a command line that retries a rejected restore. The operator's message names the spec.restore fields that
+// must be set, and the command includes the matching flags. It returns "" if the message names no such field.
 func (r *restoreTracker) retryCommand() string {
 	names := func(field string) bool { return strings.Contains(r.result.Message, "spec.restore."+field) }
 	if !names("requestedAt") && !names("discardCurrentData") && !names("ignoreTokenHash") {

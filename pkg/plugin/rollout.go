@@ -19,8 +19,8 @@ type rollable interface {
 	pause(ctx context.Context) (*change, error)
 	resume(ctx context.Context) (*change, error)
 
-	// readRollout reads the object again, and then its Machines. The order matters: once the Cluster or the object reports a change as
-	// processed, all later reads include the effects of that change.
+	// readRollout returns the current state of the rollout. It reads the object before its Machines, so that the Machines are at
+	// least as new as the object's status. In the opposite order, a rollout that has just started could look complete.
 	readRollout(ctx context.Context) (*rolloutState, error)
 }
 
@@ -44,7 +44,8 @@ objects, and nothing is changed if a named object does not exist. With -o json, 
   ROLLOUT status kthreescontrolplane/my-cluster-control-plane`
 )
 
-// rolloutGroup is "clusterctl k3s rollout", and the root of "clusterctl rollout".
+// rolloutGroup returns the parent of the restart, status, pause and resume commands. It is used both as "clusterctl k3s rollout"
+// and as the root command of "clusterctl rollout".
 func (c *command) rolloutGroup() *cobra.Command {
 	cmd := group("rollout", rolloutShort, c.restart(), c.rolloutStatus(), c.pause(), c.resume())
 	cmd.Long, cmd.Example = rolloutLong, c.access.program.examples(rolloutExample)
@@ -59,10 +60,13 @@ current time. Servers are replaced one at a time, and workers according to their
 certificate authorities do not change. The command fails if the object is paused, is being deleted, or has a rollout.after in
 the future.
 
-With a ClusterClass, the time is written where Cluster API does not revert it. For a control plane, that is
-spec.topology.controlPlane.rollout.after of the Cluster, or the control plane's own field if the class references API version
-v1beta1 or v1beta2. For a MachineDeployment, it is the MachineDeployment's own field, unless the topology already sets
-rollout.after: any rollout setting in the topology discards the rollout strategy of the class.`,
+If the Cluster uses a ClusterClass, the command sets a field that the topology controller will not revert.
+
+For a control plane, it sets spec.topology.controlPlane.rollout.after in the Cluster. If the ClusterClass references the
+control plane as v1beta1 or v1beta2, it sets the field on the control plane instead.
+
+For a MachineDeployment, it updates rollout.after in the topology only if the field is already set there. Otherwise it sets
+the field on the MachineDeployment, because adding it to the topology would discard the rollout strategy of the ClusterClass.`,
 		Example: `  # Replace the servers
   ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
 
@@ -77,10 +81,10 @@ rollout.after: any rollout setting in the topology discards the rollout strategy
 func (c *command) pause() *cobra.Command {
 	return c.changeRollouts(&cobra.Command{
 		Use: "pause", Short: "Pause a control plane or a MachineDeployment",
-		Long: `Pause a control plane with the annotation ` + clusterv1.PausedAnnotation + `. Until it is resumed, servers are neither replaced
-nor scaled, and no lost Secret is restored. The servers keep running.
+		Long: `Pause a control plane with the annotation ` + clusterv1.PausedAnnotation + `. The servers keep running, but the operator
+will not replace them, scale them or restore deleted Secrets until you resume the control plane.
 
-A MachineDeployment is paused with spec.paused. It still scales, but replaces no Machine.`,
+Pause a MachineDeployment by setting spec.paused. A paused MachineDeployment still scales, but does not roll out changes.`,
 		Example: `  ROLLOUT pause kthreescontrolplane/my-cluster-control-plane
   ROLLOUT pause machinedeployment/my-cluster-md-0`,
 	}, func(ctx context.Context, r rollable) (*change, error) { return r.pause(ctx) })
@@ -96,8 +100,10 @@ the same annotation and setting spec.paused to false.`,
 	}, func(ctx context.Context, r rollable) (*change, error) { return r.resume(ctx) })
 }
 
-// changeRollouts makes cmd apply a change to each named object. Nothing is changed unless all objects exist, because a mistyped kind is
-// parsed as a Cluster name. If the change fails for one object, the remaining objects are still changed.
+// changeRollouts sets up cmd to call apply for each object named on the command line.
+//
+// All objects are read first, and nothing is changed if one is missing. Otherwise a mistyped kind, which is parsed as a Cluster
+// name, could make the command change the wrong objects. If apply fails for one object, the command continues with the next.
 func (c *command) changeRollouts(cmd *cobra.Command, apply func(context.Context, rollable) (*change, error)) *cobra.Command {
 	return c.withRolloutArgs(cmd, func(ctx context.Context, m *management, references []reference) error {
 		var objects []rollable
@@ -136,7 +142,8 @@ func (c *command) withRolloutArgs(cmd *cobra.Command, run func(context.Context, 
 	return cmd
 }
 
-// selectObjects returns a client and the objects that the arguments name. With a selector, the only argument is a list of kinds.
+// selectObjects connects to the management cluster and returns the objects that a command should operate on. If selector is set,
+// args must be a single comma-separated list of kinds.
 func (a access) selectObjects(ctx context.Context, args []string, selector string) (*management, []reference, error) {
 	if selector != "" {
 		return a.selectByLabels(ctx, args, selector)

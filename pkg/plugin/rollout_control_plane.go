@@ -29,10 +29,11 @@ func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, err
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
 		Action: "restart", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
-		Note: "Every server that was created earlier will be replaced, one at a time. To wait for that, run: " + s.rolloutCommand("status"),
+		Note: "All existing servers will be replaced, one at a time. To wait for the rollout, run: " + s.rolloutCommand("status"),
 	}
-	// With a topology, set the field in the Cluster, because the topology controller would revert a direct change. The exception is a
-	// ClusterClass with an older API version, in which the topology controller cannot write the field.
+	// For a Cluster with a topology, set rollout.after in the topology, because the topology controller would revert a change to
+	// the control plane. The exception is a ClusterClass that references the control plane as v1beta1 or v1beta2. The topology
+	// controller cannot write the field in those versions, so it is set on the control plane.
 	if s.cluster.Spec.Topology.IsDefined() && !s.hasOlderClass() {
 		result.Kind, result.Field = "Cluster", "spec.topology.controlPlane.rollout.after"
 		return result, patch(ctx, s.client, s.cluster, result, func() { s.cluster.Spec.Topology.ControlPlane.Rollout.After = after })
@@ -40,8 +41,9 @@ func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, err
 	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.After = after })
 }
 
-// hasOlderClass reports whether the ClusterClass references a control plane API version that lacks spec.rollout.after. The version is read
-// from the topology controller's managedFields entry.
+// hasOlderClass returns true if the ClusterClass references the control plane as v1beta1 or v1beta2, which have no
+// spec.rollout.after field. It finds the API version in the managedFields entry that the topology controller wrote on the control
+// plane.
 func (s *clusterScope) hasOlderClass() bool {
 	return slices.ContainsFunc(s.controlPlane.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		version := path.Base(entry.APIVersion)
@@ -65,7 +67,7 @@ func (s *clusterScope) checkRestart(now time.Time) error {
 func (s *clusterScope) checkServersReplaceable() error {
 	switch {
 	case !s.controlPlane.DeletionTimestamp.IsZero():
-		return fmt.Errorf("%s %s is being deleted, so its servers are no longer replaced", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+		return fmt.Errorf("%s %s is being deleted, so its servers cannot be replaced", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
 	case s.whyPaused() != "":
 		return fmt.Errorf("nothing would be replaced, because %s", s.whyPaused())
 	}
@@ -89,7 +91,7 @@ func (s *clusterScope) pause(ctx context.Context) (*change, error) {
 	}
 	result := &change{
 		Action: "pause", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation, Value: "true",
-		Note: "The servers keep running. They are neither replaced nor scaled, and no lost Secret is restored, until you run: " + s.rolloutCommand("resume"),
+		Note: "The servers keep running, but the operator will not replace them, scale them or restore deleted Secrets. To resume, run: " + s.rolloutCommand("resume"),
 	}
 	return result, patch(ctx, s.client, s.controlPlane, result, func() {
 		metav1.SetMetaDataAnnotation(&s.controlPlane.ObjectMeta, clusterv1.PausedAnnotation, result.Value)
@@ -100,16 +102,16 @@ func (s *clusterScope) resume(ctx context.Context) (*change, error) {
 	if !annotations.HasPaused(s.controlPlane) {
 		err := fmt.Errorf("%s %s is not paused", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
 		if s.clusterPaused() {
-			err = fmt.Errorf("%w itself, but its Cluster %s is: set spec.paused of the Cluster to false", err, s.cluster.Name)
+			err = fmt.Errorf("%w, but its Cluster %s is paused: set the Cluster's spec.paused to false", err, s.cluster.Name)
 		}
 		return nil, err
 	}
 	result := &change{
 		Action: "resume", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation,
-		Note: "The operator reconciles the control plane again.",
+		Note: "The operator will resume reconciling the control plane.",
 	}
 	if s.clusterPaused() {
-		result.Note = fmt.Sprintf("Reconciliation does not resume yet, because Cluster %s is also paused. Set its spec.paused to false.", s.cluster.Name)
+		result.Note = fmt.Sprintf("Reconciliation will not resume yet, because Cluster %s is also paused. Set its spec.paused to false.", s.cluster.Name)
 	}
 	return result, patch(ctx, s.client, s.controlPlane, result, func() { delete(s.controlPlane.Annotations, clusterv1.PausedAnnotation) })
 }
@@ -141,7 +143,8 @@ func (s *clusterScope) readRollout(ctx context.Context) (*rolloutState, error) {
 
 		observedGeneration: cp.Status.ObservedGeneration,
 	}
-	// Treat a due CA rotation like rollout.after, because the conditions show its rollout only after the new CAs are generated.
+	// Once rotateCAsAfter has passed, count the Machines created before that time as old. Otherwise the rollout would look
+	// complete until the operator has generated the new CAs and updated the conditions.
 	if rotation := cp.Spec.Rollout.RotateCAsAfter.Time; rotation.Before(time.Now()) {
 		state.after = latest(state.after, rotation)
 	}

@@ -19,10 +19,11 @@ import (
 
 const onDeleteMessage = "The rollout strategy is OnDelete: an old Machine is replaced only when you delete it"
 
-// rolloutState is the input from which the progress of a control plane or a MachineDeployment is computed.
+// rolloutState holds the data needed to compute the rollout progress of a control plane or a MachineDeployment.
 //
-// The status of the object is not enough. It lags behind the spec, and it still looks complete after a restart until the conditions of the
-// Machines have been updated. Therefore old Machines are also recognized by their age and by their MachineSet.
+// The object's status alone is not reliable. Right after a restart, it still reports a complete rollout, because the Machines'
+// conditions have not been updated yet. Outdated Machines are therefore also detected by their creation time and their
+// MachineSet.
 type rolloutState struct {
 	object interface {
 		client.Object
@@ -33,16 +34,18 @@ type rolloutState struct {
 	observedGeneration int64
 	onDelete           bool
 
-	// topology is the Cluster if its topology manages the object, and nil otherwise.
+	// topology is the Cluster whose spec.topology manages the object. It is nil if the object is not managed by a topology.
 	topology *clusterv1.Cluster
 
 	// paused is a message that names the paused object, or empty if neither the object nor its Cluster is paused.
 	paused string
 
-	// after is the rollout time: Machines created before it are old. It may be zero or in the future.
+	// after is the effective rollout.after time. Machines created before this time must be replaced. It is zero if unset, and may
+	// be in the future.
 	after time.Time
 
-	// reported holds the replica counts from the object's status. Each count equals desired when the rollout is complete.
+	// reported holds the total, up-to-date and available replica counts from the object's status. The rollout is complete only
+	// when all three equal the desired replica count.
 	reported []*int32
 
 	// sets holds a MachineDeployment's MachineSets. It is empty for a control plane.
@@ -80,7 +83,8 @@ func (r *rolloutState) isOld(machine *clusterv1.Machine) bool {
 		if revisionOf(r.sets[i]) < revisionOf(*r.newestSet()) {
 			return true
 		}
-		// Cluster API compares rollout.after with the age of the MachineSet.
+		// For a MachineDeployment, Cluster API compares rollout.after with the creation time of the MachineSet, not of the
+		// Machine.
 		created = r.sets[i].CreationTimestamp
 	}
 	return created.Time.Before(r.after) || !machine.DeletionTimestamp.IsZero() || conditions.IsFalse(machine, clusterv1.MachineUpToDateCondition)
@@ -94,13 +98,13 @@ func (r *rolloutState) newestSet() *clusterv1.MachineSet {
 	return ptr.To(slices.MaxFunc(r.sets, func(a, b clusterv1.MachineSet) int { return cmp.Compare(revisionOf(a), revisionOf(b)) }))
 }
 
-// revisionOf returns 0 for a MachineSet without a valid revision.
+// revisionOf returns the revision annotation of a MachineSet, or 0 if the annotation is missing or invalid.
 func revisionOf(set clusterv1.MachineSet) int {
 	revision, _ := strconv.Atoi(set.Annotations[clusterv1.RevisionAnnotation])
 	return revision
 }
 
-// waitsFor returns why the rollout is not complete, or "" if it is.
+// waitsFor returns a message that explains what the rollout is waiting for, or "" if the rollout is complete.
 func (r *rolloutState) waitsFor(now time.Time) string {
 	if reason := cmp.Or(r.paused, r.waitsForTopology()); reason != "" {
 		return reason
@@ -128,7 +132,8 @@ func (r *rolloutState) waitsFor(now time.Time) string {
 	return ""
 }
 
-// waitsForTopology returns why changes to the Cluster's topology may not have reached the object yet, or "" if all changes have.
+// waitsForTopology returns a wait message if the topology controller may not have applied the latest spec.topology to the object
+// yet. Otherwise it returns "".
 func (r *rolloutState) waitsForTopology() string {
 	if r.topology == nil {
 		return ""
@@ -137,7 +142,8 @@ func (r *rolloutState) waitsForTopology() string {
 	if reconciled == nil || reconciled.ObservedGeneration < r.topology.Generation {
 		return "the topology of Cluster " + r.topology.Name + " has not been applied yet"
 	}
-	// An object that already has the topology's version does not wait for the upgrade of the rest of the cluster.
+	// TopologyReconciled stays false until the whole cluster is upgraded. Ignore that state if this object already has the new
+	// version, so that its rollout can complete while other objects are still upgrading.
 	upgrading := slices.Contains([]string{
 		clusterv1.ClusterTopologyReconciledClusterUpgradingReason,
 		clusterv1.ClusterTopologyReconciledMachineDeploymentsUpgradeDeferredReason,
@@ -149,7 +155,8 @@ func (r *rolloutState) waitsForTopology() string {
 	return ""
 }
 
-// detailConditions lists the conditions that explain a running or blocked rollout. A message is printed unless the status matches.
+// detailConditions lists the conditions that can explain a slow or blocked rollout, each with its healthy status. "rollout
+// status" prints the message of each condition that has a different status.
 var detailConditions = []metav1.Condition{
 	{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionFalse},
 	{Type: clusterv1.ScalingUpCondition, Status: metav1.ConditionFalse},
@@ -180,7 +187,7 @@ func (r *rolloutState) details() []string {
 	if conditions.GetReason(r.object, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason {
 		add(r.object, controlplanev1.RestoredCondition, metav1.ConditionTrue)
 	}
-	// Add the newest MachineSet's message, because no other condition reports failed preflight checks.
+	// Add the ScalingUp message of the newest MachineSet, because no other condition reports failed preflight checks.
 	if set := r.newestSet(); set != nil {
 		add(set, clusterv1.ScalingUpCondition, metav1.ConditionFalse)
 	}
@@ -199,7 +206,7 @@ func (r *rolloutState) details() []string {
 	return details
 }
 
-// nestedBullets replaces the bullet markers of a list that was folded into one line with punctuation.
+// nestedBullets makes a bulleted condition message readable on a single line: "a: * b * c" becomes "a: b; c".
 var nestedBullets = strings.NewReplacer(": * ", ": ", " * ", "; ")
 
 func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }

@@ -25,7 +25,7 @@ type rolloutProgress struct {
 	Complete  bool          `json:"complete"`
 	Machines  rolloutCounts `json:"machines"`
 
-	// Message says why the rollout is not complete. Details holds the related condition messages.
+	// Message explains why the rollout is not complete. Details lists the condition messages that give more information.
 	Message string   `json:"message,omitempty"`
 	Details []string `json:"details,omitempty"`
 }
@@ -117,7 +117,7 @@ type rolloutWatcher struct {
 	// printed is the index of the rollout that was printed last.
 	printed int
 
-	// failing reports that the last poll failed, and that the user was warned.
+	// failing is true if the last poll failed. It prevents repeating the warning on every retry.
 	failing bool
 }
 
@@ -190,8 +190,9 @@ func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error 
 	}
 }
 
-// poll reads the incomplete rollouts and reports whether all are complete. Only cancellation and a deleted object end the wait; other
-// errors are retried, because a starting API server can even return Forbidden.
+// poll refreshes the incomplete rollouts, and returns true if all rollouts are complete. It returns an error only if the context
+// is cancelled or an object is deleted. All other errors are retried, including Forbidden, which an API server can return while
+// it starts.
 func (w *rolloutWatcher) poll(ctx context.Context) (bool, error) {
 	for i, r := range w.references {
 		if w.progress[i].Complete {

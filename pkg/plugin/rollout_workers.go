@@ -88,7 +88,7 @@ func (g *workerGroup) restart(ctx context.Context, now time.Time) (*change, erro
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
 		Action: "restart", Kind: kindMachineDeployment.name, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
-		Note: "Every Machine that was created earlier will be replaced. To wait for that, run: " + g.rolloutCommand("status"),
+		Note: "All existing Machines will be replaced. To wait for the rollout, run: " + g.rolloutCommand("status"),
 	}
 	if g.deployment.Spec.Rollout.Strategy.Type == clusterv1.OnDeleteMachineDeploymentStrategyType {
 		result.Note = onDeleteMessage + "."
@@ -101,7 +101,8 @@ func (g *workerGroup) restart(ctx context.Context, now time.Time) (*change, erro
 	return result, g.restartInTopology(ctx, result)
 }
 
-// restartInTopology uses a JSON patch, because a merge patch would overwrite concurrent changes to the list of MachineDeployments.
+// restartInTopology sets rollout.after for the MachineDeployment in the Cluster's topology. It uses a JSON patch, because a merge
+// patch would replace the whole list of MachineDeployments and overwrite concurrent changes.
 func (g *workerGroup) restartInTopology(ctx context.Context, result *change) error {
 	i := g.topologyIndex()
 	name, entry := g.cluster.Spec.Topology.Workers.MachineDeployments[i].Name, "/spec/topology/workers/machineDeployments/"+strconv.Itoa(i)
@@ -126,7 +127,7 @@ func (g *workerGroup) pause(ctx context.Context) (*change, error) {
 	}
 	result := &change{
 		Action: "pause", Kind: kindMachineDeployment.name, Field: "spec.paused", Value: "true",
-		Note: "No Machine is replaced until you run: " + g.rolloutCommand("resume"),
+		Note: "No Machine will be replaced until you run: " + g.rolloutCommand("resume"),
 	}
 	return result, patch(ctx, g.client, g.deployment, result, func() { g.deployment.Spec.Paused = ptr.To(true) })
 }
@@ -135,7 +136,7 @@ func (g *workerGroup) resume(ctx context.Context) (*change, error) {
 	clusterPaused := ptr.Deref(g.cluster.Spec.Paused, false)
 	switch {
 	case !g.paused() && clusterPaused:
-		return nil, fmt.Errorf("%s is not paused itself, but %s", g, clusterPausedMessage(g.cluster))
+		return nil, fmt.Errorf("%s is not paused, but %s", g, clusterPausedMessage(g.cluster))
 	case !g.paused():
 		return nil, fmt.Errorf("%s is not paused", g)
 	}
@@ -144,7 +145,7 @@ func (g *workerGroup) resume(ctx context.Context) (*change, error) {
 		result.Field, result.Value = "annotation "+clusterv1.PausedAnnotation, ""
 	}
 	if clusterPaused {
-		result.Note = "Rollouts do not resume yet, because " + clusterPausedMessage(g.cluster) + "."
+		result.Note = "Rollouts will not resume yet, because " + clusterPausedMessage(g.cluster) + "."
 	}
 	return result, patch(ctx, g.client, g.deployment, result, func() {
 		g.deployment.Spec.Paused = ptr.To(false)

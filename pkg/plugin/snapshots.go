@@ -18,7 +18,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// These values say which join token is needed to restore a snapshot.
+// These are the values of the TOKEN column of "snapshots". A snapshot can be restored only with the join token that was in use
+// when it was taken.
 const (
 	currentToken = "current"
 	olderToken   = "older" // A previous token that is still stored in a Secret.
@@ -28,7 +29,7 @@ const (
 // onDemandPrefix is the name prefix of snapshots saved with --save. "k3s etcd-snapshot save" uses the same prefix.
 const onDemandPrefix = "on-demand"
 
-// snapshots is the result of "snapshots": the recorded etcd snapshots of a cluster.
+// snapshots is the result of the "snapshots" command. It lists the etcd snapshots in the control plane's snapshots annotation.
 type snapshots struct {
 	Namespace string           `json:"namespace"`
 	Cluster   string           `json:"cluster"`
@@ -87,7 +88,7 @@ func (s *clusterScope) snapshots(ctx context.Context) (*snapshots, error) {
 		return nil, err
 	}
 	current := ""
-	// If the token cannot be read, no snapshot is marked as using the current token.
+	// Ignore errors from reading the token. The snapshots are still listed, but the TOKEN column never shows "current".
 	if stored, err := token.Stored(ctx, s.client, key); err == nil {
 		current = k3s.TokenHash(stored.Server)
 	}
@@ -157,7 +158,7 @@ func (s *clusterScope) saveSnapshot(ctx context.Context, now time.Time) (*savedS
 }
 
 func (r *savedSnapshot) text(w io.Writer) error {
-	where := "on a server's disk. The snapshot is lost if that server is deleted"
+	where := "on a server's disk. The snapshot will be lost if that server is deleted"
 	if r.Bucket != "" {
 		where = "in bucket " + r.Bucket
 	}

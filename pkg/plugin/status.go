@@ -32,7 +32,7 @@ type status struct {
 	Secrets      []secretStatus     `json:"secrets"`
 	Conditions   []metav1.Condition `json:"conditions"`
 
-	// Custody duplicates Secrets, for scripts that read the JSON key of v0.1.0.
+	// Custody is a copy of Secrets. It keeps scripts working that read the "custody" JSON key from v0.1.0.
 	Custody []secretStatus `json:"custody"`
 
 	now time.Time
@@ -69,7 +69,7 @@ type etcd struct {
 	Healthy  metav1.ConditionStatus `json:"healthy"`
 	Message  string                 `json:"message,omitempty"`
 
-	// Members is the number of servers whose etcd member name is recorded.
+	// Members is the number of servers that have a known etcd member name.
 	Members        int `json:"members"`
 	HealthyMembers int `json:"healthyMembers"`
 }

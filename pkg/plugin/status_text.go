@@ -31,7 +31,8 @@ func (s *status) text(w io.Writer) error {
 	if s.Deleting {
 		fmt.Fprint(t, "Being deleted:\tyes\n")
 	}
-	// Before initialization, all conditions repeat the same message. Print it once, at the top.
+	// Until the control plane is initialized, several conditions carry the same message. Print that message once, above the
+	// tables.
 	if c := meta.FindStatusCondition(s.Conditions, controlplanev1.InitializedCondition); c != nil && c.Status != metav1.ConditionTrue {
 		for _, message := range seen.next(c.Message) {
 			fmt.Fprintf(t, "Initializing:\t%s\n", message)

@@ -45,11 +45,11 @@ type clusterTakeover struct {
 
 // finding is a problem that the operator would encounter after the takeover.
 type finding struct {
-	// About names the affected object.
+	// About is the kind and name of the object that has the problem.
 	About   string `json:"about"`
 	Problem string `json:"problem"`
 
-	// Action describes the operator's response. It completes the sentence "The operator ...".
+	// Action describes what the operator would do about the problem. It completes the sentence "The operator ...".
 	Action string `json:"action"`
 }
 
@@ -111,8 +111,8 @@ The exit code is 0 without findings, 1 with findings, and 2 if the check failed.
 	return cmd
 }
 
-// planTakeover returns the plan for the wanted cluster, or for all clusters if wanted is empty. A cluster that cannot be read is omitted
-// from the result and reported in the error.
+// planTakeover returns the takeover plan for the named cluster, or for all clusters if no name is given. Clusters that cannot be
+// read are left out of the result and reported in the returned error.
 func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*takeover, error) {
 	m, clusters, err := c.access.findClusters(ctx, labels.Everything(), all)
 	if err != nil {
@@ -147,8 +147,12 @@ func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*t
 	return result, failed
 }
 
-// checkTakeoverVersions returns an error if cluster-api-k3s is installed with its own, incompatible v1beta3. Its objects may look like this
-// operator's, so the check uses the served versions: this operator serves either v1beta3 alone (v0.1.0) or also a newer version.
+// checkTakeoverVersions returns an error if the installed cluster-api-k3s serves its own v1beta3 API, which is incompatible with
+// this operator's v1beta3.
+//
+// The objects of the two APIs can look the same, so the check uses the list of served versions instead. This operator serves
+// v1beta3 either alone (in v0.1.0) or together with the current version. In any other combination, v1beta3 is the API of
+// cluster-api-k3s.
 func checkTakeoverVersions(m *management) error {
 	for _, kind := range []schema.GroupKind{
 		{Group: controlplanev1.GroupVersion.Group, Kind: controlplanev1.KThreesControlPlaneKind},
@@ -163,7 +167,7 @@ func checkTakeoverVersions(m *management) error {
 			served.Insert(mapping.GroupVersionKind.Version)
 		}
 		if served.Has(v1beta3.Version) && served.Len() > 1 && !served.Has(controlplanev1.GroupVersion.Version) {
-			return fmt.Errorf("this installation cannot be taken over, because it serves %s in %s: %s", kind.Kind, v1beta3.Version, v1beta3.ForeignAdvice)
+			return fmt.Errorf("cannot migrate from this cluster-api-k3s installation, because it serves %s in API version %s: %s", kind.Kind, v1beta3.Version, v1beta3.ForeignAdvice)
 		}
 	}
 	return nil

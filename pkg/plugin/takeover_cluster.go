@@ -23,7 +23,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// planTakeover converts a cluster-api-k3s cluster to this operator's API in memory, and returns what the operator would do with it.
+// planTakeover predicts what this operator would do with a cluster that cluster-api-k3s manages today. The cluster's objects are
+// converted in memory only.
 func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*clusterTakeover, error) {
 	s.controlPlane = &controlplanev1.KThreesControlPlane{}
 	if err := s.getConverted(ctx, s.cluster.Spec.ControlPlaneRef, s.controlPlane); err != nil {
@@ -44,7 +45,7 @@ func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*cluste
 			continue
 		}
 		if !machine.DeletionTimestamp.IsZero() {
-			result.addFinding("Machine "+machine.Name, "the Machine is being deleted", "removes its etcd member, and then lets the deletion finish")
+			result.addFinding("Machine "+machine.Name, "the Machine is being deleted", "would remove the Machine's etcd member and then finish deleting the Machine")
 			continue
 		}
 		result.Servers++
@@ -54,11 +55,11 @@ func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*cluste
 		}
 		if len(reasons) > 0 {
 			result.Replaced = append(result.Replaced, machine.Name)
-			result.addFinding("Machine "+machine.Name, strings.Join(reasons, ", "), "replaces the Machine, as newer releases of cluster-api-k3s do")
+			result.addFinding("Machine "+machine.Name, strings.Join(reasons, ", "), "would replace the Machine. Newer releases of cluster-api-k3s would also replace it")
 		}
 	}
 	if desired := int(ptr.Deref(s.controlPlane.Spec.Replicas, 1)); desired != result.Servers {
-		result.addFinding("KThreesControlPlane "+s.controlPlane.Name, fmt.Sprintf("it has %d servers, but spec.replicas is %d", result.Servers, desired), "scales the control plane")
+		result.addFinding("KThreesControlPlane "+s.controlPlane.Name, fmt.Sprintf("the control plane has %d servers, but spec.replicas is %d", result.Servers, desired), "would scale the control plane to match spec.replicas")
 	}
 	s.findUnsafeUpgrade(machines, result)
 	if err := s.findInSpecs(ctx, result); err != nil {
@@ -68,7 +69,8 @@ func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*cluste
 	return result, nil
 }
 
-// findUnsafeUpgrade reports a pending upgrade that the operator will hold back to protect etcd.
+// findUnsafeUpgrade adds a finding if spec.version requests an upgrade that is unsafe for etcd. The operator would block that
+// upgrade.
 func (s *clusterScope) findUnsafeUpgrade(machines []clusterv1.Machine, result *clusterTakeover) {
 	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
 		return
@@ -88,7 +90,7 @@ func (s *clusterScope) findUnsafeUpgrade(machines []clusterv1.Machine, result *c
 	if from, through := k3s.UpgradeThrough(running, s.controlPlane.Spec.Version); through != "" {
 		result.addFinding("KThreesControlPlane "+s.controlPlane.Name,
 			fmt.Sprintf("upgrading directly from %s to %s is unsafe for etcd", from, s.controlPlane.Spec.Version),
-			"does not add or replace servers until you set spec.version to "+through)
+			"would not add or replace servers until you set spec.version to "+through)
 	}
 }
 
@@ -144,21 +146,21 @@ func (s *clusterScope) outdatedReasons(ctx context.Context, machine *clusterv1.M
 func (s *clusterScope) findWrongSecrets(ctx context.Context, result *clusterTakeover, now time.Time) {
 	used, etcdCA, err := s.usedByServers(ctx, now)
 	if err != nil {
-		result.addFinding("Secrets", "cannot compare the Secrets with the servers: "+err.Error(), "verifies the Secrets against the servers before it gives them to a machine")
+		result.addFinding("Secrets", "cannot compare the Secrets with the servers: "+err.Error(), "would verify the Secrets against the servers before using them to bootstrap a machine")
 		return
 	}
 	key := client.ObjectKeyFromObject(s.cluster)
 	if stored, err := token.Stored(ctx, s.client, key); err != nil || stored.Server != used.Server {
-		result.addFinding("Secret "+token.SecretName(s.cluster.Name), "the Secret lacks the token that the servers use", "restores the token from the servers")
+		result.addFinding("Secret "+token.SecretName(s.cluster.Name), "the Secret does not contain the token that the servers use", "would copy the token from the servers into the Secret")
 	}
 	stored, err := certs.LookupPair(ctx, s.client, key, certs.EtcdCA)
 	if fingerprint, _ := certs.Fingerprint(stored.Cert); err != nil || fingerprint != etcdCA {
-		result.addFinding("Secret "+certs.EtcdCA.SecretName(s.cluster.Name), "the Secret lacks the CA that the servers use", "restores the CA from the servers")
+		result.addFinding("Secret "+certs.EtcdCA.SecretName(s.cluster.Name), "the Secret does not contain the CA that the servers use", "would copy the CA from the servers into the Secret")
 	}
 }
 
-// usedByServers returns the token and the etcd CA fingerprint from the bootstrap data that K3s serves to joining servers. The server is
-// verified against the cluster's CA Secret.
+// usedByServers returns the join token and the etcd CA fingerprint that the running servers use. It reads them from the bootstrap
+// data that K3s sends to joining servers, over a connection that is verified with the cluster's CA Secret.
 func (s *clusterScope) usedByServers(ctx context.Context, now time.Time) (*token.Token, string, error) {
 	servers, err := s.supervisor(ctx, now)
 	if err != nil {

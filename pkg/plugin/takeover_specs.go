@@ -38,7 +38,7 @@ func (s *clusterScope) findInDeployments(ctx context.Context, result *clusterTak
 			continue
 		}
 		if err := s.getConverted(ctx, ref, template); apierrors.IsNotFound(err) {
-			result.addFinding("MachineDeployment "+workers.Items[i].Name, "KThreesConfigTemplate "+ref.Name+" does not exist", "cannot create workers until you recreate the template")
+			result.addFinding("MachineDeployment "+workers.Items[i].Name, "KThreesConfigTemplate "+ref.Name+" does not exist", "would be unable to create workers until you recreate the template")
 			continue
 		} else if err != nil {
 			return err
@@ -64,7 +64,7 @@ func (s *clusterScope) findInPools(ctx context.Context, result *clusterTakeover)
 			continue
 		}
 		if err := s.getConverted(ctx, ref, config); apierrors.IsNotFound(err) {
-			result.addFinding("MachinePool "+pools.Items[i].Name, "KThreesConfig "+ref.Name+" does not exist", "cannot update the pool's bootstrap data until you recreate the KThreesConfig")
+			result.addFinding("MachinePool "+pools.Items[i].Name, "KThreesConfig "+ref.Name+" does not exist", "would be unable to update the MachinePool's bootstrap data until you recreate the KThreesConfig")
 			continue
 		} else if err != nil {
 			return err
@@ -78,10 +78,11 @@ func (s *clusterScope) findInPools(ctx context.Context, result *clusterTakeover)
 	return nil
 }
 
-// findNotices adds a finding for each of the spec's [rendered.Notices]. Prefix is the field path of the spec in its object.
+// findNotices adds a finding for each bootstrap field that probably does not have the intended effect, such as Jinja that is not
+// rendered. The prefix argument is the field path of spec within its object.
 func (t *clusterTakeover) findNotices(about, prefix string, spec *bootstrapv1.KThreesConfigSpec) {
 	for _, notice := range rendered.Notices(spec) {
-		t.addFinding(about, prefix+notice, "keeps the existing machines, and creates new ones with a warning")
+		t.addFinding(about, prefix+notice, "would keep the existing machines, and would report a warning when it creates new machines")
 	}
 }
 
@@ -92,7 +93,7 @@ func (t *clusterTakeover) findInvalidFields(ctx context.Context, about string, r
 	}
 	problems, err := validator.validate(ctx, object)
 	for _, problem := range problems {
-		t.addFinding(about, problem, "keeps the existing machines running. Correct the field before you add machines or move the cluster")
+		t.addFinding(about, problem, "would keep the existing machines running. Correct the field before you add machines or move the cluster")
 	}
 	return err
 }

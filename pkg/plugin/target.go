@@ -95,7 +95,7 @@ func parseReferences(args []string) ([]reference, error) {
 		case name == "" || strings.Contains(name, "/"):
 			return nil, fmt.Errorf("%q is not a valid name: use NAME or KIND/NAME, and -n for the namespace", arg)
 		case qualified && hasKind:
-			return nil, fmt.Errorf("%q follows the kind %q: use either KIND NAME or KIND/NAME", arg, defaultKinds)
+			return nil, fmt.Errorf("argument %q cannot include a kind, because the kind %q is already specified: use either KIND NAME or KIND/NAME", arg, defaultKinds)
 		}
 		kinds, err := parseKinds(list)
 		if err != nil {

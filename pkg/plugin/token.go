@@ -30,7 +30,8 @@ type verification struct {
 	// Valid reports whether machines can join with the token and the CA in the Secrets.
 	Valid bool `json:"valid"`
 
-	// Reason is acceptedReason, otherCAReason, or the control plane condition reason that describes the failure.
+	// Reason is "Accepted" if the check passed. Otherwise it is "OtherCA" or a control plane condition reason, such as
+	// "TokenDrifted".
 	Reason  string `json:"reason"`
 	Message string `json:"message"`
 }
@@ -78,7 +79,8 @@ is reachable or you cannot read the Secrets. It is 1 for these reasons:
 	return cmd
 }
 
-// verification verifies the token and returns the result. It returns an error only if the check could not be completed.
+// verification runs the checks of "token verify". A rejected token or a wrong CA is reported in the result. An error is returned
+// only if the checks could not be completed.
 func (s *clusterScope) verification(ctx context.Context) (*verification, error) {
 	v := &verification{
 		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name,
@@ -100,7 +102,7 @@ func (s *clusterScope) verification(ctx context.Context) (*verification, error) 
 	return v, nil
 }
 
-// These reasons appear only in the result of "token verify", not in the control plane's conditions.
+// These reasons are specific to "token verify". Its other reasons are shared with the control plane's conditions.
 const (
 	acceptedReason = "Accepted"
 	otherCAReason  = "OtherCA"
@@ -181,7 +183,8 @@ func (s *clusterScope) verifyTokens(ctx context.Context, serverCAs []byte, store
 			return token.Refusal(s.cluster, user)
 		}
 	}
-	// Skip the endpoint name check with an external datastore, because servers then do not join through the endpoint.
+	// Check that the servers' certificates include the endpoint. Skip this with an external datastore, because new servers then
+	// do not join through the endpoint.
 	if !k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) && servers.LacksEndpointName(ctx) {
 		return refusal.New(controlplanev1.EndpointNotInCertificatesReason, "%s", endpoint.MissingNameMessage())
 	}

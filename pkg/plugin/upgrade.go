@@ -75,8 +75,8 @@ func (c *command) upgrade() *cobra.Command {
 		Use: "upgrade (NAME... | --selector LABELS) --version VERSION", Short: "Upgrade one or more clusters, a few at a time",
 		Long: `Upgrade the named clusters, or the clusters that match --selector. The command sets the version of the control plane, waits
 until the servers are replaced, and then sets the version of the MachineDeployments and MachinePools. For a Cluster with a
-topology, it sets spec.topology.version instead. The next cluster starts when the previous cluster is healthy again. After
---stop-after failures, no further cluster starts.
+topology, it sets spec.topology.version instead. The next upgrade starts when the previous cluster is healthy again. No
+more upgrades are started once the number of failed clusters reaches --stop-after.
 
 You can interrupt the command at any time: rollouts that have started continue, and the same command resumes the upgrade.
 
@@ -97,7 +97,7 @@ cluster would be refused.`,
 	flags.StringVarP(&o.selector, "selector", "l", "", "Upgrade the Clusters that match this label selector, such as env=staging,region!=eu.")
 	flags.StringVar(&o.version, "version", "", "The K3s version to upgrade to.")
 	flags.IntVar(&o.maxParallel, "max-parallel", 1, "The maximum number of clusters to upgrade at the same time.")
-	flags.IntVar(&o.stopAfter, "stop-after", 1, "Stop starting upgrades after this many clusters have failed.")
+	flags.IntVar(&o.stopAfter, "stop-after", 1, "Do not start any more upgrades once this many clusters have failed.")
 	flags.DurationVar(&o.timeout, "timeout", time.Hour, "Count a cluster as failed if it is not upgraded and healthy within this time.")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "Check which clusters can be upgraded, without changing them.")
 	flags.BoolVarP(&o.all, "all-namespaces", "A", false, "With --selector: select Clusters in all namespaces.")
@@ -206,7 +206,8 @@ func (m *management) upgradeFleet(ctx context.Context, fleet *fleetUpgrade, o up
 		defer mutex.Unlock()
 		return ctx.Err() != nil || failures >= o.stopAfter
 	}
-	// Finish the upgrades that an interrupted run started before starting new upgrades, because they may reveal a broken version.
+	// First finish the upgrades that an interrupted run left in progress, and only then start new ones. If the version is broken,
+	// the first group fails before more clusters are affected.
 	for _, state := range []string{upgradeRunning, upgradePending} {
 		wave := errgroup.Group{}
 		wave.SetLimit(o.maxParallel)

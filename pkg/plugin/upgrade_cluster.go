@@ -36,7 +36,8 @@ type versionedObject struct {
 	// managed is true if the topology controller sets the object's version, so the plugin must not.
 	managed bool
 
-	// These fields come from the object. The replica counts are nil for kinds whose conditions already cover readiness.
+	// These fields are copied from the object's spec and status. The desired and ready counts are nil for a Cluster and a
+	// MachineDeployment, because their conditions are used to check their health.
 	observedGeneration int64
 	running            []clusterv1.StatusVersion
 	desired, ready     *int32
@@ -49,14 +50,15 @@ var healthyConditions = []metav1.Condition{
 	{Type: clusterv1.AvailableCondition, Status: metav1.ConditionTrue},
 }
 
-// waitsFor returns why the object's Machines are not all healthy at version yet, or "" if they are.
+// waitsFor returns a wait message until all of the object's Machines run the given version and are healthy. It then returns "".
 func (v *versionedObject) waitsFor(version string) string {
 	name := v.kind + " " + v.object.GetName()
 	if *v.version != version {
 		return fmt.Sprintf("%s has version %s", name, *v.version)
 	}
 	for _, want := range healthyConditions {
-		// Ignore a paused topology. The versions of its control plane and workers are checked separately.
+		// Do not wait for TopologyReconciled if topology reconciliation is paused, because the condition would never become true.
+		// The versions of the control plane and the workers are still checked on their own objects.
 		if c := conditions.Get(v.object, want.Type); c != nil && c.Status != want.Status && c.Reason != clusterv1.ClusterTopologyReconcilePausedReason {
 			return fmt.Sprintf("%s: %s is %s: %s", name, c.Type, c.Status, c.Message)
 		}
@@ -148,7 +150,8 @@ func (m *management) planClusterUpgrade(ctx context.Context, key client.ObjectKe
 		err = s.checkUpgrade(ctx, steps, version, false)
 	}
 	if refused := refusal.In(err); refused != nil {
-		// A cluster that is being deleted does not count as failed, because its version may have been set long ago.
+		// Report a cluster that is being deleted as refused, not as failed. Although it has the target version, that version may
+		// have been set long ago, so the deletion is no sign of a broken upgrade.
 		plan.markRefused(refused, plan.State == upgradeRunning && s.cluster.DeletionTimestamp.IsZero())
 	} else if err != nil {
 		plan.Message = err.Error() // The error may be transient, so the state does not change.
@@ -156,8 +159,8 @@ func (m *management) planClusterUpgrade(ctx context.Context, key client.ObjectKe
 	return plan
 }
 
-// markRefused records that the cluster's upgrade cannot proceed. If the upgrade has started, it counts as failed, because a user may have
-// paused the cluster after finding the version broken.
+// markRefused records that the cluster's upgrade cannot proceed. An upgrade that has already started is marked as failed, so that
+// it counts toward --stop-after. For example, a user may have paused the cluster because the new version is broken.
 func (c *clusterUpgrade) markRefused(refused *refusal.Error, started bool) {
 	c.State, c.Message = upgradeRefused, refused.Message
 	if started {
@@ -165,8 +168,9 @@ func (c *clusterUpgrade) markRefused(refused *refusal.Error, started bool) {
 	}
 }
 
-// checkUpgrade returns a refusal if the cluster is paused or being deleted. Before the upgrade starts, it also checks that the control
-// plane is available, that the upgrade is safe for etcd, and that the API server accepts the version in a dry run.
+// checkUpgrade returns a [*refusal.Error] if the cluster cannot be upgraded. A paused or deleting cluster is always refused. If
+// the upgrade has not started yet, the control plane must also be available, the upgrade must be safe for etcd, and the API
+// server must accept the version in a dry run.
 func (s *clusterScope) checkUpgrade(ctx context.Context, steps [][]*versionedObject, version string, started bool) error {
 	switch {
 	case !s.cluster.DeletionTimestamp.IsZero():
@@ -198,8 +202,9 @@ func (s *clusterScope) checkUpgrade(ctx context.Context, steps [][]*versionedObj
 	return nil
 }
 
-// errVersionReverted means that a different client overwrote the version, for example because servers fail to start with it.
-var errVersionReverted = errors.New("a different client changed the version during the upgrade")
+// errVersionReverted is returned if the version that the plugin set is changed during the upgrade. For example, a user may revert
+// it because the new servers fail to start.
+var errVersionReverted = errors.New("a different user or tool changed the version during the upgrade")
 
 // isTerminal reports whether err would recur on a retry.
 func isTerminal(err error) bool {

@@ -19,7 +19,7 @@ func (s *clusterScope) checkEtcdUpgrade(ctx context.Context, version string) err
 	}
 	class := &clusterv1.ClusterClass{}
 	if s.cluster.Spec.Topology.IsDefined() {
-		// If the class cannot be read, the upgrade is checked as a single step.
+		// If the ClusterClass is missing or the user may not read it, assume that the upgrade has no intermediate versions.
 		if err := s.client.Get(ctx, s.cluster.GetClassKey(), class); err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
 			return fmt.Errorf("reading ClusterClass %s: %w", s.cluster.GetClassKey(), err)
 		}
@@ -45,8 +45,9 @@ func (s *clusterScope) checkEtcdUpgrade(ctx context.Context, version string) err
 	return nil
 }
 
-// upgradePath returns the versions that the control plane passes through, ending with to. Like Cluster API, it takes the last listed
-// version of each intermediate minor version. Listed is a ClusterClass's spec.kubernetesVersions, which is ascending and may be empty.
+// upgradePath returns the sequence of versions that a control plane upgrade goes through, ending with the target version. The
+// listed argument is the ClusterClass's spec.kubernetesVersions, which is in ascending order and may be empty. As in Cluster API,
+// the path includes the highest listed version of each intermediate minor version.
 func upgradePath(listed []string, from, to string) []string {
 	var path []string
 	for _, version := range listed {

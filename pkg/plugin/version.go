@@ -90,7 +90,7 @@ func (c *command) providers(ctx context.Context) ([]provider, error) {
 	}
 	for _, d := range deployments.Items {
 		for _, container := range d.Spec.Template.Spec.Containers {
-			// The Cluster API provider contract requires this container name.
+			// The Cluster API provider contract requires a provider's controller container to have this name.
 			if container.Name == "manager" {
 				found = append(found, provider{Name: d.Labels[clusterv1.ProviderNameLabel], Namespace: d.Namespace, Image: container.Image})
 			}
