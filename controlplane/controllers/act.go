@@ -30,8 +30,8 @@ var (
 	machineKind      = capicontrollerutil.StructuredObject(clusterv1.GroupVersion, "Machine")
 )
 
-// writer returns the writer for the scope's Machines. It defers the next reconcile until the cache has each write, because a
-// stale cache would cause a Machine to be created or deleted twice.
+// writer returns a Writer for the control plane's Machines. After it creates or deletes a Machine, the next reconcile waits until
+// the cache shows that change. With a stale cache, the reconcile would create or delete a Machine twice.
 func (r *Reconciler) writer(s *scope) *machines.Writer {
 	return &machines.Writer{
 		Desired: *s.desired(), Client: r.Client, APIReader: r.APIReader, Deleter: r.machineDeleter, Recorder: r.Recorder,
@@ -45,8 +45,9 @@ func (r *Reconciler) writer(s *scope) *machines.Writer {
 func (r *Reconciler) sync(ctx context.Context, s *scope) error {
 	w := r.writer(s)
 	err := errors.Join(w.OwnTemplate(ctx), w.Sync(ctx))
-	// The search for unclaimed objects scans the namespace. It runs at startup, after a failed creation, and hourly, because a
-	// previous leader may have been interrupted after this operator started.
+	// Searching for KThreesConfigs and infrastructure machines without a Machine scans the namespace, so it runs only at startup,
+	// after a failed creation, and hourly. The hourly run finds objects that a previous leader left behind after this operator
+	// started.
 	if s.now.Before(s.memory.nextCleanup) && s.retries[createMachineOperation].Cause == "" {
 		return err
 	}
@@ -57,7 +58,8 @@ func (r *Reconciler) sync(ctx context.Context, s *scope) error {
 	return errors.Join(err, cleanupErr)
 }
 
-// act writes a plan. The records are written first, and an error there stops all other steps. Any later error stops only its own step.
+// act carries out a plan. It saves the annotations that track the cluster's progress first, and stops if that fails. If any later
+// step fails, the remaining steps still run.
 func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	if p.uploadCAs {
 		uploadCAs(ctx, s, p)
@@ -95,8 +97,8 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	return errors.Join(errs...)
 }
 
-// uploadCAs uploads the CAs in the Secrets to K3s. After a failure it drops the planned record, and the rest of the plan continues.
-// The upload precedes the record because it is safe to repeat.
+// uploadCAs uploads the CAs in the Secrets to K3s. It runs before the upload is recorded, because repeating it is safe. If the
+// upload fails, it removes the update of the initialization record from the plan, and the rest of the plan continues.
 func uploadCAs(ctx context.Context, s *scope, p *plan) {
 	supervisor, err := s.remote.Supervisor()
 	if err == nil {
@@ -112,7 +114,8 @@ func uploadCAs(ctx context.Context, s *scope, p *plan) {
 	p.requeue(slowPoll)
 }
 
-// saveRecords writes the planned records, and those that loadRecords repaired, to the annotations and the records Secret.
+// saveRecords saves the initialization, remediation and snapshot annotations of the control plane, and backs them up to the
+// records Secret. This includes annotations that loadRecords has repaired in memory.
 func saveRecords(ctx context.Context, s *scope, p *plan) (err error) {
 	annotations := map[string]string{}
 	maps.Copy(annotations, s.ControlPlane.Annotations)
@@ -145,8 +148,9 @@ func saveRecords(ctx context.Context, s *scope, p *plan) (err error) {
 	return s.records.Save(ctx, annotations)
 }
 
-// deleteEtcdProxy deletes the etcd proxy of cluster-api-k3s when the last server that it created is released. Those servers deploy
-// the proxy again at each start. A leftover proxy is harmless, so an error is only logged.
+// deleteEtcdProxy deletes the etcd proxy that cluster-api-k3s installed in the workload cluster. Every server created by
+// cluster-api-k3s reinstalls the proxy when it starts, so the proxy is deleted only along with the last such server. A leftover
+// proxy is harmless, so errors are only logged.
 func deleteEtcdProxy(ctx context.Context, s *scope, released *clusterv1.Machine) {
 	takenOver := s.Machines.Filter(func(m *clusterv1.Machine) bool {
 		return s.Configs[m.Name] != nil && legacy.BootstrapRole(s.Configs[m.Name]) == ""
@@ -159,7 +163,8 @@ func deleteEtcdProxy(ctx context.Context, s *scope, released *clusterv1.Machine)
 	}
 }
 
-// assignInitRole lets the planned Machine initialize the cluster. The initialization must already be recorded.
+// assignInitRole marks the KThreesConfig of p.initialize as the one that initializes the cluster. The caller must have saved the
+// initialization record with that Machine's name first.
 func (r *Reconciler) assignInitRole(ctx context.Context, s *scope, p *plan) error {
 	role := bootstrapv1.RoleInit
 	if cmp.Or(p.record, s.record).Reinit {
@@ -172,7 +177,8 @@ func (r *Reconciler) assignInitRole(ctx context.Context, s *scope, p *plan) erro
 	return nil
 }
 
-// changeMembers cancels and requests the planned removals of etcd members.
+// changeMembers sends the plan's etcd membership changes to K3s: it cancels a pending member removal, requests a new one, or
+// both.
 func (r *Reconciler) changeMembers(ctx context.Context, s *scope, p *plan) error {
 	var cancelErr, removeErr error
 	if rm := p.withdraw; rm != nil {
@@ -202,15 +208,15 @@ func (r *Reconciler) removeThroughPlaceholder(ctx context.Context, s *scope, mem
 	return err
 }
 
-// saveSnapshot requests a snapshot in the background, because saving one can take minutes. Later reconciles find it in the
-// list of snapshots, or find the error in the retries.
+// saveSnapshot requests a snapshot from K3s in the background, because saving one can take minutes. A later reconcile will find
+// the snapshot in K3s's list, or the error in [clusterState.retries].
 func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 	memory := s.memory
 	fail := func(err error) {
 		memory.retries.Add(failedSnapshotOperation, err.Error(), r.now())
 		memory.retries.Add(saveSnapshotOperation, err.Error(), r.now())
 	}
-	// The user's S3 Secret may lack the label that the cache selects.
+	// The cache holds only labeled Secrets, so the user's S3 Secret is read from the API server.
 	settings, err := snapshot.ReadSettings(ctx, r.APIReader, s.ControlPlane)
 	supervisor, supervisorErr := s.remote.Supervisor()
 	if err = cmp.Or(err, supervisorErr); err != nil {
@@ -231,8 +237,8 @@ func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 	})
 }
 
-// createMachine creates the planned Machine. A second first server, or a second restored server, would start a second cluster,
-// so it verifies without a cache that the plan for such a server is still current.
+// createMachine creates the planned Machine. If the server will initialize the cluster or restore a snapshot, it first confirms
+// with the API server that the plan is not stale, because two such servers would form two separate clusters.
 func (r *Reconciler) createMachine(ctx context.Context, s *scope, c *machines.Creation) error {
 	if c.First {
 		if own, foreign, err := s.List(ctx, r.APIReader); err != nil || len(own)+len(foreign) > 0 {

@@ -133,7 +133,7 @@ func scalingDownCondition(s *scope, p *plan) metav1.Condition {
 	return condition(controlplanev1.ScalingDownCondition, metav1.ConditionTrue, clusterv1.ScalingDownReason, p.withWaits(message, scaleDown, removeMember))
 }
 
-// withWaits appends the failed checks of the given changes to a message.
+// withWaits returns message followed by a bullet for each check that blocks one of the given changes.
 func (p *plan) withWaits(message string, changes ...change) string {
 	for _, blocked := range p.waiting {
 		if slices.Contains(changes, blocked.change) {
@@ -178,7 +178,8 @@ func availableCondition(s *scope) metav1.Condition {
 		return condition(available, metav1.ConditionFalse, controlplanev1.NotInitializedReason, notInitializedMessage(s))
 	}
 	if view.NodesErr != nil && s.onlyHeldServers() {
-		// The cause is known, so the grace period for unreachable clusters does not apply.
+		// Report False instead of Unknown, so that the condition changes at once and not after the remote conditions grace
+		// period.
 		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason,
 			"All servers are being deleted, and the endpoint is unreachable. See the ScalingDown condition")
 	}
@@ -208,7 +209,8 @@ func messagesOf(failures []*refusal.Error) []string {
 	return messages
 }
 
-// restoredCondition returns the progress or the result of the last restore. It returns false if there is no restore to report.
+// restoredCondition returns the Restored condition, which has the progress or the result of the last restore. The boolean is
+// false if there is no restore to report.
 func restoredCondition(s *scope, p *plan) (metav1.Condition, bool) {
 	const restored = controlplanev1.RestoredCondition
 	record, requested := s.record, &s.ControlPlane.Spec.Restore

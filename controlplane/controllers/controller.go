@@ -69,7 +69,7 @@ type Reconciler struct {
 	// Client reads from the cache, which holds only Secrets with the cluster name label and may omit bootstrap data.
 	Client client.Client
 
-	// APIReader bypasses the cache. It is used to confirm NotFound, because the cache may be stale.
+	// APIReader reads directly from the API server. It is used when the cache may be stale, such as to confirm a NotFound error.
 	APIReader client.Reader
 
 	// ClusterCache provides the connections to the workload clusters.
@@ -110,7 +110,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if r.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, r.WatchFilterValue) {
-		// The watches of related objects, such as Secrets, do not apply the watch filter.
+		// This check is needed because the watches of related objects, such as Secrets, do not apply the watch filter.
 		return ctrl.Result{}, nil
 	}
 	cluster, err := util.GetOwnerCluster(ctx, r.Client, controlPlane.ObjectMeta)
@@ -140,7 +140,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return result, errors.Join(reconcileErr, r.writeStatus(ctx, before, controlPlane))
 }
 
-// reconcile reads, plans and writes. It sets the status of controlPlane in memory, and the caller writes it.
+// reconcile reads the current state, plans the changes and carries them out. It updates controlPlane.Status only in memory; the
+// caller writes it to the API server.
 func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane) (ctrl.Result, error) {
 	ctx = k3s.WithKubeconfigProxy(ctx, r.Client, client.ObjectKeyFromObject(cluster))
 	s, err := r.readScope(ctx, cluster, controlPlane)

@@ -47,7 +47,8 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 	if s.record.Restores() {
 		in.SnapshotTokenHash = s.catalog().Resolve(s.record.Restore.Snapshot).TokenHash
 	}
-	// An old restore request that was left in a manifest must not make the operator trust unverified Secrets.
+	// A restore request can make the operator trust CA Secrets that it cannot verify. A request that is much older than the
+	// control plane object was probably left in a manifest by accident, so it is ignored here.
 	if requested := s.requestedRestore(); requested != nil && s.ControlPlane.CreationTimestamp.Sub(requested.RequestedAt.Time) <= discardPeriod {
 		in.OnlySecretsLeft = len(s.Machines) == 0 && len(s.record.Certificates) == 0
 	}
@@ -61,7 +62,8 @@ func (r *Reconciler) keeper(s *scope) clustersecret.Keeper {
 	}
 }
 
-// tokensInBootstrapData returns the token copies in the servers' bootstrap data Secrets, oldest first. The cache omits that data.
+// tokensInBootstrapData returns the tokens that are copied into the servers' bootstrap data Secrets, oldest first. It reads from
+// the API server, because the cache omits the data of these Secrets.
 func (r *Reconciler) tokensInBootstrapData(ctx context.Context, s *scope) ([]token.Token, error) {
 	var tokens []token.Token
 	for _, machine := range s.Machines.SortedByCreationTimestamp() {
@@ -78,7 +80,7 @@ func (r *Reconciler) tokensInBootstrapData(ctx context.Context, s *scope) ([]tok
 	return tokens, nil
 }
 
-// credentialsReport returns the source of the token and certificate conditions.
+// credentialsReport returns the Report from which the token and certificate conditions are computed.
 func (s *scope) credentialsReport() *credentials.Report {
 	report := &credentials.Report{
 		Result: s.credentials, Cluster: s.Cluster, Record: s.record, Now: s.now, EmbeddedEtcd: s.embeddedEtcd(),
@@ -100,19 +102,22 @@ func (s *scope) activeFingerprints() map[string]string {
 	return credentials.ActiveFingerprints(s.credentials.Certificates, s.record, s.workload.CAHash)
 }
 
-// planCARotation continues a CA rotation after pkg/certs has written new CAs to the Secrets. It uploads them to K3s, which starts a
-// rollout, and ends the rotation when no server uses the previous CAs. New servers get the CAs from the datastore.
+// planCARotation continues a CA rotation after pkg/certs has written new CAs to the Secrets. It plans to upload the new CAs to
+// K3s, which stores them in the datastore for new servers to use. The upload triggers a rollout, and the rotation ends when no
+// server uses the previous CAs.
 func planCARotation(s *scope, p *plan) {
 	set, rotating := s.credentials.Certificates, len(s.record.FormerCAs) > 0
 	switch {
 	case p.record != nil || set == nil || !s.workload.Ready:
 	case set.Rotates(s.record.Certificates):
-		// New servers may reject the previous kubeconfig, and an upload to a different cluster would never reach the recorded one.
+		// Upload only when the kubeconfig is up to date, because new servers may reject the previous one. The endpoint must also
+		// serve the expected cluster, or the CAs would go to the wrong datastore.
 		if s.credentials.KubeconfigErr == nil && noRecentUploadFailure(s) == nil && servesRecordedCluster(s) {
 			p.planCAUpload(s, s.draftRecord())
 		}
 	case rotating && initialization.ReinitAllowed(s.ControlPlane) && membersKnown(s) == nil && !servesRecordedCluster(s):
-		// The user has accepted a different cluster during a rotation. It started with the CAs in its first server's bootstrap data.
+		// The cluster was re-initialized during a rotation, and the user has accepted that with the k3s-allow-init annotation.
+		// The new cluster has the CAs from its first server's bootstrap data, so the current CAs must be uploaded again.
 		record := s.draftRecord()
 		record.ClusterUID = s.workload.ClusterUID
 		p.planCAUpload(s, record)
@@ -125,7 +130,8 @@ func planCARotation(s *scope, p *plan) {
 	}
 }
 
-// planCAUpload plans to upload the CAs in the Secrets to K3s, and records all existing servers as using previous CAs.
+// planCAUpload plans to upload the CAs in the Secrets to K3s. It also marks all existing Machines as using the previous CAs, so
+// that a rollout replaces them.
 func (p *plan) planCAUpload(s *scope, record *initialization.Record) {
 	record.Certificates = credentials.UploadedFingerprints(s.credentials.Certificates, s.record, s.workload.CAHash)
 	record.FormerCAs = machines.Names(s.Machines)

@@ -43,7 +43,8 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (ctrl.Result
 					"Do not remove the finalizer: that would delete the servers, the token and the CAs"
 			}
 			reportDeleting(s, controlplanev1.WaitingForWorkersDeletionReason, message)
-			// A worker's deletion triggers a reconcile only for the control plane that the Cluster references, so this one polls.
+			// Poll, because a worker's deletion triggers a reconcile only for the control plane that the Cluster references,
+			// which may be a different one.
 			return ctrl.Result{RequeueAfter: slowPoll}, r.writer(s).Sync(ctx)
 		}
 	}
@@ -64,8 +65,9 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (ctrl.Result
 	return ctrl.Result{}, nil
 }
 
-// workersDependOnControlPlane reports whether the Cluster's workers need this control plane's servers or keys. They do not if the
-// Cluster was recreated, if this control plane was never initialized, or if only a different control plane has servers.
+// workersDependOnControlPlane reports whether the Cluster's workers need this control plane's servers or keys. It returns false
+// in three cases: the Cluster was recreated, this control plane was never initialized, or all servers belong to a different
+// control plane.
 func (s *scope) workersDependOnControlPlane() bool {
 	sameCluster := slices.ContainsFunc(s.ControlPlane.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.UID == s.Cluster.UID })
 	return sameCluster && (s.record.Served || s.initializedInStatus()) && (len(s.Machines) > 0 || len(s.Foreign) == 0)

@@ -1,7 +1,8 @@
 // Package controllers reconciles KThreesControlPlanes.
 //
-// A reconcile reads a scope, reconciles the cluster's credentials, plans its changes with pure functions, writes them, and
-// reports the status. The packages in controlplane/internal do the work below these steps and do not know the scope.
+// A reconcile reads the current state into a scope struct, reconciles the cluster's credentials, plans its changes with pure
+// functions, carries them out, and reports the status. The packages in controlplane/internal implement the details of these
+// steps and do not depend on the scope.
 //
 //	controller.go      the steps of a reconcile
 //	watches.go         the events that start a reconcile
@@ -14,7 +15,7 @@
 //
 //	plan.go            the plan, and the order of the planners
 //	preflight.go       the checks that must pass before a change
-//	gate.go            the quorum and snapshot gate that every disruption passes
+//	gate.go            protects the etcd quorum, and requires a snapshot before a rollout
 //	initialization.go  plans the first server
 //	scale.go           plans scaling and the steps of a rollout
 //	rollout.go         finds outdated Machines, and checks version changes

@@ -11,8 +11,9 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// planEtcdRemoval removes the etcd members of deleted Machines one at a time, and releases each Machine afterwards. It takes the
-// first deleted Machine that etcd can lose, because a dead member may have to be removed before a healthy one.
+// planEtcdRemoval plans the removal of the etcd members of deleted Machines, one at a time. Once a Machine's member is removed,
+// it plans to remove the pre-terminate hook. It skips Machines that etcd still needs for its quorum, because a dead member may
+// have to be removed before a healthy one.
 func planEtcdRemoval(s *scope, p *plan) {
 	var drained []*clusterv1.Machine
 	for _, machine := range s.Deleting().Filter(etcd.HasHook).SortedByDeletionTimestamp() {
@@ -47,7 +48,8 @@ func planEtcdRemoval(s *scope, p *plan) {
 			p.waitFor(removeMember, waitingForRemoval(view.MemberNameOf(machine), machine))
 			return
 		}
-		// Another voter failed after the request. etcd rejects the removal and K3s retries it forever, so it must be canceled.
+		// Another voter has failed since the removal was requested, so the removal would now break the quorum. etcd rejects it
+		// and K3s would retry forever, so cancel the request.
 		p.withdraw = &removal{machine: machine, node: node, member: view.MemberNameOf(machine)}
 	}
 	for _, machine := range drained {
@@ -69,7 +71,8 @@ func waitingForRemoval(member string, machine *clusterv1.Machine) *refusal.Error
 	return refusal.New(removingMemberReason, "Waiting for K3s to remove etcd member %s of Machine %s", member, machine.Name)
 }
 
-// mayRequestRemoval fails while a different member is joining, or while an earlier request for a Machine's member is in backoff.
+// mayRequestRemoval checks that the removal of a Machine's etcd member can be requested now. It fails while a different member is
+// joining, and during the backoff after an earlier request.
 func mayRequestRemoval(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	view := s.etcd()
 	switch member := view.PresumedMemberOf(machine); {
@@ -86,23 +89,26 @@ func noRecentRemovalRequest(s *scope, member *k3s.Member) *refusal.Error {
 	return s.retryDue(member.Name, backoffReason, "K3s did not remove etcd member "+member.Name)
 }
 
-// mayRelease reports whether the infrastructure of a deleted Machine can be deleted without harming etcd.
+// mayRelease reports whether it is safe for etcd to remove the pre-terminate hook from a deleted Machine. Without the hook,
+// Cluster API deletes the Machine's infrastructure.
 func mayRelease(s *scope, machine *clusterv1.Machine) bool {
 	view := s.etcd()
 	if view.External || !view.Initialized || initialization.ReinitAllowed(s.ControlPlane) && len(s.Active()) == 0 && !s.workload.Ready {
 		return true
 	}
-	// A different cluster has no member for this Machine either, but the Machine's disk may hold the data.
+	// If the endpoint serves a different cluster, the Machine is missing from the member list even though its disk may hold the
+	// original cluster's data. The member list is therefore trusted only if the cluster UID matches.
 	if view.NodesErr != nil || !servesRecordedCluster(s) {
 		return false
 	}
-	// The member list decides, because K3s may fail to record a removal on the Node. K3s evicts a learner that never started.
+	// Check the member list instead of the Node's annotations, because K3s may remove a member without annotating the Node. A
+	// learner that never started can be ignored, because K3s evicts it.
 	member := view.PresumedMemberOf(machine)
 	return (member == nil || !member.Started() && member.IsLearner) && view.CannotJoinLate(machine, s.BootStart(machine)) == nil
 }
 
-// planEtcdOrphans removes an etcd voter that has neither a Machine nor a Node, for example because its Node was deleted while K3s
-// could not remove the member. It also deletes the placeholder Node of a removal that has ended.
+// planEtcdOrphans plans the removal of an etcd voter that has neither a Machine nor a Node. Such a voter remains if its Node was
+// deleted while K3s could not remove the member. The removal needs a placeholder Node, which is deleted afterwards.
 func planEtcdOrphans(s *scope, p *plan) {
 	view := s.etcd()
 	if view.External || view.NodesErr != nil || view.MembersErr != nil {

@@ -14,30 +14,32 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// disruption changes the set of running servers. It is either a machineChange or the removal of an etcd member.
+// disruption is a change to the set of running servers: creating a Machine, deleting a Machine, or removing an etcd member.
 type disruption struct {
 	machineChange
 	remove *removal
 }
 
-// machineChange creates or deletes one Machine. remediate accompanies delete if the Machine is unhealthy.
+// machineChange describes the creation or deletion of one Machine. If the Machine is deleted because it is unhealthy, the
+// remediate field is set in addition to the delete field.
 type machineChange struct {
 	create    *machines.Creation
 	delete    *clusterv1.Machine
 	remediate *machines.Remediation
 }
 
-// removal is the removal of an etcd member. machine and node are nil if the member has none.
+// removal identifies an etcd member to remove. The machine and node fields are nil if the member has no Machine or no Node.
 type removal struct {
 	machine *clusterv1.Machine
 	node    *corev1.Node
 	member  string
 }
 
-// admit adds a disruption to the plan if etcd keeps its quorum and any required snapshot exists, and otherwise returns the cause.
-// Planners call it after their own checks have passed, so that a snapshot is taken immediately before the rollout.
+// admit adds a Machine creation, Machine deletion or etcd member removal to the plan. It returns an error instead if etcd would
+// lose its quorum, or if the snapshot that a rollout requires does not exist yet. Call it after all other checks have passed, so
+// that the snapshot is taken immediately before the rollout.
 //
-// Only a restore deletes Machines without it, because a restore gives up their etcd cluster: see mayDiscardServers.
+// Only a restore deletes Machines without calling admit, because it discards their whole etcd cluster. See mayDiscardServers.
 func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 	if blocked := keepsQuorum(s, d); blocked != nil {
 		return blocked
@@ -56,7 +58,7 @@ func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 	return nil
 }
 
-// planCreate plans a new Machine if the checks and the gate pass.
+// planCreate adds a new Machine to the plan if the given checks pass and [plan.admit] allows it.
 func (p *plan) planCreate(s *scope, c change, creation machines.Creation, checks ...check) {
 	if !p.waitFor(c, failed(s, checks...)...) {
 		creation.FailureDomain = s.NextFailureDomain(s.outdated())
@@ -64,12 +66,12 @@ func (p *plan) planCreate(s *scope, c change, creation machines.Creation, checks
 	}
 }
 
-// planDelete plans the deletion of a Machine, and reports whether the gate admitted it.
+// planDelete adds the deletion of a Machine to the plan if [plan.admit] allows it, and reports whether it did.
 func (p *plan) planDelete(s *scope, machine *clusterv1.Machine) bool {
 	return !p.waitFor(scaleDown, p.admit(s, disruption{machineChange: machineChange{delete: machine}}))
 }
 
-// keepsQuorum fails if a disruption would leave etcd without a quorum of healthy voters.
+// keepsQuorum fails if deleting the Machine or removing the member in d would leave etcd without a quorum of healthy voters.
 func keepsQuorum(s *scope, d disruption) *refusal.Error {
 	switch {
 	case d.remove != nil && d.remove.machine == nil:
@@ -82,7 +84,8 @@ func keepsQuorum(s *scope, d disruption) *refusal.Error {
 	return nil
 }
 
-// requireSnapshot fails if a disruption would start a rollout without a fresh snapshot, and plans to save one.
+// requireSnapshot fails if d would start a rollout that requires a recent snapshot, and none exists. In that case it adds a
+// snapshot request to the plan.
 func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	if !s.needsSnapshot(d) {
 		return nil
@@ -90,8 +93,8 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	name := "before-" + strings.ReplaceAll(s.ControlPlane.Spec.Version, "+", "-")
 	prefix := name + "-"
 	if _, saveFailed := s.retries[failedSnapshotOperation]; saveFailed {
-		// After a failure, any fresh snapshot is accepted. A load balancer's idle timeout can abort every request for a large
-		// snapshot, but it does not affect scheduled ones.
+		// If the last snapshot request failed, accept any recent snapshot, such as a scheduled one. For a large cluster, every
+		// request may be cut off by the load balancer's idle timeout, while scheduled snapshots still succeed.
 		prefix = ""
 	}
 	if s.catalog().HasFresh(prefix) {
@@ -108,14 +111,16 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	return refusal.New(snapshotRequiredReason, "Waiting for an etcd snapshot to be saved before the rollout")
 }
 
-// needsSnapshot reports whether a disruption is the first step of a rollout for which the snapshot policy requires a snapshot.
+// needsSnapshot reports whether a snapshot must be taken before d. That is the case if d is the first step of a rollout and
+// spec.rollout.snapshotPolicy applies to that rollout.
 func (s *scope) needsSnapshot(d disruption) bool {
 	policy := s.ControlPlane.Spec.Rollout.SnapshotPolicy
 	switch {
 	case d.remove != nil, policy == controlplanev1.SnapshotNever, !s.embeddedEtcd(), !s.initialized():
 		return false
 	case s.onlyHeldServers(), d.remediate != nil && !s.etcd().IsHealthyVoter(d.delete):
-		// Repairs do not wait: held servers cannot be reached for a snapshot, and a failed server has no data to protect.
+		// Do not delay a repair for a snapshot. If all servers are being deleted and unreachable, no snapshot can be requested,
+		// and deleting a failed server puts no data at risk.
 		return false
 	case policy == controlplanev1.SnapshotAlways && len(s.outdated()) > 0 && !s.rolloutHasBegun():
 		return true

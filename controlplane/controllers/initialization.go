@@ -22,7 +22,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// state returns the initialization state of the cluster. A first or restored server that is ready counts as initialized at once.
+// state returns the initialization state of the cluster. The cluster counts as initialized as soon as its first or restored
+// server is ready, even before that is recorded.
 func (s *scope) state() initialization.State {
 	var state initialization.State
 	if s.liveFacts != nil {
@@ -49,8 +50,9 @@ func (s *scope) initializedInStatus() bool {
 // foundRunningServer reports whether a K3s server responds at the endpoint of a cluster that otherwise appears to be new.
 func (s *scope) foundRunningServer() bool { return s.liveFacts != nil && s.liveFacts.EndpointAnswers }
 
-// confirmNotStarted verifies that a cluster is new before keys or a first server are created for it. It reads without a cache and
-// probes the endpoint: if manifests are applied before a backup is restored, the running servers are the only trace of the cluster.
+// confirmNotStarted verifies that a cluster is really new before its keys or its first server are created. It reads from the API
+// server and probes the control plane endpoint. The probe matters if a user reapplies the manifests after losing the management
+// cluster: the objects then look new, but the servers are still running.
 func (r *Reconciler) confirmNotStarted(ctx context.Context, s *scope) error {
 	if s.state().Phase != initialization.NotStarted {
 		return nil
@@ -67,7 +69,8 @@ func (r *Reconciler) confirmNotStarted(ctx context.Context, s *scope) error {
 	return nil
 }
 
-// planInitRole assigns the role to initialize the cluster to the first Machine, and records that before it is assigned.
+// planInitRole selects the Machine that will initialize the cluster. The choice is saved in the initialization record before the
+// Machine's KThreesConfig gets the init role.
 func planInitRole(s *scope, p *plan) {
 	machine := s.firstMachine()
 	if s.credentials.Certificates == nil || s.credentials.Token == nil || machine == nil {
@@ -84,17 +87,19 @@ func planInitRole(s *scope, p *plan) {
 			Certificates: credentials.InitialFingerprints(s.credentials.Certificates),
 		}
 		if !s.record.Restores() {
-			// A finished restore request may still be in the spec, and must not count as a new one.
+			// Keep the result of the last restore. Its request may still be in spec.restore, and would otherwise be processed
+			// again.
 			p.record.Restore = s.record.Restore
 		}
 	case state.Phase == initialization.Starting && state.Machine == machine.Name:
-		// The previous reconcile was interrupted between writing the record and assigning the role.
+		// An earlier reconcile selected this Machine, but was interrupted before it could assign the init role.
 		p.initialize = machine
 	}
 }
 
 // firstMachine returns the Machine that may initialize the cluster, or nil if any Machine has bootstrap data or is being deleted.
-// After a change of leader, two operators may each have created a first Machine. The record decides between them, or else their age.
+// There can be two candidates if the old and the new leader both created one. It then returns the Machine that is named in the
+// initialization record, or else the oldest.
 func (s *scope) firstMachine() *clusterv1.Machine {
 	for _, machine := range s.Machines {
 		if machine.Spec.Bootstrap.DataSecretName != nil || machine.Status.NodeRef.IsDefined() || !machine.DeletionTimestamp.IsZero() {
@@ -107,7 +112,8 @@ func (s *scope) firstMachine() *clusterv1.Machine {
 	return s.Machines.Oldest()
 }
 
-// planFirstMachine creates a Machine for a control plane that has none, unless the cluster's data was on lost Machines.
+// planFirstMachine plans a Machine for a control plane that has none. It plans nothing if the cluster was initialized before and
+// its etcd data was lost with the Machines.
 func planFirstMachine(s *scope, p *plan) {
 	state := s.state()
 	// With an external datastore the data outlives the servers, and a new server needs no other server to join.
@@ -134,8 +140,8 @@ func clusterLost(s *scope, state initialization.State) *refusal.Error {
 		"resort, set the annotation %s=true to initialize a new cluster", state.Reason, snapshotAdvice, controlplanev1.AllowInitAnnotation)
 }
 
-// planBootingServer waits for the server that initializes the cluster. If the spec changes meanwhile, it replaces that server,
-// which has no data yet.
+// planBootingServer handles the time until the first server accepts requests. If the spec changes during that time, it replaces
+// the server, which is safe because there is no data yet.
 func planBootingServer(s *scope, p *plan) {
 	first := s.Machines[s.state().Machine]
 	if first == nil {
@@ -151,23 +157,27 @@ func planBootingServer(s *scope, p *plan) {
 	}
 }
 
-// planRecord adds new facts to the initialization record: that the cluster is initialized or its first server is abandoned, the
-// cluster's UID, and the CAs that a server has confirmed. It does nothing if another planner has changed the record.
+// planRecord updates the initialization record with what this reconcile has observed: whether the cluster is initialized, whether
+// its first Machine was deleted before that, the cluster's UID, and the CAs in use. It leaves the record alone if another planner
+// has already changed it.
 func planRecord(s *scope, p *plan) {
-	// The member list is required because the cached Nodes outlive the last server by almost a minute.
+	// Ready alone does not prove that a server is running, because Nodes can be read from the cache for almost a minute after the
+	// last server has stopped. The etcd member list is read live.
 	running := s.workload.Ready && membersKnown(s) == nil
 	p.endReinit = initialization.ReinitAllowed(s.ControlPlane) && (running || p.initialize != nil)
 	if p.record != nil {
 		return
 	}
 	state, record := s.state(), s.draftRecord()
-	// v0.1.0 did not record an abandoned server, and the annotation from which that fact is derived is about to be removed.
+	// v0.1.0 did not store the Abandoned field, which is derived from the remediation annotation instead. Store the field now,
+	// because that annotation is about to be removed.
 	changed := legacy.RecordOf(s.ControlPlane).Abandoned
 	switch first := s.Machines[state.Machine]; {
 	case first != nil && !record.Abandoned && (!first.DeletionTimestamp.IsZero() || p.delete == first):
 		record.Abandoned, changed = true, true
 	case state.Phase == initialization.Served && !record.Served && (s.workload.Ready || s.initializedInStatus() || s.onlyHeldServers()):
-		// A held first server may never have been reachable, and its replacement gets bootstrap data only once this is recorded.
+		// A deleted first server that the pre-terminate hook keeps running also counts, even if it was never reachable. Its
+		// replacement will get no bootstrap data until the cluster is marked as initialized.
 		record.Served, changed = true, true
 	}
 	if s.credentials.Certificates != nil && s.workload.Ready {
@@ -176,7 +186,8 @@ func planRecord(s *scope, p *plan) {
 		}
 	}
 	if uid := s.workload.ClusterUID; uid != record.ClusterUID && (record.ClusterUID == "" || p.endReinit) {
-		// Allowing a new initialization accepts the cluster at the endpoint. If its UID is unknown now, a later reconcile records it.
+		// With the k3s-allow-init annotation, the user accepts whichever cluster is at the endpoint, so its UID replaces the
+		// recorded one. If the UID is unknown now, a later reconcile will record it.
 		record.ClusterUID, changed = uid, true
 	}
 	if changed {
@@ -184,13 +195,14 @@ func planRecord(s *scope, p *plan) {
 	}
 }
 
-// network returns the values of the Cluster's spec.clusterNetwork that the servers get. Only a cluster that was never
-// initialized follows the Cluster, and only until its first Machine exists.
+// network returns the network settings that servers inherit from the Cluster's spec.clusterNetwork. The settings are frozen once
+// the first Machine exists, so later changes to the Cluster have no effect.
 func (s *scope) network() clusternetwork.Network {
 	if clusternetwork.Annotation(s.record.Network) != "" && !s.record.Abandoned {
 		return s.record.Network
 	}
-	// The record is written after the first Machine is created, and is lost if the user removes both of its copies.
+	// Fall back to the settings of an existing Machine. The initialization record is written only after the first Machine is
+	// created, and the user can delete both its annotation and its backup Secret.
 	for _, machine := range s.Active().SortedByCreationTimestamp() {
 		if config := s.Configs[machine.Name]; config != nil {
 			if network, err := clusternetwork.OfConfig(config); err == nil {
@@ -198,7 +210,8 @@ func (s *scope) network() clusternetwork.Network {
 			}
 		}
 	}
-	// A cluster that is initialized again keeps its network, because its workers and its external datastore may still exist.
+	// Only a brand-new cluster reads the settings from the Cluster. A cluster that is re-initialized keeps its previous network,
+	// because its workers and its external datastore may still exist.
 	if s.state().Phase == initialization.NotStarted && !s.record.Served && !s.record.Reinit && !initialization.ReinitAllowed(s.ControlPlane) {
 		return clusternetwork.OfCluster(s.Cluster)
 	}

@@ -15,44 +15,48 @@ import (
 
 // plan is everything that a reconcile writes, except the credentials and the status. It is complete before the first write.
 type plan struct {
-	// machineChange, remove, placeholder and snapshot are set only by the gate: see [plan.admit].
+	// Only [plan.admit], which protects the etcd quorum, may set the fields machineChange, remove, placeholder and snapshot.
 	machineChange
 
-	// remove is an etcd member to remove through its Node, and placeholder is one that needs a placeholder Node for that.
+	// The remove field is an etcd member to remove by annotating its Node. The placeholder field is an etcd member to remove that
+	// has no Node, so a placeholder Node must be created for it.
 	remove      *removal
 	placeholder *k3s.Member
 
 	// snapshot is the name prefix of a snapshot to save, or empty.
 	snapshot string
 
-	// record is the new initialization record, or nil if it does not change.
+	// record is the new value of the initialization record annotation, or nil to leave it unchanged.
 	record *initialization.Record
 
-	// endReinit removes the annotation that allows a new initialization, because it was used or the cluster is running.
+	// endReinit is true if the k3s-allow-init annotation must be removed, because it has been used or the cluster is running.
 	endReinit bool
 
-	// initialize is the Machine that gets the role to initialize the cluster.
+	// initialize is the Machine that is selected to initialize the cluster, or nil.
 	initialize *clusterv1.Machine
 
-	// uploadCAs uploads the CAs in the Secrets to K3s. record is written only if the upload succeeds.
+	// uploadCAs is true if the CAs in the Secrets must be uploaded to K3s. The planned initialization record is then saved only
+	// if the upload succeeds.
 	uploadCAs bool
 
-	// release are deleted Machines whose pre-terminate hook is no longer needed.
+	// release lists the deleted Machines from which the pre-terminate hook can be removed.
 	release []*clusterv1.Machine
 
-	// withdraw is a requested member removal that must be canceled.
+	// withdraw is a pending etcd member removal to cancel, or nil.
 	withdraw *removal
 
-	// discard are Machines that a restore replaces. They are deleted without a drain or a member removal.
+	// discard lists the Machines that a restore replaces. They are deleted without draining their Nodes or removing their etcd
+	// members.
 	discard []*clusterv1.Machine
 
-	// deleteNodes are placeholder Nodes and stale Nodes to delete.
+	// deleteNodes lists the Nodes to delete: stale Nodes after a restore, and placeholder Nodes that were created to remove an
+	// etcd member.
 	deleteNodes []*corev1.Node
 
-	// remediated removes the record of a remediation that is complete.
+	// remediated is true if the pending remediation is complete, so that its annotation can be removed from the control plane.
 	remediated bool
 
-	// refused is an unhealthy Machine that cannot be remediated now.
+	// refused describes an unhealthy Machine that cannot be remediated now, and the reason. It is nil if there is none.
 	refused *blockedRemediation
 
 	// waiting lists the failed checks, for the conditions and events.
@@ -62,7 +66,7 @@ type plan struct {
 	requeueAfter time.Duration
 }
 
-// change is a kind of change that a check can block. Its value is used in events.
+// change names an operation that a failed check can block, such as scaling up. The value appears in event messages.
 type change string
 
 const (
@@ -104,7 +108,7 @@ func decide(s *scope) plan {
 	return p
 }
 
-// planRequeue schedules a reconcile for each awaited change that causes no watch event.
+// planRequeue schedules the next reconcile for things that trigger no watch event, such as a retry or a deadline.
 func planRequeue(s *scope, p *plan) {
 	for _, retry := range s.retries {
 		p.requeue(retry.Next.Sub(s.now))
@@ -114,7 +118,7 @@ func planRequeue(s *scope, p *plan) {
 	}
 	p.requeue(pollInterval(s))
 	if len(p.waiting) > 0 && s.etcd().MissesHeartbeat() {
-		// The Node watch ignores heartbeats.
+		// Poll for the missing etcd heartbeat, because the Node watch does not trigger on heartbeats.
 		p.requeue(slowPoll)
 	}
 	// One second is added because times in API objects are truncated to whole seconds.
@@ -137,10 +141,10 @@ func pollInterval(s *scope) time.Duration {
 	case len(s.Machines) == 0:
 		return 0
 	case !s.initialized():
-		// The interval grows with the boot time, because the first server may never start.
+		// Poll less often the longer the first server has been booting, because it may never start.
 		return min(max(s.now.Sub(s.record.Time.Time)/20, 2*time.Second), 30*time.Second)
 	case s.workload.NodesErr != nil && !s.inGracePeriod():
-		// The cluster cache starts a reconcile when it reconnects.
+		// No polling is needed, because the cluster cache triggers a reconcile when it reconnects.
 		return 0
 	case len(failed(s, apiReachable, membersKnown, clusterUIDKnown)) > 0:
 		return slowPoll
@@ -160,7 +164,8 @@ func (p *plan) waitFor(c change, failures ...*refusal.Error) (blocked bool) {
 	return blocked
 }
 
-// requeue schedules a reconcile, unless an earlier one is scheduled already. It ignores a duration that is not positive.
+// requeue schedules the next reconcile after the given duration, unless an earlier one is already scheduled. Zero and negative
+// durations are ignored.
 func (p *plan) requeue(after time.Duration) {
 	if after > 0 && (p.requeueAfter == 0 || after < p.requeueAfter) {
 		p.requeueAfter = after

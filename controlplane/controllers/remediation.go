@@ -17,8 +17,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// blockedRemediation is an unhealthy Machine that is not replaced now. The reason is RemediationDeferred if the cause is
-// temporary, and CannotBeRemediated if the user must act.
+// blockedRemediation describes an unhealthy Machine that cannot be replaced now. The error's reason is RemediationDeferred if the
+// cause is temporary, and CannotBeRemediated if the user must act.
 type blockedRemediation struct {
 	machine *clusterv1.Machine
 	*refusal.Error
@@ -32,12 +32,14 @@ func impossible(format string, args ...any) *refusal.Error {
 	return refusal.New(controlplanev1.CannotBeRemediatedReason, format, args...)
 }
 
-// planRemediation deletes at most one unhealthy Machine, which a later scale-up replaces. It reports whether scaling must wait. All
-// dead members are removed before the first replacement joins, because etcd rejects new members while a voter is down.
+// planRemediation plans the deletion of at most one unhealthy Machine; a later scale-up creates the replacement. It returns true
+// if scaling must wait. If several etcd members are dead, all are removed before the first replacement is created, because etcd
+// rejects new members while a voter is down.
 func planRemediation(s *scope, p *plan) (exclusive bool) {
 	unhealthy := s.Unhealthy().Filter(collections.ActiveMachines)
 	if len(unhealthy) == 0 {
-		// A rollout can have enough Machines while a replacement is still pending.
+		// Reaching the replica count does not complete a remediation during a rollout, where the surge Machine can make up the
+		// count before the replacement exists.
 		pending := s.PendingRemediation()
 		p.remediated = pending != nil && (s.HasReplacement(pending) || !s.LacksServer() && len(s.outdated()) == 0)
 		return false
@@ -65,8 +67,8 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 	return false
 }
 
-// byRemediationPriority sorts Machines that the user marked first, then those without a Node, then those without a healthy
-// voter. Machines of equal priority are sorted by age.
+// byRemediationPriority returns the unhealthy Machines in the order in which to remediate them: those with the remediate-machine
+// annotation, those without a Node, those without a healthy etcd voter, and then the rest. Ties go to the oldest.
 func byRemediationPriority(view *etcd.View, unhealthy collections.Machines) []*clusterv1.Machine {
 	rank := func(m *clusterv1.Machine) int {
 		switch {
@@ -96,19 +98,21 @@ func mayRemediate(s *scope, machine *clusterv1.Machine, record machines.Remediat
 		return deferred("%s", failure.Message)
 	}
 	if !s.initialized() {
-		// A first server that never accepted requests has no data to lose.
+		// The cluster is not initialized yet, so deleting its first server loses no data.
 		return nil
 	}
 	return mayLoseServer(s, machine)
 }
 
-// mayLoseServer fails if an initialized cluster cannot do without a Machine now. The gate checks the etcd quorum afterwards.
+// mayLoseServer fails if it is not safe to remediate a Machine of an initialized cluster now. It does not check the etcd quorum,
+// which [plan.admit] does afterwards.
 func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	view := s.etcd()
 	timedOut := conditions.GetReason(machine, clusterv1.MachineHealthCheckSucceededCondition) == clusterv1.MachineHealthCheckNodeStartupTimeoutReason
 	switch {
 	case timedOut && view.NodeReady(machine):
-		// After the management cluster is restored, the startup timeout can expire before the workload cluster is reachable.
+		// The server is not unhealthy: after the management cluster is restored from a backup, the MachineHealthCheck's startup
+		// timeout can expire before Cluster API has reconnected and set the nodeRef.
 		return deferred("The server has a ready Node that Cluster API has not matched to the Machine yet. If this persists, compare their provider IDs")
 	case len(s.Machines) <= 1 && view.External:
 		return impossible("The Machine is the only server. Repair it, or delete the Machine to get a new server that uses the existing datastore")
@@ -118,8 +122,8 @@ func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	}
 	checks := []check{noOtherRemoval, apiReachable, membersKnown, clusterUIDKnown, dataKept}
 	if view.External || view.IsHealthyVoter(machine) {
-		// A server that may still work is deleted only if it can be replaced. A dead voter skips these checks, because it can
-		// prevent a starting server from joining etcd.
+		// A server that may still work is deleted only if a replacement can be created. These checks are skipped for a dead etcd
+		// voter, because no new server can join until it is removed.
 		checks = append(checks, noServerStarting, noServerMissing, tokenAvailable, certificatesAvailable, endpointInCertificates, templateExists, noRecentCreateFailure)
 	}
 	if view.External && view.IsHealthy(machine) {
@@ -160,8 +164,9 @@ func noServerMissing(s *scope) *refusal.Error {
 	return refusal.New(replacementFirstReason, "Waiting for a missing or failed server to be replaced first")
 }
 
-// enoughServersReady keeps a working server of an external datastore until the servers without a ready Node are replaced.
-// Otherwise a spec with which no server starts would cost one working server after another.
+// enoughServersReady fails while there are fewer healthy servers than replicas. With an external datastore, it postpones the
+// remediation of a working server until the broken ones are replaced. Otherwise a spec whose servers never start would replace
+// every working server in turn.
 func enoughServersReady(s *scope) *refusal.Error {
 	if len(s.Active().Filter(s.etcd().IsHealthy)) >= s.Replicas() {
 		return nil

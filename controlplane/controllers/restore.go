@@ -17,21 +17,25 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// A restore replaces all servers with one that starts from a snapshot. Two clusters with the same keys must never share an
-// endpoint, and the previous servers' disks may hold the only data until the snapshot is proven to work. Therefore:
+// A restore replaces all servers with a single new server that starts from a snapshot. Two constraints determine the order of the
+// steps. The old and the restored cluster have the same keys, so they must never be behind the endpoint at the same time. In
+// addition, the old servers' disks may hold the only copy of the data until the snapshot has proven to work.
 //
-//   - Unreachable servers are kept until the restored server is ready, and are deleted before any server joins it. If they
-//     return earlier, the restored server is deleted instead. It does not start while a different server responds at the endpoint.
-//   - Reachable servers are deleted first, because a load balancer forwards to them until then. Only the user can allow that.
+//   - Unreachable old servers are kept until the restored server is ready, and are deleted before the control plane scales up. If
+//     they come back before it is ready, the restored server is deleted instead. The restored server does not start K3s while a
+//     different server responds at the endpoint.
+//   - Reachable old servers are deleted first, because the load balancer would keep forwarding to them. This requires
+//     spec.restore.discardCurrentData.
 //
-// Each step is written to the initialization record before it is taken.
+// Each step is saved in the initialization record annotation before it is carried out.
 
 const (
-	// discardPeriod is how long after its creation a request may delete reachable servers. A request can stay in a manifest, and
-	// the record of its completion is lost if both the annotations and the records Secret are removed.
+	// discardPeriod is how long after spec.restore.requestedAt a restore may delete reachable servers. The limit prevents an old
+	// request that was left in a manifest from running again if the operator loses track of its completion.
 	discardPeriod = time.Hour
 
-	// verifyPeriod is how long after a request an incomplete verification is retried before the request is rejected.
+	// verifyPeriod is how long after spec.restore.requestedAt the operator keeps trying to verify the spec and the snapshot.
+	// After that, it rejects the restore request.
 	verifyPeriod = time.Minute
 )
 
@@ -64,8 +68,9 @@ func planRestore(s *scope, p *plan) (exclusive bool) {
 	return true
 }
 
-// planDiscardOfRunningServers deletes reachable servers if the user allows it and the restore is verified. Otherwise it rejects
-// the request permanently, so that a request that was forgotten in a manifest cannot destroy data later.
+// planDiscardOfRunningServers handles a restore request while the servers are still reachable. It deletes them if
+// spec.restore.discardCurrentData is set and the restore checks pass. Otherwise it rejects the request permanently, so that a
+// request that was left in a manifest cannot destroy data later.
 func planDiscardOfRunningServers(s *scope, p *plan, requested *controlplanev1.RestoreSpec) (exclusive bool) {
 	rejection := whyKeepData(s, requested)
 	verifies := rejection == "" && !s.discardHasBegun()
@@ -94,8 +99,8 @@ func planDiscardOfRunningServers(s *scope, p *plan, requested *controlplanev1.Re
 	return p.waitFor(restoreSnapshot, refusal.New(previousServersReason, "Waiting for the previous servers to be deleted"))
 }
 
-// whyKeepData returns the reason why a request may not replace a reachable control plane, or "". Once all Machines are being
-// deleted, the request no longer expires.
+// whyKeepData returns the reason to reject a restore request for a reachable control plane, or "" if the servers may be deleted.
+// A request is rejected if it is too old, unless all Machines are already being deleted.
 func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
 	endpoint, discard := k3s.EndpointOf(s.Cluster), ptr.Deref(requested.DiscardCurrentData, false)
 	expired := requested.RequestedAt.Before(&s.ControlPlane.CreationTimestamp) || s.now.Sub(requested.RequestedAt.Time) > discardPeriod
@@ -107,16 +112,18 @@ func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
 		return fmt.Sprintf("The control plane is still reachable at %s. To replace its servers and lose all data written since the snapshot, "+
 			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time", endpoint)
 	case expired && len(s.Active()) > 0:
-		return "The control plane is reachable, and the request may have been carried out already: it is more than an hour old, or older than this " +
+		return "The control plane is reachable, and spec.restore may already have been processed: it is over an hour old, or older than this " +
 			"object. To replace the servers, set spec.restore.requestedAt to the current time"
 	}
 	return ""
 }
 
-// startRestore records the name of the server that will restore the snapshot. Recording it first prevents a second such server.
+// startRestore picks the name of the Machine that will restore the snapshot, and saves it in the initialization record. Saving
+// the name before the Machine is created ensures that only one such Machine can exist.
 func (p *plan) startRestore(s *scope, restore initialization.Restore) {
 	restore.DecidedAt = metav1.NewTime(s.now.Truncate(time.Second))
-	// The cluster UID is kept because the snapshot contains it. The CAs are kept so that a rotation continues afterwards.
+	// Keep the cluster UID, because the restored cluster will have the same one. Keep the CA state, so that a CA rotation in
+	// progress continues after the restore.
 	p.record = &initialization.Record{
 		Time: restore.DecidedAt, Machine: s.NewName(), ClusterUID: s.record.ClusterUID, Network: s.network(),
 		Certificates: s.activeFingerprints(), FormerCAs: s.record.FormerCAs, Restore: &restore,
@@ -124,7 +131,7 @@ func (p *plan) startRestore(s *scope, restore initialization.Restore) {
 	p.endReinit = initialization.ReinitAllowed(s.ControlPlane)
 }
 
-// markInitialized updates a record for a cluster whose existing control plane is reachable.
+// markInitialized marks the cluster as initialized in record. It is called when the existing servers turn out to be reachable.
 func markInitialized(record *initialization.Record) {
 	if record.Abandoned {
 		record.Machine, record.Abandoned = "", false
@@ -132,7 +139,7 @@ func markInitialized(record *initialization.Record) {
 	record.Served = true
 }
 
-// rejectRestore records that a restore was rejected and that the existing control plane stays.
+// rejectRestore marks the restore request as rejected in the initialization record. The existing servers are kept.
 func (p *plan) rejectRestore(s *scope, record *initialization.Record) {
 	markInitialized(record)
 	record.Verified = nil
@@ -140,7 +147,8 @@ func (p *plan) rejectRestore(s *scope, record *initialization.Record) {
 	p.record = record
 }
 
-// abandon discards a server that never accepted requests. That is recorded first, so that its successor gets a different name.
+// abandon plans the deletion of a first or restored server that never accepted requests. It also sets Abandoned in the
+// initialization record, so that the replacement Machine gets a new name.
 func (p *plan) abandon(server *clusterv1.Machine, record *initialization.Record) {
 	if !record.Abandoned {
 		record.Abandoned = true
@@ -158,7 +166,8 @@ func planRestoredServer(s *scope, p *plan) {
 	}
 	canceled := record.Restore.Message != ""
 	for _, machine := range s.Machines.SortedByCreationTimestamp() {
-		// With a fixed pool of hosts, the user deletes a previous server during the restore to free a host for the new one.
+		// Let the user delete an old server's Machine during the restore. With a fixed pool of hosts, that is the only way to
+		// free a host for the restored server.
 		if machine.Name != record.Machine && !canceled && record.Time.Before(machine.DeletionTimestamp) {
 			p.discard = append(p.discard, machine)
 		}
@@ -176,7 +185,7 @@ func planRestoredServer(s *scope, p *plan) {
 	case server == nil && !record.Abandoned:
 		p.planCreate(s, restoreSnapshot, machines.Creation{Name: record.Machine, Snapshot: record.Restore.Snapshot}, checks...)
 	case server == nil:
-		// The user may have corrected the snapshot's name since the abandoned attempt.
+		// Read the snapshot name from the spec again, because the user may have corrected it since the failed attempt.
 		if name := s.catalog().Requested().Name; name != "" && s.ControlPlane.Spec.Restore.RequestedAt.Equal(&record.Restore.RequestedAt) {
 			record.Restore.Snapshot = name
 		}
@@ -187,39 +196,42 @@ func planRestoredServer(s *scope, p *plan) {
 		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name))
 		p.abandon(server, record)
 	case !p.waitFor(restoreSnapshot, hasBootstrapData(s, server.Name)):
-		// Only the user can abandon the server, because it may be serving clients while the operator cannot reach it.
+		// The operator never deletes this Machine on a timeout, because its server may be serving clients even though the
+		// operator cannot reach it. The user has to decide.
 		p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "%s", notInitializedMessage(s)))
 		if s.now.Sub(record.Time.Time) > etcd.JoinTimeout {
 			p.waitFor(restoreSnapshot,
 				refusal.New(serverOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),
-				refusal.New(previousServersReason, "The restored server does not start while a different server responds at %s. Stop that server, or "+
+				refusal.New(previousServersReason, "The restored server will not start while a different server responds at %s. Stop that server, or "+
 					"discard it by setting spec.restore.discardCurrentData and a new spec.restore.requestedAt", k3s.EndpointOf(s.Cluster)))
 		}
 	}
 }
 
-// whyCancelRestore returns the reason to cancel a restore whose server does not accept requests yet, or "".
+// whyCancelRestore returns the reason to cancel a restore in progress, or "" to continue. It is called only until the restored
+// server accepts requests.
 func whyCancelRestore(s *scope) string {
 	switch requested := s.requestedRestore(); {
 	case s.workload.PreviousServers:
-		return "The restore was canceled because the previous servers came back first. To replace them, " +
+		return "The restore was canceled because the previous servers came back before the restored server was ready. To replace them, " +
 			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time"
 	case requested != nil && ptr.Deref(requested.DiscardCurrentData, false):
 		return "The restore was canceled by a newer request"
 	case s.ControlPlane.Spec.Restore.Snapshot == "" && initialization.ReinitAllowed(s.ControlPlane):
-		return "The restore was canceled because the request was removed and a new initialization was allowed"
+		return "The restore was canceled because spec.restore was removed and the cluster was annotated to allow a new initialization"
 	}
 	return ""
 }
 
-// planRestoreCleanup deletes the Machines of the previous servers and the stale Nodes from the snapshot, and then completes the
-// restore. A Machine that never had an etcd member is kept, and joins the restored cluster.
+// planRestoreCleanup finishes a restore once the restored server is ready. It deletes the old servers' Machines and the stale
+// Nodes that the snapshot contained, and then marks the restore as complete. A Machine that never joined the old etcd cluster is
+// kept, and will join the restored one.
 func planRestoreCleanup(s *scope, p *plan) {
 	if p.waitFor(restoreSnapshot, failed(s, apiReachable, membersKnown, servedCAsKnown, noRecentUploadFailure)...) {
 		return
 	}
 	view := s.etcd()
-	// The endpoint may lead to a previous server that has come back.
+	// If the restored server is not in the member list, the list may have come from an old server that is running again.
 	if server := s.Machines[s.record.Machine]; server != nil && view.MemberOf(server) == nil {
 		p.waitFor(restoreSnapshot, refusal.New(previousServersReason, "Waiting for Machine %s to appear in the etcd member list. "+
 			"The endpoint may still lead to a previous server", server.Name))
@@ -237,7 +249,7 @@ func planRestoreCleanup(s *scope, p *plan) {
 	p.record = s.draftRecord()
 	p.record.Restore.Result = initialization.RestoreCompleted
 	if s.workload.PreviousCAs {
-		// The snapshot predates a CA rotation.
+		// The snapshot was taken before a CA rotation and has brought back the previous CAs, so upload the current ones again.
 		p.planCAUpload(s, p.record)
 	}
 }

@@ -23,9 +23,10 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-// restoreFacts is the state that is read only for a restore.
+// restoreFacts holds the observations that are needed only while a restore is requested or in progress.
 type restoreFacts struct {
-	// endpointResponds is true if any K3s server responds at the endpoint, and connected if the cluster cache has a connection.
+	// endpointResponds is true if any K3s server responds at the control plane endpoint. The connected field is true if the
+	// cluster cache still has a connection to the workload cluster.
 	endpointResponds, connected bool
 
 	// specProblem is set if no bootstrap data can be rendered from the spec and its Secrets.
@@ -34,15 +35,16 @@ type restoreFacts struct {
 	// bucket is the result of looking up the requested snapshot in the bucket.
 	bucket snapshots.BucketEntry
 
-	// err is set if the verification is incomplete. A retry may succeed.
+	// err is set if the spec or the snapshot could not be checked. A retry may succeed.
 	err error
 
-	// staleWorkers are the worker Nodes in the restored cluster whose Machines were deleted after the snapshot was taken.
+	// staleWorkers lists the worker Nodes that the snapshot has brought back although their Machines no longer exist.
 	staleWorkers []*corev1.Node
 }
 
-// readRestoreFacts probes the endpoint and verifies the spec for a pending request. If running servers would be deleted, it also
-// looks for the snapshot in the bucket, because K3s may have pruned it or the S3 settings may have changed since it was recorded.
+// readRestoreFacts probes the endpoint and validates the spec for a pending restore request. If the restore would delete running
+// servers, it also confirms that the snapshot is still in the bucket. K3s may have pruned the snapshot, or the S3 settings may
+// have changed.
 func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
 	spec, facts := &s.ControlPlane.Spec, &s.restore
 	facts.endpointResponds, facts.connected = workload.EndpointResponds(ctx, s.remote), s.remote.Connected(ctx)
@@ -50,7 +52,7 @@ func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
 		facts.err = errors.New("the spec has not been validated yet")
 		return
 	}
-	// The user's Secrets may lack the label that the cache selects.
+	// The cache holds only labeled Secrets, so the user's Secrets are read from the API server.
 	facts.specProblem, facts.err = rendered.CheckWithSecrets(ctx, r.APIReader, s.ControlPlane.Namespace, &spec.KThreesConfigSpec, spec.Version)
 	name := s.catalog().Requested().Name
 	if facts.specProblem != nil || facts.err != nil || !facts.endpointResponds || !ptr.Deref(spec.Restore.DiscardCurrentData, false) ||
@@ -64,7 +66,7 @@ func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
 	}
 }
 
-// mayRestore are the checks before a server is created from a snapshot.
+// mayRestore lists the checks that must pass before a server is created from a snapshot.
 var mayRestore = []check{
 	tokenExists, certificatesAvailable, endpointKnown, infrastructureProvisioned, templateExists, specRenders, noRecentCreateFailure,
 	topologyVersionSettled,
@@ -73,11 +75,11 @@ var mayRestore = []check{
 	tokenOpensSnapshot,
 }
 
-// mayDiscardServers are the checks before running servers are deleted for a restore.
+// mayDiscardServers lists the checks that must pass before a restore deletes running servers.
 var mayDiscardServers = append(slices.Clone(mayRestore), specFitsServers, snapshotOutlivesServers)
 
-// discardHasBegun reports whether a rejection could no longer keep the servers intact. A Machine that the user deleted does not
-// count, because it still has its hook and its data.
+// discardHasBegun reports whether a restore has started to delete the old servers, so that it is too late to reject the request.
+// A deleted Machine that still has its pre-terminate hook does not count, because its server and data are intact.
 func (s *scope) discardHasBegun() bool {
 	released := len(s.Deleting().Filter(collections.Not(etcd.HasHook)))
 	return released == len(s.Machines) || released > 0 && s.catalog().Verified() != ""
@@ -91,7 +93,8 @@ func previousServersGone(s *scope) *refusal.Error {
 	return refusal.New(previousServersReason, "Waiting for connections to the previous servers to close: the servers must be unreachable for %s", s.grace.restore)
 }
 
-// tokenExists is like tokenAvailable, but accepts a token that no server could verify.
+// tokenExists fails if the cluster has no join token. Unlike tokenAvailable, it passes if the token exists but could not be
+// verified against a server.
 func tokenExists(s *scope) *refusal.Error {
 	if refused := refusal.In(s.credentials.TokenErr); refused != nil && refused.Reason == controlplanev1.TokenUnverifiedReason {
 		return nil
@@ -99,8 +102,8 @@ func tokenExists(s *scope) *refusal.Error {
 	return tokenAvailable(s)
 }
 
-// tokenOpensSnapshot fails if the requested snapshot, or else the one that is being restored, needs a different token. An
-// unverified token becomes available, and can be compared, only after the restore has started.
+// tokenOpensSnapshot fails if the snapshot to restore was encrypted with a different token. It also runs after the restore has
+// started, because a token that no server could verify becomes available for the comparison only then.
 func tokenOpensSnapshot(s *scope) *refusal.Error {
 	if s.requestedRestore() == nil && s.record.Restore != nil {
 		return s.catalog().CheckToken(s.record.Restore.Snapshot)
@@ -108,7 +111,7 @@ func tokenOpensSnapshot(s *scope) *refusal.Error {
 	return s.catalog().CheckToken(s.ControlPlane.Spec.Restore.Snapshot)
 }
 
-// specRenders fails if the restored server would get no bootstrap data.
+// specRenders fails if bootstrap data for the restored server cannot be rendered from the spec, or if that could not be checked.
 func specRenders(s *scope) *refusal.Error {
 	switch invalid := specAccepted(s); {
 	case invalid != nil:
@@ -121,7 +124,8 @@ func specRenders(s *scope) *refusal.Error {
 	return nil
 }
 
-// snapshotOutlivesServers fails unless the requested snapshot is in the bucket and belongs to this cluster.
+// snapshotOutlivesServers checks that the requested snapshot will still be available after the servers are deleted. It fails
+// unless the snapshot is in the S3 bucket and belongs to this cluster.
 func snapshotOutlivesServers(s *scope) *refusal.Error {
 	if s.restore.specProblem != nil || s.restore.err != nil {
 		return s.catalog().CheckOutlivesServers(nil)
@@ -129,7 +133,7 @@ func snapshotOutlivesServers(s *scope) *refusal.Error {
 	return s.catalog().CheckOutlivesServers(&s.restore.bucket)
 }
 
-// servedCAsKnown fails if the CAs of the restored server could not be read.
+// servedCAsKnown fails if the CA bundle could not be fetched from the restored server.
 func servedCAsKnown(s *scope) *refusal.Error {
 	if s.workload.CAsErr == nil {
 		return nil

@@ -27,18 +27,20 @@ func (s *scope) outdatedReasons(machine *clusterv1.Machine) []string {
 	}, s.now)
 }
 
-// topologyVersionSettled fails while Cluster API's topology controller is about to change spec.version.
+// topologyVersionSettled fails while spec.version differs from the version in the Cluster's topology, because Cluster API is
+// about to update it.
 func topologyVersionSettled(s *scope) *refusal.Error {
 	want, version := s.Cluster.Spec.Topology.Version, s.ControlPlane.Spec.Version
-	// In an upgrade across several minor versions, the annotation has the current step.
+	// In an upgrade across several minor versions, Cluster API stores the next intermediate version in this annotation.
 	if step := s.Cluster.Annotations[clusterv1.ClusterTopologyUpgradeStepAnnotation]; want != "" && step != "" {
 		want = step
 	}
 	if want == "" || want == version {
 		return nil
 	}
-	// Cluster API rejects a downgrade of the topology, so the user sets an intermediate version for etcd directly on the control
-	// plane. The topology controller keeps that version until all servers run it.
+	// Allow a mismatch if etcd requires an intermediate version on the way to the topology's version. Cluster API rejects
+	// lowering the topology's version, so the user sets the intermediate version directly on the control plane. The topology
+	// controller leaves it in place until all servers run it.
 	if _, through := k3s.UpgradeThrough(s.etcd().MemberVersions(), want); s.embeddedEtcd() && through != "" &&
 		k3s.SameMinor(version, through) && k3s.Compare(version, through) >= 0 {
 		return nil

@@ -45,8 +45,9 @@ func planScaleDown(s *scope, p *plan, outdated collections.Machines, checks []ch
 	}
 }
 
-// othersReady fails until all other servers are provisioned and, in a rollout, all up-to-date ones are ready. Otherwise a broken
-// spec would replace every working server. A dead server does not wait for that, because etcd rejects new members until it is removed.
+// othersReady checks that the other servers allow a Machine to be deleted. All of them must be provisioned. In a rollout, the
+// up-to-date ones must also be ready, or a broken spec would replace every working server. A dead server needs only one other
+// ready server, because etcd rejects new members until the dead one is removed.
 func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Machines) *refusal.Error {
 	view := s.etcd()
 	if dead, _ := view.IsDead(machine); dead {
@@ -64,11 +65,13 @@ func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Mach
 	return anotherServerReady(s, machine)
 }
 
-// A held server has a deleted Machine, but keeps running because of the pre-terminate hook. Many load balancers remove it from
-// the endpoint at once. If all servers are held, an unreachable cluster is therefore no evidence of lost data. The control plane
-// then creates one replacement, which joins at a held server's own address and becomes the endpoint's new backend.
+// A server is called "held" if its Machine is deleted but the pre-terminate hook keeps it running. Many load balancers stop
+// forwarding to such a server at once. If all servers are held, the cluster can therefore be unreachable although its data is
+// intact. The control plane then creates one replacement, which joins through the IP address of a held server and becomes the
+// load balancer's new backend.
 
-// mayReplaceHeldServers are the checks of mayAddServer that need no connection. etcd itself rejects an unsafe join.
+// mayReplaceHeldServers lists the checks that must pass before a server is added while all existing servers are being deleted.
+// The cluster is unreachable then, so etcd's health cannot be checked, but etcd itself rejects an unsafe join.
 var mayReplaceHeldServers = []check{
 	tokenAvailable, certificatesAvailable, endpointKnown, templateExists, specValid, noRecentCreateFailure, upgradePathSafe,
 	topologyVersionSettled,
@@ -79,7 +82,8 @@ func (s *scope) hasJoined(machine *clusterv1.Machine) bool {
 	return machine.Status.NodeRef.IsDefined() || machine.Annotations[controlplanev1.EtcdMemberAnnotation] != "" || machine.Name == s.record.Machine
 }
 
-// unreachableHeld returns the held servers of an unreachable cluster. They may have the cluster's data.
+// unreachableHeld returns the deleted Machines that have joined etcd and that the pre-terminate hook keeps running. Their disks
+// may hold the cluster's data. It returns nil if the cluster is reachable.
 func (s *scope) unreachableHeld() collections.Machines {
 	if s.workload.NodesErr == nil && s.workload.MembersErr == nil || !s.embeddedEtcd() || !s.initialized() {
 		return nil
@@ -87,18 +91,20 @@ func (s *scope) unreachableHeld() collections.Machines {
 	return s.Deleting().Filter(etcd.HasHook, s.hasJoined)
 }
 
-// onlyHeldServers reports whether the cluster is unreachable and all servers that have joined it are being deleted.
+// onlyHeldServers reports whether the cluster is unreachable and every server that has joined it is being deleted, with at least
+// one still kept running by the pre-terminate hook.
 func (s *scope) onlyHeldServers() bool {
 	return len(s.unreachableHeld()) > 0 && len(s.Active().Filter(s.hasJoined)) == 0
 }
 
-// planReplacementOfHeldServers creates one replacement and waits for it. Only the user can abandon the replacement, because it
-// may already be an etcd voter.
+// planReplacementOfHeldServers creates one new server while all existing servers are being deleted, and waits for it to join. It
+// never deletes the new server on a timeout, because that server may already be an etcd voter.
 func planReplacementOfHeldServers(s *scope, p *plan) {
 	p.requeue(slowPoll)
 	switch replacement := s.Active().Oldest(); {
 	case initialization.ReinitAllowed(s.ControlPlane):
-		// The user has declared the data lost. mayRelease releases all Machines once none is active.
+		// By setting the k3s-allow-init annotation, the user has given up the data. Delete the replacement as well, because the
+		// pre-terminate hooks are removed only once every Machine is being deleted.
 		if replacement != nil {
 			p.planDelete(s, replacement)
 		}
@@ -113,17 +119,17 @@ func planReplacementOfHeldServers(s *scope, p *plan) {
 	}
 }
 
-// explainHeldServers reports why deleted Machines are kept while the cluster is unreachable. It never suggests a restore or a new
-// initialization, because both would discard servers that are probably healthy.
+// explainHeldServers tells the user why deleted Machines are kept running while the cluster is unreachable. The messages must not
+// suggest restoring or re-initializing the cluster, because either would discard servers that are probably healthy.
 func explainHeldServers(s *scope, p *plan) {
 	held := s.unreachableHeld()
 	if len(held) == 0 {
 		return
 	}
-	p.waitFor(removeMember, refusal.New(heldServerReason, "Keeping %s, which may hold the cluster's data even if the load balancer no longer "+
-		"forwards to it. Do not remove the pre-terminate hook or the finalizer", text.Machines(held)))
+	p.waitFor(removeMember, refusal.New(heldServerReason, "Keeping %s running. The cluster is unreachable, but a deleted server "+
+		"may hold the cluster's data. Do not remove the pre-terminate hook or the finalizer", text.Machines(held)))
 	if others := s.Active().Filter(s.hasJoined); len(others) > 0 && !s.inGracePeriod() {
 		p.waitFor(removeMember, refusal.New(serverDownReason, "Check %s and start any server that is down. If it cannot be repaired, delete "+
-			"its Machine: the operator keeps that server too, and creates a replacement", text.Machines(others)))
+			"its Machine: the operator will keep that server running while it creates a replacement", text.Machines(others)))
 	}
 }

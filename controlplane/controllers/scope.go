@@ -22,35 +22,37 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-// scope is the input of one reconcile's planners. It is filled completely before they run.
+// scope holds everything that one reconcile has read. It is fully populated before the planning functions run.
 type scope struct {
 	machines.Group
 
 	now   time.Time
 	grace gracePeriods
 
-	// memory and remote are for the code that reads and writes. Planners must not use them.
+	// The memory and remote fields are only for code that performs I/O. Planning functions must be pure and must not use them.
 	memory *clusterState
 	remote workload.Cluster
 
-	// records stores the control plane's records. It is nil until loadRecords has run.
+	// records saves the control plane's state annotations and backs them up to a Secret. It is nil until loadRecords has run.
 	records *records.Store
 
-	// parsed is the decoded initialization record. record is the same record, or an empty one if it is missing or invalid.
-	// Planners must not modify it: see draftRecord.
+	// The parsed field is the result of decoding the initialization record annotation. The record field points to the decoded
+	// record, or to an empty one if the annotation is missing or invalid. Do not modify it; use draftRecord to get a copy.
 	parsed initialization.Parsed
 	record *initialization.Record
 
-	// liveFacts are read without a cache if the cluster appears to be new, and are nil otherwise.
+	// liveFacts holds uncached reads that confirm whether the cluster is really new. It is nil if the cache already shows that
+	// the cluster was started.
 	liveFacts *initialization.Facts
 
-	// dropIns has the content of the K3s drop-in files that come from Secrets.
+	// dropIns holds the K3s config drop-in files whose content comes from Secrets.
 	dropIns speccheck.DropIns
 
-	// datastoreChanged is true if the spec and the running servers disagree about using an external datastore.
+	// datastoreChanged is true if the spec switches between embedded etcd and an external datastore, compared with the running
+	// servers.
 	datastoreChanged bool
 
-	// retries is a copy of [clusterState.retries], and savingSnapshot of [clusterState.savingSnapshot].
+	// The retries and savingSnapshot fields are copied from [clusterState] at the start of the reconcile.
 	retries        map[string]backoff.Retry
 	savingSnapshot bool
 
@@ -58,21 +60,24 @@ type scope struct {
 	workload    workload.Observation
 	restore     restoreFacts
 
-	// unreachableSince is when the workload cluster could first not be read completely, or zero if it can be read.
+	// unreachableSince is when the workload cluster became unreachable, or zero if the last read succeeded.
 	unreachableSince time.Time
 
-	// snapshots are the known snapshots, newest first. They come from K3s if snapshotsListed is true, and else from the record.
+	// snapshots lists the known etcd snapshots, newest first. If snapshotsListed is true, the list was read from K3s in this
+	// reconcile. Otherwise it comes from the control plane's snapshots annotation.
 	snapshots       []snapshot.Snapshot
 	snapshotsListed bool
 
-	// tokenHashes identify all server tokens that the cluster has used, or are nil if that is unknown.
+	// tokenHashes lists the hashes of all server tokens that the cluster has used. It is nil if they are unknown.
 	tokenHashes []string
 }
 
-// newScope returns the scope for a Group, with the cluster's in-memory state and its parsed record.
+// newScope returns a scope for a control plane and its Machines. It loads the cluster's in-memory state and decodes the
+// initialization record annotation.
 func (r *Reconciler) newScope(group machines.Group) *scope {
 	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.of(group.Cluster, group.ControlPlane)}
-	// The flag is read first: once it is false, the retries have the result of the last snapshot.
+	// Read savingSnapshot before retries. The background save stores its result in retries before it clears the flag, so this
+	// order cannot miss the result.
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
 	s.retries = s.memory.retries.All(s.now)
 	s.parseRecord()
@@ -97,7 +102,8 @@ func (s *scope) parseRecord() {
 	}
 }
 
-// draftRecord returns a copy of the record that a planner can modify. Its maps and slices must be replaced, not changed.
+// draftRecord returns a copy of the initialization record for the caller to modify. The copy shares its maps and slices with the
+// original, so replace them instead of changing them in place.
 func (s *scope) draftRecord() *initialization.Record {
 	draft := *s.record
 	if draft.Restore != nil {
@@ -106,7 +112,8 @@ func (s *scope) draftRecord() *initialization.Record {
 	return &draft
 }
 
-// loadRecords repairs the control plane's records from the records Secret. It must run before any decision uses a record.
+// loadRecords restores the control plane's state annotations from their backup Secret if they were removed or reverted. It must
+// run before anything is decided based on those annotations.
 func (r *Reconciler) loadRecords(ctx context.Context, s *scope) error {
 	s.records = &records.Store{Keeper: r.keeper(s), Written: &s.memory.recordsRevision}
 	repaired, err := s.records.Load(ctx)
@@ -116,26 +123,27 @@ func (r *Reconciler) loadRecords(ctx context.Context, s *scope) error {
 	if repaired {
 		s.parseRecord()
 	}
-	// An invalid snapshots record is ignored, and is overwritten the next time K3s lists the snapshots.
+	// An invalid snapshots annotation is ignored. It will be overwritten the next time the snapshots are listed.
 	recorded, _ := snapshot.RecordOf(s.ControlPlane)
 	s.tokenHashes = snapshot.TokenHashes(ctx, r.Client, client.ObjectKeyFromObject(s.Cluster))
 	s.snapshots = snapshot.WithTokens(recorded, s.tokenHashes)
-	// A refusal with a retry time needs no warning, because the garbage collector is about to delete that Secret.
+	// RetryAfter is set if the Secret is left over from a deleted cluster. The garbage collector is about to delete it, so no
+	// warning is needed.
 	if foreign := s.records.Foreign(); foreign != nil && foreign.RetryAfter == 0 && !s.now.Before(s.memory.nextRecordsWarning) {
 		s.memory.nextRecordsWarning = s.now.Add(time.Hour)
 		r.event(s, corev1.EventTypeWarning, "RecordsNotCopied", "Record",
-			"The control plane's records are stored only in its annotations, which kubectl replace removes. %s", foreign.Message)
+			"The control plane's state annotations cannot be backed up to a Secret, so kubectl replace would lose them. %s", foreign.Message)
 	}
 	return nil
 }
 
-// embeddedEtcd reports whether the running servers use embedded etcd. The CRD cannot reject a datastore change in a drop-in
-// file, and such a change must not disable the protection of the running etcd.
+// embeddedEtcd reports whether the running servers use embedded etcd, which can differ from the spec. A drop-in file can switch
+// the spec to an external datastore without the CRD noticing, and the running etcd cluster must stay protected in that case.
 func (s *scope) embeddedEtcd() bool {
 	return k3s.UsesDatastore(&s.ControlPlane.Spec.KThreesConfigSpec) == s.datastoreChanged
 }
 
-// etcd returns the view of the servers and their etcd members.
+// etcd returns an [etcd.View] of the Machines, Nodes and etcd members that this reconcile has observed.
 func (s *scope) etcd() *etcd.View {
 	w := &s.workload
 	return &etcd.View{
@@ -144,7 +152,7 @@ func (s *scope) etcd() *etcd.View {
 	}
 }
 
-// catalog returns the view of the cluster's snapshots.
+// catalog returns a [snapshots.Catalog] of the cluster's known etcd snapshots.
 func (s *scope) catalog() *snapshots.Catalog {
 	return &snapshots.Catalog{Group: &s.Group, Record: s.record, Now: s.now, Known: s.snapshots, Token: s.credentials.Token, TokenHashes: s.tokenHashes}
 }

@@ -26,14 +26,16 @@ import (
 func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 	last := conditions.Get(s.ControlPlane, controlplanev1.SpecValidCondition)
 	var rejected error
-	// cluster-api-k3s's API versions accept values that a KThreesConfig rejects, so each generation gets a dry run. It is repeated
-	// while the spec is invalid, because an admission policy can change without the spec.
+	// Validate each generation of the spec by creating a KThreesConfig in dry-run mode, because the API versions inherited from
+	// cluster-api-k3s accept values that a KThreesConfig rejects. Repeat the dry run while the spec is invalid, because the cause
+	// may be an admission policy that has changed since.
 	if last == nil || last.ObservedGeneration != s.ControlPlane.Generation || last.Reason == controlplanev1.SpecInvalidReason {
 		switch err := r.writer(s).DryRunConfig(ctx, s.network()); {
 		case apierrors.IsInvalid(err):
 			rejected = err
 		case err == nil, apierrors.IsForbidden(err), apierrors.IsBadRequest(err), apierrors.IsAlreadyExists(err):
-			// A quota or a policy may no longer apply when a Machine is created. If it still does, it is reported then.
+			// These errors do not make the spec invalid. A quota or a policy may have changed by the time a Machine is created;
+			// if not, the creation will report the error.
 		default:
 			return fmt.Errorf("validating the KThreesConfig of KThreesControlPlane %s with a dry run: %w", s.ControlPlane.Name, err)
 		}
@@ -94,14 +96,16 @@ func (r *Reconciler) readDropIns(ctx context.Context, s *scope) (err error) {
 func (s *scope) specInput(network clusternetwork.Network) speccheck.Input {
 	spec := &s.ControlPlane.Spec
 	in := speccheck.Input{Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: s.Cluster, Network: network, DropIns: s.dropIns}
-	// The settings of a first server that never became reachable do not constrain the spec, because that server can be replaced.
+	// The spec must be compatible with the existing servers, except while the first server is still starting. That server has no
+	// data yet and can simply be replaced.
 	if s.state().Phase != initialization.Starting {
 		in.Servers = speccheck.JoinedServers(s.Machines, s.Configs)
 	}
 	return in
 }
 
-// replicasProblem reports a number of replicas that only earlier API versions accepted. Zero or less also stops scaling and rollouts.
+// replicasProblem returns a message if spec.replicas is zero, negative, or even with embedded etcd. Only earlier API versions
+// accepted such values. Zero or a negative value also stops scaling and rollouts.
 func replicasProblem(s *scope) []string {
 	switch replicas := ptr.Deref(s.ControlPlane.Spec.Replicas, 1); {
 	case replicas <= 0:

@@ -13,18 +13,19 @@ import (
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
-// Operations in [clusterState.retries]. The removal of an etcd member is tracked under the member's name.
+// These are the keys of [clusterState.retries]. In addition, the name of an etcd member is the key for retrying its removal.
 const (
 	createMachineOperation = "Machine/"
 	uploadCAsOperation     = "CertificateAuthorities/"
 	saveSnapshotOperation  = "Snapshot/"
 
-	// failedSnapshotOperation has an entry for as long as the last attempt to save a snapshot was a failure.
+	// failedSnapshotOperation is a key that is present only while the most recent attempt to save a snapshot has failed.
 	failedSnapshotOperation = "Snapshot/failed"
 )
 
-// clusterState is everything that the reconciler keeps in memory for one cluster. It only saves requests and delays retries, so
-// losing it in a restart is safe. The goroutine that saves a snapshot may use only retries and savingSnapshot.
+// clusterState holds everything that the reconciler keeps in memory for one cluster. It serves only to avoid repeated requests
+// and to delay retries, so it is safe to lose in a restart. The goroutine that saves a snapshot may access only the retries and
+// savingSnapshot fields.
 type clusterState struct {
 	cluster, controlPlane types.UID
 
@@ -34,23 +35,24 @@ type clusterState struct {
 	savingSnapshot atomic.Bool
 	background     sync.WaitGroup
 
-	// recordsRevision is the last revision that was written to the records Secret.
+	// recordsRevision is the revision that this process last wrote to the Secret that backs up the state annotations.
 	recordsRevision int64
 
-	// unreachableSince is when the workload cluster could first not be read completely, or zero if it can be read.
+	// unreachableSince is when reading the workload cluster started to fail, or zero if the last read succeeded.
 	unreachableSince time.Time
 
-	// nextRecordsWarning and nextCleanup limit a warning and the search for unclaimed objects to once per hour.
+	// nextRecordsWarning is the earliest time for the next RecordsNotCopied event, and nextCleanup is the earliest time for the
+	// next search for objects without a Machine. Both are limited to once per hour.
 	nextRecordsWarning, nextCleanup time.Time
 
-	// waiting is what the previous reconcile waited for, which is not reported again.
+	// waiting lists the checks that failed in the previous reconcile, so that they are not reported again.
 	waiting []blockedChange
 }
 
 // clusterStates holds the state of each cluster by the key of its control plane. The zero value is ready to use.
 type clusterStates struct{ states sync.Map }
 
-// of returns the state of a cluster. It starts a new one if the Cluster or the control plane was recreated.
+// of returns the in-memory state of a cluster. It resets the state if the Cluster or the control plane was recreated.
 func (c *clusterStates) of(cluster, controlPlane client.Object) *clusterState {
 	key := client.ObjectKeyFromObject(controlPlane)
 	if value, found := c.states.Load(key); found {

@@ -45,8 +45,8 @@ func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 	return err
 }
 
-// event records an event on the control plane. client-go merges events with the same reason and keeps only the first message, so
-// call it once per reason in a reconcile, or use [machines.Writer.Event].
+// event records an event on the control plane. Call it at most once per reason in a reconcile, because client-go merges events
+// with the same reason and keeps only the first message. For events about individual Machines, use [machines.Writer.Event].
 func (r *Reconciler) event(s *scope, eventType, reason, action, format string, args ...any) {
 	r.Recorder.Eventf(s.ControlPlane, nil, eventType, reason, action, format, args...)
 }
@@ -120,8 +120,9 @@ func reportReplicas(s *scope) {
 	status.UpToDateReplicas = count(clusterv1.MachineUpToDateCondition)
 }
 
-// reportVersions lists the running versions, lowest first. A server that has not joined counts as the highest running version, so
-// that spec.version can still be reverted to it. If no server runs yet, each counts as its own spec.version.
+// reportVersions sets status.versions, lowest version first, and status.version. A server that has not joined yet is counted
+// under the highest version that is actually running, so that the user can still revert spec.version. If no server is running,
+// each Machine is counted under its own spec.version.
 func reportVersions(s *scope) {
 	view, highest := s.etcd(), ""
 	for _, machine := range s.Machines {
@@ -156,8 +157,9 @@ func reportLastRemediation(s *scope) {
 // reportInitialized sets status.initialization.controlPlaneInitialized once the initialization is recorded, and never clears it.
 func (r *Reconciler) reportInitialized(s *scope, p *plan) {
 	recorded := s.record.Served || p.record != nil && p.record.Served
-	// The field starts the MachineHealthCheck timeouts, so after a move it waits until the cluster is reachable. A server that
-	// joins an external datastore, or that replaces held servers, needs the field even while the cluster is unreachable.
+	// Setting controlPlaneInitialized starts the MachineHealthCheck timeouts, so after clusterctl move it is normally set only
+	// once the cluster is reachable. It is set earlier with an external datastore, or if all servers are being deleted, because a
+	// new server must then be able to join an unreachable cluster.
 	due := s.workload.Ready || !s.embeddedEtcd() || s.onlyHeldServers()
 	if recorded && due && !s.initializedInStatus() {
 		s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
@@ -214,8 +216,8 @@ func (r *Reconciler) reportCredentials(s *scope) {
 	}
 }
 
-// reportWaits records a warning for the checks that failed since the previous reconcile. It only logs them while servers are
-// being created or deleted, or a snapshot is being requested, because waiting is normal then.
+// reportWaits records a warning event for checks that have started to fail since the previous reconcile. While servers are being
+// created or deleted, or a snapshot is being requested, waiting is normal and the failures are only logged.
 func (r *Reconciler) reportWaits(ctx context.Context, s *scope, p *plan) {
 	var warnings []string
 	for _, blocked := range p.waiting {

@@ -62,7 +62,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	return nil
 }
 
-// onlyDeletions filters the events of KThreesConfigs and MachinePools, of which only deletions affect a control plane.
+// onlyDeletions is a predicate that passes only delete events. Other changes to KThreesConfigs and MachinePools need no
+// reconcile.
 var onlyDeletions = predicate.Funcs{
 	CreateFunc:  func(event.CreateEvent) bool { return false },
 	UpdateFunc:  func(event.UpdateEvent) bool { return false },
@@ -78,8 +79,9 @@ func clusterToControlPlane(_ context.Context, o client.Object) []ctrl.Request {
 	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: cluster.Namespace, Name: cluster.Spec.ControlPlaneRef.Name}}}
 }
 
-// labelledToControlPlane maps an object with the cluster name label to the Cluster's control plane, and to its controller if that
-// is a different control plane. It also maps workers, because a deleted control plane waits for their deletion.
+// labelledToControlPlane maps an object with the cluster name label to that Cluster's control plane. If a KThreesControlPlane
+// controls the object, it is enqueued as well. Worker Machines are not filtered out, because a control plane that is being
+// deleted waits for them.
 func (r *Reconciler) labelledToControlPlane(ctx context.Context, o client.Object) []ctrl.Request {
 	name := o.GetLabels()[clusterv1.ClusterNameLabel]
 	if name == "" {
@@ -116,7 +118,7 @@ func (r *Reconciler) nodeWatcher(key client.ObjectKey) clustercache.Watcher {
 	})
 }
 
-// nodeChanged reports whether an update changes a Node field that the planners use. It ignores heartbeats.
+// nodeChanged reports whether a Node update is relevant to the control plane. Updates that only renew a heartbeat are not.
 func nodeChanged(e event.UpdateEvent) bool {
 	before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
 	return before.Spec.ProviderID != after.Spec.ProviderID ||

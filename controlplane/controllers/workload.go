@@ -45,7 +45,8 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 	case s.workload.NodesErr == nil && membersKnown(s) == nil:
 		*since = time.Time{}
 	case since.IsZero() || s.restore.endpointResponds:
-		// Any response restarts the grace period of a restore.
+		// A restore starts only after the servers have been unreachable for the grace period, so any response from the endpoint
+		// restarts that period.
 		*since = s.now
 	}
 	s.unreachableSince = s.memory.unreachableSince
@@ -77,7 +78,8 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 	q := workload.Query{
 		Phase:             phase,
 		ExternalDatastore: !s.embeddedEtcd(),
-		// After an operator upgrade or a takeover the hash is read from a server, because the Secret may have been changed already.
+		// No CA hash is recorded after an operator upgrade or a migration from cluster-api-k3s. Read it from a server instead of
+		// computing it from the Secret, which the user may already have changed.
 		CAHash:      s.record.Certificates[certs.CAHashKey] == "",
 		LeaseHolder: len(s.Active()) > s.Replicas() || s.MaxSurge() <= 0 && len(s.outdated()) > 0,
 	}
@@ -86,7 +88,8 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 			q.PreviousMembers = append(q.PreviousMembers, member)
 		}
 	}
-	// A snapshot can predate a rotation. A server that joins while the datastore is unavailable also gets the previous CAs.
+	// Check which server CA is in use after a restore, because the snapshot may contain the CAs from before a rotation. Also
+	// check at the end of a rotation, because a server that joins while the datastore is unavailable gets the previous CAs.
 	rotationEnds := len(s.record.FormerCAs) > 0 && len(s.withPreviousCAs()) == 0
 	if set := s.credentials.Certificates; set != nil && (s.record.Restores() || rotationEnds) {
 		q.ServerCA = set.Fingerprints()[string(certs.ServerCA)]
@@ -94,7 +97,7 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 	return q
 }
 
-// readSnapshots updates the known snapshots from K3s. After an error, the recorded ones remain.
+// readSnapshots reads the list of etcd snapshots from K3s. If that fails, the scope keeps the list from the snapshots annotation.
 func (s *scope) readSnapshots(ctx context.Context) {
 	listed, err := s.remote.Snapshots(ctx, s.ControlPlane)
 	if err != nil {
@@ -107,7 +110,8 @@ func (s *scope) readSnapshots(ctx context.Context) {
 // bootingError reports that the first or the restored server does not accept requests yet. Its text is a complete message.
 type bootingError struct {
 	state initialization.State
-	// late is true if the server should have started by now. Only then is the cause shown, because it changes during a boot.
+	// late is true if the server should have started by now. The message includes the cause only then, because the cause keeps
+	// changing during a normal boot.
 	late  bool
 	cause error
 }

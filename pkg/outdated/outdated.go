@@ -1,4 +1,4 @@
-// Package outdated is the one source of the reasons why a control plane replaces a server.
+// Package outdated determines whether a control plane Machine is out of date and must be replaced, and why.
 package outdated
 
 import (
@@ -27,7 +27,7 @@ type Server struct {
 	Config         *bootstrapv1.KThreesConfig
 	Infrastructure *unstructured.Unstructured
 
-	// PreviousCAs is true if the server was started before the last CA rotation.
+	// PreviousCAs is true if the server still uses the CAs from before the last CA rotation.
 	PreviousCAs bool
 }
 
@@ -51,8 +51,8 @@ func Reasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now ti
 	return reasons
 }
 
-// Requests returns the reasons why updating a control plane from before to after would replace all of its servers, although
-// [Reasons] reports none for them yet.
+// Requests returns the reasons why updating a control plane from before to after would replace all servers through a CA rotation
+// or a restore. [Reasons] does not cover these, because they take effect only once the controller has acted on them.
 func Requests(before, after *controlplanev1.KThreesControlPlane, now time.Time) []string {
 	var reasons []string
 	if due := after.Spec.Rollout.RotateCAsAfter; due.After(before.Spec.Rollout.RotateCAsAfter.Time) && !due.After(now) {
@@ -67,7 +67,8 @@ func Requests(before, after *controlplanev1.KThreesControlPlane, now time.Time) 
 // configMatches reports whether a server's effective configuration equals the spec's. Setting a field to the value that the
 // server inherited from the Cluster is not a difference.
 func configMatches(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstrapv1.KThreesConfig) bool {
-	// If the network annotation is invalid, both specs are compared without inherited values.
+	// Ignore the error: if the cluster network annotation is invalid, the two specs are compared without the Cluster's network
+	// settings.
 	network, _ := clusternetwork.OfConfig(config)
 	return rendered.Equal(clusternetwork.Apply(network, &config.Spec), clusternetwork.Apply(network, &spec.KThreesConfigSpec), spec.Version)
 }

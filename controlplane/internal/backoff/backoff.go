@@ -49,7 +49,7 @@ func (r *Retries) Forget(operation string) {
 	delete(r.retries, operation)
 }
 
-// All returns a copy of the retries by operation. It drops those that have been due for more than an hour.
+// All returns a copy of all retries, keyed by operation. It first forgets retries that have been due for more than an hour.
 func (r *Retries) All(now time.Time) map[string]Retry {
 	r.mu.Lock()
 	defer r.mu.Unlock()

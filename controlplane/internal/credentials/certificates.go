@@ -11,7 +11,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// CertificatesInput returns the input of [certs.Reconcile]. A rotation starts only when it is due and the cluster is running.
+// CertificatesInput builds the input for [certs.Reconcile]. It requests a CA rotation only if RotateCAsAfter has passed and the
+// cluster is running.
 func (in *Input) CertificatesInput() certs.Input {
 	input := certs.Input{
 		Keeper:       in.Keeper,
@@ -82,12 +83,13 @@ func (in *Input) fetchServerCA(ctx context.Context) ([]byte, error) {
 	return serverCA, nil
 }
 
-// expectedFingerprint returns the recorded fingerprint of the server CA. For a cluster that was initialized by a different
-// provider, it returns the fingerprint of the CA in the Secret.
+// expectedFingerprint returns the fingerprint of the CA that the servers must present, as stored in the initialization record. If
+// none is stored, as for a cluster that a different provider initialized, it uses the server CA Secret.
 func (in *Input) expectedFingerprint(ctx context.Context) (string, error) {
 	purpose := certs.ServerCA
 	if len(in.Record.FormerCAs) > 0 {
-		// During a rotation the servers use two server CAs. Their common root signs for no other cluster.
+		// During a rotation, a server may use either the old or the new server CA, so expect the root CA that signed both. That
+		// is safe because the root CA is unique to this cluster.
 		purpose = certs.Root
 	}
 	if fingerprint := in.Record.Certificates[string(purpose)]; fingerprint != "" {

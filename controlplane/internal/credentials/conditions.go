@@ -59,13 +59,14 @@ func (r *Report) CertificatesCondition() metav1.Condition {
 	} else if expiring := r.expiring(); len(expiring) > 0 {
 		c.Reason, c.Message = controlplanev1.CertificatesExpireSoonReason, text.Bullets(expiring)
 	} else if r.Certificates != nil && lostRoot(r.Certificates, r.Record) != "" {
-		c.Message = fmt.Sprintf("Secret %s is missing, and servers have no copy of the root key. The CAs cannot be rotated until you restore the Secret from a backup",
+		c.Message = fmt.Sprintf("Secret %s with the root CA is missing, and the servers have no copy of its key. The CAs cannot be rotated until you restore the Secret from a backup",
 			certs.Root.SecretName(r.Cluster.Name))
 	}
 	return c
 }
 
-// availability returns a condition that is true for no error, false for a refusal, and unknown for any other error.
+// availability converts an error to a condition. The status is True if err is nil, False if it is a [*refusal.Error], and Unknown
+// otherwise.
 func availability(conditionType string, err error) metav1.Condition {
 	c := metav1.Condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: clusterv1.AvailableReason}
 	if refused := refusal.In(err); refused != nil {
@@ -91,7 +92,7 @@ func (r *Report) rotationProgress() string {
 	return ""
 }
 
-// expiring returns a message for each Secret with a certificate that expires within [certs.ExpiryNotice].
+// expiring returns a message for each Secret whose certificate will expire within [certs.ExpiryNotice].
 func (r *Report) expiring() []string {
 	var messages []string
 	add := func(secret string, expiry time.Time) {
@@ -132,7 +133,7 @@ func (r *Report) IsolationCondition() metav1.Condition {
 		}
 	}
 	c.Status, c.Reason = metav1.ConditionFalse, controlplanev1.CertificatesShareRootReason
-	c.Message = fmt.Sprintf("The CAs in Secrets %s also trust certificates that a different CA of this cluster issued.%s %s",
+	c.Message = fmt.Sprintf("The CAs in Secrets %s are not isolated: they accept certificates issued by other CAs of this cluster.%s %s",
 		strings.Join(names, ", "), exposure, r.separationAdvice())
 	return c
 }
@@ -143,9 +144,9 @@ func (r *Report) separationAdvice() string {
 	case r.Certificates.Rotates(r.Record.Certificates) || len(r.Record.FormerCAs) > 0:
 		return "Waiting for the CA rotation to finish"
 	case !r.Certificates.RotationSeparates():
-		return `To separate the CAs, follow "Separate CAs that share a root" in docs/certificates.md`
+		return `To isolate the CAs from each other, follow "Separate CAs that share a root" in docs/certificates.md`
 	case !limit.IsZero():
-		return fmt.Sprintf("To separate the CAs, replace the workers that were created before %s, then %s", text.Time(limit), rotate)
+		return fmt.Sprintf("To isolate the CAs from each other, replace the workers that were created before %s, then %s", text.Time(limit), rotate)
 	}
-	return "To separate the CAs, " + rotate
+	return "To isolate the CAs from each other, " + rotate
 }

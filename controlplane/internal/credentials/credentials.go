@@ -19,7 +19,7 @@ import (
 
 // Input is the input of [Reconcile].
 type Input struct {
-	// Keeper has the clients, the Cluster and the owner of the Secrets.
+	// Keeper reads and writes the cluster's Secrets.
 	clustersecret.Keeper
 
 	// Memory is the cluster's state from earlier reconciles.
@@ -32,7 +32,8 @@ type Input struct {
 	// RotateCAsAfter requests a rotation of the CAs that were created before this time. Zero requests none.
 	RotateCAsAfter time.Time
 
-	// OnlySecretsLeft is true if the cluster is to be restored and neither a server nor a record can confirm its CAs.
+	// OnlySecretsLeft is true if a restore is requested and the CA Secrets cannot be verified, because the cluster has neither
+	// Machines nor recorded CA fingerprints.
 	OnlySecretsLeft bool
 
 	// SnapshotTokenHash is the token hash of the snapshot that is being restored, or empty if it is unknown.
@@ -41,17 +42,19 @@ type Input struct {
 	// Reachable returns an error if the cluster is known to be unreachable. It must not block.
 	Reachable func(ctx context.Context) error
 
-	// TokenCopies returns the copies of the token that the owner keeps for its servers, oldest first. It is called only after
-	// a Secret was lost.
+	// TokenCopies returns the tokens that are copied into the servers' bootstrap data, oldest first. It is called only to recover
+	// from a lost Secret.
 	TokenCopies func(ctx context.Context) ([]token.Token, error)
 
-	// OldestWorker is [certs.Input.OldestWorker].
+	// OldestWorker returns when the cluster's oldest worker was created, or zero if it has none. A CA rotation uses it to avoid
+	// locking out old workers.
 	OldestWorker func(ctx context.Context) (time.Time, error)
 }
 
-// Result is the state of a cluster's credentials. An error of type [*refusal.Error] can accompany a usable value.
+// Result holds a cluster's credentials, each with the error from reconciling it. A credential can be usable even if its error is
+// set, provided that the error is a [*refusal.Error].
 type Result struct {
-	// Token is nil if machines must not be given a token.
+	// Token is the join token, or nil if no token is safe to give to new machines.
 	Token    *token.Token
 	TokenErr error
 
@@ -79,7 +82,8 @@ func Reconcile(ctx context.Context, in Input) (Result, error) {
 	return r, errors.Join(transient(r.CertificatesErr), transient(r.TokenErr), transient(r.KubeconfigErr), expiryErr)
 }
 
-// Refusals returns the problems that need time or an action by the user.
+// Refusals returns the errors in the Result that an immediate retry will not fix, because they need time or an action by the
+// user.
 func (r *Result) Refusals() []*refusal.Error {
 	var refusals []*refusal.Error
 	for _, err := range []error{r.TokenErr, r.CertificatesErr, r.KubeconfigErr} {
@@ -90,7 +94,8 @@ func (r *Result) Refusals() []*refusal.Error {
 	return refusals
 }
 
-// transient returns nil for a refusal, which is reported as a condition, and any other error unchanged.
+// transient returns err if an immediate retry may fix it. It returns nil for a [*refusal.Error], which is reported in a condition
+// instead.
 func transient(err error) error {
 	if refusal.In(err) != nil {
 		return nil

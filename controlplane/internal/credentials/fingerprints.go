@@ -5,23 +5,24 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// The functions in this file compute [initialization.Record.Certificates]. Their argument servedHash is the CA hash that the
-// servers report, or empty if it is unknown.
+// The functions in this file compute the CA fingerprints that are stored in [initialization.Record.Certificates]. Their
+// servedHash argument is the CA hash that the servers report, or empty if it is unknown.
 
-// InitialFingerprints returns the fingerprints for a cluster that is about to be initialized with set.
+// InitialFingerprints returns the CA fingerprints to record for a new cluster that will use the given CAs.
 func InitialFingerprints(set *certs.Set) map[string]string { return withCAHash(set, set.CAHash()) }
 
-// UploadedFingerprints returns the fingerprints to record once K3s has accepted set.
+// UploadedFingerprints returns the CA fingerprints to record after the given CAs have been uploaded to K3s.
 func UploadedFingerprints(set *certs.Set, record *initialization.Record, servedHash string) map[string]string {
 	if record.Certificates[certs.CAHashKey] != "" {
-		// Once a hash is recorded, pkg/certs accepts a different one only if a server confirms it.
+		// If a CA hash is already recorded, the hash of these CAs can be trusted: pkg/certs accepts CAs with a different hash
+		// only after a server has confirmed them.
 		servedHash = set.CAHash()
 	}
 	return withCAHash(set, servedHash)
 }
 
-// ActiveFingerprints returns the fingerprints of the CAs in the datastore. They are the recorded ones until K3s has accepted the
-// CAs of a rotation.
+// ActiveFingerprints returns the fingerprints of the CAs in the cluster's datastore. If the Secrets hold new CAs that have not
+// been uploaded to K3s yet, it returns the previously recorded fingerprints.
 func ActiveFingerprints(set *certs.Set, record *initialization.Record, servedHash string) map[string]string {
 	if set.Rotates(record.Certificates) {
 		return record.Certificates
@@ -41,8 +42,8 @@ func withCAHash(set *certs.Set, caHash string) map[string]string {
 	return fingerprints
 }
 
-// lostRoot returns the recorded fingerprint of the root CA if its Secret is missing, or "". No server has the root's key, so the
-// record is the only evidence of the loss.
+// lostRoot returns the recorded fingerprint of the root CA if the root CA Secret is missing, and "" otherwise. The servers have
+// no copy of the root key, so only this fingerprint shows that the Secret once existed.
 func lostRoot(set *certs.Set, record *initialization.Record) string {
 	recorded := record.Certificates[string(certs.Root)]
 	if _, found := set.Pair(certs.Root); found || certs.CertificateOf(set.ServerCABundle(), recorded) == nil {

@@ -19,7 +19,7 @@ type Memory struct {
 	verifications certs.Verifications
 
 	supervisor *k3s.Supervisor
-	// identity is the endpoint and the CAs for which supervisor was created.
+	// identity combines the endpoint and the CAs that the cached supervisor client uses, in order to detect when they change.
 	identity string
 	renewal  time.Time
 }
@@ -51,8 +51,8 @@ func (m *Memory) Close() {
 	}
 }
 
-// trustedServerCAs returns the CAs that verify the cluster's servers. During a restore or a rotation a server can use a previous
-// server CA, so the bundle then includes the root that signed both.
+// trustedServerCAs returns the CA bundle for verifying the cluster's servers. During a restore or a rotation, a server may still
+// use the previous server CA. The bundle then includes the root CA, which signed both the previous and the current one.
 func trustedServerCAs(set *certs.Set, record *initialization.Record) []byte {
 	if record.Restores() || len(record.FormerCAs) > 0 {
 		return set.ServerCABundle()

@@ -31,8 +31,9 @@ func (in *Input) tokenInput(set *certs.Set) token.Input {
 	return input
 }
 
-// tokenCandidates returns the copies of a lost token from the owner and from the snapshot tokens Secret, the most likely first.
-// During a restore it prefers recent copies, and keeps only those that match the snapshot's token hash, if that is known.
+// tokenCandidates returns the possible values of a lost token, the most likely first. They come from the servers' bootstrap data
+// and from the Secret that keeps previous tokens for snapshots. During a restore, newer copies come first, and tokens that do not
+// match the snapshot's token hash are omitted.
 func (in *Input) tokenCandidates(ctx context.Context) ([]token.Token, error) {
 	copies, err := in.TokenCopies(ctx)
 	if err != nil {

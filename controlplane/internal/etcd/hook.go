@@ -10,8 +10,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// hooks are the pre-terminate hooks that keep a deleted Machine running until its etcd member is removed. The second one is
-// from cluster-api-k3s; after a takeover, no other controller removes it.
+// hooks lists the pre-terminate hook annotations that keep a deleted Machine running until its etcd member is removed. The second
+// one is set by cluster-api-k3s, and this provider must remove it from Machines that it has inherited.
 var hooks = []string{controlplanev1.PreTerminateHookAnnotation, clusterv1.PreTerminateDeleteHookAnnotationPrefix}
 
 // HasHook reports whether a Machine has the pre-terminate hook that protects its etcd member.
@@ -29,7 +29,8 @@ func RemoveHook(machine *clusterv1.Machine) {
 	}
 }
 
-// WaitsForHook reports whether a deleted Machine is drained and has no pre-terminate hook of a different controller left.
+// WaitsForHook reports whether only this provider's pre-terminate hook still blocks a Machine's deletion. That is the case once
+// the Node is drained and all other controllers have removed their hooks.
 func WaitsForHook(machine *clusterv1.Machine) bool {
 	if conditions.GetReason(machine, clusterv1.MachineDeletingCondition) != clusterv1.MachineDeletingWaitingForPreTerminateHookReason {
 		return false

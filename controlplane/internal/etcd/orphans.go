@@ -30,8 +30,8 @@ func (v *View) Orphans() []string {
 		}
 	}
 	for name, node := range v.Nodes {
-		// A Node is also a leftover if its member was removed before K3s annotated the Node, or if the server failed before it
-		// got a member name.
+		// Ignore the Node of a server that is no longer in etcd. K3s normally marks such a Node with an annotation, but not if
+		// the member was removed too early for that, or if the server failed before it got a member name.
 		_, down := k3s.DownSince(node)
 		member := k3s.EtcdMemberName(node)
 		leftover := k3s.LeftEtcd(node) || !v.External && v.Member(member) == nil && (member != "" || down)
@@ -67,8 +67,9 @@ func (v *View) OrphanedVoter() *k3s.Member {
 	return v.findMember(func(m *k3s.Member) bool { return m.Started() && !m.IsLearner && !known[m.Name] })
 }
 
-// ServerWithoutMemberName returns "Machine a" or "Node b" for a server whose member is not identified yet, or "". K3s writes the
-// member name to the Node some time after the member becomes a voter.
+// ServerWithoutMemberName returns a server whose etcd member name is not known yet, as "Machine a" or "Node b". It returns "" if
+// there is none. The name can be unknown for a while, because K3s writes it to the Node only some time after the member becomes a
+// voter.
 func (v *View) ServerWithoutMemberName() string {
 	for _, machine := range v.sorted() {
 		if v.MemberNameOf(machine) == "" {
@@ -108,10 +109,11 @@ func (v *View) StaleNodes() []*corev1.Node {
 	return stale
 }
 
-// Problems describes each unhealthy member and each orphan. It omits servers that are still starting.
+// Problems returns a message for each unhealthy etcd member, and for each member or server Node that has no Machine. It omits
+// servers that are still starting.
 func (v *View) Problems() []string {
 	var problems []string
-	advice := "Restore the Machine from a newer backup of the management cluster. Do not delete the Node, because no server with a Machine is left"
+	advice := "Restore the Machine from a newer backup of the management cluster. Do not delete the Node, because none of the remaining etcd members has a Machine"
 	for _, machine := range v.sorted() {
 		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue && !v.IsStarting(machine) {
 			problems = append(problems, "Machine "+machine.Name+": "+message)

@@ -139,9 +139,9 @@ func (v *View) HasQuorum() *refusal.Error {
 	return refusal.New(QuorumReason, "etcd has %d healthy voters of %d, but its quorum needs %d", healthy, voters, quorum(voters))
 }
 
-// CannotJoinLate fails if a deleted Machine has no known voter, but its server may be one or may become one before its
-// infrastructure is deleted. Losing such a voter would cost a two-member cluster its quorum. bootStart is when the server
-// began to boot, or zero if it has no bootstrap data.
+// CannotJoinLate guards the deletion of a Machine whose server has not been seen in etcd. It fails if the server may have joined
+// unnoticed, or may still join before its infrastructure is deleted. Deleting such a server would cost a two-member etcd cluster
+// its quorum. bootStart is when the server began to boot, or zero if it has no bootstrap data.
 func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *refusal.Error {
 	member := v.PresumedMemberOf(machine)
 	if machine.Status.NodeRef.IsDefined() || v.MemberNameOf(machine) != "" || member != nil && member.Started() || bootStart.IsZero() {
@@ -152,7 +152,7 @@ func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *
 		return refusal.New(OrphanReason, "No Machine matches %s, which may belong to the deleted Machine %s. Delete that Node so that K3s removes its etcd member",
 			strings.Join(orphans, ", "), machine.Name)
 	}
-	// etcd rejects new members while a voter is unhealthy.
+	// The server can still join only if all voters are healthy, because etcd rejects new members otherwise.
 	if deadline := bootStart.Add(BootTimeout); healthy == voters && deadline.After(v.Now) {
 		return refusal.New(MayStillJoinReason, "Machine %s may still join etcd, so its deletion waits until %s. If K3s cannot start on it, "+
 			"remove its annotation %s to continue now", machine.Name, text.Time(deadline), controlplanev1.PreTerminateHookAnnotation)

@@ -16,7 +16,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// View is the observed state of a cluster's servers at one point in time.
+// View holds a cluster's control plane Machines, server Nodes and etcd members, as observed at one point in time.
 type View struct {
 	Now time.Time
 
@@ -82,7 +82,7 @@ func (v *View) MemberOf(machine *clusterv1.Machine) *k3s.Member {
 	if member == nil || !member.Started() {
 		return member
 	}
-	// The address may have been reassigned to a different server.
+	// Do not match by address if the member belongs to a different Node, because the address may have been reassigned.
 	for _, other := range v.Nodes {
 		if other != node && k3s.EtcdMemberName(other) == member.Name {
 			return nil
@@ -91,8 +91,9 @@ func (v *View) MemberOf(machine *clusterv1.Machine) *k3s.Member {
 	return member
 }
 
-// PresumedMemberOf is like MemberOf, but assigns an orphaned voter to a started server whose member was never identified.
-// Some infrastructure providers report no address, or not the address that etcd uses.
+// PresumedMemberOf returns the etcd member of a Machine, or nil. If the Machine has bootstrap data but was never matched to a
+// Node or a member, it assumes that a voter without a Machine belongs to it. This guess is needed because some infrastructure
+// providers do not report the address that etcd uses.
 func (v *View) PresumedMemberOf(machine *clusterv1.Machine) *k3s.Member {
 	if member := v.MemberOf(machine); member != nil {
 		return member

@@ -27,7 +27,7 @@ const (
 	// fieldManager owns the Machine fields that the control plane sets.
 	fieldManager = "capi-kthreescontrolplane"
 
-	// metadataManager owns the labels and annotations of KThreesConfigs and infrastructure machines, except as [metadataOwner] says.
+	// metadataManager is the default field manager for the labels and annotations of KThreesConfigs and infrastructure machines.
 	metadataManager = "capi-kthreescontrolplane-metadata"
 
 	// GuessedManager is the field manager that the API server assigns to all fields of an object without managed fields.
@@ -76,7 +76,7 @@ func (w *Writer) syncMachine(ctx context.Context, machine *clusterv1.Machine) er
 	return nil
 }
 
-// applyMetadata applies the Machine template's labels and annotations to a KThreesConfig or an infrastructure machine.
+// applyMetadata applies the labels and annotations in spec.machineTemplate to a KThreesConfig or an infrastructure machine.
 func (w *Writer) applyMetadata(ctx context.Context, current client.Object) error {
 	labels, annotations := w.machineLabels(), copyMap(w.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
 	manager := metadataOwner(current)
@@ -96,8 +96,10 @@ func (w *Writer) applyMetadata(ctx context.Context, current client.Object) error
 	return nil
 }
 
-// metadataOwner returns the field manager for an object's metadata. cluster-api-k3s up to v0.4 used fieldManager, and only that
-// manager can remove those entries. It is not used if it also owns the spec, because the apply would then delete the spec.
+// metadataOwner returns the field manager with which to apply an object's labels and annotations. That is normally
+// metadataManager. However, cluster-api-k3s up to v0.4 applied them as fieldManager, and only the same manager can remove them,
+// so such objects keep using fieldManager. If fieldManager also owns the spec, it is not used, because applying only metadata
+// would delete the spec.
 func metadataOwner(object client.Object) string {
 	for _, entry := range object.GetManagedFields() {
 		if entry.Manager == fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil &&
@@ -127,8 +129,8 @@ func (w *Writer) annotateExpiry(ctx context.Context, machine *clusterv1.Machine,
 	return nil
 }
 
-// dropGuessedManager removes [GuessedManager] from a Machine. Otherwise that manager would keep fields that the user removes
-// from the Machine template.
+// dropGuessedManager removes the before-first-apply entry from a Machine's managed fields. That entry co-owns all fields, so a
+// field that the user removes from spec.machineTemplate would otherwise stay on the Machine.
 func (w *Writer) dropGuessedManager(ctx context.Context, machine *clusterv1.Machine) error {
 	isGuessed := func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == GuessedManager }
 	if !slices.ContainsFunc(machine.ManagedFields, isGuessed) {

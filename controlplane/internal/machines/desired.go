@@ -37,7 +37,8 @@ type Creation struct {
 	// Snapshot is the snapshot that the server restores, or empty.
 	Snapshot string
 
-	// First is true if the server initializes the cluster. It gets that role later, after the initialization is recorded.
+	// First is true if the server will initialize the cluster. Its KThreesConfig is created without a bootstrap role, and gets
+	// the init role once the Machine's name is saved in the initialization record.
 	First bool
 
 	FailureDomain string
@@ -73,8 +74,8 @@ func (d *Desired) Machine(machine *clusterv1.Machine) *clusterv1.Machine {
 	}
 	desired.Spec.Taints = template.Spec.Taints
 	if len(template.Spec.Taints) > 0 && !feature.Gates.Enabled(feature.MachineTaintPropagation) {
-		// Without the feature gate, Cluster API's webhook rejects new taints. Existing taints are kept: if an operator upgrade
-		// omitted the gate, removing them would let workloads move onto the servers of every cluster.
+		// Without the feature gate, Cluster API's webhook rejects new taints, so keep the Machine's current ones. Do not remove
+		// them: if an operator upgrade omitted the gate by mistake, workloads could move onto the servers of every cluster.
 		desired.Spec.Taints = machine.Spec.Taints
 	}
 	return desired
@@ -122,7 +123,8 @@ func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 	}
 	member := d.Etcd.MemberNameOf(machine)
 	if d.Record.Restores() && machine.Name != d.Record.Machine {
-		// The restored server may have the address of a lost one, so the lost server keeps its recorded member name.
+		// During a restore, keep the member name that is already on an old Machine. The restored server may have reused its
+		// address, and a lookup would then return the wrong member.
 		member = machine.Annotations[controlplanev1.EtcdMemberAnnotation]
 	}
 	if member != "" {

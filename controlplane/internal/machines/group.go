@@ -33,7 +33,7 @@ type Group struct {
 	// Machines are the control plane's Machines, including those that are being deleted.
 	Machines collections.Machines
 
-	// Foreign are the cluster's control plane Machines that have a different controller.
+	// Foreign holds the cluster's control plane Machines that are controlled by something other than this control plane.
 	Foreign collections.Machines
 
 	// Configs and InfraMachines are keyed by Machine name. A missing object has no entry.
@@ -76,8 +76,9 @@ func Read(ctx context.Context, cache, apiReader client.Reader, cluster *clusterv
 	return g, nil
 }
 
-// List lists the cluster's control plane Machines, split into this control plane's and those of other controllers. A control
-// plane that is being deleted does not count Machines that it would have to adopt.
+// List returns the cluster's control plane Machines in two groups: those that this control plane controls or can adopt, and those
+// that have a different controller. While the control plane is being deleted, the first group has only Machines that are labeled
+// as its own.
 func (g *Group) List(ctx context.Context, reader client.Reader) (own, foreign collections.Machines, err error) {
 	all, err := collections.GetFilteredMachinesForCluster(ctx, reader, g.Cluster, collections.ControlPlaneMachines(g.Cluster.Name))
 	if err != nil {
@@ -106,8 +107,9 @@ func readConfig(ctx context.Context, reader client.Reader, machine *clusterv1.Ma
 	return config, nil
 }
 
-// readInfraObject returns an infrastructure object, or nil if it does not exist. A cached read blocks forever if the operator
-// may not watch the kind, so after a second it reads from the API server, which reports the missing permission.
+// readInfraObject returns an infrastructure object, or nil if it does not exist. A cached read would block forever if the
+// operator lacks permission to watch the kind. After one second it therefore falls back to the API server, which reports the
+// missing permission.
 func readInfraObject(ctx context.Context, cache, apiReader client.Reader, ref clusterv1.ContractVersionedObjectReference, namespace string) (*unstructured.Unstructured, error) {
 	cached, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
@@ -158,8 +160,9 @@ func (g *Group) MaxSurge() int {
 // Names returns the sorted names of Machines. Iterating in this order keeps messages stable between reconciles.
 func Names(machines collections.Machines) []string { return slices.Sorted(maps.Keys(machines)) }
 
-// BootStart returns when a Machine got its bootstrap data or its infrastructure became ready, whichever was later, or zero if it
-// has no bootstrap data. It also checks the KThreesConfig, whose data Cluster API passes on even to a deleted Machine.
+// BootStart returns when a Machine's server could start to boot: the later of when it got bootstrap data and when its
+// infrastructure became ready. It returns zero if there is no bootstrap data. Data that is only on the KThreesConfig counts,
+// because Cluster API will pass it on even to a deleted Machine.
 func (g *Group) BootStart(machine *clusterv1.Machine) time.Time {
 	start := renderedAt(g.Configs[machine.Name])
 	if start.IsZero() && machine.Spec.Bootstrap.DataSecretName == nil {

@@ -26,8 +26,8 @@ const (
 	maxNameValueLength = 4096
 )
 
-// NewName returns a name for a new Machine. If the name template fails, it uses the default pattern. That can happen only for
-// some random values, because [Group.CheckNaming] blocks new Machines while the template always fails.
+// NewName returns a name for a new Machine, and falls back to the default pattern if spec.machineNaming.template fails. The
+// fallback is for templates that fail only for some random values; [Group.CheckNaming] rejects those that always fail.
 func (g *Group) NewName() string {
 	random := utilrand.String(randomLength)
 	name, err := g.renderName(random)
@@ -39,7 +39,7 @@ func (g *Group) NewName() string {
 
 // CheckNaming returns an error if spec.machineNaming.template does not produce a valid name.
 func (g *Group) CheckNaming() error {
-	// The name can appear in a condition, so it must be the same in every reconcile.
+	// Use a fixed value for .random, because the error appears in a condition and must not change between reconciles.
 	if _, err := g.renderName(strings.Repeat("x", randomLength)); err != nil {
 		return fmt.Errorf("spec.machineNaming.template is invalid: %w. Correct or remove it", err)
 	}

@@ -31,8 +31,8 @@ func (g *Group) hasOtherController(machine *clusterv1.Machine) bool {
 	return controller != nil && !clustersecret.RefersTo(*controller, g.ControlPlane.Name)
 }
 
-// hasControlPlaneLabel reports whether a Machine is labeled with the control plane's name. Unlike the owner reference, the
-// label survives a backup. cluster-api-k3s leaves its value empty.
+// hasControlPlaneLabel reports whether a Machine is labeled with the control plane's name. Unlike the owner reference, the label
+// survives a backup and restore. An empty label value also matches, because cluster-api-k3s sets the label that way.
 func (g *Group) hasControlPlaneLabel(machine *clusterv1.Machine) bool {
 	name, ok := machine.Labels[clusterv1.MachineControlPlaneNameLabel]
 	return ok && (name == "" || format.MustEqualValue(g.ControlPlane.Name, name))
@@ -44,11 +44,12 @@ func (g *Group) noForeignMachines() *refusal.Error {
 	}
 	machine := g.Foreign.Oldest()
 	controller := metav1.GetControllerOf(machine)
-	return refusal.New(controlplanev1.ForeignMachinesReason, "Machine %s is controlled by %s %s. This control plane makes no changes "+
-		"until Cluster %s has no control plane Machines of other controllers", machine.Name, controller.Kind, controller.Name, g.Cluster.Name)
+	return refusal.New(controlplanev1.ForeignMachinesReason, "Machine %s is controlled by %s %s. This control plane will make no changes "+
+		"while Cluster %s has control plane Machines that belong to a different controller", machine.Name, controller.Kind, controller.Name, g.Cluster.Name)
 }
 
-// allAdoptable fails if a Machine that never belonged to this control plane has no controller and cannot be adopted.
+// allAdoptable fails if there is a control plane Machine without a controller that cannot be adopted. Machines that are labeled
+// with this control plane's name are not checked, because they belonged to it before.
 func (g *Group) allAdoptable() *refusal.Error {
 	for _, name := range Names(g.Machines) {
 		machine := g.Machines[name]
@@ -62,7 +63,7 @@ func (g *Group) allAdoptable() *refusal.Error {
 	return nil
 }
 
-// adoptionObstacle returns the reason why a control plane of the given version cannot adopt a Machine, or "".
+// adoptionObstacle returns the reason why a control plane with the given K3s version cannot adopt a Machine, or "" if it can.
 func adoptionObstacle(machine *clusterv1.Machine, version string) string {
 	if ref := machine.Spec.Bootstrap.ConfigRef; ref.IsDefined() && (ref.APIGroup != bootstrapv1.GroupVersion.Group || ref.Kind != bootstrapv1.KThreesConfigKind) {
 		return fmt.Sprintf("its bootstrap configuration is a %s, not a KThreesConfig", ref.Kind)

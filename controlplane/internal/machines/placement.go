@@ -17,9 +17,14 @@ func (g *Group) NextFailureDomain(outdated collections.Machines) string {
 	return failuredomains.PickFewest(context.Background(), g.failureDomains(), g.Active(), g.Active().Difference(outdated))
 }
 
-// NextToDelete selects the Machine for a scale-down. In order, it prefers a Machine that the user marked for deletion or else an
-// outdated one, an unhealthy one, one without a healthy voter, one in the fullest failure domain, one that does not hold the
-// etcd Lease, and the oldest.
+// NextToDelete selects the Machine to delete in a scale-down. It narrows down the candidates by these preferences, in order:
+//
+//   - Machines with the delete-machine annotation or, if there are none, outdated Machines
+//   - unhealthy Machines
+//   - Machines without a healthy etcd voter
+//   - Machines in the failure domain with the most servers
+//   - Machines that do not hold K3s's etcd Lease
+//   - the oldest Machine
 func (g *Group) NextToDelete(view *etcd.View, outdated collections.Machines) *clusterv1.Machine {
 	eligible := g.Active()
 	prefer := func(preferred collections.Func) bool {
@@ -37,13 +42,15 @@ func (g *Group) NextToDelete(view *etcd.View, outdated collections.Machines) *cl
 		prefer(collections.Not(view.IsHealthyVoter))
 	}
 	eligible = g.inFullestDomain(eligible)
-	// A Lease holder that removes its own member cannot record the removal, and blocks the others for the Lease's 45 seconds.
+	// The server that holds K3s's etcd Lease carries out member removals. If it removes its own member, it cannot record the
+	// result, and no other server can take over until the Lease expires after 45 seconds.
 	prefer(collections.Not(view.HoldsLease))
 	return eligible.Oldest()
 }
 
-// inFullestDomain returns the Machines in failure domains that are no longer offered, or else those in the domain with the most
-// servers. It returns all tied domains, because Cluster API would break the tie differently in each reconcile.
+// inFullestDomain returns the eligible Machines in the failure domain with the most servers. Machines in domains that the Cluster
+// no longer lists take precedence. If domains tie, it returns the Machines of all of them, because Cluster API would break the
+// tie differently in each reconcile.
 func (g *Group) inFullestDomain(eligible collections.Machines) collections.Machines {
 	domains := g.failureDomains()
 	if len(domains) == 0 {

@@ -13,7 +13,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// defaultMinHealthyPeriodSeconds is how long a replacement must be healthy before its failure resets the retry count.
+// defaultMinHealthyPeriodSeconds is the default of spec.remediation.minHealthyPeriodSeconds. If a replacement Machine fails after
+// it has been healthy for this long, its remediation does not count as a retry.
 const defaultMinHealthyPeriodSeconds int32 = 3600
 
 // Remediation records the replacement of an unhealthy Machine, in KubeadmControlPlane's format. It is stored on the control
@@ -49,7 +50,8 @@ func (g *Group) PendingRemediation() *Remediation {
 	return parseRemediation(g.ControlPlane.Annotations[controlplanev1.RemediationInProgressAnnotation])
 }
 
-// LastRemediation returns the newest remediation that is recorded on the control plane or on a Machine, or nil.
+// LastRemediation returns the most recent remediation, or nil if there is none. It checks the annotations of the control plane
+// and of all Machines.
 func (g *Group) LastRemediation() *Remediation {
 	last := g.PendingRemediation()
 	for _, machine := range g.Machines {
@@ -73,12 +75,13 @@ func (g *Group) Unhealthy() collections.Machines {
 	return g.Machines.Filter(collections.IsUnhealthyAndOwnerRemediated)
 }
 
-// NextRemediation returns the record for remediating a Machine now, and the rest of spec.remediation.retryPeriodSeconds. An
-// early failure of a replacement counts as a retry, unless the replacement is outdated: its successor gets a different spec.
+// NextRemediation returns the Remediation to record for an unhealthy Machine, and how long it must still wait for
+// spec.remediation.retryPeriodSeconds. The remediation counts as a retry if the Machine is itself a replacement that failed
+// early. It does not count if the Machine is outdated, because the next Machine will have a different spec.
 func (g *Group) NextRemediation(machine *clusterv1.Machine, outdated bool, now time.Time) (Remediation, time.Duration) {
 	record := Remediation{Machine: machine.Name, Timestamp: metav1.NewTime(now.UTC().Truncate(time.Second))}
 	if pending := g.PendingRemediation(); pending != nil && pending.Machine != machine.Name {
-		// The new record overwrites the pending one, so it inherits the retry count.
+		// Only one pending remediation is stored, and this one will overwrite it, so carry over its retry count.
 		record.RetryCount = pending.RetryCount
 	}
 	last, spec := RemediationFor(machine), g.ControlPlane.Spec.Remediation

@@ -16,8 +16,8 @@ import (
 )
 
 // DeleteUnclaimed deletes the KThreesConfigs and infrastructure machines that an interrupted [Writer.Create] left without a
-// Machine. It considers only objects that this control plane owns by UID, because a restored object has no owner references
-// and may be waiting for its Machine.
+// Machine. It deletes only objects whose owner reference has this control plane's UID. That spares objects restored from a
+// backup, which have no owner references and whose Machine may not be restored yet.
 func (w *Writer) DeleteUnclaimed(ctx context.Context) error {
 	inNamespace, ours := client.InNamespace(w.ControlPlane.Namespace), client.MatchingLabels(w.Labels())
 	configs := &bootstrapv1.KThreesConfigList{}

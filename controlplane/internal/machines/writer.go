@@ -34,15 +34,16 @@ type Writer struct {
 	Written func(resourceVersion string)
 }
 
-// Event records an event on the control plane with a Machine, which need not exist, as the related object. Without that,
-// client-go would merge the events for different Machines and keep only the first message.
+// Event records an event about a Machine on the control plane. The Machine need not exist. It is set as the event's related
+// object, because client-go would otherwise merge the events for different Machines and keep only the first message.
 func (w *Writer) Event(machine, eventType, reason, action, format string, args ...any) {
 	related := &corev1.ObjectReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Machine", Namespace: w.ControlPlane.Namespace, Name: machine}
 	w.Recorder.Eventf(w.ControlPlane, related, eventType, reason, action, format, args...)
 }
 
 // Create creates a server's infrastructure machine, KThreesConfig and Machine, all with the same name. It does not clean up after
-// an error, because a write can succeed although its response is lost. [Writer.DeleteUnclaimed] deletes the leftovers.
+// an error, because a request that returned an error may still have succeeded. [Writer.DeleteUnclaimed] deletes any leftovers
+// later.
 func (w *Writer) Create(ctx context.Context, c *Creation, name string, network clusternetwork.Network) error {
 	infra, err := w.createInfraMachine(ctx, name)
 	if err != nil {
@@ -104,7 +105,7 @@ func (w *Writer) createInfraMachine(ctx context.Context, name string) (*unstruct
 
 // DryRunConfig returns the error that the API server would return for the KThreesConfig of a new server.
 func (w *Writer) DryRunConfig(ctx context.Context, network clusternetwork.Network) error {
-	// The name can appear in a condition, so it must be the same in every reconcile.
+	// Use a fixed name, because the error appears in a condition and must not change between reconciles.
 	config := w.Config(&Creation{}, w.ControlPlane.Name, network)
 	config.Labels, config.Annotations = w.machineLabels(), copyMap(w.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
 	return w.Client.Create(ctx, config, client.DryRunAll, client.FieldOwner(fieldManager))
@@ -155,7 +156,8 @@ func (w *Writer) Discard(ctx context.Context, machine *clusterv1.Machine) error 
 		return nil
 	}
 	if w.sharesNodeWithRestoredServer(machine) {
-		// Cluster API deletes a Machine's Node by name, which would delete the restored server's Node.
+		// The restored server has the same Node name as this Machine. Clear the nodeRef, or Cluster API would delete the restored
+		// server's Node along with the Machine.
 		withNode := machine.DeepCopy()
 		machine.Status.NodeRef = clusterv1.MachineNodeReference{}
 		if err := w.Client.Status().Patch(ctx, machine, client.MergeFrom(withNode)); client.IgnoreNotFound(err) != nil {
@@ -175,8 +177,8 @@ func (w *Writer) Discard(ctx context.Context, machine *clusterv1.Machine) error 
 	return w.Delete(ctx, machine, "Restoring", "because it is not part of the restored cluster")
 }
 
-// sharesNodeWithRestoredServer reports whether a lost server's Machine references the Node name that the restored server uses.
-// It works before that Node registers, because K3s names an etcd member <node name>-<8 hex digits>.
+// sharesNodeWithRestoredServer reports whether the nodeRef of an old Machine has the same name as the restored server's Node.
+// That Node may not exist yet, so its name is derived from the etcd member name, which is <node name>-<8 hex digits>.
 func (d *Desired) sharesNodeWithRestoredServer(machine *clusterv1.Machine) bool {
 	restored := d.Machines[d.Record.Machine]
 	if !d.Record.Restores() || restored == nil || machine.Name == restored.Name || !machine.Status.NodeRef.IsDefined() {

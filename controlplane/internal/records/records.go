@@ -1,8 +1,9 @@
-// Package records keeps a control plane's records in two places: in the annotations of the control plane object, and in a Secret
-// of the cluster. kubectl replace can remove the annotations or revert them to old values, but does not affect the Secret.
+// Package records stores the state that a control plane must not lose: its initialization, its known snapshots and its pending
+// remediation. Each of these records is an annotation on the control plane and is backed up in a Secret, because kubectl replace
+// can remove annotations or revert them to old values.
 //
 // All readers use the annotations. [Store.Load] repairs them in memory at the start of a reconcile, and [Store.Save] writes both
-// copies before the reconcile acts. A revision, which both copies carry, decides which one is current.
+// copies before the reconcile makes any other change. Both copies carry a revision number that shows which one is newer.
 //
 // To add a record, define its annotation and add it to [kinds].
 package records
@@ -16,13 +17,15 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// kind describes one record. Its value is opaque text, and empty means that there is no record.
+// kind describes one annotation that is backed up in the Secret. Its value is treated as opaque text, and an empty value means
+// that it is not set.
 type kind struct {
-	// annotation is the name of the record on the control plane, and key is its name in the Secret.
+	// The annotation field is the annotation key on the control plane, and the key field is the matching data key in the Secret.
 	annotation, key string
 
-	// compare optionally orders two values, and is positive if a is later. A non-zero result overrides the revisions. A record needs
-	// it if reverting the record is destructive, because kubectl apply can revert one annotation without changing the revision.
+	// compare, if set, returns a positive number if value a is newer than b, a negative number if it is older, and zero to let
+	// the revision numbers decide. Set it if reverting the annotation could destroy data, because kubectl apply can revert a
+	// single annotation without changing the revision.
 	compare func(a, b string) int
 }
 
@@ -53,7 +56,7 @@ func parseRevision(text string) int64 {
 	return max(revision, 0)
 }
 
-// Agree reports whether both copies have the same revision and the same records.
+// Agree reports whether the annotations and their backup in the Secret have the same revision and the same values.
 func Agree(annotations map[string]string, stored Data) bool {
 	return revisionOf(annotations) == stored.revision() && sameRecords(annotations, stored)
 }
@@ -67,10 +70,11 @@ func sameRecords(annotations map[string]string, stored Data) bool {
 	return true
 }
 
-// Merge returns a copy of the annotations with the current value of every record.
+// Merge returns a copy of the control plane's annotations in which stale values are replaced with those from the backup Secret.
 //
-// The Secret wins if its revision is higher, because the object was replaced. Otherwise the annotations win: the write of the
-// Secret failed, the Secret was deleted or restored from an older backup, or a user or an older operator changed an annotation.
+// The Secret wins if its revision is higher, which means that the control plane object was replaced. Otherwise the annotations
+// win. They can be newer because writing the Secret failed, because the Secret was deleted or restored from an old backup, or
+// because a user or an older operator changed them.
 func Merge(annotations map[string]string, stored Data) map[string]string {
 	merged := make(map[string]string, len(annotations))
 	maps.Copy(merged, annotations)
@@ -93,12 +97,13 @@ func Merge(annotations map[string]string, stored Data) map[string]string {
 	return merged
 }
 
-// Stamp sets the revision in the annotations that are about to be written, and returns the matching Secret data. The revision
-// changes only if a record does. Keys that a newer operator added to the Secret are kept.
+// Stamp sets the revision annotation in annotations, and returns the Secret data that backs them up. It increases the revision
+// only if a backed-up value has changed. Unknown keys in the Secret are kept, because a newer operator may have added them.
 func Stamp(annotations map[string]string, stored Data, now time.Time) Data {
 	revision := max(revisionOf(annotations), stored.revision())
 	if !sameRecords(annotations, stored) {
-		// Using the current time prevents the reuse of a revision after both copies were lost.
+		// Base the revision on the current time, so that it keeps increasing even if both the annotations and the Secret were
+		// lost.
 		revision = max(revision+1, now.Unix())
 	}
 	if revision == 0 {

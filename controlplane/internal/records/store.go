@@ -16,25 +16,26 @@ import (
 
 // Store reads and writes the records of one control plane during one reconcile. Call Load before Save.
 type Store struct {
-	// Keeper has the clients and the control plane. Its Initialized field must not depend on the records Secret.
+	// Keeper reads and writes the Secret on behalf of the control plane. Keeper.Initialized must not be derived from that Secret,
+	// because it determines whether the Secret may be adopted.
 	Keeper clustersecret.Keeper
 
-	// Written is the last revision that was written for this control plane, and must outlive the reconcile. It detects a stale
-	// Secret in the cache.
+	// Written points to the revision that was last written for this control plane, and is used to detect a stale Secret in the
+	// cache. The caller must keep the value between reconciles.
 	Written *int64
 
 	// annotations are the control plane's annotations as stored in the API server.
 	annotations map[string]string
 
-	// secret is nil if the Secret does not exist or cannot be used.
+	// secret is the Secret that backs up the annotations. It is nil if that Secret does not exist or belongs to something else.
 	secret *corev1.Secret
 
 	// foreign is the reason why the Secret cannot be used, or nil.
 	foreign *refusal.Error
 }
 
-// Load reads the Secret and merges its records into the control plane's annotations, in memory only. It reports whether that
-// changed the annotations.
+// Load reads the backup Secret and uses it to repair the control plane's annotations, in memory only. It reports whether any
+// annotation changed.
 func (s *Store) Load(ctx context.Context) (repaired bool, err error) {
 	controlPlane := s.Keeper.EffectiveOwner().Object
 	s.annotations = controlPlane.GetAnnotations()
@@ -49,11 +50,13 @@ func (s *Store) Load(ctx context.Context) (repaired bool, err error) {
 	return !maps.Equal(s.annotations, controlPlane.GetAnnotations()), nil
 }
 
-// Foreign returns the reason why the Secret cannot be used, or nil. The records are then stored only in the annotations.
+// Foreign returns an error if the backup Secret belongs to the user or to a different cluster. In that case [Store.Save] writes
+// only the annotations.
 func (s *Store) Foreign() *refusal.Error { return s.foreign }
 
-// read uses the cache only if the cached Secret agrees with the annotations and with the last write. The second condition
-// catches an old manifest that matches an equally old Secret in the cache.
+// read returns the backup Secret. It uses the cached Secret only if that matches the annotations and is at least as new as the
+// last write. Matching the annotations is not enough, because they may have been reverted to the same old values that a stale
+// cache still has.
 func (s *Store) read(ctx context.Context) (*corev1.Secret, error) {
 	key := client.ObjectKey{Namespace: s.Keeper.Cluster.Namespace, Name: s.name()}
 	cached, err := clustersecret.Read(ctx, key, s.Keeper.Client)
@@ -68,25 +71,28 @@ func (s *Store) read(ctx context.Context) (*corev1.Secret, error) {
 	return live, err
 }
 
-// checkOwner fails if the Secret belongs to the user, to a different cluster, or to a deleted cluster of this name.
+// checkOwner fails if the backup Secret does not belong to this cluster: it was created by the user, for a different cluster, or
+// for a deleted cluster with the same name.
 func (s *Store) checkOwner(secret *corev1.Secret) *refusal.Error {
 	if !clustersecret.IsMarked(secret) {
 		return refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s was not created by the operator, which needs that name for the cluster's records. Copy the Secret to a different name, then delete it",
+			"Secret %s was not created by the operator, which needs that name to store the control plane's state. Copy the Secret to a different name, then delete it",
 			secret.Name)
 	}
 	return refusal.In(s.Keeper.Check(secret))
 }
 
-// Save writes annotations to the control plane, then copies the records among them to the Secret. It writes only what differs,
-// and modifies annotations, which must not be nil. The caller may act on the records only after it returns nil.
+// Save writes annotations to the control plane, then updates the backup Secret. It skips writes that would change nothing. It
+// modifies annotations, which must not be nil. The caller must not act on the new values unless Save returns nil.
 //
-// The control plane is written first because its optimistic lock rejects a plan that was made from a stale object. If the
-// second write fails and the object is replaced before the retry, only a record that was never acted on is lost.
+// The control plane is written first, so that its optimistic lock rejects changes that were planned from a stale object. If
+// writing the Secret then fails and the object is replaced before the retry, the new values are lost. That is harmless, because
+// nothing has acted on them.
 func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 	if s.foreign != nil {
 		if s.foreign.RetryAfter > 0 && !maps.Equal(annotations, s.annotations) {
-			// Once the new cluster had a record, it would count as initialized and adopt the deleted cluster's Secret.
+			// The Secret is left over from a deleted cluster with the same name, so wait for the garbage collector. If the
+			// annotations were saved now, the new cluster would count as initialized and adopt that Secret.
 			return fmt.Errorf("saving the records: %s", s.foreign.Message)
 		}
 		return s.annotate(ctx, annotations)
@@ -100,7 +106,7 @@ func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 		return err
 	}
 	if !maps.EqualFunc(data, stored, bytes.Equal) {
-		// The revision is remembered before the write, which can succeed even if it returns an error.
+		// Remember the revision before writing the Secret, because a write that returns an error may still have succeeded.
 		*s.Written = data.revision()
 		if err := s.write(ctx, data); err != nil {
 			return err
@@ -109,14 +115,16 @@ func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 	if s.secret == nil {
 		return nil
 	}
-	// A contested controller reference is not an error, because the Secret still has the records.
+	// EnsureMetadata returns the Secret along with an error if a different controller keeps claiming it. Ignore that error,
+	// because the data has been saved.
 	if kept, err := s.Keeper.EnsureMetadata(ctx, s.secret); kept == nil {
 		return err
 	}
 	return nil
 }
 
-// annotate patches a copy, because the response would overwrite the status that the reconcile is building.
+// annotate writes the annotations to the control plane. It patches a copy of the object, because the response would overwrite the
+// status that the reconcile is building.
 func (s *Store) annotate(ctx context.Context, annotations map[string]string) error {
 	if maps.Equal(annotations, s.annotations) {
 		return nil

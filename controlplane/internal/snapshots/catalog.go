@@ -22,20 +22,20 @@ import (
 // maxFreshAge is the maximum age of the snapshot that a rollout requires.
 const maxFreshAge = time.Hour
 
-// Catalog is the known snapshots of a cluster, with the state that is needed to evaluate them.
+// Catalog holds the known etcd snapshots of a cluster, along with the cluster state that is needed to evaluate them.
 type Catalog struct {
 	*machines.Group
 
 	Record *initialization.Record
 	Now    time.Time
 
-	// Known are the snapshots, newest first.
+	// Known lists the cluster's snapshots, newest first.
 	Known []snapshot.Snapshot
 
 	// Token is the current token, or nil if it is not available.
 	Token *token.Token
 
-	// TokenHashes identify all server tokens that the cluster has used, or are nil if that is unknown.
+	// TokenHashes lists the hashes of all server tokens that the cluster has used. It is nil if they are unknown.
 	TokenHashes []string
 }
 
@@ -45,16 +45,18 @@ func (c *Catalog) HasBucket() bool { return snapshot.SettingsOf(c.ControlPlane).
 // HasFresh reports whether a recent snapshot of this cluster has the given name prefix and is in the bucket, if one is configured.
 func (c *Catalog) HasFresh(prefix string) bool {
 	return slices.ContainsFunc(c.Known, func(s snapshot.Snapshot) bool {
-		// A deleted cluster that used the same bucket had a different token.
+		// Compare the token hashes to exclude the snapshots of a deleted cluster that used the same bucket.
 		own := s.TokenHash == "" || c.Token == nil || s.TokenHash == k3s.TokenHash(c.Token.Server)
 		return own && strings.HasPrefix(s.Name, prefix) && c.Now.Sub(s.Created.Time) < maxFreshAge && (s.InBucket() || !c.HasBucket())
 	})
 }
 
-// Merge completes the snapshots that K3s has listed with what is already known, and returns them newest first. It keeps the
-// K3s version of a server that was replaced, and snapshots in the bucket that a new server has not listed yet.
+// Merge combines the snapshots that K3s has just listed with the previously known ones, and returns them newest first. It
+// preserves two things that K3s's list can lack: the K3s version of a snapshot whose server has been replaced, and S3 snapshots
+// that a new server has not discovered yet.
 func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.Snapshot {
-	// Without a verified token, the servers may use a token that is not known yet. Their snapshots must still be recorded.
+	// Filter out other clusters' snapshots only if the token is verified. Otherwise the servers may be using an unknown token,
+	// and their snapshots would be dropped by mistake.
 	if c.Token != nil {
 		listed = snapshot.WithTokens(listed, c.TokenHashes)
 	}
@@ -63,7 +65,8 @@ func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.
 			listed[i].Version = node.Status.NodeInfo.KubeletVersion
 		}
 	}
-	// K3s lists the whole folder after each upload, so an unlisted snapshot that is older than a listed one was pruned.
+	// K3s lists the whole S3 folder after each upload. So if a known snapshot is missing from the list although a newer one is in
+	// it, the missing snapshot has been pruned.
 	var newest time.Time
 	if latest := snapshot.Find(slices.SortedFunc(slices.Values(listed), snapshot.NewestFirst), controlplanev1.LatestSnapshot); latest != nil {
 		newest = latest.Created.Time
@@ -73,7 +76,8 @@ func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.
 		switch {
 		case i >= 0:
 			listed[i].Version = cmp.Or(known.Version, listed[i].Version)
-			// After the local copy is pruned, K3s may label the copy in the bucket with the hash of a later token.
+			// Prefer the token hash that was seen first. Once K3s has pruned the local copy of a snapshot, it may report the S3
+			// copy with the hash of a newer token.
 			listed[i].TokenHash = cmp.Or(known.TokenHash, listed[i].TokenHash)
 		case known.InBucket() && !known.Created.Time.Before(newest) && c.hasNewServer(view):
 			listed = append(listed, known)

@@ -29,7 +29,8 @@ const (
 // maxClockSkew is how far spec.restore.requestedAt may be in the future.
 const maxClockSkew = 5 * time.Minute
 
-// Verified returns the name of the snapshot that was verified for the current request before servers were deleted, or "".
+// Verified returns the name of the snapshot that passed the checks before the current restore request started to delete servers.
+// It returns "" if no snapshot has passed them for this request.
 func (c *Catalog) Verified() string {
 	requested, verified := &c.ControlPlane.Spec.Restore, c.Record.Verified
 	if verified == nil || !verified.RequestedAt.Equal(&requested.RequestedAt) ||
@@ -39,8 +40,8 @@ func (c *Catalog) Verified() string {
 	return verified.Snapshot
 }
 
-// Resolve returns the snapshot with the given name or path. If it is not known, only its name is set; for "latest", the name is
-// then empty. The token hash is cleared if spec.restore.ignoreTokenHash is set.
+// Resolve looks up a snapshot by name, by path, or as "latest". For an unknown name or path, it returns a Snapshot with only Name
+// set. If "latest" cannot be resolved, Name is empty. TokenHash is cleared if spec.restore.ignoreTokenHash is set.
 func (c *Catalog) Resolve(name string) snapshot.Snapshot {
 	wanted := c.find(name)
 	if c.ignoresTokenHash() {
@@ -49,7 +50,7 @@ func (c *Catalog) Resolve(name string) snapshot.Snapshot {
 	return wanted
 }
 
-// Requested resolves spec.restore.snapshot.
+// Requested returns the snapshot that spec.restore.snapshot refers to.
 func (c *Catalog) Requested() snapshot.Snapshot {
 	return c.Resolve(c.ControlPlane.Spec.Restore.Snapshot)
 }
@@ -59,7 +60,8 @@ func (c *Catalog) find(name string) snapshot.Snapshot {
 	if name == controlplanev1.LatestSnapshot {
 		name = cmp.Or(c.Verified(), name)
 	} else {
-		// The annotation also has the snapshots with an unknown token, which can be requested by name.
+		// Also search the snapshots annotation. It includes snapshots with an unknown token, which are never chosen as "latest"
+		// but can be requested by name.
 		recorded, _ := snapshot.RecordOf(c.ControlPlane)
 		candidates = slices.Concat(candidates, recorded)
 	}
@@ -94,15 +96,15 @@ func (c *Catalog) CheckRequest() *refusal.Error {
 	return nil
 }
 
-// CheckCAs fails if the CAs in the requested snapshot do not trust the current CAs. The operator could not connect to the
-// restored server, and no other server could join it.
+// CheckCAs fails if the CAs in the requested snapshot are incompatible with the current CAs. After restoring such a snapshot, the
+// operator would be unable to connect to the server, and no other server could join it.
 func (c *Catalog) CheckCAs(set *certs.Set) *refusal.Error {
 	wanted := c.Requested()
 	if set == nil || wanted.Created.IsZero() || !wanted.Created.Time.Before(set.CompatibleSince()) {
 		return nil
 	}
-	return refusal.New(IncompatibleReason, "Snapshot %s has CAs that are incompatible with the current ones, because the CAs were rotated and then "+
-		"separated from their shared root. Choose a snapshot that was taken after %s", wanted.Name, text.Time(set.CompatibleSince()))
+	return refusal.New(IncompatibleReason, "Snapshot %s has CAs that are incompatible with the current ones, because later CA rotations "+
+		"moved them to different root CAs. Choose a snapshot that was taken after %s", wanted.Name, text.Time(set.CompatibleSince()))
 }
 
 // CheckToken fails if the named snapshot is known to be encrypted with a token other than the current one.
@@ -128,13 +130,13 @@ func (c *Catalog) wrongToken(name, hash string) *refusal.Error {
 type BucketEntry struct {
 	Found bool
 
-	// TokenHash is the hash with which the snapshot is labeled in the bucket. It can be empty.
+	// TokenHash is the token hash in the S3 object's metadata, or empty if the object has none.
 	TokenHash string
 }
 
-// CheckOutlivesServers fails unless the requested snapshot is in the bucket and belongs to this cluster. Running servers are
-// deleted before the snapshot is read, so a wrong name, or a file on one of their disks, would lose all data. entry is nil if
-// the lookup failed; the caller reports that.
+// CheckOutlivesServers fails unless the requested snapshot is in the S3 bucket and belongs to this cluster. A restore deletes
+// running servers before it reads the snapshot, so a wrong name or a snapshot on their disks would lose all data. Pass a nil
+// entry if the bucket lookup failed; reporting that error is up to the caller.
 func (c *Catalog) CheckOutlivesServers(entry *BucketEntry) *refusal.Error {
 	name, bucket := c.ControlPlane.Spec.Restore.Snapshot, snapshot.SettingsOf(c.ControlPlane).Bucket
 	list := fmt.Sprintf("To list this cluster's snapshots, run clusterctl k3s snapshots %s -n %s", c.Cluster.Name, c.Cluster.Namespace)
@@ -145,7 +147,7 @@ func (c *Catalog) CheckOutlivesServers(entry *BucketEntry) *refusal.Error {
 	if bucket == nil || known.Name == "" || entry == nil {
 		return nil // CheckRequest reports a missing bucket or name.
 	}
-	// The recorded hash comes from the server's local copy, which is more reliable than the label in the bucket.
+	// Prefer the token hash that the server reported for its local copy, which is more reliable than the S3 object's metadata.
 	switch hash := cmp.Or(known.TokenHash, entry.TokenHash); {
 	case !entry.Found:
 		return refusal.New(UnavailableReason, "Snapshot %s does not exist at %s. %s", known.Name, bucket.Location(known.Name), list)

@@ -62,18 +62,19 @@ func (c *Catalog) last() *snapshot.Snapshot {
 	return &c.Known[0]
 }
 
-// expectedSince returns the time from which missing snapshots are counted. It is never before the initialization, because the
-// cluster may have been restored from an old snapshot, or may use the bucket of a deleted cluster.
+// expectedSince returns the time from which missed scheduled snapshots are counted, which is normally that of the last snapshot.
+// It is never earlier than the cluster's initialization or restore, because older snapshots may be in the bucket from before a
+// restore or from a deleted cluster.
 func (c *Catalog) expectedSince(last *snapshot.Snapshot) time.Time {
 	times := []time.Time{c.Record.Time.Time}
 	switch {
 	case last != nil:
 		times = append(times, last.Created.Time)
 	case len(c.Machines) > 0 && c.HasBucket():
-		// The bucket may have been added by a rollout that replaced all servers.
+		// Count from the oldest Machine, because the bucket may have been configured only by the rollout that created it.
 		times = append(times, c.Machines.Oldest().CreationTimestamp.Time)
 	case len(c.Machines) > 0:
-		// Local snapshots are deleted together with a replaced server.
+		// Count from the newest Machine, because the server that it replaced may have had the only local snapshots.
 		times = append(times, c.Machines.Newest().CreationTimestamp.Time)
 	}
 	return slices.MaxFunc(times, time.Time.Compare)
@@ -90,8 +91,9 @@ func isOverdue(schedule string, since, now time.Time) bool {
 	return !second.IsZero() && now.After(second.Add(listingDelay))
 }
 
-// retentionDifference explains why the servers keep a different number of snapshots in the bucket than the spec requests, or
-// returns "". No rollout corrects this, because an s3.retention that equals retention is treated as the default.
+// retentionDifference returns a message if the servers keep a different number of S3 snapshots than the spec requests, and ""
+// otherwise. The user must trigger a rollout to fix this. Setting s3.retention to the same value as retention does not trigger
+// one, because it is treated as the default.
 func (c *Catalog) retentionDifference(isOutdated collections.Func) string {
 	if !c.HasBucket() {
 		return ""

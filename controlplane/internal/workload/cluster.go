@@ -13,8 +13,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-// Cluster sends single requests to a workload cluster. [Remote] implements it for real clusters, and the controller's
-// simulation for simulated ones.
+// Cluster is the low-level interface to a workload cluster. [Remote] implements it for real clusters, and the controller's tests
+// implement it for simulated ones.
 type Cluster interface {
 	// CACerts fetches the server CA bundle from the endpoint without verifying the server.
 	CACerts(ctx context.Context) ([]byte, error)
@@ -49,7 +49,7 @@ type Cluster interface {
 	DeleteEtcdProxy(ctx context.Context) error
 }
 
-// Supervisor is the part of [k3s.Supervisor] that manages a running cluster.
+// Supervisor is the subset of [k3s.Supervisor] methods that the controller calls on a running cluster.
 type Supervisor interface {
 	Ready(ctx context.Context) error
 	HasNode(ctx context.Context) error

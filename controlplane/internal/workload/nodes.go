@@ -19,7 +19,8 @@ func RequestRemoval(ctx context.Context, c Cluster, node *corev1.Node, member *k
 	after := node.DeepCopy()
 	metav1.SetMetaDataAnnotation(&after.ObjectMeta, k3s.EtcdRemoveAnnotation, "true")
 	if member != nil && k3s.EtcdMemberName(node) == "" {
-		// The server failed before K3s wrote the member's name and address to the Node. K3s ignores a request without them.
+		// K3s ignores a removal request unless the Node has the member's name and address. This server failed before K3s set
+		// those annotations, so set them here.
 		after.Annotations[k3s.EtcdNodeNameAnnotation] = member.Name
 		after.Annotations[k3s.EtcdNodeAddressAnnotation] = etcd.PeerHost(member)
 	}

@@ -25,16 +25,17 @@ type Query struct {
 	// Phase is the initialization phase of the cluster.
 	Phase initialization.Phase
 
-	// ExternalDatastore skips everything that concerns etcd.
+	// ExternalDatastore is true if the cluster has no embedded etcd, so that all etcd reads are skipped.
 	ExternalDatastore bool
 
-	// PreviousMembers are the names of the etcd members from before a restore. K3s never reuses a member name.
+	// PreviousMembers lists the etcd member names from before a restore. K3s never reuses a member name, so finding one of them
+	// shows that the endpoint leads to an old server.
 	PreviousMembers []string
 
 	// ServerCA is the fingerprint of the server CA that the servers should use. If it is empty, their CA is not checked.
 	ServerCA string
 
-	// CAHash and LeaseHolder select the fields of [Observation] with the same names.
+	// CAHash and LeaseHolder are true if [Observe] must also read the CA hash and the holder of K3s's etcd Lease.
 	CAHash, LeaseHolder bool
 }
 
@@ -60,7 +61,7 @@ type Observation struct {
 	// LeaseHolder is the host name of the server that removes etcd members, or empty if it is unknown.
 	LeaseHolder string
 
-	// PreviousServers is true if, during a restore, the endpoint leads to the etcd cluster from before the restore.
+	// PreviousServers is true if a restore is in progress and the endpoint still leads to a server of the old etcd cluster.
 	PreviousServers bool
 
 	// PreviousCAs is true if the server behind the endpoint does not use Query.ServerCA. CAsErr is set if that is unknown.
@@ -70,15 +71,17 @@ type Observation struct {
 	// CAHash is the CA hash that the servers expect in a join token, or empty if it is unknown.
 	CAHash string
 
-	// LacksEndpointName is true if the serving certificates are not valid for the endpoint. Servers need that to join etcd.
+	// LacksEndpointName is true if the servers' certificates are not valid for the control plane endpoint. New servers cannot
+	// join etcd in that case.
 	LacksEndpointName bool
 }
 
 // Unreachable returns the observation of a cluster that could not be read.
 func Unreachable(cause error) Observation { return Observation{NodesErr: cause, MembersErr: cause} }
 
-// Observe reads a workload cluster. The first server and a restored server are probed directly, because the cache may still
-// hold the Nodes of an earlier cluster. All other clusters are contacted only while the cluster cache reports them as healthy.
+// Observe reads the state of a workload cluster. While the first server or a restored server is starting, it probes that server
+// directly, because the cache may still hold the Nodes of an earlier cluster. At all other times, it contacts the cluster only if
+// the cluster cache reports it as healthy.
 func Observe(ctx context.Context, c Cluster, q Query) Observation {
 	var o Observation
 	supervisor, supervisorErr := c.Supervisor()
@@ -107,7 +110,7 @@ func Observe(ctx context.Context, c Cluster, q Query) Observation {
 		o.MembersErr = supervisorErr
 	}
 	if q.LeaseHolder && !q.ExternalDatastore {
-		// The Lease holder only affects the order in which servers are deleted, so an error does not block anything.
+		// Ignore the error, because the Lease holder affects only the order in which servers are deleted.
 		o.LeaseHolder, _ = c.EtcdLeaseHolder(ctx)
 	}
 	return o
@@ -161,8 +164,9 @@ func (o *Observation) readSupervisor(ctx context.Context, supervisor Supervisor,
 		}
 		o.LacksEndpointName = supervisor.LacksEndpointName(ctx)
 	}
-	// The UID is read through the supervisor, because the cluster cache can stay connected to a server that was removed from
-	// etcd. That server cannot serve reads, and its Machine is not released until the UID is known.
+	// Read the UID through the supervisor instead of the cluster cache. The cache can stay connected to a server that was removed
+	// from etcd and can no longer serve reads. That would deadlock, because the server's pre-terminate hook is removed only once
+	// the UID is known.
 	if uid, err := supervisor.ClusterUID(ctx); err == nil {
 		o.ClusterUID = uid
 	}

@@ -27,10 +27,10 @@ type Remote struct {
 	Cluster *clusterv1.Cluster
 	Cache   clustercache.ClusterCache
 
-	// NodeWatcher is started when the server Nodes are first listed on a connection.
+	// NodeWatcher watches the server Nodes. [Remote.ServerNodes] starts it on each new connection.
 	NodeWatcher clustercache.Watcher
 
-	// GetSupervisor returns the supervisor client, which the caller owns.
+	// GetSupervisor returns the client for the K3s supervisor. Remote never closes that client.
 	GetSupervisor func() (*k3s.Supervisor, error)
 }
 
@@ -81,7 +81,7 @@ func (r *Remote) ServerNodes(ctx context.Context) ([]corev1.Node, error) {
 	return nodes.Items, nil
 }
 
-// uncached runs a request with a client that bypasses the cache.
+// uncached calls request with a workload cluster client that reads directly from the API server.
 func (r *Remote) uncached(ctx context.Context, request func(client.Client) error) error {
 	c, err := r.Cache.GetUncachedClient(ctx, r.key())
 	if err != nil {
@@ -128,8 +128,9 @@ func (r *Remote) EtcdLeaseHolder(ctx context.Context) (string, error) {
 	return ptr.Deref(lease.Spec.HolderIdentity, ""), err
 }
 
-// Snapshots implements [Cluster]. Snapshots are not cached, because a second watch would cost a third of a cluster's memory.
-// K3s annotates its Node whenever it updates the list, so the Node watch triggers a reconcile.
+// Snapshots implements [Cluster]. Snapshots are not cached, because a second watch would take a third of the memory that the
+// operator uses per cluster. Changes still trigger a reconcile, because K3s annotates its Node whenever it updates the snapshot
+// list.
 func (r *Remote) Snapshots(ctx context.Context, controlPlane *controlplanev1.KThreesControlPlane) (listed []snapshot.Snapshot, err error) {
 	err = r.uncached(ctx, func(c client.Client) error {
 		listed, err = snapshot.ListOf(ctx, c, controlPlane)
@@ -154,7 +155,8 @@ func (r *Remote) DeleteEtcdProxy(ctx context.Context) error {
 			object.SetName("etcd-proxy")
 			switch err := c.Delete(ctx, object); {
 			case apierrors.IsNotFound(err) || meta.IsNoMatchError(err):
-				// Without the Addon, a DaemonSet of this name belongs to the user.
+				// Stop at the first missing object. If the Addon does not exist, K3s did not install the proxy, and a DaemonSet
+				// with this name belongs to the user.
 				return nil
 			case err != nil:
 				return fmt.Errorf("deleting %s %s: %w", kind.Kind, object.GetName(), err)
