@@ -6,6 +6,7 @@ run:
 linters:
   default: none
   enable:
+    - depguard
     - errcheck
     - govet
     - misspell
@@ -14,6 +15,82 @@ linters:
     - staticcheck
     - unused
   settings:
+    # The import direction: main, controllers, their internal packages, pkg, the top-level internal packages, the API.
+    depguard:
+      rules:
+        # API packages import only each other.
+        api:
+          list-mode: lax
+          files: ["${base-path}/bootstrap/api/**", "${base-path}/controlplane/api/**", "!$test"]
+          allow:
+            - github.com/capk3s/capk3s/bootstrap/api/
+            - github.com/capk3s/capk3s/controlplane/api/
+          deny:
+            - pkg: github.com/capk3s/capk3s/bootstrap/
+            - pkg: github.com/capk3s/capk3s/controlplane/
+            - pkg: github.com/capk3s/capk3s/internal/
+            - pkg: github.com/capk3s/capk3s/pkg/
+        # Only main imports a controller.
+        below-controllers:
+          list-mode: lax
+          files: ["${base-path}/bootstrap/**", "${base-path}/controlplane/**", "${base-path}/internal/**", "${base-path}/pkg/**", "!$test"]
+          deny:
+            - pkg: github.com/capk3s/capk3s/bootstrap/controllers
+            - pkg: github.com/capk3s/capk3s/controlplane/controllers
+            - pkg: github.com/capk3s/capk3s/test/
+        # pkg imports these packages, so they may use only pkg/k3s. speccheck is above bootstrap/rendered.
+        shared-internal:
+          list-mode: lax
+          files: ["${base-path}/internal/**", "!${base-path}/internal/speccheck/**", "!$test"]
+          allow:
+            - github.com/capk3s/capk3s/pkg/k3s
+          deny:
+            - pkg: github.com/capk3s/capk3s/bootstrap/rendered
+            - pkg: github.com/capk3s/capk3s/internal/speccheck
+            - pkg: github.com/capk3s/capk3s/pkg/
+        # The token and CA packages are below the code that renders bootstrap data.
+        keys:
+          list-mode: lax
+          files: ["${base-path}/pkg/certs/**", "${base-path}/pkg/clustersecret/**", "${base-path}/pkg/initialization/**", "${base-path}/pkg/k3s/**", "${base-path}/pkg/token/**", "!$test"]
+          deny:
+            - pkg: github.com/capk3s/capk3s/bootstrap/rendered
+            - pkg: github.com/capk3s/capk3s/internal/speccheck
+            - pkg: github.com/capk3s/capk3s/pkg/outdated
+            - pkg: github.com/capk3s/capk3s/pkg/plugin
+        # These packages serve control planes with and without Machines.
+        any-owner:
+          list-mode: lax
+          files: ["${base-path}/controlplane/internal/credentials/**", "${base-path}/controlplane/internal/records/**", "${base-path}/controlplane/internal/workload/**", "!$test"]
+          deny:
+            - pkg: github.com/capk3s/capk3s/controlplane/internal/machines
+            - pkg: github.com/capk3s/capk3s/controlplane/internal/snapshots
+            - pkg: sigs.k8s.io/cluster-api/util/collections
+        # etcd performs no I/O.
+        etcd:
+          list-mode: lax
+          files: ["${base-path}/controlplane/internal/etcd/**", "!$test"]
+          allow:
+            - github.com/capk3s/capk3s/controlplane/internal/text
+          deny:
+            - pkg: github.com/capk3s/capk3s/controlplane/internal/
+            - pkg: k8s.io/client-go
+            - pkg: sigs.k8s.io/controller-runtime
+        # Bootstrap data is assembled and encoded without a client.
+        bootstrap-data:
+          list-mode: lax
+          files: ["${base-path}/bootstrap/internal/**", "!$test"]
+          deny:
+            - pkg: github.com/capk3s/capk3s/bootstrap/rendered
+            - pkg: github.com/capk3s/capk3s/internal/speccheck
+            - pkg: sigs.k8s.io/controller-runtime
+        # nodeconfig does not depend on the format of the bootstrap data.
+        nodeconfig:
+          list-mode: lax
+          files: ["${base-path}/bootstrap/internal/nodeconfig/**", "!$test"]
+          allow:
+            - github.com/capk3s/capk3s/bootstrap/internal/bootdata
+          deny:
+            - pkg: github.com/capk3s/capk3s/bootstrap/internal/
     govet:
       enable:
         - nilness
