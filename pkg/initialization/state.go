@@ -112,11 +112,13 @@ func (p Parsed) State(facts Facts) State {
 }
 
 func (p Parsed) servedOrLost(facts Facts, reason string) State {
-	servers := facts.Machines.Filter(collections.ControlPlaneMachines(facts.Cluster.Name), hasBootstrapData)
-	switch {
-	case len(servers) > 0:
-		return State{Phase: Served, Reason: reason}
-	case !facts.EndpointAnswers && ReinitAllowed(facts.ControlPlane) && p.RequestedRestore(facts.ControlPlane) == nil:
+	for _, machine := range facts.Machines {
+		_, server := machine.Labels[clusterv1.MachineControlPlaneLabel]
+		if server && machine.Labels[clusterv1.ClusterNameLabel] == facts.Cluster.Name && hasBootstrapData(machine) {
+			return State{Phase: Served, Reason: reason}
+		}
+	}
+	if !facts.EndpointAnswers && ReinitAllowed(facts.ControlPlane) && p.RequestedRestore(facts.ControlPlane) == nil {
 		return State{Phase: NotStarted}
 	}
 	return State{Phase: Lost, Reason: reason}
