@@ -73,7 +73,7 @@ func TestManager_LeavesTheV1Beta3OfClusterAPIK3sUnchanged(t *testing.T) {
 	label := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"a":"b"}}}`))
 	for _, object := range foreign {
 		require.Error(t, e.Client.Patch(ctx, object.DeepCopy(), label), "no other client can migrate %s", object.GetName())
-		require.ErrorContains(t, e.Client.Delete(ctx, object), "has fields of cluster-api-k3s")
+		require.ErrorContains(t, e.Client.Delete(ctx, object), "has cluster-api-k3s fields")
 	}
 	for _, object := range objects {
 		require.Equal(t, object.GetResourceVersion(), read(object).GetResourceVersion(), "%s was written", object.GetName())

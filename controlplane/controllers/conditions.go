@@ -56,10 +56,10 @@ func notInitializedMessage(s *scope) string {
 	if booting, ok := s.workload.NodesErr.(*bootingError); ok {
 		return booting.Error()
 	}
-	if state := s.state(); state.Machine != "" {
+	if state := s.state(); s.Machines[state.Machine] != nil && !s.record.GaveUp(s.Machines[state.Machine]) {
 		return bootingMessage(state)
 	}
-	return "Waiting for the first server to accept requests"
+	return "Waiting for a server to start and accept requests"
 }
 
 func snapshotsCondition(s *scope) metav1.Condition {

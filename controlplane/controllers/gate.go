@@ -39,7 +39,8 @@ type removal struct {
 // lose its quorum, or if the snapshot that a rollout requires does not exist yet. Call it after all other checks have passed, so
 // that the snapshot is taken immediately before the rollout.
 //
-// Only a restore deletes Machines without calling admit, because it discards their whole etcd cluster. See mayDiscardServers.
+// Only a restore and the deletion of the control plane delete Machines without calling admit, because both give up the whole
+// etcd cluster. A restore has its own checks: see mayDiscardServers.
 func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 	if blocked := keepsQuorum(s, d); blocked != nil {
 		return blocked

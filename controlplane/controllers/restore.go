@@ -225,7 +225,7 @@ func whyCancelRestore(s *scope) string {
 
 // planRestoreCleanup finishes a restore once the restored server is ready. It deletes the old servers' Machines and the stale
 // Nodes that the snapshot contained, and then marks the restore as complete. A Machine that never joined the old etcd cluster is
-// kept, and will join the restored one.
+// kept, and will join the restored one. No server can join before this cleanup is done.
 func planRestoreCleanup(s *scope, p *plan) {
 	if p.waitFor(restoreSnapshot, failed(s, apiReachable, membersKnown, servedCAsKnown, noRecentUploadFailure)...) {
 		return

@@ -287,7 +287,7 @@ func TestReconcile_ChecksDropInFilesFromSecretsBeforeItCreatesAMachine(t *testin
 	env.Create(t, secret)
 	f.run(t, 3)
 	assert.Empty(t, f.listMachines(t))
-	assert.Equal(t, "* files[0]: /etc/rancher/k3s/config.yaml.d/20-mine.yaml is not a YAML map of settings (line 1), so K3s does not start. Correct the file",
+	assert.Equal(t, "* files[0]: /etc/rancher/k3s/config.yaml.d/20-mine.yaml is not a YAML map of settings (line 1), so K3s will not start. Correct the file",
 		conditions.GetMessage(f.controlPlane, controlplanev1.SpecValidCondition))
 
 	secret.Data["k"] = []byte("kubelet-arg: [max-pods=200]")

@@ -58,9 +58,9 @@ type management struct {
 }
 
 func (a access) clientConfig() clientcmd.ClientConfig {
-	crdValidator := clientcmd.NewDefaultClientConfigLoadingRules()
-	crdValidator.ExplicitPath = a.kubeconfig
-	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(crdValidator, &clientcmd.ConfigOverrides{
+	rules := clientcmd.NewDefaultClientConfigLoadingRules()
+	rules.ExplicitPath = a.kubeconfig
+	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{
 		CurrentContext: a.context, Context: clientcmdapi.Context{Namespace: a.namespace},
 	})
 }

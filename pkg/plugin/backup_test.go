@@ -143,7 +143,7 @@ func TestBackup_PromptsBeforeRestoring(t *testing.T) {
 		"yes":                                  {typed: "y\n"},
 		"no":                                   {typed: "n\n", refusal: "did not confirm"},
 		"only the enter key":                   {typed: "\n", refusal: "did not confirm"},
-		"a script":                             {refusal: "see --yes in clusterctl k3s backup --help"},
+		"a script":                             {refusal: "see the --yes flag in clusterctl k3s backup --help"},
 		"yes, after Git was applied meanwhile": {typed: "y\n", fromGit: true, refusal: "exists and is not paused"},
 	} {
 		t.Run(name, func(t *testing.T) {

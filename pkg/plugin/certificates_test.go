@@ -64,5 +64,5 @@ func TestCertificatesRotate_RefusesCAsThatTheUserProvided(t *testing.T) {
 	limited := f.limited(t, rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"clusters", "kthreescontrolplanes"}, Verbs: []string{"get", "patch"}})
 	r = limited.run(t, "certificates", "rotate", "c")
 	assert.Zero(t, r.code, r.err)
-	assert.Contains(t, r.out, "Skipped the check")
+	assert.Contains(t, r.out, "without checking that it is possible")
 }

@@ -151,7 +151,7 @@ func TestDiff_ListsReplacedWorkers(t *testing.T) {
 	write(restarted)
 	r = f.run(t, "diff", "c1", "-f", file)
 	assert.Equal(t, 1, r.code, r.err)
-	assert.Contains(t, r.out, "Machine w0 would be replaced: spec.rollout.after has passed since it was created.")
+	assert.Contains(t, r.out, "Machine w0 would be replaced: the Machine was created before spec.rollout.after.")
 
 	changed.Spec.Template.Spec.Version = newer
 	write(changed, added)
@@ -200,12 +200,12 @@ func TestDiff_ReportsInvalidInput(t *testing.T) {
 		args []string
 		says string
 	}{
-		"a cluster of the same name in another namespace": {[]string{"c", "-f", elsewhere}, "there is neither KThreesControlPlane c-control-plane"},
+		"a cluster of the same name in another namespace": {[]string{"c", "-f", elsewhere}, "does not contain KThreesControlPlane c-control-plane"},
 		"a field that doesn't exist":                      {[]string{"c", "-f", changedFile(t, envtest.Version, "kthreesConfigSpec: {serverConfig: {tlsSans: [a]}}")}, `unknown field "spec.kthreesConfigSpec.serverConfig.tlsSans"`},
 		"a value that is refused":                         {[]string{"c", "-f", changedFile(t, envtest.Version, "replicas: 2")}, "odd"},
 		"a value of another type":                         {[]string{"c", "-f", changedFile(t, envtest.Version, "kthreesConfigSpec: {serverConfig: {extraConfig: {debug: loud}}}")}, "the value of debug must be true or false"},
 		"no file":                                         {[]string{"c"}, "-f is missing"},
-		"another file":                                    {[]string{"c", "-f", os.DevNull}, "there is neither KThreesControlPlane c-control-plane nor a MachineDeployment of Cluster c for namespace " + f.cluster.Namespace + " in " + os.DevNull},
+		"another file":                                    {[]string{"c", "-f", os.DevNull}, os.DevNull + " does not contain KThreesControlPlane c-control-plane or any MachineDeployment of Cluster " + f.cluster.Namespace + "/c"},
 		"a topology":                                      {[]string{"topology", "-f", os.DevNull}, "a test cluster of the same ClusterClass"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -215,7 +215,7 @@ func TestRestore_RerunFollowsTheRestoreWithoutRepeatingIt(t *testing.T) {
 
 	r = f.runWatched(t, "no such text", nil, append(command, "--yes")...)
 	assert.Equal(t, 2, r.code)
-	assert.Contains(t, r.err, "the same restore ended")
+	assert.Contains(t, r.err, "an identical restore already finished")
 	assert.Contains(t, r.err, "[y/N]")
 	env.Refresh(t, f.controlPlane)
 	assert.Equal(t, last.RequestedAt.UTC(), f.controlPlane.Spec.Restore.RequestedAt.UTC())
@@ -230,7 +230,7 @@ func TestRestore_ContinuesAfterAnInterruption(t *testing.T) {
 	f.report(t, controlplanev1.RestoringReason, "it waits")
 	r := f.runWatched(t, "it waits", func(interrupt context.CancelFunc) { interrupt() }, "restore", "c", "--from", "latest")
 	assert.Equal(t, 2, r.code)
-	assert.Contains(t, r.err, "Error: interrupted: the restore continues")
+	assert.Contains(t, r.err, "Error: interrupted, but the restore continues")
 }
 
 // A local time with the suffix Z can be in the future. The operator then waits for that time, or has refused the request.

@@ -171,10 +171,10 @@ func TestResume_ReportsAPausedCluster(t *testing.T) {
 	f := newFixture(t, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
 	r := f.run(t, "rollout", "resume", "c")
 	assert.Equal(t, 2, r.code)
-	assert.Contains(t, r.err, "Cluster c is: set spec.paused")
+	assert.Contains(t, r.err, "Cluster c is paused: set the Cluster's spec.paused")
 
 	require.Zero(t, f.run(t, "rollout", "pause", "c").code)
 	r = f.run(t, "rollout", "resume", "c")
 	require.Zero(t, r.code, r.err)
-	assert.Contains(t, r.out, "does not resume yet")
+	assert.Contains(t, r.out, "will not resume yet")
 }

@@ -142,7 +142,7 @@ func TestTakeoverPlan_ReportsTheOperatorsActions(t *testing.T) {
 			var out, errOut bytes.Buffer
 			assert.Equal(c, 2, plugin.Run(ctx, []string{"takeover", "plan", "-A", "--kubeconfig", kubeconfig}, &out, &errOut))
 			assert.Empty(c, out.String())
-			assert.Contains(c, errOut.String(), "cannot be taken over, because it serves KThreesControlPlane in v1beta3")
+			assert.Contains(c, errOut.String(), "cannot migrate from this cluster-api-k3s installation, because it serves KThreesControlPlane in API version v1beta3")
 		}, 30*time.Second, 100*time.Millisecond)
 	})
 }

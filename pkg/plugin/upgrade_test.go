@@ -190,7 +190,7 @@ func TestUpgrade_DoesNotOverwriteARevertedVersion(t *testing.T) {
 	result, r := runJSON[upgrade](t, f.fixture, "upgrade", "--selector", "fleet=a", "--version", newer, "--timeout", "30s")
 	<-done
 	assert.Equal(t, 1, r.code, r.err)
-	assert.Equal(t, "KThreesControlPlane c1-control-plane: a different client changed the version during the upgrade", result.message("c1"))
+	assert.Equal(t, "KThreesControlPlane c1-control-plane: a different user or tool changed the version during the upgrade", result.message("c1"))
 	assert.Equal(t, []string{older, older}, f.versions(t, "c1"))
 }
 

@@ -4,7 +4,7 @@ import clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 // These are the KThreesConfig condition types.
 const (
-	// ReadyCondition summarizes the other conditions; Cluster API mirrors it to the Machine.
+	// ReadyCondition summarizes the DataSecretAvailable condition. Cluster API mirrors it to the Machine.
 	ReadyCondition = clusterv1.ReadyCondition
 
 	// DataSecretAvailableCondition is true when the Secret with the bootstrap data exists.

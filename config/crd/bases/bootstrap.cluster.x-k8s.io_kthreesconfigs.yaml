@@ -64,20 +64,20 @@ spec:
                       and the K3s binary must already be on the machine.
                     type: boolean
                   kubeProxyArgs:
-                    description: kubeProxyArgs are flags of kube-proxy as name=value
-                      (kube-proxy-arg).
+                    description: kubeProxyArgs lists additional kube-proxy flags,
+                      each as name=value (kube-proxy-arg).
                     items:
                       type: string
                     type: array
                   kubeletArgs:
-                    description: kubeletArgs are flags of the kubelet as name=value
-                      (kubelet-arg).
+                    description: kubeletArgs lists additional kubelet flags, each
+                      as name=value (kubelet-arg).
                     items:
                       type: string
                     type: array
                   nodeLabels:
-                    description: nodeLabels are labels of the Node at registration
-                      (node-label).
+                    description: nodeLabels lists the labels that the Node registers
+                      with (node-label).
                     items:
                       type: string
                     type: array
@@ -85,8 +85,8 @@ spec:
                     description: nodeName is the name of the Node (node-name).
                     type: string
                   nodeTaints:
-                    description: nodeTaints are taints of the Node at registration
-                      (node-taint).
+                    description: nodeTaints lists the taints that the Node registers
+                      with (node-taint).
                     items:
                       type: string
                     type: array
@@ -101,7 +101,7 @@ spec:
                   description: File is a file that is written to the machine.
                   properties:
                     content:
-                      description: content of the file.
+                      description: content is the inline content of the file.
                       type: string
                     contentFrom:
                       description: contentFrom references a Secret that holds the
@@ -112,10 +112,11 @@ spec:
                             content.
                           properties:
                             key:
-                              description: key of the Secret's data.
+                              description: key is the key to read from the Secret's
+                                data.
                               type: string
                             name:
-                              description: name of the Secret.
+                              description: name is the name of the Secret.
                               type: string
                           required:
                           - key
@@ -125,20 +126,20 @@ spec:
                       - secret
                       type: object
                     encoding:
-                      description: encoding of the content.
+                      description: encoding specifies how the file content is encoded.
                       enum:
                       - base64
                       - gzip
                       - gzip+base64
                       type: string
                     owner:
-                      description: owner of the file as user:group.
+                      description: owner is the owner of the file, as user:group.
                       type: string
                     path:
-                      description: path of the file.
+                      description: path is the path of the file on the machine.
                       type: string
                     permissions:
-                      description: permissions of the file in octal notation.
+                      description: permissions is the file mode in octal notation.
                       type: string
                   required:
                   - path
@@ -171,52 +172,52 @@ spec:
                     description: bindAddress is the address K3s listens on (bind-address).
                     type: string
                   clusterCidr:
-                    description: clusterCidr are the CIDRs of pods, separated by commas
+                    description: clusterCidr is a comma-separated list of pod CIDRs
                       (cluster-cidr).
                     type: string
                   clusterDNS:
-                    description: clusterDNS are the addresses of the DNS Service,
-                      separated by commas (cluster-dns).
+                    description: clusterDNS is a comma-separated list of IP addresses
+                      for the cluster DNS Service (cluster-dns).
                     type: string
                   clusterDomain:
                     description: clusterDomain is the DNS domain of the cluster (cluster-domain).
                     type: string
                   disableComponents:
-                    description: disableComponents are packaged components that are
-                      not deployed (disable).
+                    description: disableComponents lists the packaged components that
+                      K3s should not deploy, for example traefik (disable).
                     items:
                       type: string
                     type: array
                   disableExternalCloudProvider:
                     description: |-
-                      disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
-                      v1beta1.
+                      disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field is ignored in
+                      API versions other than v1beta1.
                     type: boolean
                   httpsListenPort:
                     description: httpsListenPort is the port of the kube-apiserver
                       (https-listen-port).
                     type: string
                   kubeAPIServerArg:
-                    description: kubeAPIServerArg are flags of kube-apiserver as name=value
-                      (kube-apiserver-arg).
+                    description: kubeAPIServerArg lists additional kube-apiserver
+                      flags, each as name=value (kube-apiserver-arg).
                     items:
                       type: string
                     type: array
                   kubeControllerManagerArgs:
-                    description: kubeControllerManagerArgs are flags of kube-controller-manager
-                      as name=value (kube-controller-manager-arg).
+                    description: kubeControllerManagerArgs lists additional kube-controller-manager
+                      flags, each as name=value (kube-controller-manager-arg).
                     items:
                       type: string
                     type: array
                   kubeSchedulerArgs:
-                    description: kubeSchedulerArgs are flags of kube-scheduler as
-                      name=value (kube-scheduler-arg).
+                    description: kubeSchedulerArgs lists additional kube-scheduler
+                      flags, each as name=value (kube-scheduler-arg).
                     items:
                       type: string
                     type: array
                   serviceCidr:
-                    description: serviceCidr are the CIDRs of Services, separated
-                      by commas (service-cidr).
+                    description: serviceCidr is a comma-separated list of Service
+                      CIDRs (service-cidr).
                     type: string
                   tlsSan:
                     description: tlsSan lists additional host names and IP addresses
@@ -254,10 +255,12 @@ spec:
                         status.
                       type: string
                     reason:
-                      description: reason for the status, in CamelCase.
+                      description: reason is the reason for the condition's last transition,
+                        in CamelCase.
                       type: string
                     severity:
-                      description: severity of a condition that is False.
+                      description: severity indicates how serious the condition is.
+                        It is set only when the status is False.
                       type: string
                     status:
                       description: 'status of the condition: True, False or Unknown.'
@@ -342,20 +345,20 @@ spec:
                       script, if airGapped is true. Defaults to /opt/install.sh.
                     type: string
                   kubeProxyArgs:
-                    description: kubeProxyArgs are flags of kube-proxy as name=value
-                      (kube-proxy-arg).
+                    description: kubeProxyArgs lists additional kube-proxy flags,
+                      each as name=value (kube-proxy-arg).
                     items:
                       type: string
                     type: array
                   kubeletArgs:
-                    description: kubeletArgs are flags of the kubelet as name=value
-                      (kubelet-arg).
+                    description: kubeletArgs lists additional kubelet flags, each
+                      as name=value (kubelet-arg).
                     items:
                       type: string
                     type: array
                   nodeLabels:
-                    description: nodeLabels are labels of the Node at registration
-                      (node-label).
+                    description: nodeLabels lists the labels that the Node registers
+                      with (node-label).
                     items:
                       type: string
                     type: array
@@ -363,8 +366,8 @@ spec:
                     description: nodeName is the name of the Node (node-name).
                     type: string
                   nodeTaints:
-                    description: nodeTaints are taints of the Node at registration
-                      (node-taint).
+                    description: nodeTaints lists the taints that the Node registers
+                      with (node-taint).
                     items:
                       type: string
                     type: array
@@ -379,7 +382,7 @@ spec:
                   description: File is a file that is written to the machine.
                   properties:
                     content:
-                      description: content of the file.
+                      description: content is the inline content of the file.
                       type: string
                     contentFrom:
                       description: contentFrom references a Secret that holds the
@@ -390,10 +393,11 @@ spec:
                             content.
                           properties:
                             key:
-                              description: key of the Secret's data.
+                              description: key is the key to read from the Secret's
+                                data.
                               type: string
                             name:
-                              description: name of the Secret.
+                              description: name is the name of the Secret.
                               type: string
                           required:
                           - key
@@ -403,20 +407,20 @@ spec:
                       - secret
                       type: object
                     encoding:
-                      description: encoding of the content.
+                      description: encoding specifies how the file content is encoded.
                       enum:
                       - base64
                       - gzip
                       - gzip+base64
                       type: string
                     owner:
-                      description: owner of the file as user:group.
+                      description: owner is the owner of the file, as user:group.
                       type: string
                     path:
-                      description: path of the file.
+                      description: path is the path of the file on the machine.
                       type: string
                     permissions:
-                      description: permissions of the file in octal notation.
+                      description: permissions is the file mode in octal notation.
                       type: string
                   required:
                   - path
@@ -454,12 +458,12 @@ spec:
                       means none.
                     type: string
                   clusterCidr:
-                    description: clusterCidr are the CIDRs of pods, separated by commas
+                    description: clusterCidr is a comma-separated list of pod CIDRs
                       (cluster-cidr).
                     type: string
                   clusterDNS:
-                    description: clusterDNS are the addresses of the DNS Service,
-                      separated by commas (cluster-dns).
+                    description: clusterDNS is a comma-separated list of IP addresses
+                      for the cluster DNS Service (cluster-dns).
                     type: string
                   clusterDomain:
                     description: clusterDomain is the DNS domain of the cluster (cluster-domain).
@@ -469,15 +473,15 @@ spec:
                       controller of K3s (disable-cloud-controller). Defaults to true.
                     type: boolean
                   disableComponents:
-                    description: disableComponents are packaged components that are
-                      not deployed (disable).
+                    description: disableComponents lists the packaged components that
+                      K3s should not deploy, for example traefik (disable).
                     items:
                       type: string
                     type: array
                   disableExternalCloudProvider:
                     description: |-
-                      disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
-                      v1beta1.
+                      disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field is ignored in
+                      API versions other than v1beta1.
                     type: boolean
                   etcdProxyImage:
                     description: etcdProxyImage has no effect, because the etcd proxy
@@ -488,26 +492,26 @@ spec:
                       (https-listen-port).
                     type: string
                   kubeAPIServerArg:
-                    description: kubeAPIServerArg are flags of kube-apiserver as name=value
-                      (kube-apiserver-arg).
+                    description: kubeAPIServerArg lists additional kube-apiserver
+                      flags, each as name=value (kube-apiserver-arg).
                     items:
                       type: string
                     type: array
                   kubeControllerManagerArgs:
-                    description: kubeControllerManagerArgs are flags of kube-controller-manager
-                      as name=value (kube-controller-manager-arg).
+                    description: kubeControllerManagerArgs lists additional kube-controller-manager
+                      flags, each as name=value (kube-controller-manager-arg).
                     items:
                       type: string
                     type: array
                   kubeSchedulerArgs:
-                    description: kubeSchedulerArgs are flags of kube-scheduler as
-                      name=value (kube-scheduler-arg).
+                    description: kubeSchedulerArgs lists additional kube-scheduler
+                      flags, each as name=value (kube-scheduler-arg).
                     items:
                       type: string
                     type: array
                   serviceCidr:
-                    description: serviceCidr are the CIDRs of Services, separated
-                      by commas (service-cidr).
+                    description: serviceCidr is a comma-separated list of Service
+                      CIDRs (service-cidr).
                     type: string
                   systemDefaultRegistry:
                     description: systemDefaultRegistry is the registry of all system
@@ -549,10 +553,12 @@ spec:
                         status.
                       type: string
                     reason:
-                      description: reason for the status, in CamelCase.
+                      description: reason is the reason for the condition's last transition,
+                        in CamelCase.
                       type: string
                     severity:
-                      description: severity of a condition that is False.
+                      description: severity indicates how serious the condition is.
+                        It is set only when the status is False.
                       type: string
                     status:
                       description: 'status of the condition: True, False or Unknown.'
@@ -634,16 +640,16 @@ spec:
                   airGapped:
                     type: boolean
                     x-kubernetes-validations:
-                    - message: cluster-api-k3s has a different API version v1beta3,
-                        which this operator cannot convert. Keep or reinstall cluster-api-k3s;
-                        see docs/coming-from-cluster-api-k3s.md
+                    - message: cluster-api-k3s defines its own, incompatible v1beta3
+                        API, which this operator cannot convert. Keep or reinstall
+                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                       rule: "false"
                   airGappedInstallScriptPath:
                     type: string
                     x-kubernetes-validations:
-                    - message: cluster-api-k3s has a different API version v1beta3,
-                        which this operator cannot convert. Keep or reinstall cluster-api-k3s;
-                        see docs/coming-from-cluster-api-k3s.md
+                    - message: cluster-api-k3s defines its own, incompatible v1beta3
+                        API, which this operator cannot convert. Keep or reinstall
+                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                       rule: "false"
                   cloudProvider:
                     enum:
@@ -1414,8 +1420,8 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: each entry must be an IP address, an expression such
-                        as {{ ds.meta_data.public_ipv4 }}, or a placeholder of the
-                        infrastructure provider
+                        as {{ ds.meta_data.public_ipv4 }}, or an infrastructure provider
+                        placeholder
                       rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                   nodeIPs:
                     items:
@@ -1427,8 +1433,8 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: each entry must be an IP address, an expression such
-                        as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the
-                        infrastructure provider
+                        as {{ ds.meta_data.local_ipv4 }}, or an infrastructure provider
+                        placeholder
                       rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                   nodeLabels:
                     items:
@@ -1749,7 +1755,7 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: must be an IP address, an expression such as {{ ds.meta_data.local_ipv4
-                        }}, or a placeholder of the infrastructure provider
+                        }}, or an infrastructure provider placeholder
                       rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                   advertisePort:
                     format: int32
@@ -1762,15 +1768,15 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: must be an IP address, for example 0.0.0.0, an expression
-                        such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of
-                        the infrastructure provider
+                        such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
+                        provider placeholder
                       rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                   cloudProviderName:
                     type: string
                     x-kubernetes-validations:
-                    - message: cluster-api-k3s has a different API version v1beta3,
-                        which this operator cannot convert. Keep or reinstall cluster-api-k3s;
-                        see docs/coming-from-cluster-api-k3s.md
+                    - message: cluster-api-k3s defines its own, incompatible v1beta3
+                        API, which this operator cannot convert. Keep or reinstall
+                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                       rule: "false"
                   clusterCidr:
                     items:
@@ -1876,9 +1882,9 @@ spec:
                   etcdProxyImage:
                     type: string
                     x-kubernetes-validations:
-                    - message: cluster-api-k3s has a different API version v1beta3,
-                        which this operator cannot convert. Keep or reinstall cluster-api-k3s;
-                        see docs/coming-from-cluster-api-k3s.md
+                    - message: cluster-api-k3s defines its own, incompatible v1beta3
+                        API, which this operator cannot convert. Keep or reinstall
+                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                       rule: "false"
                   etcdSnapshots:
                     minProperties: 1
@@ -2438,8 +2444,8 @@ spec:
               version:
                 type: string
                 x-kubernetes-validations:
-                - message: cluster-api-k3s has a different API version v1beta3, which
-                    this operator cannot convert. Keep or reinstall cluster-api-k3s;
+                - message: cluster-api-k3s defines its own, incompatible v1beta3 API,
+                    which this operator cannot convert. Keep or reinstall cluster-api-k3s;
                     see docs/coming-from-cluster-api-k3s.md
                   rule: "false"
             type: object
@@ -2503,8 +2509,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
-                - message: cluster-api-k3s has a different API version v1beta3, which
-                    this operator cannot convert. Keep or reinstall cluster-api-k3s;
+                - message: cluster-api-k3s defines its own, incompatible v1beta3 API,
+                    which this operator cannot convert. Keep or reinstall cluster-api-k3s;
                     see docs/coming-from-cluster-api-k3s.md
                   rule: "false"
               initialization:
@@ -3343,8 +3349,8 @@ spec:
                     minLength: 1
                     type: string
                   kubeProxyArgs:
-                    description: kubeProxyArgs are flags of kube-proxy as name=value
-                      (kube-proxy-arg).
+                    description: kubeProxyArgs lists additional kube-proxy flags,
+                      each as name=value (kube-proxy-arg).
                     items:
                       maxLength: 4096
                       type: string
@@ -3352,8 +3358,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   kubeletArgs:
-                    description: kubeletArgs are flags of the kubelet as name=value
-                      (kubelet-arg).
+                    description: kubeletArgs lists additional kubelet flags, each
+                      as name=value (kubelet-arg).
                     items:
                       maxLength: 4096
                       type: string
@@ -3362,15 +3368,15 @@ spec:
                     x-kubernetes-list-type: atomic
                   kubeletConfiguration:
                     description: |-
-                      kubeletConfiguration has fields of a KubeletConfiguration, such as maxPods. It becomes a file in the kubelet's
-                      drop-in directory.
+                      kubeletConfiguration holds KubeletConfiguration fields, such as maxPods. They are written to a file in the kubelet's drop-in
+                      directory.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   nodeExternalIPs:
                     description: |-
-                      nodeExternalIPs are the addresses at which the Node is reached from outside, one per IP family
-                      (node-external-ip). The first one becomes a server's advertised address, unless advertiseAddress is set. The Node lists
-                      them only if K3s' cloud controller is enabled.
+                      nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). A server advertises the first
+                      address unless advertiseAddress is set. The addresses appear in the Node's status only if the K3s cloud controller is
+                      enabled.
                     items:
                       maxLength: 253
                       type: string
@@ -3380,13 +3386,14 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: each entry must be an IP address, an expression such
-                        as {{ ds.meta_data.public_ipv4 }}, or a placeholder of the
-                        infrastructure provider
+                        as {{ ds.meta_data.public_ipv4 }}, or an infrastructure provider
+                        placeholder
                       rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                   nodeIPs:
                     description: |-
-                      nodeIPs are the addresses of the Node, one per IP family (node-ip). Instance data expressions such as {{
-                      ds.meta_data.local_ipv4 }} are rendered on the machine. A dual-stack cluster without a cloud controller needs both addresses.
+                      nodeIPs lists the Node's IP addresses, one per IP family (node-ip). Instance data expressions such as
+                      {{ ds.meta_data.local_ipv4 }} are rendered on the machine. In a dual-stack cluster without a cloud controller, set both
+                      addresses.
                     items:
                       maxLength: 253
                       type: string
@@ -3396,12 +3403,12 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: each entry must be an IP address, an expression such
-                        as {{ ds.meta_data.local_ipv4 }}, or a placeholder of the
-                        infrastructure provider
+                        as {{ ds.meta_data.local_ipv4 }}, or an infrastructure provider
+                        placeholder
                       rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                   nodeLabels:
-                    description: nodeLabels are labels of the Node at registration
-                      as key=value (node-label).
+                    description: nodeLabels lists the labels that the Node registers
+                      with, each as key=value (node-label).
                     items:
                       maxLength: 512
                       type: string
@@ -3430,14 +3437,15 @@ spec:
                       rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
                   nodeName:
                     description: |-
-                      nodeName is the name of the Node (node-name). Defaults to the host name. In a spec that several machines share, it must contain
-                      an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder of the infrastructure provider.
+                      nodeName is the name of the Node (node-name). Defaults to the host name. If several machines share the spec, the name must
+                      differ per machine. Use an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder that the
+                      infrastructure provider replaces.
                     maxLength: 253
                     minLength: 1
                     type: string
                   nodeTaints:
-                    description: nodeTaints are taints of the Node at registration
-                      as key=value:effect (node-taint).
+                    description: nodeTaints lists the taints that the Node registers
+                      with, each as key=value:effect (node-taint).
                     items:
                       maxLength: 512
                       type: string
@@ -3462,13 +3470,15 @@ spec:
                     type: boolean
                   providerID:
                     description: |-
-                      providerID is the Node's provider ID (kubelet flag provider-id), for example aws:///{{ v1.availability_zone }}/{{
-                      v1.instance_id }}. Set it only if neither a cloud controller manager nor the infrastructure provider sets the ID.
+                      providerID is the Node's provider ID (kubelet flag provider-id), for example
+                      aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}. Set it only if neither a cloud controller manager nor the
+                      infrastructure provider sets the ID.
                     maxLength: 512
                     minLength: 1
                     type: string
                   registries:
-                    description: registries is the content of K3s' registries file.
+                    description: registries provides the K3s registries.yaml file,
+                      which configures container registry mirrors and credentials.
                     properties:
                       content:
                         description: content is the registries file in YAML. Anyone
@@ -3486,7 +3496,8 @@ spec:
                               the content.
                             properties:
                               key:
-                                description: key of the Secret's data.
+                                description: key is the key to read from the Secret's
+                                  data.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -3527,7 +3538,8 @@ spec:
                   rule: '!has(self.cloudProvider) || !has(self.kubeletArgs) || !self.kubeletArgs.exists(a,
                     a.startsWith(''cloud-provider=''))'
               cloudConfig:
-                description: cloudConfig holds the settings for format cloud-config.
+                description: cloudConfig holds the settings that apply when format
+                  is cloud-config.
                 minProperties: 1
                 properties:
                   additionalConfig:
@@ -3540,43 +3552,46 @@ spec:
                 type: object
               commandFailurePolicy:
                 description: |-
-                  commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default, stops
-                  the bootstrap. Ignore logs the failure and continues, and variables then persist between commands without export. Conversion
-                  from v1beta1 and v1beta2 sets Ignore.
+                  commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default,
+                  stops the bootstrap. Ignore logs the failure and continues. With Ignore, later commands can also read shell variables that
+                  were not explicitly exported. Objects that are converted from v1beta1 or v1beta2 get Ignore.
                 enum:
                 - Fail
                 - Ignore
                 type: string
               commandShell:
                 description: |-
-                  commandShell specifies whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
-                  inherit only exported variables and the working directory. With Shared, they also inherit functions, options and other
-                  variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+                  commandShell specifies whether the commands in preK3sCommands and postK3sCommands run in one shell. With Separate, the
+                  default, a command inherits only exported variables and the working directory from earlier commands. With Shared, it also
+                  inherits functions, shell options and unexported variables, and set -e has no effect. The default in API version v1beta3 is
+                  Shared.
                 enum:
                 - Separate
                 - Shared
                 type: string
               compatibility:
                 description: |-
-                  compatibility selects how files and commands are interpreted. With ClusterAPIK3s, as in cluster-api-k3s, they are Jinja
-                  templates, text files end with a newline, and the commands are lines of one script. Conversion from v1beta1 and v1beta2 sets
-                  this value for objects with files or commands. Changing it replaces no Machine. Defaults to None.
+                  compatibility selects how files and commands are interpreted. ClusterAPIK3s emulates the cluster-api-k3s provider: files and
+                  commands are Jinja templates, text files end with a newline, and the commands run as one script. Objects that are converted
+                  from v1beta1 or v1beta2 get ClusterAPIK3s if they have files or commands. Changing this field does not trigger a rollout.
+                  Defaults to None.
                 enum:
                 - None
                 - ClusterAPIK3s
                 type: string
               compression:
                 description: |-
-                  compression compresses the whole bootstrap data, for clouds with a low size limit. The infrastructure provider must pass binary
-                  data through unchanged.
+                  compression compresses the whole bootstrap data. Use it on clouds with a low user data size limit. The infrastructure
+                  provider must pass binary data through unchanged.
                 enum:
                 - gzip
                 type: string
               files:
                 description: files are written to the machine before K3s is installed.
                 items:
-                  description: File is a file to write to the machine. Its content
-                    is written byte for byte, unless compatibility is ClusterAPIK3s.
+                  description: |-
+                    File defines a file to write to the machine. The content is written exactly as given, with no newline added, unless
+                    spec.compatibility is ClusterAPIK3s.
                   properties:
                     append:
                       description: append specifies whether the content is added to
@@ -3584,22 +3599,23 @@ spec:
                       type: boolean
                     content:
                       description: |-
-                        content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as {{
-                        ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
+                        content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as
+                        {{ ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
                       maxLength: 10240
                       minLength: 1
                       type: string
                     contentFrom:
-                      description: contentFrom references a Secret that holds the
-                        content. Expressions are not rendered, unless compatibility
-                        is ClusterAPIK3s.
+                      description: |-
+                        contentFrom references a Secret that holds the content. Instance data expressions in the Secret's value are rendered only if
+                        spec.compatibility is ClusterAPIK3s.
                       properties:
                         secret:
                           description: secret selects the Secret key that holds the
                             content.
                           properties:
                             key:
-                              description: key of the Secret's data.
+                              description: key is the key to read from the Secret's
+                                data.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -3650,8 +3666,8 @@ spec:
                         rule: self != '/etc/rancher/k3s/config.yaml'
                     permissions:
                       description: |-
-                        permissions of the file in octal notation, for example "0640". Defaults to "0644" for content and "0600"
-                        for contentFrom.
+                        permissions is the file mode in octal notation, for example "0640". Defaults to "0644" if content is set, and to "0600" if
+                        contentFrom is set.
                       maxLength: 5
                       minLength: 3
                       pattern: ^[0-7]{3,5}$
@@ -3673,20 +3689,22 @@ spec:
                 - message: no two files may have the same path
                   rule: self.all(file, self.exists_one(other, other.path == file.path))
               format:
-                description: format of the bootstrap data. Defaults to cloud-config.
+                description: format is the format of the bootstrap data. Defaults
+                  to cloud-config.
                 enum:
                 - cloud-config
                 - ignition
                 type: string
               ignition:
-                description: ignition holds the settings for format ignition.
+                description: ignition holds the settings that apply when format is
+                  ignition.
                 minProperties: 1
                 properties:
                   additionalConfig:
                     description: |-
-                      additionalConfig is merged with the generated config, for example to add disks, users, kernel arguments or units. It is an
-                      Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). Use files to write
-                      files.
+                      additionalConfig is merged with the generated Ignition config, for example to add disks, users, kernel arguments or units. It
+                      must be an Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). To write
+                      files, use spec.files.
                     maxLength: 65536
                     minLength: 1
                     type: string
@@ -3697,8 +3715,8 @@ spec:
                 properties:
                   airGapped:
                     description: |-
-                      airGapped disables downloads. The machine image or files must provide the install script (scriptPath, by default
-                      /opt/install.sh) and a K3s binary of the Machine's version.
+                      airGapped disables downloads. The install script (scriptPath, by default /opt/install.sh) and a K3s binary of the Machine's
+                      version must be part of the machine image or be listed in spec.files.
                     type: boolean
                   artifactURL:
                     description: |-
@@ -3714,8 +3732,8 @@ spec:
                       rule: self.endsWith('/download')
                   caFile:
                     description: |-
-                      caFile is the path of a CA bundle that downloads trust instead of the system CAs. It requires curl or GNU wget on the machine;
-                      BusyBox wget does not support it.
+                      caFile is the path of a CA bundle that is used instead of the system CAs to verify downloads. It requires curl or GNU wget on
+                      the machine; BusyBox wget does not support it.
                     maxLength: 512
                     minLength: 2
                     pattern: ^(/[A-Za-z0-9_.-]+)+$
@@ -3745,8 +3763,9 @@ spec:
                         ''INSTALL_K3S_SKIP_ENABLE'', ''INSTALL_K3S_SKIP_DOWNLOAD'',
                         ''INSTALL_K3S_ARTIFACT_URL''])'
                   scriptPath:
-                    description: scriptPath is the path of a local install script,
-                      provided by the machine image or by files.
+                    description: |-
+                      scriptPath is the path of an install script on the machine. The script must be part of the machine image or be listed in
+                      spec.files.
                     maxLength: 512
                     minLength: 2
                     pattern: ^(/[A-Za-z0-9_.-]+)+$
@@ -3841,7 +3860,7 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: must be an IP address, an expression such as {{ ds.meta_data.local_ipv4
-                        }}, or a placeholder of the infrastructure provider
+                        }}, or an infrastructure provider placeholder
                       rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                   advertisePort:
                     description: advertisePort is the port kube-apiserver advertises
@@ -3858,13 +3877,13 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: must be an IP address, for example 0.0.0.0, an expression
-                        such as {{ ds.meta_data.local_ipv4 }}, or a placeholder of
-                        the infrastructure provider
+                        such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
+                        provider placeholder
                       rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                   clusterCidr:
                     description: |-
-                      clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to the Cluster's
-                      spec.clusterNetwork.pods at the time of its creation, or else to 10.42.0.0/16.
+                      clusterCidr lists the pod CIDRs, one per IP family (cluster-cidr). Immutable. Defaults to the value that the Cluster's
+                      spec.clusterNetwork.pods had when the cluster was created, or to 10.42.0.0/16 if that was unset.
                     items:
                       maxLength: 49
                       type: string
@@ -3880,8 +3899,8 @@ spec:
                         != cidr(self[1]).ip().family()
                   clusterDNS:
                     description: |-
-                      clusterDNS are the addresses of the DNS Service, within serviceCidr (cluster-dns). Immutable. Defaults to the tenth
-                      address of each serviceCidr.
+                      clusterDNS lists the IP addresses of the cluster DNS Service (cluster-dns). They must be within serviceCidr. Immutable.
+                      Defaults to the tenth address of each Service CIDR.
                     items:
                       maxLength: 45
                       type: string
@@ -3894,33 +3913,36 @@ spec:
                       rule: self.all(a, isIP(a))
                   clusterDomain:
                     description: |-
-                      clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the Cluster's
-                      spec.clusterNetwork.serviceDomain at the time of its creation, or else to cluster.local.
+                      clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the value that the Cluster's
+                      spec.clusterNetwork.serviceDomain had when the cluster was created, or to cluster.local if that was unset.
                     maxLength: 253
                     minLength: 1
                     type: string
                   datastore:
                     description: |-
-                      datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two. The
-                      data is usable only with the cluster's token and CAs, which are deleted with the Cluster, so back up their Secrets.
+                      datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two.
+                      Back up the Secrets with the cluster's token and CAs: they are deleted with the Cluster, and the datastore's contents are
+                      unusable without them.
                     properties:
                       endpoint:
                         description: |-
-                          endpoint is the data source name without a password, for example postgres://k3s@db.example.com:5432/k3s
-                          (datastore-endpoint).
+                          endpoint is the datastore's connection string, for example postgres://k3s@db.example.com:5432/k3s (datastore-endpoint). If
+                          the connection string needs a password, use endpointFrom instead.
                         maxLength: 4096
                         minLength: 1
                         type: string
                       endpointFrom:
-                        description: endpointFrom references a Secret that holds the
-                          data source name. Use it if the name contains a password.
+                        description: |-
+                          endpointFrom references a Secret that holds the datastore's connection string. Use it instead of endpoint if the connection
+                          string contains a password.
                         properties:
                           secret:
                             description: secret selects the Secret key that holds
                               the content.
                             properties:
                               key:
-                                description: key of the Secret's data.
+                                description: key is the key to read from the Secret's
+                                  data.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -3944,7 +3966,7 @@ spec:
                           (datastore-certfile, datastore-keyfile), or all three.
                         properties:
                           name:
-                            description: name of the Secret.
+                            description: name is the name of the Secret.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -3961,8 +3983,8 @@ spec:
                       because that controller sets provider IDs that no infrastructure provider recognizes.
                     type: boolean
                   disableComponents:
-                    description: disableComponents are packaged components that are
-                      not deployed (disable).
+                    description: disableComponents lists the packaged components that
+                      K3s should not deploy, for example traefik (disable).
                     items:
                       maxLength: 63
                       minLength: 1
@@ -3996,8 +4018,8 @@ spec:
                       shares images between nodes (embedded-registry). Immutable.
                     type: boolean
                   etcdArgs:
-                    description: etcdArgs are flags of the embedded etcd as name=value
-                      (etcd-arg).
+                    description: etcdArgs lists additional flags for the embedded
+                      etcd, each as name=value (etcd-arg).
                     items:
                       maxLength: 4096
                       type: string
@@ -4039,7 +4061,8 @@ spec:
                         minimum: 1
                         type: integer
                       s3:
-                        description: s3 also uploads snapshots to an S3 bucket (etcd-s3).
+                        description: s3 configures an S3 bucket to upload snapshots
+                          to (etcd-s3). The snapshots are also kept on the server.
                         properties:
                           bucket:
                             description: bucket is the name of the bucket (etcd-s3-bucket).
@@ -4062,7 +4085,8 @@ spec:
                             minLength: 1
                             type: string
                           folder:
-                            description: folder in the bucket (etcd-s3-folder).
+                            description: folder is the folder in the bucket where
+                              snapshots are stored (etcd-s3-folder).
                             maxLength: 512
                             minLength: 1
                             type: string
@@ -4077,17 +4101,17 @@ spec:
                             minLength: 1
                             type: string
                           region:
-                            description: region of the bucket (etcd-s3-region). Defaults
-                              to us-east-1.
+                            description: region is the bucket's region (etcd-s3-region).
+                              Defaults to us-east-1.
                             maxLength: 128
                             minLength: 1
                             type: string
                           retention:
                             description: |-
-                              retention is the total number of snapshots to keep in the bucket for all servers (etcd-s3-retention). Defaults to
-                              etcdSnapshots.retention, except in K3s releases from August 2025 to early March 2026, where it defaults to 5. On those
-                              releases, setting it equal to etcdSnapshots.retention triggers no rollout, and the SnapshotsUpToDate condition reports that K3s
-                              must be restarted.
+                              retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Defaults to
+                              etcdSnapshots.retention, but to 5 in K3s releases from August 2025 to early March 2026. Setting this field to the same value
+                              as etcdSnapshots.retention does not trigger a rollout. Servers on those releases then keep using 5, and the SnapshotsUpToDate
+                              condition reports that they need a restart.
                             format: int32
                             maximum: 10000
                             minimum: 1
@@ -4098,7 +4122,7 @@ spec:
                               and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's own credentials.
                             properties:
                               name:
-                                description: name of the Secret.
+                                description: name is the name of the Secret.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -4511,8 +4535,8 @@ spec:
                       for pod traffic (flannel-external-ip). Immutable.
                     type: boolean
                   flannelIPv6Masq:
-                    description: flannelIPv6Masq masquerades IPv6 traffic of pods
-                      (flannel-ipv6-masq). Immutable.
+                    description: flannelIPv6Masq enables masquerading for IPv6 pod
+                      traffic (flannel-ipv6-masq). Immutable.
                     type: boolean
                   httpsListenPort:
                     description: httpsListenPort is the port of the supervisor and
@@ -4522,8 +4546,8 @@ spec:
                     minimum: 1
                     type: integer
                   kubeAPIServerArg:
-                    description: kubeAPIServerArg are flags of kube-apiserver as name=value
-                      (kube-apiserver-arg).
+                    description: kubeAPIServerArg lists additional kube-apiserver
+                      flags, each as name=value (kube-apiserver-arg).
                     items:
                       maxLength: 4096
                       type: string
@@ -4531,9 +4555,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   kubeControllerManagerArgs:
-                    description: |-
-                      kubeControllerManagerArgs are flags of kube-controller-manager as name=value
-                      (kube-controller-manager-arg).
+                    description: kubeControllerManagerArgs lists additional kube-controller-manager
+                      flags, each as name=value (kube-controller-manager-arg).
                     items:
                       maxLength: 4096
                       type: string
@@ -4541,8 +4564,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   kubeSchedulerArgs:
-                    description: kubeSchedulerArgs are flags of kube-scheduler as
-                      name=value (kube-scheduler-arg).
+                    description: kubeSchedulerArgs lists additional kube-scheduler
+                      flags, each as name=value (kube-scheduler-arg).
                     items:
                       maxLength: 4096
                       type: string
@@ -4562,8 +4585,8 @@ spec:
                     type: string
                   serviceCidr:
                     description: |-
-                      serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
-                      spec.clusterNetwork.services at the time of its creation, or else to 10.43.0.0/16.
+                      serviceCidr lists the Service CIDRs, one per IP family (service-cidr). Immutable. Defaults to the value that the Cluster's
+                      spec.clusterNetwork.services had when the cluster was created, or to 10.43.0.0/16 if that was unset.
                     items:
                       maxLength: 49
                       type: string

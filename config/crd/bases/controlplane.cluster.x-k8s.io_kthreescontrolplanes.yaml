@@ -123,20 +123,20 @@ spec:
                           and the K3s binary must already be on the machine.
                         type: boolean
                       kubeProxyArgs:
-                        description: kubeProxyArgs are flags of kube-proxy as name=value
-                          (kube-proxy-arg).
+                        description: kubeProxyArgs lists additional kube-proxy flags,
+                          each as name=value (kube-proxy-arg).
                         items:
                           type: string
                         type: array
                       kubeletArgs:
-                        description: kubeletArgs are flags of the kubelet as name=value
-                          (kubelet-arg).
+                        description: kubeletArgs lists additional kubelet flags, each
+                          as name=value (kubelet-arg).
                         items:
                           type: string
                         type: array
                       nodeLabels:
-                        description: nodeLabels are labels of the Node at registration
-                          (node-label).
+                        description: nodeLabels lists the labels that the Node registers
+                          with (node-label).
                         items:
                           type: string
                         type: array
@@ -144,8 +144,8 @@ spec:
                         description: nodeName is the name of the Node (node-name).
                         type: string
                       nodeTaints:
-                        description: nodeTaints are taints of the Node at registration
-                          (node-taint).
+                        description: nodeTaints lists the taints that the Node registers
+                          with (node-taint).
                         items:
                           type: string
                         type: array
@@ -160,7 +160,7 @@ spec:
                       description: File is a file that is written to the machine.
                       properties:
                         content:
-                          description: content of the file.
+                          description: content is the inline content of the file.
                           type: string
                         contentFrom:
                           description: contentFrom references a Secret that holds
@@ -171,10 +171,11 @@ spec:
                                 the content.
                               properties:
                                 key:
-                                  description: key of the Secret's data.
+                                  description: key is the key to read from the Secret's
+                                    data.
                                   type: string
                                 name:
-                                  description: name of the Secret.
+                                  description: name is the name of the Secret.
                                   type: string
                               required:
                               - key
@@ -184,20 +185,21 @@ spec:
                           - secret
                           type: object
                         encoding:
-                          description: encoding of the content.
+                          description: encoding specifies how the file content is
+                            encoded.
                           enum:
                           - base64
                           - gzip
                           - gzip+base64
                           type: string
                         owner:
-                          description: owner of the file as user:group.
+                          description: owner is the owner of the file, as user:group.
                           type: string
                         path:
-                          description: path of the file.
+                          description: path is the path of the file on the machine.
                           type: string
                         permissions:
-                          description: permissions of the file in octal notation.
+                          description: permissions is the file mode in octal notation.
                           type: string
                       required:
                       - path
@@ -230,53 +232,53 @@ spec:
                         description: bindAddress is the address K3s listens on (bind-address).
                         type: string
                       clusterCidr:
-                        description: clusterCidr are the CIDRs of pods, separated
-                          by commas (cluster-cidr).
+                        description: clusterCidr is a comma-separated list of pod
+                          CIDRs (cluster-cidr).
                         type: string
                       clusterDNS:
-                        description: clusterDNS are the addresses of the DNS Service,
-                          separated by commas (cluster-dns).
+                        description: clusterDNS is a comma-separated list of IP addresses
+                          for the cluster DNS Service (cluster-dns).
                         type: string
                       clusterDomain:
                         description: clusterDomain is the DNS domain of the cluster
                           (cluster-domain).
                         type: string
                       disableComponents:
-                        description: disableComponents are packaged components that
-                          are not deployed (disable).
+                        description: disableComponents lists the packaged components
+                          that K3s should not deploy, for example traefik (disable).
                         items:
                           type: string
                         type: array
                       disableExternalCloudProvider:
                         description: |-
-                          disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
-                          v1beta1.
+                          disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field is ignored in
+                          API versions other than v1beta1.
                         type: boolean
                       httpsListenPort:
                         description: httpsListenPort is the port of the kube-apiserver
                           (https-listen-port).
                         type: string
                       kubeAPIServerArg:
-                        description: kubeAPIServerArg are flags of kube-apiserver
-                          as name=value (kube-apiserver-arg).
+                        description: kubeAPIServerArg lists additional kube-apiserver
+                          flags, each as name=value (kube-apiserver-arg).
                         items:
                           type: string
                         type: array
                       kubeControllerManagerArgs:
-                        description: kubeControllerManagerArgs are flags of kube-controller-manager
-                          as name=value (kube-controller-manager-arg).
+                        description: kubeControllerManagerArgs lists additional kube-controller-manager
+                          flags, each as name=value (kube-controller-manager-arg).
                         items:
                           type: string
                         type: array
                       kubeSchedulerArgs:
-                        description: kubeSchedulerArgs are flags of kube-scheduler
-                          as name=value (kube-scheduler-arg).
+                        description: kubeSchedulerArgs lists additional kube-scheduler
+                          flags, each as name=value (kube-scheduler-arg).
                         items:
                           type: string
                         type: array
                       serviceCidr:
-                        description: serviceCidr are the CIDRs of Services, separated
-                          by commas (service-cidr).
+                        description: serviceCidr is a comma-separated list of Service
+                          CIDRs (service-cidr).
                         type: string
                       tlsSan:
                         description: tlsSan lists additional host names and IP addresses
@@ -326,8 +328,8 @@ spec:
                       healthy before the retry count is reset. Defaults to 1h.
                     type: string
                   retryPeriod:
-                    description: retryPeriod is the minimum time between two retries,
-                      for example 2m0s.
+                    description: retryPeriod is the minimum time between two remediation
+                      retries, for example 2m0s.
                     type: string
                 type: object
               replicas:
@@ -335,8 +337,8 @@ spec:
                 format: int32
                 type: integer
               upgradeAfter:
-                description: upgradeAfter triggers a rollout at the given time, which
-                  replaces all Machines that were created before that time.
+                description: upgradeAfter schedules a rollout. Once this time has
+                  passed, all Machines that were created before it are replaced.
                 format: date-time
                 type: string
               version:
@@ -366,10 +368,12 @@ spec:
                         status.
                       type: string
                     reason:
-                      description: reason for the status, in CamelCase.
+                      description: reason is the reason for the condition's last transition,
+                        in CamelCase.
                       type: string
                     severity:
-                      description: severity of a condition that is False.
+                      description: severity indicates how serious the condition is.
+                        It is set only when the status is False.
                       type: string
                     status:
                       description: 'status of the condition: True, False or Unknown.'
@@ -394,19 +398,21 @@ spec:
                   requests.
                 type: boolean
               lastRemediation:
-                description: lastRemediation is the last replacement of an unhealthy
-                  Machine.
+                description: lastRemediation describes the most recent remediation
+                  of an unhealthy Machine.
                 properties:
                   machine:
                     description: machine is the name of the Machine that was replaced.
                     type: string
                   retryCount:
-                    description: retryCount is the number of retries since the last
-                      healthy period.
+                    description: |-
+                      retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
+                      minimum healthy period.
                     format: int32
                     type: integer
                   timestamp:
-                    description: timestamp of the replacement.
+                    description: timestamp is the time when the unhealthy Machine
+                      was remediated.
                     format: date-time
                     type: string
                 required:
@@ -431,7 +437,8 @@ spec:
                 format: int32
                 type: integer
               selector:
-                description: selector selects the control plane's Machines.
+                description: selector is the label selector for the control plane
+                  Machines.
                 type: string
               unavailableReplicas:
                 description: unavailableReplicas is the number of Machines that aren't
@@ -515,20 +522,20 @@ spec:
                           install script, if airGapped is true. Defaults to /opt/install.sh.
                         type: string
                       kubeProxyArgs:
-                        description: kubeProxyArgs are flags of kube-proxy as name=value
-                          (kube-proxy-arg).
+                        description: kubeProxyArgs lists additional kube-proxy flags,
+                          each as name=value (kube-proxy-arg).
                         items:
                           type: string
                         type: array
                       kubeletArgs:
-                        description: kubeletArgs are flags of the kubelet as name=value
-                          (kubelet-arg).
+                        description: kubeletArgs lists additional kubelet flags, each
+                          as name=value (kubelet-arg).
                         items:
                           type: string
                         type: array
                       nodeLabels:
-                        description: nodeLabels are labels of the Node at registration
-                          (node-label).
+                        description: nodeLabels lists the labels that the Node registers
+                          with (node-label).
                         items:
                           type: string
                         type: array
@@ -536,8 +543,8 @@ spec:
                         description: nodeName is the name of the Node (node-name).
                         type: string
                       nodeTaints:
-                        description: nodeTaints are taints of the Node at registration
-                          (node-taint).
+                        description: nodeTaints lists the taints that the Node registers
+                          with (node-taint).
                         items:
                           type: string
                         type: array
@@ -552,7 +559,7 @@ spec:
                       description: File is a file that is written to the machine.
                       properties:
                         content:
-                          description: content of the file.
+                          description: content is the inline content of the file.
                           type: string
                         contentFrom:
                           description: contentFrom references a Secret that holds
@@ -563,10 +570,11 @@ spec:
                                 the content.
                               properties:
                                 key:
-                                  description: key of the Secret's data.
+                                  description: key is the key to read from the Secret's
+                                    data.
                                   type: string
                                 name:
-                                  description: name of the Secret.
+                                  description: name is the name of the Secret.
                                   type: string
                               required:
                               - key
@@ -576,20 +584,21 @@ spec:
                           - secret
                           type: object
                         encoding:
-                          description: encoding of the content.
+                          description: encoding specifies how the file content is
+                            encoded.
                           enum:
                           - base64
                           - gzip
                           - gzip+base64
                           type: string
                         owner:
-                          description: owner of the file as user:group.
+                          description: owner is the owner of the file, as user:group.
                           type: string
                         path:
-                          description: path of the file.
+                          description: path is the path of the file on the machine.
                           type: string
                         permissions:
-                          description: permissions of the file in octal notation.
+                          description: permissions is the file mode in octal notation.
                           type: string
                       required:
                       - path
@@ -627,12 +636,12 @@ spec:
                           means none.
                         type: string
                       clusterCidr:
-                        description: clusterCidr are the CIDRs of pods, separated
-                          by commas (cluster-cidr).
+                        description: clusterCidr is a comma-separated list of pod
+                          CIDRs (cluster-cidr).
                         type: string
                       clusterDNS:
-                        description: clusterDNS are the addresses of the DNS Service,
-                          separated by commas (cluster-dns).
+                        description: clusterDNS is a comma-separated list of IP addresses
+                          for the cluster DNS Service (cluster-dns).
                         type: string
                       clusterDomain:
                         description: clusterDomain is the DNS domain of the cluster
@@ -644,15 +653,15 @@ spec:
                           to true.
                         type: boolean
                       disableComponents:
-                        description: disableComponents are packaged components that
-                          are not deployed (disable).
+                        description: disableComponents lists the packaged components
+                          that K3s should not deploy, for example traefik (disable).
                         items:
                           type: string
                         type: array
                       disableExternalCloudProvider:
                         description: |-
-                          disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
-                          v1beta1.
+                          disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field is ignored in
+                          API versions other than v1beta1.
                         type: boolean
                       etcdProxyImage:
                         description: etcdProxyImage has no effect, because the etcd
@@ -663,26 +672,26 @@ spec:
                           (https-listen-port).
                         type: string
                       kubeAPIServerArg:
-                        description: kubeAPIServerArg are flags of kube-apiserver
-                          as name=value (kube-apiserver-arg).
+                        description: kubeAPIServerArg lists additional kube-apiserver
+                          flags, each as name=value (kube-apiserver-arg).
                         items:
                           type: string
                         type: array
                       kubeControllerManagerArgs:
-                        description: kubeControllerManagerArgs are flags of kube-controller-manager
-                          as name=value (kube-controller-manager-arg).
+                        description: kubeControllerManagerArgs lists additional kube-controller-manager
+                          flags, each as name=value (kube-controller-manager-arg).
                         items:
                           type: string
                         type: array
                       kubeSchedulerArgs:
-                        description: kubeSchedulerArgs are flags of kube-scheduler
-                          as name=value (kube-scheduler-arg).
+                        description: kubeSchedulerArgs lists additional kube-scheduler
+                          flags, each as name=value (kube-scheduler-arg).
                         items:
                           type: string
                         type: array
                       serviceCidr:
-                        description: serviceCidr are the CIDRs of Services, separated
-                          by commas (service-cidr).
+                        description: serviceCidr is a comma-separated list of Service
+                          CIDRs (service-cidr).
                         type: string
                       systemDefaultRegistry:
                         description: systemDefaultRegistry is the registry of all
@@ -790,8 +799,8 @@ spec:
                       healthy before the retry count is reset. Defaults to 1h.
                     type: string
                   retryPeriod:
-                    description: retryPeriod is the minimum time between two retries,
-                      for example 2m0s.
+                    description: retryPeriod is the minimum time between two remediation
+                      retries, for example 2m0s.
                     type: string
                 type: object
               replicas:
@@ -799,8 +808,8 @@ spec:
                 format: int32
                 type: integer
               rolloutAfter:
-                description: rolloutAfter triggers a rollout at the given time, which
-                  replaces all Machines that were created before that time.
+                description: rolloutAfter schedules a rollout. Once this time has
+                  passed, all Machines that were created before it are replaced.
                 format: date-time
                 type: string
               version:
@@ -829,10 +838,12 @@ spec:
                         status.
                       type: string
                     reason:
-                      description: reason for the status, in CamelCase.
+                      description: reason is the reason for the condition's last transition,
+                        in CamelCase.
                       type: string
                     severity:
-                      description: severity of a condition that is False.
+                      description: severity indicates how serious the condition is.
+                        It is set only when the status is False.
                       type: string
                     status:
                       description: 'status of the condition: True, False or Unknown.'
@@ -857,19 +868,21 @@ spec:
                   requests.
                 type: boolean
               lastRemediation:
-                description: lastRemediation is the last replacement of an unhealthy
-                  Machine.
+                description: lastRemediation describes the most recent remediation
+                  of an unhealthy Machine.
                 properties:
                   machine:
                     description: machine is the name of the Machine that was replaced.
                     type: string
                   retryCount:
-                    description: retryCount is the number of retries since the last
-                      healthy period.
+                    description: |-
+                      retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
+                      minimum healthy period.
                     format: int32
                     type: integer
                   timestamp:
-                    description: timestamp of the replacement.
+                    description: timestamp is the time when the unhealthy Machine
+                      was remediated.
                     format: date-time
                     type: string
                 required:
@@ -894,7 +907,8 @@ spec:
                 format: int32
                 type: integer
               selector:
-                description: selector selects the control plane's Machines.
+                description: selector is the label selector for the control plane
+                  Machines.
                 type: string
               unavailableReplicas:
                 description: unavailableReplicas is the number of Machines that aren't
@@ -907,7 +921,7 @@ spec:
                 format: int32
                 type: integer
               version:
-                description: version is the lowest version of the servers.
+                description: version is the lowest K3s version that any server runs.
                 type: string
             type: object
         type: object
@@ -989,15 +1003,15 @@ spec:
                       airGapped:
                         type: boolean
                         x-kubernetes-validations:
-                        - message: cluster-api-k3s has a different API version v1beta3,
-                            which this operator cannot convert. Keep or reinstall
+                        - message: cluster-api-k3s defines its own, incompatible v1beta3
+                            API, which this operator cannot convert. Keep or reinstall
                             cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                           rule: "false"
                       airGappedInstallScriptPath:
                         type: string
                         x-kubernetes-validations:
-                        - message: cluster-api-k3s has a different API version v1beta3,
-                            which this operator cannot convert. Keep or reinstall
+                        - message: cluster-api-k3s defines its own, incompatible v1beta3
+                            API, which this operator cannot convert. Keep or reinstall
                             cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                           rule: "false"
                       cloudProvider:
@@ -1779,8 +1793,8 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: each entry must be an IP address, an expression
-                            such as {{ ds.meta_data.public_ipv4 }}, or a placeholder
-                            of the infrastructure provider
+                            such as {{ ds.meta_data.public_ipv4 }}, or an infrastructure
+                            provider placeholder
                           rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                       nodeIPs:
                         items:
@@ -1792,8 +1806,8 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: each entry must be an IP address, an expression
-                            such as {{ ds.meta_data.local_ipv4 }}, or a placeholder
-                            of the infrastructure provider
+                            such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
+                            provider placeholder
                           rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                       nodeLabels:
                         items:
@@ -2115,8 +2129,8 @@ spec:
                         type: string
                         x-kubernetes-validations:
                         - message: must be an IP address, an expression such as {{
-                            ds.meta_data.local_ipv4 }}, or a placeholder of the infrastructure
-                            provider
+                            ds.meta_data.local_ipv4 }}, or an infrastructure provider
+                            placeholder
                           rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                       advertisePort:
                         format: int32
@@ -2129,14 +2143,14 @@ spec:
                         type: string
                         x-kubernetes-validations:
                         - message: must be an IP address, for example 0.0.0.0, an
-                            expression such as {{ ds.meta_data.local_ipv4 }}, or a
-                            placeholder of the infrastructure provider
+                            expression such as {{ ds.meta_data.local_ipv4 }}, or an
+                            infrastructure provider placeholder
                           rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                       cloudProviderName:
                         type: string
                         x-kubernetes-validations:
-                        - message: cluster-api-k3s has a different API version v1beta3,
-                            which this operator cannot convert. Keep or reinstall
+                        - message: cluster-api-k3s defines its own, incompatible v1beta3
+                            API, which this operator cannot convert. Keep or reinstall
                             cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                           rule: "false"
                       clusterCidr:
@@ -2245,8 +2259,8 @@ spec:
                       etcdProxyImage:
                         type: string
                         x-kubernetes-validations:
-                        - message: cluster-api-k3s has a different API version v1beta3,
-                            which this operator cannot convert. Keep or reinstall
+                        - message: cluster-api-k3s defines its own, incompatible v1beta3
+                            API, which this operator cannot convert. Keep or reinstall
                             cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                           rule: "false"
                       etcdSnapshots:
@@ -2822,9 +2836,9 @@ spec:
                   version:
                     type: string
                     x-kubernetes-validations:
-                    - message: cluster-api-k3s has a different API version v1beta3,
-                        which this operator cannot convert. Keep or reinstall cluster-api-k3s;
-                        see docs/coming-from-cluster-api-k3s.md
+                    - message: cluster-api-k3s defines its own, incompatible v1beta3
+                        API, which this operator cannot convert. Keep or reinstall
+                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                       rule: "false"
                 type: object
                 x-kubernetes-validations:
@@ -2987,8 +3001,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
-                - message: cluster-api-k3s has a different API version v1beta3, which
-                    this operator cannot convert. Keep or reinstall cluster-api-k3s;
+                - message: cluster-api-k3s defines its own, incompatible v1beta3 API,
+                    which this operator cannot convert. Keep or reinstall cluster-api-k3s;
                     see docs/coming-from-cluster-api-k3s.md
                   rule: "false"
               replicas:
@@ -3013,9 +3027,9 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: must be a snapshot name without the folder (set that
-                        in etcdSnapshots.s3.folder), or the absolute path of a file
-                        on the new server
+                    - message: must be a snapshot name without the folder, or the
+                        absolute path of a file on the new server; set the S3 folder
+                        in etcdSnapshots.s3.folder
                       rule: self.startsWith('/') || !self.contains('/')
                 required:
                 - requestedAt
@@ -3168,8 +3182,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
-                - message: cluster-api-k3s has a different API version v1beta3, which
-                    this operator cannot convert. Keep or reinstall cluster-api-k3s;
+                - message: cluster-api-k3s defines its own, incompatible v1beta3 API,
+                    which this operator cannot convert. Keep or reinstall cluster-api-k3s;
                     see docs/coming-from-cluster-api-k3s.md
                   rule: "false"
               inheritedNetwork:
@@ -3217,9 +3231,9 @@ spec:
                   timestamp:
                     type: string
                     x-kubernetes-validations:
-                    - message: cluster-api-k3s has a different API version v1beta3,
-                        which this operator cannot convert. Keep or reinstall cluster-api-k3s;
-                        see docs/coming-from-cluster-api-k3s.md
+                    - message: cluster-api-k3s defines its own, incompatible v1beta3
+                        API, which this operator cannot convert. Keep or reinstall
+                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                       rule: "false"
                 required:
                 - machine
@@ -4416,8 +4430,8 @@ spec:
                         minLength: 1
                         type: string
                       kubeProxyArgs:
-                        description: kubeProxyArgs are flags of kube-proxy as name=value
-                          (kube-proxy-arg).
+                        description: kubeProxyArgs lists additional kube-proxy flags,
+                          each as name=value (kube-proxy-arg).
                         items:
                           maxLength: 4096
                           type: string
@@ -4425,8 +4439,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       kubeletArgs:
-                        description: kubeletArgs are flags of the kubelet as name=value
-                          (kubelet-arg).
+                        description: kubeletArgs lists additional kubelet flags, each
+                          as name=value (kubelet-arg).
                         items:
                           maxLength: 4096
                           type: string
@@ -4435,15 +4449,15 @@ spec:
                         x-kubernetes-list-type: atomic
                       kubeletConfiguration:
                         description: |-
-                          kubeletConfiguration has fields of a KubeletConfiguration, such as maxPods. It becomes a file in the kubelet's
-                          drop-in directory.
+                          kubeletConfiguration holds KubeletConfiguration fields, such as maxPods. They are written to a file in the kubelet's drop-in
+                          directory.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       nodeExternalIPs:
                         description: |-
-                          nodeExternalIPs are the addresses at which the Node is reached from outside, one per IP family
-                          (node-external-ip). The first one becomes a server's advertised address, unless advertiseAddress is set. The Node lists
-                          them only if K3s' cloud controller is enabled.
+                          nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). A server advertises the first
+                          address unless advertiseAddress is set. The addresses appear in the Node's status only if the K3s cloud controller is
+                          enabled.
                         items:
                           maxLength: 253
                           type: string
@@ -4453,13 +4467,14 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: each entry must be an IP address, an expression
-                            such as {{ ds.meta_data.public_ipv4 }}, or a placeholder
-                            of the infrastructure provider
+                            such as {{ ds.meta_data.public_ipv4 }}, or an infrastructure
+                            provider placeholder
                           rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                       nodeIPs:
                         description: |-
-                          nodeIPs are the addresses of the Node, one per IP family (node-ip). Instance data expressions such as {{
-                          ds.meta_data.local_ipv4 }} are rendered on the machine. A dual-stack cluster without a cloud controller needs both addresses.
+                          nodeIPs lists the Node's IP addresses, one per IP family (node-ip). Instance data expressions such as
+                          {{ ds.meta_data.local_ipv4 }} are rendered on the machine. In a dual-stack cluster without a cloud controller, set both
+                          addresses.
                         items:
                           maxLength: 253
                           type: string
@@ -4469,12 +4484,12 @@ spec:
                         x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: each entry must be an IP address, an expression
-                            such as {{ ds.meta_data.local_ipv4 }}, or a placeholder
-                            of the infrastructure provider
+                            such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
+                            provider placeholder
                           rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                       nodeLabels:
-                        description: nodeLabels are labels of the Node at registration
-                          as key=value (node-label).
+                        description: nodeLabels lists the labels that the Node registers
+                          with, each as key=value (node-label).
                         items:
                           maxLength: 512
                           type: string
@@ -4503,14 +4518,15 @@ spec:
                           rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
                       nodeName:
                         description: |-
-                          nodeName is the name of the Node (node-name). Defaults to the host name. In a spec that several machines share, it must contain
-                          an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder of the infrastructure provider.
+                          nodeName is the name of the Node (node-name). Defaults to the host name. If several machines share the spec, the name must
+                          differ per machine. Use an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder that the
+                          infrastructure provider replaces.
                         maxLength: 253
                         minLength: 1
                         type: string
                       nodeTaints:
-                        description: nodeTaints are taints of the Node at registration
-                          as key=value:effect (node-taint).
+                        description: nodeTaints lists the taints that the Node registers
+                          with, each as key=value:effect (node-taint).
                         items:
                           maxLength: 512
                           type: string
@@ -4535,14 +4551,15 @@ spec:
                         type: boolean
                       providerID:
                         description: |-
-                          providerID is the Node's provider ID (kubelet flag provider-id), for example aws:///{{ v1.availability_zone }}/{{
-                          v1.instance_id }}. Set it only if neither a cloud controller manager nor the infrastructure provider sets the ID.
+                          providerID is the Node's provider ID (kubelet flag provider-id), for example
+                          aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}. Set it only if neither a cloud controller manager nor the
+                          infrastructure provider sets the ID.
                         maxLength: 512
                         minLength: 1
                         type: string
                       registries:
-                        description: registries is the content of K3s' registries
-                          file.
+                        description: registries provides the K3s registries.yaml file,
+                          which configures container registry mirrors and credentials.
                         properties:
                           content:
                             description: content is the registries file in YAML. Anyone
@@ -4560,7 +4577,8 @@ spec:
                                   the content.
                                 properties:
                                   key:
-                                    description: key of the Secret's data.
+                                    description: key is the key to read from the Secret's
+                                      data.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
@@ -4602,7 +4620,8 @@ spec:
                       rule: '!has(self.cloudProvider) || !has(self.kubeletArgs) ||
                         !self.kubeletArgs.exists(a, a.startsWith(''cloud-provider=''))'
                   cloudConfig:
-                    description: cloudConfig holds the settings for format cloud-config.
+                    description: cloudConfig holds the settings that apply when format
+                      is cloud-config.
                     minProperties: 1
                     properties:
                       additionalConfig:
@@ -4615,43 +4634,46 @@ spec:
                     type: object
                   commandFailurePolicy:
                     description: |-
-                      commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default, stops
-                      the bootstrap. Ignore logs the failure and continues, and variables then persist between commands without export. Conversion
-                      from v1beta1 and v1beta2 sets Ignore.
+                      commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default,
+                      stops the bootstrap. Ignore logs the failure and continues. With Ignore, later commands can also read shell variables that
+                      were not explicitly exported. Objects that are converted from v1beta1 or v1beta2 get Ignore.
                     enum:
                     - Fail
                     - Ignore
                     type: string
                   commandShell:
                     description: |-
-                      commandShell specifies whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
-                      inherit only exported variables and the working directory. With Shared, they also inherit functions, options and other
-                      variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+                      commandShell specifies whether the commands in preK3sCommands and postK3sCommands run in one shell. With Separate, the
+                      default, a command inherits only exported variables and the working directory from earlier commands. With Shared, it also
+                      inherits functions, shell options and unexported variables, and set -e has no effect. The default in API version v1beta3 is
+                      Shared.
                     enum:
                     - Separate
                     - Shared
                     type: string
                   compatibility:
                     description: |-
-                      compatibility selects how files and commands are interpreted. With ClusterAPIK3s, as in cluster-api-k3s, they are Jinja
-                      templates, text files end with a newline, and the commands are lines of one script. Conversion from v1beta1 and v1beta2 sets
-                      this value for objects with files or commands. Changing it replaces no Machine. Defaults to None.
+                      compatibility selects how files and commands are interpreted. ClusterAPIK3s emulates the cluster-api-k3s provider: files and
+                      commands are Jinja templates, text files end with a newline, and the commands run as one script. Objects that are converted
+                      from v1beta1 or v1beta2 get ClusterAPIK3s if they have files or commands. Changing this field does not trigger a rollout.
+                      Defaults to None.
                     enum:
                     - None
                     - ClusterAPIK3s
                     type: string
                   compression:
                     description: |-
-                      compression compresses the whole bootstrap data, for clouds with a low size limit. The infrastructure provider must pass binary
-                      data through unchanged.
+                      compression compresses the whole bootstrap data. Use it on clouds with a low user data size limit. The infrastructure
+                      provider must pass binary data through unchanged.
                     enum:
                     - gzip
                     type: string
                   files:
                     description: files are written to the machine before K3s is installed.
                     items:
-                      description: File is a file to write to the machine. Its content
-                        is written byte for byte, unless compatibility is ClusterAPIK3s.
+                      description: |-
+                        File defines a file to write to the machine. The content is written exactly as given, with no newline added, unless
+                        spec.compatibility is ClusterAPIK3s.
                       properties:
                         append:
                           description: append specifies whether the content is added
@@ -4659,22 +4681,23 @@ spec:
                           type: boolean
                         content:
                           description: |-
-                            content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as {{
-                            ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
+                            content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as
+                            {{ ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
                           maxLength: 10240
                           minLength: 1
                           type: string
                         contentFrom:
-                          description: contentFrom references a Secret that holds
-                            the content. Expressions are not rendered, unless compatibility
-                            is ClusterAPIK3s.
+                          description: |-
+                            contentFrom references a Secret that holds the content. Instance data expressions in the Secret's value are rendered only if
+                            spec.compatibility is ClusterAPIK3s.
                           properties:
                             secret:
                               description: secret selects the Secret key that holds
                                 the content.
                               properties:
                                 key:
-                                  description: key of the Secret's data.
+                                  description: key is the key to read from the Secret's
+                                    data.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
@@ -4725,8 +4748,8 @@ spec:
                             rule: self != '/etc/rancher/k3s/config.yaml'
                         permissions:
                           description: |-
-                            permissions of the file in octal notation, for example "0640". Defaults to "0644" for content and "0600"
-                            for contentFrom.
+                            permissions is the file mode in octal notation, for example "0640". Defaults to "0644" if content is set, and to "0600" if
+                            contentFrom is set.
                           maxLength: 5
                           minLength: 3
                           pattern: ^[0-7]{3,5}$
@@ -4748,20 +4771,22 @@ spec:
                     - message: no two files may have the same path
                       rule: self.all(file, self.exists_one(other, other.path == file.path))
                   format:
-                    description: format of the bootstrap data. Defaults to cloud-config.
+                    description: format is the format of the bootstrap data. Defaults
+                      to cloud-config.
                     enum:
                     - cloud-config
                     - ignition
                     type: string
                   ignition:
-                    description: ignition holds the settings for format ignition.
+                    description: ignition holds the settings that apply when format
+                      is ignition.
                     minProperties: 1
                     properties:
                       additionalConfig:
                         description: |-
-                          additionalConfig is merged with the generated config, for example to add disks, users, kernel arguments or units. It is an
-                          Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). Use files to write
-                          files.
+                          additionalConfig is merged with the generated Ignition config, for example to add disks, users, kernel arguments or units. It
+                          must be an Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). To write
+                          files, use spec.files.
                         maxLength: 65536
                         minLength: 1
                         type: string
@@ -4772,8 +4797,8 @@ spec:
                     properties:
                       airGapped:
                         description: |-
-                          airGapped disables downloads. The machine image or files must provide the install script (scriptPath, by default
-                          /opt/install.sh) and a K3s binary of the Machine's version.
+                          airGapped disables downloads. The install script (scriptPath, by default /opt/install.sh) and a K3s binary of the Machine's
+                          version must be part of the machine image or be listed in spec.files.
                         type: boolean
                       artifactURL:
                         description: |-
@@ -4789,8 +4814,8 @@ spec:
                           rule: self.endsWith('/download')
                       caFile:
                         description: |-
-                          caFile is the path of a CA bundle that downloads trust instead of the system CAs. It requires curl or GNU wget on the machine;
-                          BusyBox wget does not support it.
+                          caFile is the path of a CA bundle that is used instead of the system CAs to verify downloads. It requires curl or GNU wget on
+                          the machine; BusyBox wget does not support it.
                         maxLength: 512
                         minLength: 2
                         pattern: ^(/[A-Za-z0-9_.-]+)+$
@@ -4820,8 +4845,9 @@ spec:
                             ''INSTALL_K3S_SKIP_ENABLE'', ''INSTALL_K3S_SKIP_DOWNLOAD'',
                             ''INSTALL_K3S_ARTIFACT_URL''])'
                       scriptPath:
-                        description: scriptPath is the path of a local install script,
-                          provided by the machine image or by files.
+                        description: |-
+                          scriptPath is the path of an install script on the machine. The script must be part of the machine image or be listed in
+                          spec.files.
                         maxLength: 512
                         minLength: 2
                         pattern: ^(/[A-Za-z0-9_.-]+)+$
@@ -4917,8 +4943,8 @@ spec:
                         type: string
                         x-kubernetes-validations:
                         - message: must be an IP address, an expression such as {{
-                            ds.meta_data.local_ipv4 }}, or a placeholder of the infrastructure
-                            provider
+                            ds.meta_data.local_ipv4 }}, or an infrastructure provider
+                            placeholder
                           rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                       advertisePort:
                         description: advertisePort is the port kube-apiserver advertises
@@ -4935,13 +4961,13 @@ spec:
                         type: string
                         x-kubernetes-validations:
                         - message: must be an IP address, for example 0.0.0.0, an
-                            expression such as {{ ds.meta_data.local_ipv4 }}, or a
-                            placeholder of the infrastructure provider
+                            expression such as {{ ds.meta_data.local_ipv4 }}, or an
+                            infrastructure provider placeholder
                           rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                       clusterCidr:
                         description: |-
-                          clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to the Cluster's
-                          spec.clusterNetwork.pods at the time of its creation, or else to 10.42.0.0/16.
+                          clusterCidr lists the pod CIDRs, one per IP family (cluster-cidr). Immutable. Defaults to the value that the Cluster's
+                          spec.clusterNetwork.pods had when the cluster was created, or to 10.42.0.0/16 if that was unset.
                         items:
                           maxLength: 49
                           type: string
@@ -4958,8 +4984,8 @@ spec:
                             != cidr(self[1]).ip().family()
                       clusterDNS:
                         description: |-
-                          clusterDNS are the addresses of the DNS Service, within serviceCidr (cluster-dns). Immutable. Defaults to the tenth
-                          address of each serviceCidr.
+                          clusterDNS lists the IP addresses of the cluster DNS Service (cluster-dns). They must be within serviceCidr. Immutable.
+                          Defaults to the tenth address of each Service CIDR.
                         items:
                           maxLength: 45
                           type: string
@@ -4972,34 +4998,36 @@ spec:
                           rule: self.all(a, isIP(a))
                       clusterDomain:
                         description: |-
-                          clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the Cluster's
-                          spec.clusterNetwork.serviceDomain at the time of its creation, or else to cluster.local.
+                          clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the value that the Cluster's
+                          spec.clusterNetwork.serviceDomain had when the cluster was created, or to cluster.local if that was unset.
                         maxLength: 253
                         minLength: 1
                         type: string
                       datastore:
                         description: |-
-                          datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two. The
-                          data is usable only with the cluster's token and CAs, which are deleted with the Cluster, so back up their Secrets.
+                          datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two.
+                          Back up the Secrets with the cluster's token and CAs: they are deleted with the Cluster, and the datastore's contents are
+                          unusable without them.
                         properties:
                           endpoint:
                             description: |-
-                              endpoint is the data source name without a password, for example postgres://k3s@db.example.com:5432/k3s
-                              (datastore-endpoint).
+                              endpoint is the datastore's connection string, for example postgres://k3s@db.example.com:5432/k3s (datastore-endpoint). If
+                              the connection string needs a password, use endpointFrom instead.
                             maxLength: 4096
                             minLength: 1
                             type: string
                           endpointFrom:
-                            description: endpointFrom references a Secret that holds
-                              the data source name. Use it if the name contains a
-                              password.
+                            description: |-
+                              endpointFrom references a Secret that holds the datastore's connection string. Use it instead of endpoint if the connection
+                              string contains a password.
                             properties:
                               secret:
                                 description: secret selects the Secret key that holds
                                   the content.
                                 properties:
                                   key:
-                                    description: key of the Secret's data.
+                                    description: key is the key to read from the Secret's
+                                      data.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
@@ -5023,7 +5051,7 @@ spec:
                               (datastore-certfile, datastore-keyfile), or all three.
                             properties:
                               name:
-                                description: name of the Secret.
+                                description: name is the name of the Secret.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -5041,8 +5069,8 @@ spec:
                           because that controller sets provider IDs that no infrastructure provider recognizes.
                         type: boolean
                       disableComponents:
-                        description: disableComponents are packaged components that
-                          are not deployed (disable).
+                        description: disableComponents lists the packaged components
+                          that K3s should not deploy, for example traefik (disable).
                         items:
                           maxLength: 63
                           minLength: 1
@@ -5076,8 +5104,8 @@ spec:
                           that shares images between nodes (embedded-registry). Immutable.
                         type: boolean
                       etcdArgs:
-                        description: etcdArgs are flags of the embedded etcd as name=value
-                          (etcd-arg).
+                        description: etcdArgs lists additional flags for the embedded
+                          etcd, each as name=value (etcd-arg).
                         items:
                           maxLength: 4096
                           type: string
@@ -5120,8 +5148,8 @@ spec:
                             minimum: 1
                             type: integer
                           s3:
-                            description: s3 also uploads snapshots to an S3 bucket
-                              (etcd-s3).
+                            description: s3 configures an S3 bucket to upload snapshots
+                              to (etcd-s3). The snapshots are also kept on the server.
                             properties:
                               bucket:
                                 description: bucket is the name of the bucket (etcd-s3-bucket).
@@ -5144,7 +5172,8 @@ spec:
                                 minLength: 1
                                 type: string
                               folder:
-                                description: folder in the bucket (etcd-s3-folder).
+                                description: folder is the folder in the bucket where
+                                  snapshots are stored (etcd-s3-folder).
                                 maxLength: 512
                                 minLength: 1
                                 type: string
@@ -5159,17 +5188,17 @@ spec:
                                 minLength: 1
                                 type: string
                               region:
-                                description: region of the bucket (etcd-s3-region).
+                                description: region is the bucket's region (etcd-s3-region).
                                   Defaults to us-east-1.
                                 maxLength: 128
                                 minLength: 1
                                 type: string
                               retention:
                                 description: |-
-                                  retention is the total number of snapshots to keep in the bucket for all servers (etcd-s3-retention). Defaults to
-                                  etcdSnapshots.retention, except in K3s releases from August 2025 to early March 2026, where it defaults to 5. On those
-                                  releases, setting it equal to etcdSnapshots.retention triggers no rollout, and the SnapshotsUpToDate condition reports that K3s
-                                  must be restarted.
+                                  retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Defaults to
+                                  etcdSnapshots.retention, but to 5 in K3s releases from August 2025 to early March 2026. Setting this field to the same value
+                                  as etcdSnapshots.retention does not trigger a rollout. Servers on those releases then keep using 5, and the SnapshotsUpToDate
+                                  condition reports that they need a restart.
                                 format: int32
                                 maximum: 10000
                                 minimum: 1
@@ -5180,7 +5209,7 @@ spec:
                                   and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's own credentials.
                                 properties:
                                   name:
-                                    description: name of the Secret.
+                                    description: name is the name of the Secret.
                                     maxLength: 253
                                     minLength: 1
                                     type: string
@@ -5608,8 +5637,8 @@ spec:
                           for pod traffic (flannel-external-ip). Immutable.
                         type: boolean
                       flannelIPv6Masq:
-                        description: flannelIPv6Masq masquerades IPv6 traffic of pods
-                          (flannel-ipv6-masq). Immutable.
+                        description: flannelIPv6Masq enables masquerading for IPv6
+                          pod traffic (flannel-ipv6-masq). Immutable.
                         type: boolean
                       httpsListenPort:
                         description: httpsListenPort is the port of the supervisor
@@ -5620,8 +5649,8 @@ spec:
                         minimum: 1
                         type: integer
                       kubeAPIServerArg:
-                        description: kubeAPIServerArg are flags of kube-apiserver
-                          as name=value (kube-apiserver-arg).
+                        description: kubeAPIServerArg lists additional kube-apiserver
+                          flags, each as name=value (kube-apiserver-arg).
                         items:
                           maxLength: 4096
                           type: string
@@ -5629,9 +5658,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       kubeControllerManagerArgs:
-                        description: |-
-                          kubeControllerManagerArgs are flags of kube-controller-manager as name=value
-                          (kube-controller-manager-arg).
+                        description: kubeControllerManagerArgs lists additional kube-controller-manager
+                          flags, each as name=value (kube-controller-manager-arg).
                         items:
                           maxLength: 4096
                           type: string
@@ -5639,8 +5667,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       kubeSchedulerArgs:
-                        description: kubeSchedulerArgs are flags of kube-scheduler
-                          as name=value (kube-scheduler-arg).
+                        description: kubeSchedulerArgs lists additional kube-scheduler
+                          flags, each as name=value (kube-scheduler-arg).
                         items:
                           maxLength: 4096
                           type: string
@@ -5660,8 +5688,8 @@ spec:
                         type: string
                       serviceCidr:
                         description: |-
-                          serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
-                          spec.clusterNetwork.services at the time of its creation, or else to 10.43.0.0/16.
+                          serviceCidr lists the Service CIDRs, one per IP family (service-cidr). Immutable. Defaults to the value that the Cluster's
+                          spec.clusterNetwork.services had when the cluster was created, or to 10.43.0.0/16 if that was unset.
                         items:
                           maxLength: 49
                           type: string
@@ -5762,8 +5790,9 @@ spec:
                       rule: self.matches('\\{\\{-?\\s*\\.random\\s*-?\\}\\}')
                   validation:
                     description: |-
-                      validation allows any Go template action except range, template and block if set to Relaxed. The SpecValid condition reports a
-                      template that fails. Conversion from v1beta3 sets Relaxed where needed.
+                      validation can be set to Relaxed to allow any Go template action in the name template, except "range", "template" and
+                      "block". If the name template then fails to render, the SpecValid condition reports the error. Objects that are converted
+                      from v1beta3 get Relaxed if their name template requires it.
                     enum:
                     - Strict
                     - Relaxed
@@ -5980,7 +6009,7 @@ spec:
                     type: integer
                   retryPeriodSeconds:
                     description: retryPeriodSeconds is the minimum time between two
-                      retries. Defaults to 0.
+                      remediation retries. Defaults to 0.
                     format: int32
                     minimum: 0
                     type: integer
@@ -6001,31 +6030,34 @@ spec:
                 properties:
                   discardCurrentData:
                     description: |-
-                      discardCurrentData allows a restore while the control plane is still reachable. Its servers are deleted first, and all data
-                      written since the snapshot is lost. Without this field, such a request is rejected.
+                      discardCurrentData allows a restore while the control plane is still reachable. The running servers will be deleted first,
+                      and all data written since the snapshot will be lost. Unless this field is true, a request to restore a reachable control
+                      plane is rejected.
                     type: boolean
                   ignoreTokenHash:
                     description: |-
-                      ignoreTokenHash restores with the current token even if K3s labelled the snapshot with the hash of a different token.
-                      A server that was not restarted after a token rotation labels new snapshots with the previous token's hash.
+                      ignoreTokenHash allows a restore even if the token hash that K3s stored with the snapshot does not match the current token.
+                      The hash can be out of date: after a token rotation, a server keeps storing the previous token's hash until it is restarted.
+                      The restore always uses the current token.
                     type: boolean
                   requestedAt:
                     description: |-
-                      requestedAt identifies this request by its time. Each request is performed or rejected only once, so the field can stay in the
-                      spec. Set a later time to request a new restore.
+                      requestedAt is a timestamp that identifies the restore request. Each request is performed or rejected only once, so it is
+                      safe to leave it in the spec afterwards. To request another restore, set a later time.
                     format: date-time
                     type: string
                   snapshot:
                     description: |-
-                      snapshot is the name of a snapshot in the bucket of kthreesConfigSpec.serverConfig.etcdSnapshots.s3, "latest" for the newest
-                      recorded snapshot in that bucket, or the absolute path of a file on the new server.
+                      snapshot identifies the snapshot to restore. It is one of: the name of a snapshot in the S3 bucket
+                      (kthreesConfigSpec.serverConfig.etcdSnapshots.s3); "latest", for the newest snapshot that the operator has seen in that
+                      bucket; or the absolute path of a file on the new server.
                     maxLength: 512
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: must be a snapshot name without the folder (set that
-                        in etcdSnapshots.s3.folder), or the absolute path of a file
-                        on the new server
+                    - message: must be a snapshot name without the folder, or the
+                        absolute path of a file on the new server; set the S3 folder
+                        in etcdSnapshots.s3.folder
                       rule: self.startsWith('/') || !self.contains('/')
                 required:
                 - requestedAt
@@ -6035,8 +6067,8 @@ spec:
                 description: rollout controls when and how Machines are replaced.
                 properties:
                   after:
-                    description: after triggers a rollout at the given time, which
-                      replaces all Machines that were created before that time.
+                    description: after schedules a rollout. Once this time has passed,
+                      all Machines that were created before it are replaced.
                     format: date-time
                     type: string
                   before:
@@ -6052,8 +6084,9 @@ spec:
                         type: integer
                       validation:
                         description: |-
-                          validation allows certificatesExpiryDays above 300 if set to Relaxed. Values of 365 or more are treated as 300, because every
-                          new Machine would be replaced immediately. Conversion from v1beta3 sets Relaxed where needed.
+                          validation can be set to Relaxed to allow certificatesExpiryDays above 300. Values of 365 or more are then treated as 300,
+                          because otherwise every new Machine would be replaced immediately. Objects that are converted from v1beta3 get Relaxed if
+                          they exceed the limit.
                         enum:
                         - Strict
                         - Relaxed
@@ -6067,14 +6100,15 @@ spec:
                         <= 300 || has(self.validation) && self.validation == ''Relaxed'''
                   rotateCAsAfter:
                     description: |-
-                      rotateCAsAfter triggers a rotation at the given time, which replaces all CAs that were created before that time, and then the
-                      servers one by one. The join token and joined nodes keep working. CAs that share a root get separate roots.
+                      rotateCAsAfter schedules a CA rotation. Once this time has passed, all CAs that were created before it are replaced, and then
+                      the servers are rolled out. The join token and existing nodes keep working. If the old CAs were all signed by one root CA,
+                      the new CAs will be independent of each other.
                     format: date-time
                     type: string
                   snapshotPolicy:
                     description: |-
-                      snapshotPolicy selects the rollouts that wait for a snapshot of the embedded etcd: MinorUpgrade, Always or Never. MinorUpgrade,
-                      the default, applies to rollouts that change the minor version of K3s or etcd.
+                      snapshotPolicy specifies when an etcd snapshot must be taken before a rollout starts: MinorUpgrade, Always or Never.
+                      MinorUpgrade, the default, takes a snapshot if the rollout changes the minor version of K3s or etcd.
                     enum:
                     - MinorUpgrade
                     - Always
@@ -6084,22 +6118,24 @@ spec:
                     description: strategy controls how Machines are replaced.
                     properties:
                       rollingUpdate:
-                        description: rollingUpdate is the configuration of RollingUpdate.
+                        description: rollingUpdate holds the parameters of the RollingUpdate
+                          strategy.
                         properties:
                           maxSurge:
                             anyOf:
                             - type: integer
                             - type: string
                             description: |-
-                              maxSurge is the number of Machines that can exist above replicas during a rollout: 1, the default, or 0. With 0, a Machine is
-                              deleted before its replacement is created, which requires at least three replicas.
+                              maxSurge is the number of extra Machines that can be created during a rollout. It must be 0 or 1, and 1 is the default. With
+                              0, each Machine is deleted before its replacement is created, which requires at least three replicas.
                             x-kubernetes-int-or-string: true
                             x-kubernetes-validations:
                             - message: maxSurge must be the number 0 or 1
                               rule: self == 0 || self == 1
                         type: object
                       type:
-                        description: type of the rollout. Defaults to RollingUpdate.
+                        description: type is the type of rollout strategy. Defaults
+                          to RollingUpdate.
                         enum:
                         - RollingUpdate
                         type: string
@@ -6107,8 +6143,8 @@ spec:
                 type: object
               version:
                 description: |-
-                  version is the K3s version of the servers, for example v1.36.3+k3s1. It can be at most one minor version above the oldest
-                  server, and cannot be lower than the version that the servers run.
+                  version is the K3s version of the servers, for example v1.36.3+k3s1. It can be at most one minor version newer than the
+                  oldest version that a server runs. Downgrades are not supported.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -6165,8 +6201,8 @@ spec:
             minProperties: 1
             properties:
               availableReplicas:
-                description: availableReplicas is the number of Machines with condition
-                  Available.
+                description: availableReplicas is the number of Machines whose Available
+                  condition is true.
                 format: int32
                 type: integer
               conditions:
@@ -6233,12 +6269,14 @@ spec:
                 x-kubernetes-list-type: map
               inheritedNetwork:
                 description: |-
-                  inheritedNetwork holds the values of the Cluster's spec.clusterNetwork at the time of its creation. They apply where
-                  kthreesConfigSpec sets none. It is empty for clusters that were created by v0.6.0 or earlier, or by cluster-api-k3s.
+                  inheritedNetwork holds the values that the Cluster's spec.clusterNetwork had when the cluster was created. They are used for
+                  network settings that kthreesConfigSpec leaves unset. The field is empty if the cluster was created by cluster-api-k3s, or by
+                  release v0.6.0 or earlier of this provider.
                 minProperties: 1
                 properties:
                   clusterCidr:
-                    description: clusterCidr are the CIDRs of pods, from pods.cidrBlocks.
+                    description: clusterCidr lists the pod CIDRs, copied from the
+                      Cluster's spec.clusterNetwork.pods.cidrBlocks.
                     items:
                       maxLength: 49
                       type: string
@@ -6246,13 +6284,14 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   clusterDomain:
-                    description: clusterDomain is the DNS domain of the cluster, from
-                      serviceDomain.
+                    description: clusterDomain is the cluster's DNS domain, copied
+                      from the Cluster's spec.clusterNetwork.serviceDomain.
                     maxLength: 253
                     minLength: 1
                     type: string
                   serviceCidr:
-                    description: serviceCidr are the CIDRs of Services, from services.cidrBlocks.
+                    description: serviceCidr lists the Service CIDRs, copied from
+                      the Cluster's spec.clusterNetwork.services.cidrBlocks.
                     items:
                       maxLength: 49
                       type: string
@@ -6271,8 +6310,8 @@ spec:
                     type: boolean
                 type: object
               lastRemediation:
-                description: lastRemediation is the last replacement of an unhealthy
-                  Machine.
+                description: lastRemediation describes the most recent remediation
+                  of an unhealthy Machine.
                 minProperties: 1
                 properties:
                   machine:
@@ -6281,13 +6320,14 @@ spec:
                     minLength: 1
                     type: string
                   retryCount:
-                    description: retryCount is the number of retries since the last
-                      healthy period.
+                    description: |-
+                      retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
+                      minimum healthy period.
                     format: int32
                     minimum: 0
                     type: integer
                   time:
-                    description: time of the replacement.
+                    description: time is the time when the unhealthy Machine was remediated.
                     format: date-time
                     type: string
                 required:
@@ -6302,8 +6342,8 @@ spec:
                 minimum: 1
                 type: integer
               readyReplicas:
-                description: readyReplicas is the number of Machines with condition
-                  Ready.
+                description: readyReplicas is the number of Machines whose Ready condition
+                  is true.
                 format: int32
                 type: integer
               replicas:
@@ -6311,23 +6351,24 @@ spec:
                 format: int32
                 type: integer
               selector:
-                description: selector selects the control plane's Machines, as a string
-                  for the scale subresource.
+                description: selector is the label selector for the control plane
+                  Machines, in the string form that the scale subresource requires.
                 maxLength: 4096
                 minLength: 1
                 type: string
               upToDateReplicas:
-                description: upToDateReplicas is the number of Machines with condition
-                  UpToDate.
+                description: upToDateReplicas is the number of Machines whose UpToDate
+                  condition is true.
                 format: int32
                 type: integer
               version:
-                description: version is the lowest version of the servers.
+                description: version is the lowest K3s version that any server runs.
                 maxLength: 256
                 minLength: 1
                 type: string
               versions:
-                description: versions are the versions of the servers, lowest first.
+                description: versions lists the K3s versions that the servers run,
+                  lowest first.
                 items:
                   description: StatusVersion groups version-related status information.
                   properties:

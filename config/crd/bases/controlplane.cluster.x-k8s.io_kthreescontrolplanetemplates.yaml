@@ -57,7 +57,8 @@ spec:
                   created from this template.
                 properties:
                   metadata:
-                    description: metadata is unused. The API server prunes its content.
+                    description: metadata is unused. The API server prunes any fields
+                      that are set in it.
                     type: object
                   spec:
                     description: spec is the desired state of each KThreesControlPlane.
@@ -81,20 +82,20 @@ spec:
                                   to /opt/install.sh.
                                 type: string
                               kubeProxyArgs:
-                                description: kubeProxyArgs are flags of kube-proxy
-                                  as name=value (kube-proxy-arg).
+                                description: kubeProxyArgs lists additional kube-proxy
+                                  flags, each as name=value (kube-proxy-arg).
                                 items:
                                   type: string
                                 type: array
                               kubeletArgs:
-                                description: kubeletArgs are flags of the kubelet
-                                  as name=value (kubelet-arg).
+                                description: kubeletArgs lists additional kubelet
+                                  flags, each as name=value (kubelet-arg).
                                 items:
                                   type: string
                                 type: array
                               nodeLabels:
-                                description: nodeLabels are labels of the Node at
-                                  registration (node-label).
+                                description: nodeLabels lists the labels that the
+                                  Node registers with (node-label).
                                 items:
                                   type: string
                                 type: array
@@ -102,8 +103,8 @@ spec:
                                 description: nodeName is the name of the Node (node-name).
                                 type: string
                               nodeTaints:
-                                description: nodeTaints are taints of the Node at
-                                  registration (node-taint).
+                                description: nodeTaints lists the taints that the
+                                  Node registers with (node-taint).
                                 items:
                                   type: string
                                 type: array
@@ -119,7 +120,8 @@ spec:
                               description: File is a file that is written to the machine.
                               properties:
                                 content:
-                                  description: content of the file.
+                                  description: content is the inline content of the
+                                    file.
                                   type: string
                                 contentFrom:
                                   description: contentFrom references a Secret that
@@ -130,10 +132,11 @@ spec:
                                         holds the content.
                                       properties:
                                         key:
-                                          description: key of the Secret's data.
+                                          description: key is the key to read from
+                                            the Secret's data.
                                           type: string
                                         name:
-                                          description: name of the Secret.
+                                          description: name is the name of the Secret.
                                           type: string
                                       required:
                                       - key
@@ -143,20 +146,24 @@ spec:
                                   - secret
                                   type: object
                                 encoding:
-                                  description: encoding of the content.
+                                  description: encoding specifies how the file content
+                                    is encoded.
                                   enum:
                                   - base64
                                   - gzip
                                   - gzip+base64
                                   type: string
                                 owner:
-                                  description: owner of the file as user:group.
+                                  description: owner is the owner of the file, as
+                                    user:group.
                                   type: string
                                 path:
-                                  description: path of the file.
+                                  description: path is the path of the file on the
+                                    machine.
                                   type: string
                                 permissions:
-                                  description: permissions of the file in octal notation.
+                                  description: permissions is the file mode in octal
+                                    notation.
                                   type: string
                               required:
                               - path
@@ -195,12 +202,12 @@ spec:
                                   An empty string means none.
                                 type: string
                               clusterCidr:
-                                description: clusterCidr are the CIDRs of pods, separated
-                                  by commas (cluster-cidr).
+                                description: clusterCidr is a comma-separated list
+                                  of pod CIDRs (cluster-cidr).
                                 type: string
                               clusterDNS:
-                                description: clusterDNS are the addresses of the DNS
-                                  Service, separated by commas (cluster-dns).
+                                description: clusterDNS is a comma-separated list
+                                  of IP addresses for the cluster DNS Service (cluster-dns).
                                 type: string
                               clusterDomain:
                                 description: clusterDomain is the DNS domain of the
@@ -212,15 +219,16 @@ spec:
                                   Defaults to true.
                                 type: boolean
                               disableComponents:
-                                description: disableComponents are packaged components
-                                  that are not deployed (disable).
+                                description: disableComponents lists the packaged
+                                  components that K3s should not deploy, for example
+                                  traefik (disable).
                                 items:
                                   type: string
                                 type: array
                               disableExternalCloudProvider:
                                 description: |-
-                                  disableExternalCloudProvider enables the built-in cloud controller of K3s instead of an external one. It has an effect only in
-                                  v1beta1.
+                                  disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field is ignored in
+                                  API versions other than v1beta1.
                                 type: boolean
                               etcdProxyImage:
                                 description: etcdProxyImage has no effect, because
@@ -231,26 +239,27 @@ spec:
                                   (https-listen-port).
                                 type: string
                               kubeAPIServerArg:
-                                description: kubeAPIServerArg are flags of kube-apiserver
-                                  as name=value (kube-apiserver-arg).
+                                description: kubeAPIServerArg lists additional kube-apiserver
+                                  flags, each as name=value (kube-apiserver-arg).
                                 items:
                                   type: string
                                 type: array
                               kubeControllerManagerArgs:
-                                description: kubeControllerManagerArgs are flags of
-                                  kube-controller-manager as name=value (kube-controller-manager-arg).
+                                description: kubeControllerManagerArgs lists additional
+                                  kube-controller-manager flags, each as name=value
+                                  (kube-controller-manager-arg).
                                 items:
                                   type: string
                                 type: array
                               kubeSchedulerArgs:
-                                description: kubeSchedulerArgs are flags of kube-scheduler
-                                  as name=value (kube-scheduler-arg).
+                                description: kubeSchedulerArgs lists additional kube-scheduler
+                                  flags, each as name=value (kube-scheduler-arg).
                                 items:
                                   type: string
                                 type: array
                               serviceCidr:
-                                description: serviceCidr are the CIDRs of Services,
-                                  separated by commas (service-cidr).
+                                description: serviceCidr is a comma-separated list
+                                  of Service CIDRs (service-cidr).
                                 type: string
                               systemDefaultRegistry:
                                 description: systemDefaultRegistry is the registry
@@ -362,13 +371,13 @@ spec:
                             type: string
                           retryPeriod:
                             description: retryPeriod is the minimum time between two
-                              retries, for example 2m0s.
+                              remediation retries, for example 2m0s.
                             type: string
                         type: object
                       rolloutAfter:
-                        description: rolloutAfter triggers a rollout at the given
-                          time, which replaces all Machines that were created before
-                          that time.
+                        description: rolloutAfter schedules a rollout. Once this time
+                          has passed, all Machines that were created before it are
+                          replaced.
                         format: date-time
                         type: string
                     type: object
@@ -431,16 +440,16 @@ spec:
                               airGapped:
                                 type: boolean
                                 x-kubernetes-validations:
-                                - message: cluster-api-k3s has a different API version
-                                    v1beta3, which this operator cannot convert. Keep
-                                    or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                                - message: cluster-api-k3s defines its own, incompatible
+                                    v1beta3 API, which this operator cannot convert.
+                                    Keep or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                                   rule: "false"
                               airGappedInstallScriptPath:
                                 type: string
                                 x-kubernetes-validations:
-                                - message: cluster-api-k3s has a different API version
-                                    v1beta3, which this operator cannot convert. Keep
-                                    or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                                - message: cluster-api-k3s defines its own, incompatible
+                                    v1beta3 API, which this operator cannot convert.
+                                    Keep or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                                   rule: "false"
                               cloudProvider:
                                 enum:
@@ -1255,8 +1264,8 @@ spec:
                                 x-kubernetes-list-type: atomic
                                 x-kubernetes-validations:
                                 - message: each entry must be an IP address, an expression
-                                    such as {{ ds.meta_data.public_ipv4 }}, or a placeholder
-                                    of the infrastructure provider
+                                    such as {{ ds.meta_data.public_ipv4 }}, or an
+                                    infrastructure provider placeholder
                                   rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                               nodeIPs:
                                 items:
@@ -1268,8 +1277,8 @@ spec:
                                 x-kubernetes-list-type: atomic
                                 x-kubernetes-validations:
                                 - message: each entry must be an IP address, an expression
-                                    such as {{ ds.meta_data.local_ipv4 }}, or a placeholder
-                                    of the infrastructure provider
+                                    such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
+                                    provider placeholder
                                   rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                               nodeLabels:
                                 items:
@@ -1598,8 +1607,8 @@ spec:
                                 type: string
                                 x-kubernetes-validations:
                                 - message: must be an IP address, an expression such
-                                    as {{ ds.meta_data.local_ipv4 }}, or a placeholder
-                                    of the infrastructure provider
+                                    as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
+                                    provider placeholder
                                   rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                               advertisePort:
                                 format: int32
@@ -1613,14 +1622,14 @@ spec:
                                 x-kubernetes-validations:
                                 - message: must be an IP address, for example 0.0.0.0,
                                     an expression such as {{ ds.meta_data.local_ipv4
-                                    }}, or a placeholder of the infrastructure provider
+                                    }}, or an infrastructure provider placeholder
                                   rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                               cloudProviderName:
                                 type: string
                                 x-kubernetes-validations:
-                                - message: cluster-api-k3s has a different API version
-                                    v1beta3, which this operator cannot convert. Keep
-                                    or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                                - message: cluster-api-k3s defines its own, incompatible
+                                    v1beta3 API, which this operator cannot convert.
+                                    Keep or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                                   rule: "false"
                               clusterCidr:
                                 items:
@@ -1730,9 +1739,9 @@ spec:
                               etcdProxyImage:
                                 type: string
                                 x-kubernetes-validations:
-                                - message: cluster-api-k3s has a different API version
-                                    v1beta3, which this operator cannot convert. Keep
-                                    or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                                - message: cluster-api-k3s defines its own, incompatible
+                                    v1beta3 API, which this operator cannot convert.
+                                    Keep or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                                   rule: "false"
                               etcdSnapshots:
                                 minProperties: 1
@@ -2332,8 +2341,8 @@ spec:
                           version:
                             type: string
                             x-kubernetes-validations:
-                            - message: cluster-api-k3s has a different API version
-                                v1beta3, which this operator cannot convert. Keep
+                            - message: cluster-api-k3s defines its own, incompatible
+                                v1beta3 API, which this operator cannot convert. Keep
                                 or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                               rule: "false"
                         type: object
@@ -2398,9 +2407,9 @@ spec:
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                                 x-kubernetes-validations:
-                                - message: cluster-api-k3s has a different API version
-                                    v1beta3, which this operator cannot convert. Keep
-                                    or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                                - message: cluster-api-k3s defines its own, incompatible
+                                    v1beta3 API, which this operator cannot convert.
+                                    Keep or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                                   rule: "false"
                               readinessGates:
                                 items:
@@ -2479,8 +2488,8 @@ spec:
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
-                        - message: cluster-api-k3s has a different API version v1beta3,
-                            which this operator cannot convert. Keep or reinstall
+                        - message: cluster-api-k3s defines its own, incompatible v1beta3
+                            API, which this operator cannot convert. Keep or reinstall
                             cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
                           rule: "false"
                       rollout:
@@ -3430,8 +3439,8 @@ spec:
                                 minLength: 1
                                 type: string
                               kubeProxyArgs:
-                                description: kubeProxyArgs are flags of kube-proxy
-                                  as name=value (kube-proxy-arg).
+                                description: kubeProxyArgs lists additional kube-proxy
+                                  flags, each as name=value (kube-proxy-arg).
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -3439,8 +3448,8 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               kubeletArgs:
-                                description: kubeletArgs are flags of the kubelet
-                                  as name=value (kubelet-arg).
+                                description: kubeletArgs lists additional kubelet
+                                  flags, each as name=value (kubelet-arg).
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -3449,15 +3458,15 @@ spec:
                                 x-kubernetes-list-type: atomic
                               kubeletConfiguration:
                                 description: |-
-                                  kubeletConfiguration has fields of a KubeletConfiguration, such as maxPods. It becomes a file in the kubelet's
-                                  drop-in directory.
+                                  kubeletConfiguration holds KubeletConfiguration fields, such as maxPods. They are written to a file in the kubelet's drop-in
+                                  directory.
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               nodeExternalIPs:
                                 description: |-
-                                  nodeExternalIPs are the addresses at which the Node is reached from outside, one per IP family
-                                  (node-external-ip). The first one becomes a server's advertised address, unless advertiseAddress is set. The Node lists
-                                  them only if K3s' cloud controller is enabled.
+                                  nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). A server advertises the first
+                                  address unless advertiseAddress is set. The addresses appear in the Node's status only if the K3s cloud controller is
+                                  enabled.
                                 items:
                                   maxLength: 253
                                   type: string
@@ -3467,13 +3476,14 @@ spec:
                                 x-kubernetes-list-type: atomic
                                 x-kubernetes-validations:
                                 - message: each entry must be an IP address, an expression
-                                    such as {{ ds.meta_data.public_ipv4 }}, or a placeholder
-                                    of the infrastructure provider
+                                    such as {{ ds.meta_data.public_ipv4 }}, or an
+                                    infrastructure provider placeholder
                                   rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                               nodeIPs:
                                 description: |-
-                                  nodeIPs are the addresses of the Node, one per IP family (node-ip). Instance data expressions such as {{
-                                  ds.meta_data.local_ipv4 }} are rendered on the machine. A dual-stack cluster without a cloud controller needs both addresses.
+                                  nodeIPs lists the Node's IP addresses, one per IP family (node-ip). Instance data expressions such as
+                                  {{ ds.meta_data.local_ipv4 }} are rendered on the machine. In a dual-stack cluster without a cloud controller, set both
+                                  addresses.
                                 items:
                                   maxLength: 253
                                   type: string
@@ -3483,12 +3493,12 @@ spec:
                                 x-kubernetes-list-type: atomic
                                 x-kubernetes-validations:
                                 - message: each entry must be an IP address, an expression
-                                    such as {{ ds.meta_data.local_ipv4 }}, or a placeholder
-                                    of the infrastructure provider
+                                    such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
+                                    provider placeholder
                                   rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                               nodeLabels:
-                                description: nodeLabels are labels of the Node at
-                                  registration as key=value (node-label).
+                                description: nodeLabels lists the labels that the
+                                  Node registers with, each as key=value (node-label).
                                 items:
                                   maxLength: 512
                                   type: string
@@ -3519,14 +3529,15 @@ spec:
                                   rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
                               nodeName:
                                 description: |-
-                                  nodeName is the name of the Node (node-name). Defaults to the host name. In a spec that several machines share, it must contain
-                                  an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder of the infrastructure provider.
+                                  nodeName is the name of the Node (node-name). Defaults to the host name. If several machines share the spec, the name must
+                                  differ per machine. Use an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder that the
+                                  infrastructure provider replaces.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                               nodeTaints:
-                                description: nodeTaints are taints of the Node at
-                                  registration as key=value:effect (node-taint).
+                                description: nodeTaints lists the taints that the
+                                  Node registers with, each as key=value:effect (node-taint).
                                 items:
                                   maxLength: 512
                                   type: string
@@ -3553,14 +3564,16 @@ spec:
                                 type: boolean
                               providerID:
                                 description: |-
-                                  providerID is the Node's provider ID (kubelet flag provider-id), for example aws:///{{ v1.availability_zone }}/{{
-                                  v1.instance_id }}. Set it only if neither a cloud controller manager nor the infrastructure provider sets the ID.
+                                  providerID is the Node's provider ID (kubelet flag provider-id), for example
+                                  aws:///{{ v1.availability_zone }}/{{ v1.instance_id }}. Set it only if neither a cloud controller manager nor the
+                                  infrastructure provider sets the ID.
                                 maxLength: 512
                                 minLength: 1
                                 type: string
                               registries:
-                                description: registries is the content of K3s' registries
-                                  file.
+                                description: registries provides the K3s registries.yaml
+                                  file, which configures container registry mirrors
+                                  and credentials.
                                 properties:
                                   content:
                                     description: content is the registries file in
@@ -3578,7 +3591,8 @@ spec:
                                           that holds the content.
                                         properties:
                                           key:
-                                            description: key of the Secret's data.
+                                            description: key is the key to read from
+                                              the Secret's data.
                                             maxLength: 253
                                             minLength: 1
                                             type: string
@@ -3622,8 +3636,8 @@ spec:
                               rule: '!has(self.cloudProvider) || !has(self.kubeletArgs)
                                 || !self.kubeletArgs.exists(a, a.startsWith(''cloud-provider=''))'
                           cloudConfig:
-                            description: cloudConfig holds the settings for format
-                              cloud-config.
+                            description: cloudConfig holds the settings that apply
+                              when format is cloud-config.
                             minProperties: 1
                             properties:
                               additionalConfig:
@@ -3636,35 +3650,37 @@ spec:
                             type: object
                           commandFailurePolicy:
                             description: |-
-                              commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default, stops
-                              the bootstrap. Ignore logs the failure and continues, and variables then persist between commands without export. Conversion
-                              from v1beta1 and v1beta2 sets Ignore.
+                              commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default,
+                              stops the bootstrap. Ignore logs the failure and continues. With Ignore, later commands can also read shell variables that
+                              were not explicitly exported. Objects that are converted from v1beta1 or v1beta2 get Ignore.
                             enum:
                             - Fail
                             - Ignore
                             type: string
                           commandShell:
                             description: |-
-                              commandShell specifies whether preK3sCommands and postK3sCommands share a shell. With Separate, the default, later commands
-                              inherit only exported variables and the working directory. With Shared, they also inherit functions, options and other
-                              variables, and set -e has no effect. The default in API version v1beta3 is Shared.
+                              commandShell specifies whether the commands in preK3sCommands and postK3sCommands run in one shell. With Separate, the
+                              default, a command inherits only exported variables and the working directory from earlier commands. With Shared, it also
+                              inherits functions, shell options and unexported variables, and set -e has no effect. The default in API version v1beta3 is
+                              Shared.
                             enum:
                             - Separate
                             - Shared
                             type: string
                           compatibility:
                             description: |-
-                              compatibility selects how files and commands are interpreted. With ClusterAPIK3s, as in cluster-api-k3s, they are Jinja
-                              templates, text files end with a newline, and the commands are lines of one script. Conversion from v1beta1 and v1beta2 sets
-                              this value for objects with files or commands. Changing it replaces no Machine. Defaults to None.
+                              compatibility selects how files and commands are interpreted. ClusterAPIK3s emulates the cluster-api-k3s provider: files and
+                              commands are Jinja templates, text files end with a newline, and the commands run as one script. Objects that are converted
+                              from v1beta1 or v1beta2 get ClusterAPIK3s if they have files or commands. Changing this field does not trigger a rollout.
+                              Defaults to None.
                             enum:
                             - None
                             - ClusterAPIK3s
                             type: string
                           compression:
                             description: |-
-                              compression compresses the whole bootstrap data, for clouds with a low size limit. The infrastructure provider must pass binary
-                              data through unchanged.
+                              compression compresses the whole bootstrap data. Use it on clouds with a low user data size limit. The infrastructure
+                              provider must pass binary data through unchanged.
                             enum:
                             - gzip
                             type: string
@@ -3672,9 +3688,9 @@ spec:
                             description: files are written to the machine before K3s
                               is installed.
                             items:
-                              description: File is a file to write to the machine.
-                                Its content is written byte for byte, unless compatibility
-                                is ClusterAPIK3s.
+                              description: |-
+                                File defines a file to write to the machine. The content is written exactly as given, with no newline added, unless
+                                spec.compatibility is ClusterAPIK3s.
                               properties:
                                 append:
                                   description: append specifies whether the content
@@ -3683,22 +3699,23 @@ spec:
                                   type: boolean
                                 content:
                                   description: |-
-                                    content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as {{
-                                    ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
+                                    content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as
+                                    {{ ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
                                   maxLength: 10240
                                   minLength: 1
                                   type: string
                                 contentFrom:
-                                  description: contentFrom references a Secret that
-                                    holds the content. Expressions are not rendered,
-                                    unless compatibility is ClusterAPIK3s.
+                                  description: |-
+                                    contentFrom references a Secret that holds the content. Instance data expressions in the Secret's value are rendered only if
+                                    spec.compatibility is ClusterAPIK3s.
                                   properties:
                                     secret:
                                       description: secret selects the Secret key that
                                         holds the content.
                                       properties:
                                         key:
-                                          description: key of the Secret's data.
+                                          description: key is the key to read from
+                                            the Secret's data.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
@@ -3750,8 +3767,8 @@ spec:
                                     rule: self != '/etc/rancher/k3s/config.yaml'
                                 permissions:
                                   description: |-
-                                    permissions of the file in octal notation, for example "0640". Defaults to "0644" for content and "0600"
-                                    for contentFrom.
+                                    permissions is the file mode in octal notation, for example "0640". Defaults to "0644" if content is set, and to "0600" if
+                                    contentFrom is set.
                                   maxLength: 5
                                   minLength: 3
                                   pattern: ^[0-7]{3,5}$
@@ -3774,21 +3791,22 @@ spec:
                               rule: self.all(file, self.exists_one(other, other.path
                                 == file.path))
                           format:
-                            description: format of the bootstrap data. Defaults to
-                              cloud-config.
+                            description: format is the format of the bootstrap data.
+                              Defaults to cloud-config.
                             enum:
                             - cloud-config
                             - ignition
                             type: string
                           ignition:
-                            description: ignition holds the settings for format ignition.
+                            description: ignition holds the settings that apply when
+                              format is ignition.
                             minProperties: 1
                             properties:
                               additionalConfig:
                                 description: |-
-                                  additionalConfig is merged with the generated config, for example to add disks, users, kernel arguments or units. It is an
-                                  Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). Use files to write
-                                  files.
+                                  additionalConfig is merged with the generated Ignition config, for example to add disks, users, kernel arguments or units. It
+                                  must be an Ignition config (JSON, version 3.0.0 to 3.4.0) or a Butane config (up to fcos 1.5.0 or flatcar 1.1.0). To write
+                                  files, use spec.files.
                                 maxLength: 65536
                                 minLength: 1
                                 type: string
@@ -3800,8 +3818,8 @@ spec:
                             properties:
                               airGapped:
                                 description: |-
-                                  airGapped disables downloads. The machine image or files must provide the install script (scriptPath, by default
-                                  /opt/install.sh) and a K3s binary of the Machine's version.
+                                  airGapped disables downloads. The install script (scriptPath, by default /opt/install.sh) and a K3s binary of the Machine's
+                                  version must be part of the machine image or be listed in spec.files.
                                 type: boolean
                               artifactURL:
                                 description: |-
@@ -3817,8 +3835,8 @@ spec:
                                   rule: self.endsWith('/download')
                               caFile:
                                 description: |-
-                                  caFile is the path of a CA bundle that downloads trust instead of the system CAs. It requires curl or GNU wget on the machine;
-                                  BusyBox wget does not support it.
+                                  caFile is the path of a CA bundle that is used instead of the system CAs to verify downloads. It requires curl or GNU wget on
+                                  the machine; BusyBox wget does not support it.
                                 maxLength: 512
                                 minLength: 2
                                 pattern: ^(/[A-Za-z0-9_.-]+)+$
@@ -3850,8 +3868,9 @@ spec:
                                     ''INSTALL_K3S_SKIP_ENABLE'', ''INSTALL_K3S_SKIP_DOWNLOAD'',
                                     ''INSTALL_K3S_ARTIFACT_URL''])'
                               scriptPath:
-                                description: scriptPath is the path of a local install
-                                  script, provided by the machine image or by files.
+                                description: |-
+                                  scriptPath is the path of an install script on the machine. The script must be part of the machine image or be listed in
+                                  spec.files.
                                 maxLength: 512
                                 minLength: 2
                                 pattern: ^(/[A-Za-z0-9_.-]+)+$
@@ -3950,8 +3969,8 @@ spec:
                                 type: string
                                 x-kubernetes-validations:
                                 - message: must be an IP address, an expression such
-                                    as {{ ds.meta_data.local_ipv4 }}, or a placeholder
-                                    of the infrastructure provider
+                                    as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
+                                    provider placeholder
                                   rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                               advertisePort:
                                 description: advertisePort is the port kube-apiserver
@@ -3969,12 +3988,12 @@ spec:
                                 x-kubernetes-validations:
                                 - message: must be an IP address, for example 0.0.0.0,
                                     an expression such as {{ ds.meta_data.local_ipv4
-                                    }}, or a placeholder of the infrastructure provider
+                                    }}, or an infrastructure provider placeholder
                                   rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                               clusterCidr:
                                 description: |-
-                                  clusterCidr are the CIDRs of pods, one per IP family (cluster-cidr). Immutable. Defaults to the Cluster's
-                                  spec.clusterNetwork.pods at the time of its creation, or else to 10.42.0.0/16.
+                                  clusterCidr lists the pod CIDRs, one per IP family (cluster-cidr). Immutable. Defaults to the value that the Cluster's
+                                  spec.clusterNetwork.pods had when the cluster was created, or to 10.42.0.0/16 if that was unset.
                                 items:
                                   maxLength: 49
                                   type: string
@@ -3992,8 +4011,8 @@ spec:
                                     || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()
                               clusterDNS:
                                 description: |-
-                                  clusterDNS are the addresses of the DNS Service, within serviceCidr (cluster-dns). Immutable. Defaults to the tenth
-                                  address of each serviceCidr.
+                                  clusterDNS lists the IP addresses of the cluster DNS Service (cluster-dns). They must be within serviceCidr. Immutable.
+                                  Defaults to the tenth address of each Service CIDR.
                                 items:
                                   maxLength: 45
                                   type: string
@@ -4007,34 +4026,36 @@ spec:
                                   rule: self.all(a, isIP(a))
                               clusterDomain:
                                 description: |-
-                                  clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the Cluster's
-                                  spec.clusterNetwork.serviceDomain at the time of its creation, or else to cluster.local.
+                                  clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the value that the Cluster's
+                                  spec.clusterNetwork.serviceDomain had when the cluster was created, or to cluster.local if that was unset.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                               datastore:
                                 description: |-
-                                  datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two. The
-                                  data is usable only with the cluster's token and CAs, which are deleted with the Cluster, so back up their Secrets.
+                                  datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two.
+                                  Back up the Secrets with the cluster's token and CAs: they are deleted with the Cluster, and the datastore's contents are
+                                  unusable without them.
                                 properties:
                                   endpoint:
                                     description: |-
-                                      endpoint is the data source name without a password, for example postgres://k3s@db.example.com:5432/k3s
-                                      (datastore-endpoint).
+                                      endpoint is the datastore's connection string, for example postgres://k3s@db.example.com:5432/k3s (datastore-endpoint). If
+                                      the connection string needs a password, use endpointFrom instead.
                                     maxLength: 4096
                                     minLength: 1
                                     type: string
                                   endpointFrom:
-                                    description: endpointFrom references a Secret
-                                      that holds the data source name. Use it if the
-                                      name contains a password.
+                                    description: |-
+                                      endpointFrom references a Secret that holds the datastore's connection string. Use it instead of endpoint if the connection
+                                      string contains a password.
                                     properties:
                                       secret:
                                         description: secret selects the Secret key
                                           that holds the content.
                                         properties:
                                           key:
-                                            description: key of the Secret's data.
+                                            description: key is the key to read from
+                                              the Secret's data.
                                             maxLength: 253
                                             minLength: 1
                                             type: string
@@ -4058,7 +4079,7 @@ spec:
                                       (datastore-certfile, datastore-keyfile), or all three.
                                     properties:
                                       name:
-                                        description: name of the Secret.
+                                        description: name is the name of the Secret.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
@@ -4076,8 +4097,9 @@ spec:
                                   because that controller sets provider IDs that no infrastructure provider recognizes.
                                 type: boolean
                               disableComponents:
-                                description: disableComponents are packaged components
-                                  that are not deployed (disable).
+                                description: disableComponents lists the packaged
+                                  components that K3s should not deploy, for example
+                                  traefik (disable).
                                 items:
                                   maxLength: 63
                                   minLength: 1
@@ -4114,8 +4136,8 @@ spec:
                                   Immutable.
                                 type: boolean
                               etcdArgs:
-                                description: etcdArgs are flags of the embedded etcd
-                                  as name=value (etcd-arg).
+                                description: etcdArgs lists additional flags for the
+                                  embedded etcd, each as name=value (etcd-arg).
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -4160,8 +4182,9 @@ spec:
                                     minimum: 1
                                     type: integer
                                   s3:
-                                    description: s3 also uploads snapshots to an S3
-                                      bucket (etcd-s3).
+                                    description: s3 configures an S3 bucket to upload
+                                      snapshots to (etcd-s3). The snapshots are also
+                                      kept on the server.
                                     properties:
                                       bucket:
                                         description: bucket is the name of the bucket
@@ -4186,7 +4209,8 @@ spec:
                                         minLength: 1
                                         type: string
                                       folder:
-                                        description: folder in the bucket (etcd-s3-folder).
+                                        description: folder is the folder in the bucket
+                                          where snapshots are stored (etcd-s3-folder).
                                         maxLength: 512
                                         minLength: 1
                                         type: string
@@ -4201,17 +4225,17 @@ spec:
                                         minLength: 1
                                         type: string
                                       region:
-                                        description: region of the bucket (etcd-s3-region).
-                                          Defaults to us-east-1.
+                                        description: region is the bucket's region
+                                          (etcd-s3-region). Defaults to us-east-1.
                                         maxLength: 128
                                         minLength: 1
                                         type: string
                                       retention:
                                         description: |-
-                                          retention is the total number of snapshots to keep in the bucket for all servers (etcd-s3-retention). Defaults to
-                                          etcdSnapshots.retention, except in K3s releases from August 2025 to early March 2026, where it defaults to 5. On those
-                                          releases, setting it equal to etcdSnapshots.retention triggers no rollout, and the SnapshotsUpToDate condition reports that K3s
-                                          must be restarted.
+                                          retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Defaults to
+                                          etcdSnapshots.retention, but to 5 in K3s releases from August 2025 to early March 2026. Setting this field to the same value
+                                          as etcdSnapshots.retention does not trigger a rollout. Servers on those releases then keep using 5, and the SnapshotsUpToDate
+                                          condition reports that they need a restart.
                                         format: int32
                                         maximum: 10000
                                         minimum: 1
@@ -4222,7 +4246,7 @@ spec:
                                           and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's own credentials.
                                         properties:
                                           name:
-                                            description: name of the Secret.
+                                            description: name is the name of the Secret.
                                             maxLength: 253
                                             minLength: 1
                                             type: string
@@ -4671,8 +4695,8 @@ spec:
                                   Immutable.
                                 type: boolean
                               flannelIPv6Masq:
-                                description: flannelIPv6Masq masquerades IPv6 traffic
-                                  of pods (flannel-ipv6-masq). Immutable.
+                                description: flannelIPv6Masq enables masquerading
+                                  for IPv6 pod traffic (flannel-ipv6-masq). Immutable.
                                 type: boolean
                               httpsListenPort:
                                 description: httpsListenPort is the port of the supervisor
@@ -4683,8 +4707,8 @@ spec:
                                 minimum: 1
                                 type: integer
                               kubeAPIServerArg:
-                                description: kubeAPIServerArg are flags of kube-apiserver
-                                  as name=value (kube-apiserver-arg).
+                                description: kubeAPIServerArg lists additional kube-apiserver
+                                  flags, each as name=value (kube-apiserver-arg).
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -4692,8 +4716,8 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               kubeControllerManagerArgs:
-                                description: |-
-                                  kubeControllerManagerArgs are flags of kube-controller-manager as name=value
+                                description: kubeControllerManagerArgs lists additional
+                                  kube-controller-manager flags, each as name=value
                                   (kube-controller-manager-arg).
                                 items:
                                   maxLength: 4096
@@ -4702,8 +4726,8 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               kubeSchedulerArgs:
-                                description: kubeSchedulerArgs are flags of kube-scheduler
-                                  as name=value (kube-scheduler-arg).
+                                description: kubeSchedulerArgs lists additional kube-scheduler
+                                  flags, each as name=value (kube-scheduler-arg).
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -4724,8 +4748,8 @@ spec:
                                 type: string
                               serviceCidr:
                                 description: |-
-                                  serviceCidr are the CIDRs of Services, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
-                                  spec.clusterNetwork.services at the time of its creation, or else to 10.43.0.0/16.
+                                  serviceCidr lists the Service CIDRs, one per IP family (service-cidr). Immutable. Defaults to the value that the Cluster's
+                                  spec.clusterNetwork.services had when the cluster was created, or to 10.43.0.0/16 if that was unset.
                                 items:
                                   maxLength: 49
                                   type: string
@@ -4832,8 +4856,9 @@ spec:
                               rule: self.matches('\\{\\{-?\\s*\\.random\\s*-?\\}\\}')
                           validation:
                             description: |-
-                              validation allows any Go template action except range, template and block if set to Relaxed. The SpecValid condition reports a
-                              template that fails. Conversion from v1beta3 sets Relaxed where needed.
+                              validation can be set to Relaxed to allow any Go template action in the name template, except "range", "template" and
+                              "block". If the name template then fails to render, the SpecValid condition reports the error. Objects that are converted
+                              from v1beta3 get Relaxed if their name template requires it.
                             enum:
                             - Strict
                             - Relaxed
@@ -5019,7 +5044,7 @@ spec:
                             type: integer
                           retryPeriodSeconds:
                             description: retryPeriodSeconds is the minimum time between
-                              two retries. Defaults to 0.
+                              two remediation retries. Defaults to 0.
                             format: int32
                             minimum: 0
                             type: integer
@@ -5028,9 +5053,9 @@ spec:
                         description: rollout controls when and how Machines are replaced.
                         properties:
                           after:
-                            description: after triggers a rollout at the given time,
-                              which replaces all Machines that were created before
-                              that time.
+                            description: after schedules a rollout. Once this time
+                              has passed, all Machines that were created before it
+                              are replaced.
                             format: date-time
                             type: string
                           before:
@@ -5046,8 +5071,9 @@ spec:
                                 type: integer
                               validation:
                                 description: |-
-                                  validation allows certificatesExpiryDays above 300 if set to Relaxed. Values of 365 or more are treated as 300, because every
-                                  new Machine would be replaced immediately. Conversion from v1beta3 sets Relaxed where needed.
+                                  validation can be set to Relaxed to allow certificatesExpiryDays above 300. Values of 365 or more are then treated as 300,
+                                  because otherwise every new Machine would be replaced immediately. Objects that are converted from v1beta3 get Relaxed if
+                                  they exceed the limit.
                                 enum:
                                 - Strict
                                 - Relaxed
@@ -5062,14 +5088,15 @@ spec:
                                 == ''Relaxed'''
                           rotateCAsAfter:
                             description: |-
-                              rotateCAsAfter triggers a rotation at the given time, which replaces all CAs that were created before that time, and then the
-                              servers one by one. The join token and joined nodes keep working. CAs that share a root get separate roots.
+                              rotateCAsAfter schedules a CA rotation. Once this time has passed, all CAs that were created before it are replaced, and then
+                              the servers are rolled out. The join token and existing nodes keep working. If the old CAs were all signed by one root CA,
+                              the new CAs will be independent of each other.
                             format: date-time
                             type: string
                           snapshotPolicy:
                             description: |-
-                              snapshotPolicy selects the rollouts that wait for a snapshot of the embedded etcd: MinorUpgrade, Always or Never. MinorUpgrade,
-                              the default, applies to rollouts that change the minor version of K3s or etcd.
+                              snapshotPolicy specifies when an etcd snapshot must be taken before a rollout starts: MinorUpgrade, Always or Never.
+                              MinorUpgrade, the default, takes a snapshot if the rollout changes the minor version of K3s or etcd.
                             enum:
                             - MinorUpgrade
                             - Always
@@ -5079,23 +5106,24 @@ spec:
                             description: strategy controls how Machines are replaced.
                             properties:
                               rollingUpdate:
-                                description: rollingUpdate is the configuration of
-                                  RollingUpdate.
+                                description: rollingUpdate holds the parameters of
+                                  the RollingUpdate strategy.
                                 properties:
                                   maxSurge:
                                     anyOf:
                                     - type: integer
                                     - type: string
                                     description: |-
-                                      maxSurge is the number of Machines that can exist above replicas during a rollout: 1, the default, or 0. With 0, a Machine is
-                                      deleted before its replacement is created, which requires at least three replicas.
+                                      maxSurge is the number of extra Machines that can be created during a rollout. It must be 0 or 1, and 1 is the default. With
+                                      0, each Machine is deleted before its replacement is created, which requires at least three replicas.
                                     x-kubernetes-int-or-string: true
                                     x-kubernetes-validations:
                                     - message: maxSurge must be the number 0 or 1
                                       rule: self == 0 || self == 1
                                 type: object
                               type:
-                                description: type of the rollout. Defaults to RollingUpdate.
+                                description: type is the type of rollout strategy.
+                                  Defaults to RollingUpdate.
                                 enum:
                                 - RollingUpdate
                                 type: string

@@ -119,7 +119,7 @@ func (v *View) Problems() []string {
 			problems = append(problems, "Machine "+machine.Name+": "+message)
 		}
 		if v.MemberOf(machine) != nil {
-			advice = "Restore the Machine, or delete the Node and stop the server after K3s has removed its etcd member"
+			advice = "Restore the Machine, or delete the Node. After you delete the Node, K3s removes its etcd member and you can stop the server"
 		}
 	}
 	for _, orphan := range v.Orphans() {

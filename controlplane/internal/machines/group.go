@@ -162,7 +162,8 @@ func Names(machines collections.Machines) []string { return slices.Sorted(maps.K
 
 // BootStart returns when a Machine's server could start to boot: the later of when it got bootstrap data and when its
 // infrastructure became ready. It returns zero if there is no bootstrap data. Data that is only on the KThreesConfig counts,
-// because Cluster API will pass it on even to a deleted Machine.
+// because Cluster API will pass it on even to a deleted Machine. The infrastructure need not be ready yet, because some providers
+// report it as ready only once K3s runs.
 func (g *Group) BootStart(machine *clusterv1.Machine) time.Time {
 	start := renderedAt(g.Configs[machine.Name])
 	if start.IsZero() && machine.Spec.Bootstrap.DataSecretName == nil {

@@ -122,7 +122,7 @@ func (c *Catalog) wrongToken(name, hash string) *refusal.Error {
 		return refusal.New(WrongTokenReason, "Snapshot %s needs an unknown token with the hash %s and may belong to a different cluster. Choose a different "+
 			"snapshot, or write that token to Secret %s. %s", name, hash, token.SecretName(c.Cluster.Name), override)
 	}
-	return refusal.New(WrongTokenReason, "Snapshot %s needs a previous token: copy key %s of Secret %s to key value of Secret %s. %s",
+	return refusal.New(WrongTokenReason, "Snapshot %s is labeled with the hash of a previous token. To use that token, copy key %s of Secret %s to key value of Secret %s. %s",
 		name, hash, token.SnapshotSecretName(c.Cluster.Name), token.SecretName(c.Cluster.Name), override)
 }
 

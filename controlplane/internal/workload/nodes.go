@@ -41,7 +41,8 @@ func CancelRemoval(ctx context.Context, c Cluster, node *corev1.Node) error {
 }
 
 // CreatePlaceholder requests the removal of an etcd member that has no Node. K3s removes members only through Nodes, so it
-// creates a placeholder Node. It does nothing if an uncached list finds a Node with the member's name or address.
+// creates a placeholder Node. It does nothing if an uncached list finds a Node with the member's name or address. etcd gives
+// an address to only one member at a time, so either match means that the member has a Node.
 func CreatePlaceholder(ctx context.Context, c Cluster, member *k3s.Member) (created bool, err error) {
 	nodes, err := c.AllNodes(ctx)
 	if err != nil {
