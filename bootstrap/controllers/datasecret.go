@@ -40,12 +40,12 @@ func isDataSecretOf(secret *corev1.Secret, config *bootstrapv1.KThreesConfig, cl
 }
 
 func foreignSecretRefusal(secret *corev1.Secret) *refusal.Error {
-	holder := "it has no controller"
+	holder := "the Secret has no controller owner reference"
 	if controller := metav1.GetControllerOf(secret); controller != nil {
-		holder = "it is controlled by " + controller.Kind + " " + controller.Name
+		holder = "the Secret is controlled by " + controller.Kind + " " + controller.Name
 	}
 	return refusal.New(bootstrapv1.ForeignSecretReason, "Secret %s already exists and is not this KThreesConfig's bootstrap data (%s). "+
-		"Use a different name for the KThreesConfig. Do not delete the Secret: it may hold a cluster's only copy of a key", secret.Name, holder)
+		"Use a different name for the KThreesConfig. Do not delete the Secret: it may hold the only copy of a cluster's credentials", secret.Name, holder)
 }
 
 // withOwner returns a copy of the Secret with a controller reference to the config and with the bootstrap data label.
@@ -107,8 +107,8 @@ func (r *Reconciler) patchSecret(ctx context.Context, s *scope, wanted *corev1.S
 	if err := r.Client.Patch(ctx, wanted, patch); err != nil {
 		err = writeError(wanted.Name, err)
 		if denied := refusal.In(err); denied != nil && s.config.Status.DataSecretName != "" {
-			// The update was denied, but the existing bootstrap data is still usable, so the Machine must stay ready. Set the
-			// conditions explicitly, because they may have been lost when the KThreesConfig was restored from a backup.
+			// The Secret still holds usable bootstrap data, so a denied update must not make the Machine unready. Set the
+			// KThreesConfig's conditions to True here, in case a restore from backup has cleared its status.
 			setAvailable(s)
 			return errors.New(denied.Message)
 		}

@@ -23,8 +23,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// readNode reads everything needed to render the bootstrap data, such as the CAs, the token and the referenced Secrets. It
-// returns a [*refusal.Error] if one of them is missing or invalid.
+// readNode reads the inputs for rendering the bootstrap data: the CAs, the token, the referenced Secrets and the network
+// settings. It returns a [*refusal.Error] if an input is missing or invalid.
 func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role) (*nodeconfig.Node, error) {
 	node := &nodeconfig.Node{Role: role, Version: s.owner.version, Endpoint: k3s.EndpointOf(s.cluster), WorkerTaints: speccheck.WorkerTaints()}
 	key := client.ObjectKeyFromObject(s.cluster)
@@ -54,9 +54,8 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 	return node, nil
 }
 
-// secretGetter returns a function that reads the Secrets that a KThreesConfig references. The function starts a watch on each
-// Secret that is not cached, so that a change triggers a reconcile. This includes Secrets that already exist, because the user
-// may need to fix their content, and because a MachinePool's bootstrap data must reflect every change.
+// secretGetter returns a function that reads the Secrets that a KThreesConfig references. If a Secret is not in the cache, the
+// function also watches it, so that creating or changing the Secret triggers a reconcile.
 func (r *Reconciler) secretGetter(ctx context.Context, config *bootstrapv1.KThreesConfig) nodeconfig.SecretGetter {
 	return func(name string) (*corev1.Secret, error) {
 		key := client.ObjectKey{Namespace: config.Namespace, Name: name}
@@ -64,6 +63,8 @@ func (r *Reconciler) secretGetter(ctx context.Context, config *bootstrapv1.KThre
 		if apierrors.IsNotFound(err) {
 			r.unlabelled.await(key, "", client.ObjectKeyFromObject(config))
 		} else if err == nil && secret.Labels[clusterv1.ClusterNameLabel] == "" {
+			// Also watch a Secret that exists. The user may need to fix its content, and a MachinePool's bootstrap data must
+			// reflect every change to it.
 			r.unlabelled.await(key, secret.ResourceVersion, client.ObjectKeyFromObject(config))
 		}
 		return secret, err
@@ -97,8 +98,8 @@ func specRefusal(err error) error {
 	return invalid(problem)
 }
 
-// assemble returns the node's settings and files. It also sets the encoding options that the infrastructure provider needs and,
-// if the server restores etcd, the snapshot to restore.
+// assemble returns the node's settings and files, with file compression configured to suit the infrastructure provider. For a
+// server that restores etcd, the result also includes the snapshot name.
 func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	m, err := node.Assemble()
 	if err != nil {

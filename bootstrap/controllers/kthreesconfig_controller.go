@@ -41,7 +41,7 @@ type Reconciler struct {
 	// APIReader reads directly from the API server, bypassing the cache.
 	APIReader client.Reader
 
-	// Recorder writes events.
+	// Recorder records Kubernetes events for KThreesConfigs.
 	Recorder events.EventRecorder
 
 	// WatchFilterValue limits reconciliation to objects whose cluster.x-k8s.io/watch-filter label has this value. If it is empty, all
@@ -83,9 +83,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return r.report(ctx, s, original, err)
 }
 
-// read fetches the KThreesConfig, its Machine or MachinePool, and its Cluster. It returns nil if there is nothing to reconcile:
-// an object is missing, the config or its owner is being deleted, or the config does not match the watch filter. The filter must
-// be checked here because events from related objects bypass the predicate.
+// read fetches the KThreesConfig, its Machine or MachinePool, and its Cluster. It returns nil if there is nothing to reconcile,
+// for example because one of these objects is missing or the KThreesConfig is being deleted.
 func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, error) {
 	config := &bootstrapv1.KThreesConfig{}
 	if err := r.Client.Get(ctx, key, config); err != nil {
@@ -94,6 +93,7 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, er
 		}
 		return nil, client.IgnoreNotFound(err)
 	}
+	// Check the watch filter label again. Events from Machines, Clusters and Secrets bypass the KThreesConfig predicate.
 	if !config.DeletionTimestamp.IsZero() || r.WatchFilterValue != "" && !labels.HasWatchLabel(config, r.WatchFilterValue) {
 		return nil, nil
 	}
@@ -221,8 +221,8 @@ func secretData(s *scope, node *nodeconfig.Node) (map[string][]byte, error) {
 	return content, checkFitsSecret(content)
 }
 
-// confirmUnused guards against overwriting bootstrap data that is in use. It reads the Machine or MachinePool from the API
-// server, and returns errStaleOwner if the object already has a dataSecretName that the cache did not show.
+// confirmUnused returns errStaleOwner if the Machine already uses bootstrap data, which must not be overwritten. It bypasses the
+// cache, which may not show the Machine's dataSecretName yet.
 func (r *Reconciler) confirmUnused(ctx context.Context, s *scope) error {
 	live, err := readOwner(ctx, r.APIReader, s.owner.kind, client.ObjectKeyFromObject(s.owner), s.config.Name)
 	if err != nil {
@@ -255,10 +255,11 @@ func (r *Reconciler) takeInitLock(ctx context.Context, s *scope) error {
 		s.cluster.Name, s.cluster.Name).RetryIn(lockRetry)
 }
 
-// releaseInitLock releases the init lock once the control plane is initialized. It also does so for servers without a role
-// annotation, because cluster-api-k3s created those and may have left its lock behind. The lock is an uncached ConfigMap, so it
-// is released only once per KThreesConfig to save API requests.
+// releaseInitLock releases the init lock once the control plane is initialized. Each attempt costs an API request, so the lock is
+// released only once per KThreesConfig.
 func (r *Reconciler) releaseInitLock(ctx context.Context, s *scope) error {
+	// Servers without a role annotation also release the init lock. The cluster-api-k3s provider created those servers, and
+	// may not have released the lock.
 	if !s.owner.controlPlane || legacy.BootstrapRole(s.config) == bootstrapv1.RoleJoin ||
 		!conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition) {
 		return nil

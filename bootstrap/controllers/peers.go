@@ -10,8 +10,9 @@ import (
 	"sigs.k8s.io/cluster-api/util/collections"
 )
 
-// readPeers returns the IP addresses of the cluster's other servers, oldest first. It includes Machines that are being deleted,
-// because the pre-terminate hook keeps those running until a new server has a copy of the etcd data.
+// readPeers returns the IP addresses of the cluster's other servers. Internal addresses come first, and older Machines come before
+// newer ones. Machines that are being deleted are included, because a new server may need to copy the etcd data from them. A
+// pre-terminate hook keeps them running until then.
 func (r *Reconciler) readPeers(ctx context.Context, s *scope) ([]netip.Addr, error) {
 	servers, err := collections.GetFilteredMachinesForCluster(ctx, r.Client, s.cluster, collections.ControlPlaneMachines(s.cluster.Name))
 	if err != nil {

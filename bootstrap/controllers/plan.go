@@ -23,7 +23,8 @@ func invalid(err error) *refusal.Error {
 	return refusal.New(bootstrapv1.InvalidConfigReason, "spec.%v", err)
 }
 
-// checkPreconditions runs the precondition checks that need only the config, its owner and the Cluster.
+// checkPreconditions returns an error if the KThreesConfig's name is reserved, or if the cluster infrastructure, the K3s version
+// or the control plane endpoint is not available yet.
 func checkPreconditions(s *scope) error {
 	for _, check := range []func(*scope) *refusal.Error{nameIsFree, infrastructureIsProvisioned, versionIsKnown, endpointIsKnown} {
 		if r := check(s); r != nil {
@@ -79,9 +80,9 @@ func endpointIsKnown(s *scope) *refusal.Error {
 	return refusal.Wait(bootstrapv1.WaitingForEndpointReason, "Waiting for spec.controlPlaneEndpoint of Cluster %s", s.cluster.Name)
 }
 
-// chooseRole decides whether the machine initializes, restores or joins the cluster. A server annotated with the init role joins
-// instead if the cluster is already initialized, for example after a restore. The reinit and restore roles are never overridden,
-// because the user explicitly requested them.
+// chooseRole decides whether the machine initializes, restores or joins the cluster, based on the KThreesConfig's role
+// annotation. If the cluster is already initialized, the role "init" is ignored and the server joins. The roles "reinit" and
+// "restore" always apply, because the user explicitly requested them.
 func chooseRole(s *scope) (bootdata.Role, error) {
 	initialized := conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition)
 	assigned := legacy.BootstrapRole(s.config)
@@ -100,8 +101,8 @@ func chooseRole(s *scope) (bootdata.Role, error) {
 	return "", refusal.Wait(bootstrapv1.WaitingForControlPlaneReason, "Waiting for the control plane of Cluster %s to be initialized", s.cluster.Name)
 }
 
-// noOtherFirstServer prevents this server from initializing the cluster if any other server already has bootstrap data or a Node.
-// The other server may have initialized the cluster even though the Cluster's status does not show it.
+// noOtherFirstServer returns an error if another server already has bootstrap data or a Node. That server may have initialized
+// the cluster before the Cluster's status shows it, and initializing again would create a second cluster.
 func noOtherFirstServer(s *scope, servers []clusterv1.Machine) *refusal.Error {
 	for i := range servers {
 		other := &servers[i]

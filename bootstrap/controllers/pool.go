@@ -21,13 +21,13 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// inputsAnnotation is set on a MachinePool's bootstrap data Secret. It holds a digest of the bootstrap data and its inputs, which
-// is used to detect when the data must be rendered again.
+// inputsAnnotation is set on a MachinePool's bootstrap data Secret. Its value is a digest of the bootstrap data and of the inputs
+// that produced it. If the digest no longer matches, the data is rendered again.
 const inputsAnnotation = "bootstrap.cluster.x-k8s.io/k3s-inputs"
 
-// poolIsCurrent reports whether a MachinePool's stored bootstrap data is up to date. It compares the inputs rather than only the
-// rendered output, which can differ between operator versions. This avoids needless updates, which would make some infrastructure
-// providers replace the pool's instances.
+// poolIsCurrent reports whether a MachinePool's bootstrap data Secret is up to date. The Secret stays up to date as long as the
+// inputs are unchanged, even if a newer operator would render them differently. Otherwise an operator upgrade would rewrite the
+// Secret, and some infrastructure providers would replace the pool's instances.
 func poolIsCurrent(s *scope, node *nodeconfig.Node, rendered map[string][]byte) bool {
 	if s.secret == nil {
 		return false
@@ -42,9 +42,9 @@ func poolIsCurrent(s *scope, node *nodeconfig.Node, rendered map[string][]byte) 
 	return bytes.Equal(stored[formatKey], rendered[formatKey]) && legacy.SameWorker(stored[valueKey], renderAsEarlierRelease(s, node))
 }
 
-// renderAsEarlierRelease renders a worker's bootstrap data the way earlier releases did: with their config.yaml, and ignoring
-// spec.compatibility. Those releases stored no input digest, so their Secrets can only be checked by comparing the data. It
-// returns nil if rendering fails.
+// renderAsEarlierRelease returns the worker bootstrap data that earlier operator releases would have rendered, or nil if
+// rendering fails. Secrets from those releases lack [inputsAnnotation], so comparing them with this data is the only way to
+// detect changed inputs.
 func renderAsEarlierRelease(s *scope, node *nodeconfig.Node) []byte {
 	machine, err := assemble(s, node)
 	if err != nil {
@@ -66,14 +66,16 @@ func annotatePoolData(s *scope, node *nodeconfig.Node, secret *corev1.Secret) {
 	}
 }
 
-// poolDigest hashes a MachinePool's bootstrap data and its inputs, for [inputsAnnotation]. It uses an HMAC so that the annotation
-// cannot be used to brute-force secret inputs. The HMAC key is the cluster's service account key, which is never rotated.
+// poolDigest returns the value of [inputsAnnotation]: a digest of a MachinePool's bootstrap data and its inputs.
 //
-// The digest is persisted, so changing how it is computed would regenerate the bootstrap data of every MachinePool. A new input
-// is safe to add only if it does not affect the digest when it is empty.
+// Do not change how the digest is computed. The stored digests would no longer match, and every MachinePool's bootstrap data
+// would be regenerated.
 func poolDigest(s *scope, node *nodeconfig.Node, data map[string][]byte) string {
+	// Use an HMAC, so that the digest cannot be used to brute-force secret inputs. The cluster's service account key is a
+	// suitable HMAC key, because it is never rotated.
 	key, _ := node.Certs.Pair(certs.ServiceAccount)
 	mac := hmac.New(sha256.New, key.Key)
+	// Empty inputs are left out of the digest, so adding a new optional input does not invalidate the stored digests.
 	add := func(name string, value []byte) {
 		if len(value) > 0 {
 			fmt.Fprintf(mac, "%s:%d:%s", name, len(value), value)
@@ -97,7 +99,8 @@ func poolDigest(s *scope, node *nodeconfig.Node, data map[string][]byte) string 
 // workerSpec returns the part of a spec that workers use, as JSON with sorted keys.
 func workerSpec(spec bootstrapv1.KThreesConfigSpec) []byte {
 	spec.ServerConfig = bootstrapv1.ServerConfig{}
-	// Ignore spec.compatibility, because the conversion webhook may set it when an unchanged manifest is reapplied.
+	// Ignore spec.compatibility. The conversion webhook may set it when a user reapplies an unchanged manifest, which must not
+	// regenerate the bootstrap data.
 	spec.Compatibility = ""
 	// Errors are ignored, because a spec that was decoded from JSON can always be encoded again.
 	fields, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)

@@ -26,8 +26,8 @@ var sizeLimits = []struct {
 	{"Google Cloud", 256 << 10},
 }
 
-// checkFitsSecret returns an error if the bootstrap data is too large for a Secret. Checking this early avoids taking the init
-// lock or annotating the KThreesConfig for data that cannot be stored.
+// checkFitsSecret returns an error if the bootstrap data is too large for a Secret. Call it before taking the init lock, so that
+// a server whose data cannot be stored never holds the lock.
 func checkFitsSecret(content map[string][]byte) error {
 	size, limit := len(content[valueKey]), corev1.MaxSecretSize
 	for key, value := range content {

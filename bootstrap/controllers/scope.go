@@ -8,7 +8,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// scope holds the objects of one reconcile.
+// scope holds the Kubernetes objects that are read while reconciling one KThreesConfig.
 type scope struct {
 	config  *bootstrapv1.KThreesConfig
 	owner   *owner

@@ -83,8 +83,8 @@ func setCondition(config *bootstrapv1.KThreesConfig, conditionType string, statu
 	conditions.Set(config, metav1.Condition{Type: conditionType, Status: status, Reason: reason, Message: message})
 }
 
-// setReady sets Ready to a summary of DataSecretAvailable. The other conditions are left out, because a missing token or CA also
-// makes DataSecretAvailable false.
+// setReady derives the Ready condition from the DataSecretAvailable condition. TokenAvailable and CertificatesAvailable can be
+// ignored, because DataSecretAvailable is False whenever one of them is False.
 func setReady(config *bootstrapv1.KThreesConfig) error {
 	err := conditions.SetSummaryCondition(config, config, bootstrapv1.ReadyCondition,
 		conditions.ForConditionTypes{bootstrapv1.DataSecretAvailableCondition})
@@ -112,9 +112,9 @@ func (r *Reconciler) patchStatus(ctx context.Context, config, original *bootstra
 	return nil
 }
 
-// annotateExpiry annotates the KThreesConfig with the expiry date of the machine's certificates, which Cluster API and an
-// alerting rule read. It must be called before the bootstrap data is published. MachinePools are skipped, because their machines
-// start at different times and so have no common expiry date.
+// annotateExpiry annotates the KThreesConfig with the expiry date of the machine's certificates, for use by Cluster API and by
+// alerts. Call it before creating the bootstrap data Secret. It does nothing for a MachinePool, whose machines have no common
+// expiry date.
 func (r *Reconciler) annotateExpiry(ctx context.Context, s *scope) error {
 	if s.owner.kind == machinePoolKind {
 		return nil

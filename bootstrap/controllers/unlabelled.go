@@ -25,8 +25,8 @@ const (
 	// watchRetry is how long to wait before requeuing the affected KThreesConfigs when a Secret watch fails.
 	watchRetry = 10 * time.Second
 
-	// changeDelay is how long to wait before requeuing the affected KThreesConfigs when a Secret changes. The delay prevents a busy
-	// loop if a new watch reports an older resourceVersion than the reconciler read, which looks like a change.
+	// changeDelay is how long to wait before requeuing the affected KThreesConfigs when a Secret changes. A new watch can report
+	// a stale resourceVersion, which is mistaken for a change. Without the delay, that would cause a busy loop.
 	changeDelay = time.Second
 )
 
@@ -52,7 +52,8 @@ type watchedSecret struct {
 	stop    context.CancelFunc
 }
 
-// start stores the controller's context and work queue. The controller calls it on startup, as it does for any event source.
+// start saves the controller's context and work queue, so that Secret watches can enqueue KThreesConfigs. It is registered as an
+// event source, so the controller calls it on startup.
 func (u *unlabelledSecrets) start(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 	u.mu.Lock()
 	defer u.mu.Unlock()

@@ -12,8 +12,8 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 )
 
-// Check returns an error if the spec cannot be rendered into bootstrap data for a server with the given K3s version. Otherwise it
-// returns warnings about misnamed settings that K3s would ignore, followed by the warnings from [Notices].
+// Check returns an error if the spec cannot be rendered into bootstrap data for a server with the given K3s version. For a valid
+// spec, it returns warnings about settings that K3s would ignore and about fields that are unlikely to work (see [Notices]).
 func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
 	m, err := joiningServer(spec, version)
 	if err != nil {
@@ -26,9 +26,7 @@ func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []strin
 	return slices.Concat(ignored, bootdata.SkippedRegistryKeys(m.Registries), cloudconfig.Notices(spec)), nil
 }
 
-// checkEncoding returns the error, if any, that the bootstrap controller would report when it encodes the bootstrap data. It runs
-// on every reconcile, so to save time it skips encoding a cloud-config that is far below the size limit. Encoding such a
-// cloud-config cannot fail once its files and additionalConfig are valid.
+// checkEncoding returns an error if the bootstrap data cannot be encoded or is too large for a Secret.
 func checkEncoding(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) error {
 	plan, err := m.Plan()
 	if err != nil {
@@ -41,6 +39,8 @@ func checkEncoding(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) erro
 	for _, file := range plan.Files {
 		size += len(file.Content)
 	}
+	// This check runs on every reconcile, so save time by not encoding a small cloud-config. Its files and additionalConfig were
+	// validated above, so only its size could still cause an error.
 	if spec.Format != bootstrapv1.Ignition && size < corev1.MaxSecretSize/2 {
 		return nil
 	}

@@ -41,8 +41,8 @@ func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 	return reflect.DeepEqual(first, second)
 }
 
-// server is a joining server's configuration, normalized for comparison. Comparing joining servers is sufficient, because the
-// server that initializes the cluster uses no additional spec fields.
+// server is the configuration of a server that joins the cluster, normalized for comparing two specs. The server that initializes
+// the cluster needs no separate comparison, because it uses no additional spec fields.
 type server struct {
 	plan    bootdata.Plan
 	secrets []bootstrapv1.SecretFileSource
@@ -50,12 +50,12 @@ type server struct {
 	// settings holds the effective K3s settings, excluding default values and keys that K3s ignores.
 	settings k3s.Config
 
-	// settingsFiles holds config.yaml and the drop-in files that were merged into settings, keyed by path. They are kept out of
-	// plan so that their formatting does not affect the comparison.
+	// settingsFiles holds config.yaml and its drop-in files, keyed by path. Only their owners and permissions are compared. Their
+	// content is compared through the settings field, so that YAML formatting does not count as a difference.
 	settingsFiles map[string]bootdata.File
 
-	// These fields determine how the bootstrap data is encoded. Compression counts as a difference, because a machine may fail to
-	// start if its uncompressed data exceeds the cloud's size limit.
+	// These fields determine how the bootstrap data is encoded. A change to compression makes two specs differ, because
+	// uncompressed data may exceed the cloud's user data limit and keep a machine from starting.
 	ignition         bool
 	additionalConfig string
 	cloudConfig      bootstrapv1.CloudConfigSpec
@@ -100,7 +100,8 @@ func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error
 	}, nil
 }
 
-// withoutSettingsFiles removes config.yaml and the drop-in files at the given paths from a plan, and returns them by path.
+// withoutSettingsFiles removes config.yaml and the listed K3s drop-in files from plan.Files. It returns the removed files, keyed
+// by path.
 func withoutSettingsFiles(plan *bootdata.Plan, dropIns []string) map[string]bootdata.File {
 	removed := map[string]bootdata.File{}
 	plan.Files = slices.DeleteFunc(plan.Files, func(file bootdata.File) bool {
@@ -113,19 +114,18 @@ func withoutSettingsFiles(plan *bootdata.Plan, dropIns []string) map[string]boot
 	return removed
 }
 
-// secretsOf returns the spec's Secret references. Inline files are omitted, because each would add an empty entry and make
-// otherwise equal specs differ.
+// secretsOf returns the spec's Secret references, for comparing two specs. It skips inline entries of spec.files, whose empty
+// references would make equivalent specs differ.
 func secretsOf(spec bootstrapv1.KThreesConfigSpec) []bootstrapv1.SecretFileSource {
 	spec.Files = slices.DeleteFunc(slices.Clone(spec.Files), func(file bootstrapv1.File) bool { return file.ContentFrom.Secret.Name == "" })
 	return bootdata.SecretsOf(&spec)
 }
 
-// dropDefaults clears values that equal the defaults of the install script, cloud-init and Ignition, so that they compare equal
-// to unset values. This is done only for comparisons. Real bootstrap data keeps the values, because a custom install script may
-// have different defaults.
+// dropDefaults clears fields that are set to their default value, such as the file mode 0644, so that they compare equal to unset
+// fields. Do not use it for real bootstrap data, because a custom install script may have different defaults.
 func dropDefaults(m *bootdata.Machine) {
-	// Ignore spec.compatibility. Objects converted by release v0.6.0 do not have it, and reapplying an unchanged manifest, which
-	// sets it, must not trigger a rollout.
+	// Ignore spec.compatibility. Release v0.6.0 converted cluster-api-k3s objects without setting the field. Reapplying an
+	// unchanged manifest now sets it, which must not trigger a rollout.
 	m.ClusterAPIK3s = false
 	dropDefault(&m.Install.ScriptURL, "https://get.k3s.io")
 	dropDefault(&m.Install.ArtifactURL, "https://github.com/k3s-io/k3s/releases/download")

@@ -18,9 +18,9 @@ import (
 // keyMaterialSize is the space that CheckWithSecrets reserves in the bootstrap data Secret for the CAs and the token.
 const keyMaterialSize = 32 << 10
 
-// CheckWithSecrets checks that the bootstrap data for a server that restores an etcd snapshot can be rendered, including the
-// Secrets that the spec references. If it cannot, problem describes what the user must fix, without including any Secret data.
-// err is non-nil only if a Secret could not be read.
+// CheckWithSecrets reads the Secrets that the spec references, and verifies that bootstrap data can be rendered for a server that
+// restores an etcd snapshot. The first result describes what the user must fix, and never includes Secret data. The second result
+// is an error from reading a Secret.
 func CheckWithSecrets(
 	ctx context.Context, reader client.Reader, namespace string, spec *bootstrapv1.KThreesConfigSpec, version string,
 ) (problem, err error) {
@@ -48,9 +48,9 @@ func checkRestoredServer(spec *bootstrapv1.KThreesConfigSpec, node *nodeconfig.N
 	return err
 }
 
-// HoldsClusterKey reports whether the Secret's value under key may contain cluster credentials: a token, a CA key, a kubeconfig
-// or bootstrap data. If key is empty, the check applies to the whole Secret. It returns false for the key tls.crt, because
-// certificates are public.
+// HoldsClusterKey reports whether the given data key of a Secret may hold cluster credentials, such as a token, a kubeconfig or
+// bootstrap data. Pass an empty data key to check the whole Secret. The result is always false for tls.crt, because certificates
+// are public.
 func HoldsClusterKey(secret *corev1.Secret, key string) bool {
 	return nodeconfig.HoldsClusterKey(secret, key)
 }

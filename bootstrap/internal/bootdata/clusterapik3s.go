@@ -17,9 +17,9 @@ import (
 //go:embed clusterapik3s.sh
 var oneScriptSource []byte
 
-// OneScript reports whether preK3sCommands and postK3sCommands are each joined into a single script, as in cluster-api-k3s. An if
-// statement or a here-document can then span several commands. It returns false if the spec explicitly sets commandFailurePolicy
-// to Fail or commandShell to Separate.
+// OneScript reports whether preK3sCommands run as one shell script, and postK3sCommands as another. An if statement or a
+// here-document can then span several commands, as it could with the cluster-api-k3s provider. This mode requires
+// spec.compatibility to be ClusterAPIK3s.
 func (m Machine) OneScript() bool {
 	return m.ClusterAPIK3s && m.IgnoreFailures && m.sharesShell()
 }

@@ -8,8 +8,8 @@ import (
 //go:embed shared.sh
 var sharedShellSource []byte
 
-// beforeIgnored and afterIgnored are the shell code placed around each command when commandFailurePolicy is Ignore. beforeIgnored
-// exports all variables so that later commands can read them, and afterIgnored logs a failure.
+// beforeIgnored and afterIgnored are shell snippets that wrap each user command when commandFailurePolicy is Ignore. The first
+// exports the variables that the command sets, so that later commands can read them. The second logs a non-zero exit status.
 const (
 	beforeIgnored = "set -a\n"
 	afterIgnored  = `

@@ -51,7 +51,8 @@ func (m Machine) environment() string {
 		set("", "boot_script", airGappedScript)
 	}
 	if m.OneScript() {
-		// Log missing instance data instead of failing the bootstrap, because cluster-api-k3s did not fail in that case.
+		// If a command reads cloud-init instance data that does not exist, log a message and continue the bootstrap. This matches
+		// the cluster-api-k3s provider.
 		set("", "boot_missing", "boot_say")
 	}
 	return lines.String()
@@ -74,7 +75,7 @@ func (m Machine) exportProxy(export func(name, value string)) {
 
 var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./+-]+$`)
 
-// CommandLine returns the plan's command as a single shell-quoted string.
+// CommandLine returns [Plan.Command] as a shell command line, with arguments quoted where necessary.
 func (p Plan) CommandLine() string {
 	words := slices.Clone(p.Command)
 	for i, word := range words {

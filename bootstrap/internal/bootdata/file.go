@@ -28,7 +28,7 @@ type File struct {
 	// Append is true if Content is appended to the file instead of replacing it.
 	Append bool
 
-	// Content is the bytes to write.
+	// Content is the data to write to the file.
 	Content []byte
 
 	// Gzipped is true if Content must be decompressed on the machine.
@@ -37,32 +37,32 @@ type File struct {
 	// Rendered is true if cloud-init instance data expressions in Content, such as {{ v1.region }}, are evaluated on the machine.
 	Rendered bool
 
-	// Template specifies whether Content is a full Jinja template, and which rendering rules apply to it.
+	// Template selects how Content is parsed as a Jinja template. The zero value is [NoTemplate].
 	Template Template
 
-	// Inline is true if Content includes text from the spec. Such text may contain placeholders that the infrastructure provider
-	// replaces. A file with Rendered set is always treated as Inline.
+	// Inline is true if Content includes text that the user wrote in the spec. Such text may contain placeholders, such as
+	// PROVIDER_ID, that the infrastructure provider replaces. Setting the Rendered field implies Inline.
 	Inline bool
 }
 
-// Template specifies whether a file's content is a full Jinja template, and which rendering rules apply to it.
+// Template is an enum that selects how a file's content is parsed as a Jinja template.
 type Template int
 
 const (
-	// NoTemplate means that the content is not a full Jinja template. Simple instance data expressions are still evaluated if
-	// [File.Rendered] is set.
+	// NoTemplate means that the content is not parsed as a Jinja template. If [File.Rendered] is set, simple expressions such as
+	// {{ v1.region }} are still evaluated.
 	NoTemplate Template = iota
 
-	// SettingTemplate means that the content is a K3s setting. Like the values in config.yaml, it is treated as a Jinja template if
-	// it reads instance data.
+	// SettingTemplate means that the file holds the value of one K3s setting. The value is parsed as a Jinja template if it
+	// references cloud-init instance data.
 	SettingTemplate
 
-	// QuotedTemplate means that the content is a Jinja template with the whitespace rules of a double-quoted YAML string, which is
-	// how cluster-api-k3s embedded commands.
+	// QuotedTemplate means that the content is a Jinja template whose whitespace is handled as if it were inside a double-quoted
+	// YAML string. The cluster-api-k3s provider rendered commands this way.
 	QuotedTemplate
 
-	// BlockTemplate means that the content is a Jinja template with the whitespace rules of a YAML literal block, which is how
-	// cluster-api-k3s embedded files.
+	// BlockTemplate means that the content is a Jinja template whose whitespace is handled as if it were inside a YAML literal
+	// block. The cluster-api-k3s provider rendered files this way.
 	BlockTemplate
 )
 
@@ -118,11 +118,8 @@ func FromAPI(file *bootstrapv1.File, secret []byte) (File, error) {
 	return f, nil
 }
 
-// ForCloudInit works around the limitations of cloud-init's write_files. It adds a file that makes the bootstrap script, instead
-// of cloud-init, set file owners, set special mode bits and append to files.
-//
-// cloud-init resolves owners before it creates users, rejects numeric IDs, and stops writing files at an unknown owner. It also
-// drops special mode bits, and appending to a file makes that file root-owned and world-readable.
+// ForCloudInit adapts files for cloud-init's write_files module, which mishandles owners, special mode bits and appending. It
+// moves these operations into an extra shell file, which the bootstrap script runs.
 func ForCloudInit(files []File) []File {
 	var calls strings.Builder
 	call := func(words ...string) {
@@ -136,6 +133,7 @@ func ForCloudInit(files []File) []File {
 	for i := range written {
 		file := &written[i]
 		at, mode := file.Path, ""
+		// Let the bootstrap script append to the file, because cloud-init would make the file root-owned and world-readable.
 		if file.Append && file.Permissions == "" {
 			file.Path, file.Append, file.Permissions = fmt.Sprintf("%s/append/%03d", Dir, i), false, secretPermissions
 			call("boot_append", at, file.Path)
@@ -143,6 +141,8 @@ func ForCloudInit(files []File) []File {
 		if hasSpecialBits(file.Permissions) {
 			mode = file.Permissions
 		}
+		// Let the bootstrap script set the owner and special mode bits. cloud-init drops those bits and rejects numeric owner
+		// IDs. It also resolves owners before it creates users, and stops writing files at the first unknown owner.
 		if file.Owner != "" || mode != "" {
 			call("boot_own", at, file.Owner, mode)
 		}

@@ -10,9 +10,9 @@ import (
 //go:embed join.sh
 var joinScript string
 
-// joinFiles returns a script that lets a server join through another server's address if the control plane endpoint is
-// unreachable. This happens when all existing control plane Machines are being deleted, because the load balancer then has no
-// backends. The script sets the address in a K3s drop-in file, which is removed once K3s is running.
+// joinFiles returns a script that makes a new server join through an existing server's IP address if the control plane endpoint
+// is unreachable. The endpoint has no backends, for example, while all existing control plane Machines are being deleted. The
+// script writes the address to a K3s drop-in file, which is removed once K3s is running.
 func (m Machine) joinFiles() []File {
 	if m.Role != JoiningServer || m.Config.HasDatastore() || len(m.Peers) == 0 {
 		return nil

@@ -44,16 +44,16 @@ type Role string
 
 // These are the roles that a machine can have.
 const (
-	// FirstServer initializes the cluster.
+	// FirstServer is the role of the server that initializes the cluster.
 	FirstServer Role = "first server"
 
-	// RestoredServer restores the cluster from an etcd snapshot.
+	// RestoredServer is the role of the server that restores the cluster from an etcd snapshot.
 	RestoredServer Role = "restored server"
 
-	// JoiningServer joins an existing cluster as a server.
+	// JoiningServer is the role of a server that joins an existing cluster.
 	JoiningServer Role = "joining server"
 
-	// Worker joins a cluster as an agent.
+	// Worker is the role of a machine that joins the cluster as a K3s agent.
 	Worker Role = "worker"
 )
 
@@ -108,7 +108,8 @@ type Machine struct {
 	// IgnoreFailures is true if the bootstrap continues when one of the user's commands fails.
 	IgnoreFailures bool
 
-	// SharedShell runs the commands in the shell of the bootstrap script, instead of a subshell for each.
+	// SharedShell is true if preK3sCommands and postK3sCommands run in the bootstrap script's own shell. Otherwise each command
+	// runs in a subshell.
 	SharedShell bool
 
 	// ClusterAPIK3s is true if spec.compatibility is ClusterAPIK3s. Files, commands and config.yaml are then rendered the way the
@@ -121,9 +122,9 @@ type Machine struct {
 	// specFiles holds the original spec.files entries. specFiles[i] corresponds to Files[i].
 	specFiles []bootstrapv1.File
 
-	// PackInline allows files with inline content to be compressed, unless they contain a known infrastructure provider
-	// placeholder. Compression would hide placeholders from the provider, so this is set only on clouds that limit the user data
-	// size and whose provider does not replace placeholders.
+	// PackInline is true if files that contain text from the spec may be compressed. Compression would hide placeholders such as
+	// PROVIDER_ID from the infrastructure provider, so set this only for providers that do not replace placeholders. Files with a
+	// known placeholder are never compressed.
 	PackInline bool
 
 	// PlainFiles disables the compression of individual files in a cloud-config.

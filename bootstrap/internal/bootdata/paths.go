@@ -39,7 +39,8 @@ func checkPaths(files, own []File) error {
 	return nil
 }
 
-// addDirectories adds every ancestor directory of file to the map, with file as the value.
+// addDirectories records all parent directories of a file path. The map's keys are directories, and each value is the path of a
+// file inside that directory.
 func addDirectories(directories map[string]string, file string) {
 	for dir := path.Dir(file); dir != "/" && dir != "."; dir = path.Dir(dir) {
 		directories[dir] = file

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"regexp"
 
-	// K3s reads the registries file with this version.
+	// Use yaml.v2, because K3s parses registries.yaml with that library version.
 	yamlv2 "go.yaml.in/yaml/v2"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -28,7 +28,7 @@ type registries struct {
 		} `yaml:"tls"`
 	} `yaml:"configs"`
 
-	// Auths is the deprecated form of the credentials in Configs.
+	// Auths maps registry names to credentials. It is deprecated in favor of the Configs field.
 	Auths map[string]registryAuth `yaml:"auths"`
 }
 

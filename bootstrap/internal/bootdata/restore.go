@@ -19,8 +19,8 @@ func (m Machine) restoreFiles() []File {
 	const at = Dir + "/restore.sh"
 	arguments := []string{at, m.Config.DataDir(), quoted(m.Snapshot), m.Endpoint.URL()}
 	run := "test ! -e " + at + " || exec sh " + strings.Join(arguments, " ")
-	// Backdate the K3s password file before each start. If the agent token differs from the one in the snapshot, K3s rewrites that
-	// file on every start. It would then fail on the next start, because the file would be newer than the datastore.
+	// Backdate the K3s passwd file before each start, because K3s refuses to start if that file is newer than the datastore.
+	// After a restore, K3s rewrites the file on every start if the agent token differs from the token in the snapshot.
 	backdate := "touch -ct 200001010000 " + m.Config.DataDir() + "/server/cred/passwd"
 	return []File{
 		{Path: restorePath, Content: []byte("[Service]\nExecStartPre=/bin/sh -c " + systemdQuoted(run) + "\nExecStartPre=/bin/sh -c '" + backdate + "'\n")},

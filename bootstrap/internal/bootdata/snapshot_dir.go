@@ -7,7 +7,8 @@ func (m Machine) snapshotDirFiles() []File {
 	if dir == "" {
 		return nil
 	}
-	// Pass the directory name in a file rather than in the command, so that rendered instance data is never executed as shell code.
+	// The directory name may contain values from cloud-init instance data. Store it in a file rather than in the command, so that
+	// the shell never executes those values.
 	name := SecretFile(Dir+"/snapshot-dir", []byte(dir))
 	name.Rendered, name.Template = true, SettingTemplate
 	// Change to <data-dir>/server first, because K3s resolves a relative etcd-snapshot-dir against that directory.

@@ -2,8 +2,8 @@ package bootdata
 
 import bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 
-// FromSpec returns a [Machine] in which only the fields derived from the spec are set. Package nodeconfig fills in the fields
-// that depend on the node's role, the cluster or Secrets.
+// FromSpec returns a partial [Machine] with the settings that are copied directly from the spec. The caller must add the role,
+// the cluster's settings and any data from Secrets.
 func FromSpec(spec *bootstrapv1.KThreesConfigSpec) Machine {
 	return Machine{
 		Kubelet:        spec.AgentConfig.KubeletConfiguration.Raw,
@@ -20,8 +20,8 @@ func FromSpec(spec *bootstrapv1.KThreesConfigSpec) Machine {
 	}
 }
 
-// SecretsOf returns one entry for each spec field that can reference a Secret. In an entry, Name is empty if the field is unset,
-// and Key is empty if the field references the whole Secret.
+// SecretsOf returns the spec's Secret references, including unset references, which have an empty Name. A reference to a whole
+// Secret has an empty Key.
 func SecretsOf(spec *bootstrapv1.KThreesConfigSpec) []bootstrapv1.SecretFileSource {
 	sources := []bootstrapv1.SecretFileSource{
 		spec.AgentConfig.Registries.ContentFrom.Secret,

@@ -24,11 +24,11 @@ type document struct {
 	// templated is true if the document is a Jinja template, which cloud-init renders with instance data before parsing it.
 	templated bool
 
-	// plain disables the compression of individual files.
+	// plain is true if the files in write_files must not be compressed.
 	plain bool
 
-	// packInline allows files with inline content to be compressed, unless they contain a known infrastructure provider
-	// placeholder.
+	// packInline is true if files that contain text from the spec may be compressed. Files with a known placeholder, such as
+	// PROVIDER_ID, stay uncompressed so that the infrastructure provider can replace the placeholder.
 	packInline bool
 }
 
@@ -81,7 +81,8 @@ func (d document) fileNode(file file) (*yaml.Node, error) {
 		add("append", yes)
 	}
 	if d.isMounted(file.Path) {
-		// Without defer, cloud-init writes the file before it mounts the disk, and the mount hides the file.
+		// The file is on a disk that cloud-init mounts. Set the write_files option "defer", or cloud-init would write the file
+		// first and the mount would hide it.
 		add("defer", yes)
 	}
 	if encoding != "" {
@@ -119,8 +120,8 @@ func plain(word string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: word}
 }
 
-// textNode returns a YAML node for text. Plain lines use a literal block, for readability. Any other text, including Jinja
-// templates, is double-quoted, because that style preserves every byte.
+// textNode returns a YAML string node. It uses the readable literal block style if that is safe for the text. Otherwise, and for
+// all Jinja templates, it uses double quotes, which preserve every byte.
 func textNode(text string) *yaml.Node {
 	node := &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Style: yaml.DoubleQuotedStyle, Value: text}
 	if isPlainLines(text) && !opening.MatchString(text) {

@@ -13,12 +13,13 @@ import (
 type file struct {
 	bootdata.File
 
-	// text is the file's content as a Jinja template. If it is not empty, it is used instead of Content.
+	// text is the Jinja template that cloud-init renders to produce the file. If it is empty, the Content field is written
+	// instead.
 	text string
 }
 
-// content returns the content and encoding fields of a write_files entry. Text is left unencoded, unless compression is allowed
-// and makes it significantly smaller.
+// content returns the values of the "content" and "encoding" keys for a file in write_files. A text file stays unencoded, unless
+// it may be compressed and compression saves enough space.
 func (d document) content(f file) (content, encoding string, err error) {
 	if f.text != "" {
 		return f.text, "", nil

@@ -16,10 +16,9 @@ const byteOrderMark = "\ufeff"
 // Otherwise the YAML encoder would escape every character in the string, which would break its Jinja tags.
 const emptyExpression = "{{ '' }}"
 
-// These patterns define the simple instance data expressions that are rendered even without cluster-api-k3s compatibility. Such
-// an expression is a path like ds.meta_data.hostname, optionally with indices, method calls and filters whose arguments are
-// literals. String literals must not contain quotes or backslashes, so that the expression can be embedded in a double-quoted
-// YAML string without escaping.
+// These patterns match simple cloud-init instance data expressions, such as {{ ds.meta_data.hostname }}, which are rendered
+// regardless of spec.compatibility. An expression may use indices, method calls and filters, but only with literal arguments.
+// String literals must not contain quotes or backslashes, which would need escaping in YAML.
 const (
 	nameForm    = `[A-Za-z_][A-Za-z0-9_]*`
 	stringForm  = `(?:'[ !#-&(-\[\]-~]*'|"[ !#-&(-\[\]-~]*")`
@@ -50,8 +49,8 @@ func HasExpression(text string) bool {
 func escape(text string) string {
 	return escaped.ReplaceAllStringFunc(text, func(found string) string {
 		if strings.HasSuffix(found, "}}") {
-			// This is a placeholder such as {{ .NodeIP }}. Wrap it in a raw block instead of escaping the braces, so that the
-			// infrastructure provider can still find and replace it.
+			// The match is a placeholder such as {{ .NodeIP }}, which the infrastructure provider replaces. Escaping its braces
+			// would hide it from the provider, so wrap it in a Jinja raw block instead.
 			return "{% raw %}" + found + "{% endraw %}"
 		}
 		return escapeOpening(found)
@@ -62,9 +61,9 @@ func escapeOpening(brace string) string {
 	return "{{ '" + brace + "' }}"
 }
 
-// template converts text to a Jinja template in which only the instance data expressions are evaluated. levels is the number of
-// nested double-quoted YAML strings that enclose the text. Each expression's value is escaped once per level, so that a quote in
-// the value cannot terminate an enclosing string.
+// template converts text to a Jinja template that evaluates only the cloud-init instance data expressions. The levels argument is
+// the number of double-quoted YAML strings that enclose the text. Values are escaped that many times, so that a quote in a value
+// cannot break the YAML.
 func template(text string, levels int) string {
 	var out strings.Builder
 	if strings.HasPrefix(text, byteOrderMark) {
@@ -81,8 +80,8 @@ func template(text string, levels int) string {
 	return out.String()
 }
 
-// escapedValue returns a Jinja tag that outputs the given expression, escaped for use inside double-quoted YAML strings. levels
-// is the nesting depth of those strings.
+// escapedValue returns a Jinja tag that outputs the value of an expression, escaped for a double-quoted YAML string. The levels
+// argument is the number of times to escape the value, once for each enclosing string.
 func escapedValue(value string, levels int) string {
 	value += "|string"
 	for range levels {
@@ -91,7 +90,7 @@ func escapedValue(value string, levels int) string {
 	return "{{ " + value + " }}"
 }
 
-// literals returns the parts of text between its instance data expressions.
+// literals splits text at its cloud-init instance data expressions, and returns the literal text around them.
 func literals(text string) []string {
 	var parts []string
 	scan(text, func(part string) { parts = append(parts, part) }, func(string) {})

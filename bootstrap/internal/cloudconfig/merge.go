@@ -35,7 +35,7 @@ func Parse(additional string) ([]*yaml.Node, error) {
 		err = userConfig.Decode(&values)
 	}
 	if err == nil && !errors.Is(decoder.Decode(&yaml.Node{}), io.EOF) {
-		err = errors.New("more than one document")
+		err = errors.New("the config contains more than one YAML document")
 	}
 	if err != nil {
 		where := cmp.Or(lineNumber.FindString(err.Error()), "the text")
@@ -66,8 +66,8 @@ func (d document) prepareAdditional(userConfig []*yaml.Node) {
 			node.Style = textNode(node.Value).Style
 		}
 	}
-	// Quote the top-level keys, because the Cluster API Docker provider fails to parse a line that starts with an unknown unquoted
-	// key.
+	// Quote the top-level keys of additionalConfig. The Cluster API Docker provider has its own cloud-config parser, which fails
+	// on unknown keys unless they are quoted.
 	for i := 0; i < len(userConfig); i += 2 {
 		if userConfig[i].ShortTag() == "!!str" {
 			userConfig[i].Style = yaml.DoubleQuotedStyle

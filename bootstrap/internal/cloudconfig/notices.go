@@ -28,15 +28,18 @@ func Notices(spec *bootstrapv1.KThreesConfigSpec) []string {
 	return n.found
 }
 
-// field is a string value in the spec, with its path.
+// field holds the value of a string field in the spec and its field path, such as files[0].content.
 type field struct{ path, value string }
 
 type notices struct {
 	spec      *bootstrapv1.KThreesConfigSpec
 	templates templates
 
-	// These slices group the spec's string fields. settings holds the fields that go into config.yaml, and verbatim holds the
-	// fields in which Jinja is never rendered. files holds unencoded inline file content. pre and post hold the commands.
+	// These slices group the spec's string fields:
+	//   - settings: fields that are written to config.yaml
+	//   - verbatim: fields in which Jinja is never rendered
+	//   - files: the inline content of unencoded files
+	//   - pre and post: preK3sCommands and postK3sCommands
 	settings, verbatim, files, pre, post []field
 
 	found []string
@@ -93,8 +96,8 @@ var namesInstanceData = regexp.MustCompile(`\{[{%](?:[^}\n]*[^\w.$/-])?(?:ds|v1)
 // checkSimpleText warns if a field that supports only simple instance data expressions contains more complex Jinja.
 func (n *notices) checkSimpleText(f field, action string) {
 	if slices.ContainsFunc(literals(f.value), namesInstanceData.MatchString) {
-		n.add(f.path, "contains Jinja that will not be rendered. This field supports only instance data paths with built-in filters and "+
-			"literal arguments. "+action)
+		n.add(f.path, "contains Jinja that will not be rendered. This field supports only simple cloud-init instance data "+
+			"expressions, optionally with built-in filters whose arguments are literals. "+action)
 	}
 }
 
@@ -105,7 +108,7 @@ func (n *notices) checkFiles() {
 		n.checkFilesAsTemplates()
 	} else {
 		for _, f := range n.files {
-			n.checkSimpleText(f, simplify+". To keep the braces as text, use encoding base64")
+			n.checkSimpleText(f, simplify+". If the braces are not meant as Jinja, base64-encode the file and set its encoding to base64")
 		}
 	}
 	n.checkSimpleText(field{"cloudConfig.additionalConfig", n.spec.CloudConfig.AdditionalConfig}, "Simplify the expression")
@@ -173,7 +176,8 @@ var characterRules = []struct {
 
 var addressFields = regexp.MustCompile(`^(?:serverConfig\.(?:bind|advertise)Address$|agentConfig\.node(?:External)?IPs\[)`)
 
-// checkCharacters warns about a value that is invalid regardless of how its expressions and placeholders are replaced.
+// checkCharacters warns if a node name, label, taint or IP address contains an invalid character. It ignores Jinja expressions
+// and placeholders, whose values are not known yet.
 func (n *notices) checkCharacters(path string, texts []string) {
 	for _, alphabet := range characterRules {
 		if alphabet.paths.MatchString(path) && alphabet.forbidden.MatchString(settingPlaceholder.ReplaceAllString(strings.Join(texts, "."), "")) {
@@ -192,7 +196,7 @@ func (n *notices) checkPlaceholders() {
 	for _, f := range fields {
 		placeholder := knownPlaceholder.FindString(f.value)
 		if placeholder == "" && (addressFields.MatchString(f.path) || f.path == "agentConfig.nodeName") {
-			// Skip the warning if a command contains the same placeholder, because that command may replace it on the machine.
+			// The user may replace the placeholder in preK3sCommands or postK3sCommands. If a command mentions it, do not warn.
 			word := settingPlaceholder.FindString(f.value)
 			if !slices.ContainsFunc(commands, func(command field) bool { return strings.Contains(command.value, word) }) {
 				placeholder = word

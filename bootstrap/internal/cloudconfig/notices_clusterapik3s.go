@@ -14,9 +14,8 @@ import (
 // This file contains warnings for specs that rely on cluster-api-k3s behavior that this operator does not emulate, even when
 // spec.compatibility is ClusterAPIK3s.
 
-// meantAsJinja matches unsupported tags that look like real Jinja, which cluster-api-k3s may have rendered. Other tags, such as
-// {{ .Name }} or ${#list}, need no warning. With cluster-api-k3s they worked only on machines without cloud-init, where they were
-// also left as plain text.
+// meantAsJinja matches tags that the user probably intended as Jinja, so that a warning can be given if they are unsupported. It
+// does not match other uses of braces, such as {{ .Name }} or ${#list}, which cluster-api-k3s never rendered either.
 var meantAsJinja = regexp.MustCompile(`^\{%.*%\}$|^\{[{%][-+]?\s*[A-Za-z_('"]`)
 
 func (n *notices) checkFilesAsTemplates() {
@@ -27,14 +26,14 @@ func (n *notices) checkFilesAsTemplates() {
 		for _, f := range []field{{"path", file.Path}, {"owner", file.Owner}} {
 			if tagOpening.MatchString(f.value) {
 				n.add(fmt.Sprintf("files[%d].%s", i, f.path), "contains Jinja, which cluster-api-k3s rendered but this operator does not. "+
-					"Use a fixed value, and move the file or change its owner in preK3sCommands")
+					"Use a literal value. If the path or owner must vary by machine, run mv or chown in preK3sCommands")
 			}
 		}
 	}
 }
 
-// checkTemplate warns if text contains Jinja that will not be rendered. fields lists the spec fields that make up text, so that
-// the warning can name the right one.
+// checkTemplate warns if a file or script contains Jinja that will not be rendered. A script can consist of several commands, so
+// the fields argument lists the spec fields that the warning may refer to.
 func (n *notices) checkTemplate(text string, layout jinja.Layout, fields []field) {
 	parsed := n.templates.parser.Parse(text, layout)
 	report := func(part, message string) {
@@ -47,8 +46,8 @@ func (n *notices) checkTemplate(text string, layout jinja.Layout, fields []field
 	for _, tag := range parsed.Skipped {
 		if meantAsJinja.MatchString(tag) {
 			report(tag, "contains Jinja that cluster-api-k3s rendered but this operator does not. Only instance data, built-in "+
-				"filters and the statements if, for, set (with a value), do and raw are supported. Close each block in the file or "+
-				"command list that opens it")
+				"filters and the statements if, for, set (with a value), do and raw are supported. An if or for block must end in "+
+				"the same file or command list in which it starts")
 		}
 	}
 }
@@ -103,14 +102,15 @@ func (n *notices) checkEditOfConfig(command field) {
 	}
 }
 
-// needsOneScript matches a shell function, or a command that ends inside an if statement, a loop or a here-document.
+// needsOneScript matches a command that only works if all commands run as one script. Such a command defines a shell function, or
+// leaves an if statement, a loop or a here-document open.
 var needsOneScript = regexp.MustCompile(`\w\s*\(\)\s*\{|\b(?:then|do)\s*$|<<-?\s*['"]?\w+['"]?[^\n]*$`)
 
 var statement = regexp.MustCompile(`\{%.*%\}`)
 
-// checkConvertedEarlier warns if the object appears to have been converted from a cluster-api-k3s API version by release v0.6.0.
-// That release did not set spec.compatibility, so the object's files and commands may not behave as they did with
-// cluster-api-k3s.
+// checkConvertedEarlier warns if a spec appears to come from the cluster-api-k3s provider but does not set spec.compatibility.
+// Release v0.6.0 of this operator converted such specs without setting the field, so their files and commands may no longer work
+// as intended.
 func (n *notices) checkConvertedEarlier() {
 	commands := slices.Concat(n.pre, n.post)
 	converted := n.spec.CommandFailurePolicy == bootstrapv1.IgnoreCommandFailure ||
@@ -118,8 +118,8 @@ func (n *notices) checkConvertedEarlier() {
 	if !converted || n.spec.Compatibility != "" {
 		return
 	}
-	const message = "behaves differently than under cluster-api-k3s, because compatibility is not set. Set compatibility to ClusterAPIK3s " +
-		"if the manifest was written for that provider, and otherwise to None"
+	const message = "will not work as it did with cluster-api-k3s, because the compatibility field is not set. If the manifest " +
+		"was written for cluster-api-k3s, set compatibility to ClusterAPIK3s. Otherwise, set it to None"
 	for _, f := range slices.Concat(n.files, commands) {
 		if statement.MatchString(f.value) {
 			n.add(f.path, message)

@@ -30,9 +30,9 @@ func TestNotices_NameTheFieldAndTheCause(t *testing.T) {
 		{`preK3sCommands: ['[[[ printf "hunter2" .NodeIP ]]]']`, "preK3sCommands[0]", "Use backquotes"},
 
 		{old + `files: [{path: /a, content: "{% macro hunter2() %}{% endmacro %}"}]`, "files[0].content", "that cluster-api-k3s rendered"},
-		{old + `preK3sCommands: [a, "{% if v1.hunter2 %}", b]`, "preK3sCommands[1]", "Close each block"},
+		{old + `preK3sCommands: [a, "{% if v1.hunter2 %}", b]`, "preK3sCommands[1]", "block must end in the same file or command list"},
 		{old + `postK3sCommands: ["{{ hunter2 }}"]`, "postK3sCommands[0]", "that cluster-api-k3s rendered"},
-		{old + `files: [{path: "/{{ v1.hunter2 }}"}]`, "files[0].path", "Use a fixed value"},
+		{old + `files: [{path: "/{{ v1.hunter2 }}"}]`, "files[0].path", "Use a literal value"},
 		{old + `format: ignition, preK3sCommands: [a, "{% raw %}a{% endraw %}"]`, "preK3sCommands[1]", "Ignition does not render"},
 		{old + `preK3sCommands: ["export INSTALL_K3S_SKIP_START=hunter2"]`, "preK3sCommands[0]", "always starts"},
 		{old + `preK3sCommands: ["rm hunter2/etcd-proxy.yaml"]`, "preK3sCommands[0]", "etcd proxy"},
@@ -41,11 +41,11 @@ func TestNotices_NameTheFieldAndTheCause(t *testing.T) {
 			"preK3sCommands[0]", "agentConfig.kubeletArgs[0] in config.yaml",
 		},
 
-		{`commandFailurePolicy: Ignore, preK3sCommands: ["hunter2() { a; }"]`, "preK3sCommands[0]", "compatibility is not set"},
-		{`commandFailurePolicy: Ignore, files: [{path: /a, content: a}], preK3sCommands: ["echo b >>/a"]`, "preK3sCommands[0]", "compatibility is not set"},
+		{`commandFailurePolicy: Ignore, preK3sCommands: ["hunter2() { a; }"]`, "preK3sCommands[0]", "compatibility field is not set"},
+		{`commandFailurePolicy: Ignore, files: [{path: /a, content: a}], preK3sCommands: ["echo b >>/a"]`, "preK3sCommands[0]", "compatibility field is not set"},
 		{
 			`serverConfig: {kubeAPIServerArg: [anonymous-auth=true]}, files: [{path: /a, content: "{% raw %}hunter2{% endraw %}"}]`,
-			"files[0].content", "compatibility is not set",
+			"files[0].content", "compatibility field is not set",
 		},
 	} {
 		t.Run(tc.spec, func(t *testing.T) {

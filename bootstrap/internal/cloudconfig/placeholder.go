@@ -15,9 +15,9 @@ var settingPlaceholder = regexp.MustCompile(`\[\[\[.*?\]\]\]|[A-Z0-9_]*[A-Z]_[A-
 // bracedPlaceholder matches a placeholder that Jinja would parse as an expression, such as {{ .NodeIP }} or {{NODE_IP}}.
 const bracedPlaceholder = `\{\{ *\.?[A-Z][A-Za-z0-9_.]* *\}\}`
 
-// providerExpressions lists the expressions that the CloudStack and Nutanix providers replace by exact string match. It maps the
-// form that [withMissingDefaults] produces back to the original text, so that those providers still find it. The replacement
-// values are plain names, so they need no escaping.
+// providerExpressions lists the Jinja expressions that the CloudStack and Nutanix providers replace with host or failure domain
+// names. Those providers search for the exact text, so these expressions must be written without default filters or escaping.
+// Each map key is the output of [withMissingDefaults], and its value is the text to write instead.
 var providerExpressions = map[string]string{
 	withMissingDefaults("ds.meta_data.hostname"):      "{{ ds.meta_data.hostname }}",
 	withMissingDefaults("ds.meta_data.failuredomain"): "{{ ds.meta_data.failuredomain }}",

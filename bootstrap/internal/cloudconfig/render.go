@@ -9,8 +9,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Render returns the cloud-config for a machine, merged with additional (cloudConfig.additionalConfig) if that is set. Errors
-// describe what to fix in the spec, and never include file contents or setting values.
+// Render returns the cloud-config for a machine, merged with the user's cloudConfig.additionalConfig. Errors describe what to fix
+// in the spec, and never include file contents or setting values.
 func Render(m bootdata.Machine, additional string) ([]byte, error) {
 	plan, err := m.Plan()
 	if err != nil {
@@ -35,8 +35,8 @@ func Render(m bootdata.Machine, additional string) ([]byte, error) {
 	return data, err
 }
 
-// maxUnpacked is the cloud-config size above which inline files are compressed regardless of the infrastructure provider, so that
-// the bootstrap data fits in a Secret.
+// maxUnpacked is the size above which a cloud-config may not fit in a Secret. Above this size, files from the spec are compressed
+// for every infrastructure provider.
 const maxUnpacked = 960 << 10
 
 // RenderCompressed returns the result of [Render] compressed with gzip, which cloud-init also accepts.

@@ -19,13 +19,13 @@ var readsInstanceData = regexp.MustCompile(`\{[{%](?:.*[^\w.$])?` + jinja.Roots 
 type templates struct {
 	parser jinja.Parser
 
-	// everySetting is true if all K3s settings are parsed as Jinja templates. If it is false, only settings that read instance data
-	// are parsed.
+	// everySetting is true if any K3s setting that contains a Jinja tag is parsed as a template. If it is false, a setting is
+	// parsed only if it references cloud-init instance data.
 	everySetting bool
 }
 
-// parseSetting parses a K3s setting as a full Jinja template. It returns false if the value does not need the full parser,
-// because it has only literal text and simple instance data expressions.
+// parseSetting parses the value of a K3s setting as a Jinja template. It skips parsing and returns false if the value has only
+// literal text and simple expressions such as {{ v1.region }}.
 func (t *templates) parseSetting(value string) (jinja.Template, bool) {
 	needsParser := readsInstanceData
 	if t.everySetting {
@@ -37,7 +37,8 @@ func (t *templates) parseSetting(value string) (jinja.Template, bool) {
 	return t.parser.Parse(value, jinja.Quoted), true
 }
 
-// setting converts a config.yaml value to a Jinja template. rendered is true if rendering the template will change the value.
+// setting converts a config.yaml value to a Jinja template. The second result is true if cloud-init needs to render the template,
+// and false if the value can be written as is.
 func (t *templates) setting(value string) (text string, rendered bool) {
 	// A setting is quoted twice: once in config.yaml, and again when config.yaml is embedded in the cloud-config.
 	const levels = 2
@@ -49,8 +50,8 @@ func (t *templates) setting(value string) (text string, rendered bool) {
 	return compose(parsed, levels), !isStatic || static != value
 }
 
-// translate parses a file that is a Jinja template. If the output is the same on every machine, it stores that output in
-// f.Content. Otherwise it stores the template in f.text, to be rendered on the machine.
+// translate prepares a file that is marked as a Jinja template. If the template has no expressions or statements, its output is
+// stored in f.Content. Otherwise the template is stored in f.text, for cloud-init to render on the machine.
 func (t *templates) translate(f *file) {
 	layout := jinja.Quoted
 	switch f.Template {
@@ -80,8 +81,8 @@ func staticText(parsed jinja.Template) (string, bool) {
 	return parsed.Parts[0].Source, len(parsed.Parts) == 1 && parsed.Parts[0].Kind == jinja.Text
 }
 
-// compose converts a parsed template back to Jinja source. Each expression's value is escaped for use inside double-quoted YAML
-// strings, and levels is the nesting depth of those strings.
+// compose converts a parsed template back to Jinja source, with expression values escaped for YAML. The levels argument is the
+// number of double-quoted YAML strings that enclose the template.
 func compose(parsed jinja.Template, levels int) string {
 	var out strings.Builder
 	for _, part := range parsed.Parts {

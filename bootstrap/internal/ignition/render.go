@@ -21,8 +21,8 @@ import (
 // unitName is the systemd unit that runs the bootstrap script.
 const unitName = "k3s-bootstrap.service"
 
-// Render returns the Ignition config for a machine, merged with additional (ignition.additionalConfig) if that is set. Errors
-// describe what to fix in the spec, and never include file contents or setting values.
+// Render returns the Ignition config for a machine, merged with the user's ignition.additionalConfig. Errors describe what to fix
+// in the spec, and never include file contents or setting values.
 func Render(m bootdata.Machine, additional string) ([]byte, error) {
 	for _, check := range []func(bootdata.Machine) error{rejectExpressions, rejectVolatilePaths} {
 		if err := check(m); err != nil {
@@ -111,7 +111,7 @@ func idOrName(text string) (*int, *string) {
 	return nil, &text
 }
 
-// resource returns the content of a file as a data URL, compressed if that is smaller.
+// resource returns an Ignition resource that holds a file's content as a data URL. The content is compressed if that saves space.
 func resource(file bootdata.File) (types.Resource, error) {
 	content, packed := file.Content, file.Gzipped
 	if !packed {
@@ -158,7 +158,8 @@ func rejectExpressions(m bootdata.Machine) error {
 	const advice = "contains a cloud-init instance data expression, which Ignition cannot render"
 	for i, file := range m.Files {
 		if file.Rendered && cloudconfig.HasExpression(string(file.Content)) {
-			return fmt.Errorf("files[%d].content %s. To keep the braces as text, use encoding base64", i, advice)
+			return fmt.Errorf("files[%d].content %s. If the braces are not meant as Jinja, base64-encode the file "+
+				"and set its encoding to base64", i, advice)
 		}
 	}
 	for _, list := range []struct {
@@ -166,7 +167,7 @@ func rejectExpressions(m bootdata.Machine) error {
 		commands []string
 	}{{"preK3sCommands", m.PreCommands}, {"postK3sCommands", m.PostCommands}} {
 		if i := slices.IndexFunc(list.commands, cloudconfig.HasExpression); i >= 0 {
-			return fmt.Errorf("%s[%d] %s. Have the command look up the value at run time instead, for example in /run/metadata", list.field, i, advice)
+			return fmt.Errorf("%s[%d] %s. Change the command to read the value at run time, for example from /run/metadata", list.field, i, advice)
 		}
 	}
 	for _, key := range m.Config.Keys() {

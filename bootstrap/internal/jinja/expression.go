@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// Missing is the marker that cloud-init renders, followed by the variable's name, when an instance data variable is undefined.
+// Missing is the prefix that cloud-init outputs for an undefined Jinja variable. For example, {{ foo }} renders as
+// CI_MISSING_JINJA_VAR/foo.
 const Missing = "CI_MISSING_JINJA_VAR/"
 
 // Roots is a regular expression that matches the top-level variables in cloud-init's instance data. These include shortcuts for
@@ -135,7 +136,8 @@ func (c *code) operand() string {
 	}
 }
 
-// builtin parses a Jinja filter or test name, followed by optional arguments in parentheses. The name must be in known.
+// builtin parses the name of a Jinja filter or test, and its arguments if there are any. Parsing fails if the name is not in the
+// given list.
 func (c *code) builtin(known []string) string {
 	name := c.name()
 	c.require(slices.Contains(known, name))

@@ -16,7 +16,8 @@ const (
 	Statement
 )
 
-// Part is a piece of literal text, an expression or a statement in a template. Source does not include the tag's delimiters.
+// Part is one element of a Jinja template: literal text, an expression or a statement. For an expression or a statement, the
+// Source field holds the code without delimiters such as {{ and }}.
 type Part struct {
 	Kind   Kind
 	Source string
@@ -32,17 +33,17 @@ type Template struct {
 	Skipped []string
 }
 
-// Layout specifies how cluster-api-k3s embedded a text in its cloud-config. The layout affects which whitespace Jinja removes
-// around tags, and the parser reproduces that behavior.
+// Layout is the YAML style in which the cluster-api-k3s provider embedded a template in its cloud-config. Jinja ran before the
+// YAML was parsed, so the style affected the whitespace around tags. The parser reproduces that whitespace.
 type Layout int
 
 const (
-	// Quoted is the layout of a double-quoted YAML string. Newlines and tabs are escaped there, so Jinja's whitespace control
-	// removes only spaces.
+	// Quoted is the layout of a template inside a double-quoted YAML string. Newlines and tabs are escaped in such a string, so
+	// delimiters such as {%- strip only spaces.
 	Quoted Layout = iota
 
-	// Block is the layout of an indented YAML literal block. When Jinja removes the newline after a statement, the next line's
-	// indentation becomes part of the content.
+	// Block is the layout of a template inside an indented YAML literal block. Jinja removes the newline after a statement, so
+	// the YAML indentation of the next line ends up in the output.
 	Block
 )
 
@@ -76,7 +77,7 @@ func (p *Parser) Parse(text string, layout Layout) Template {
 	return s.Template
 }
 
-// scanner splits a text into parts in a single pass.
+// scanner splits a Jinja template into literal text, expressions and statements in a single pass.
 type scanner struct {
 	Template
 
@@ -169,12 +170,13 @@ func (s *scanner) tag() bool {
 		part.Source, assigned = c.statement()
 	} else {
 		part = Part{Expression, c.expression()}
-		// Reject unknown variables unless the tag handles undefined values, for example with a default filter. A subtraction is an
-		// exception: Jinja parses {{ v1.local-hostname|default(1) }} as v1.local minus hostname, and would fail despite the default.
+		// Accept an unknown variable only if the expression handles undefined values, for example with a default filter. A
+		// default filter does not protect a subtraction: {{ v1.local-hostname|default(1) }} means v1.local minus hostname, and
+		// would fail.
 		c.require(c.guarded && !c.subtracts || !slices.ContainsFunc(c.variables, s.unknown))
 		if c.indents && s.layout == Block {
-			// Templates written for cluster-api-k3s use the indent filter to match the indentation of the enclosing YAML block. There
-			// is no such block here, so remove that indentation from the value.
+			// The cluster-api-k3s provider embedded files in an indented YAML block, so users applied the indent filter to
+			// multi-line values. This operator does not use such a block, so remove the extra indentation from the value.
 			part.Source = "(" + part.Source + ")|string|replace(" + quote("\n"+blockIndent) + ", " + quote("\n") + ")"
 		}
 	}
@@ -194,7 +196,7 @@ func (s *scanner) unknown(variable string) bool {
 	return !root.MatchString(variable) && !slices.Contains(s.assigned, variable)
 }
 
-// stripped returns the whitespace characters that Jinja strips next to a delimiter with a minus sign, such as {%- or -%}.
+// stripped returns the set of whitespace characters that the Jinja delimiters {%- and -%} remove in the scanner's layout.
 func (s *scanner) stripped() string {
 	if s.layout == Block {
 		return whitespace
@@ -202,7 +204,7 @@ func (s *scanner) stripped() string {
 	return " "
 }
 
-// before strips the whitespace that precedes the current tag if the tag opens with a minus sign, as in {%-.
+// before removes trailing whitespace from the pending text if the next Jinja tag starts with a minus sign, as in {%-.
 func (s *scanner) before() {
 	if s.text[s.at+2] == '-' {
 		s.pending = []byte(strings.TrimRight(string(s.pending), s.stripped()))
@@ -218,8 +220,8 @@ func (s *scanner) consume(length int, trims bool) {
 	rest, control := s.text[s.at:], s.text[s.at-3]
 	switch {
 	case s.layout == Block && rest == "\n":
-		// The tag is at the end of the file, which must end with exactly one newline. If the tag is on its own line, skip its
-		// newline, because the previous line already ends with one.
+		// Only a newline follows the Jinja tag, and the file must end with exactly one. If the tag is alone on its line, the
+		// previous line already provides that newline, so skip this one.
 		if trims && start > 0 && s.text[start-1] == '\n' && s.text[start+2] != '-' {
 			s.at++
 		}
@@ -227,8 +229,9 @@ func (s *scanner) consume(length int, trims bool) {
 		s.at += len(rest) - len(strings.TrimLeft(rest, s.stripped()))
 	case s.layout == Block && trims && control != '+' && strings.HasPrefix(rest, "\n"):
 		s.at++
-		// Jinja removes the newline after the tag, so the next line's YAML indentation becomes part of the content. That does not
-		// happen if the first line of the text is a tag, because YAML infers a block's indentation from its first line.
+		// In a YAML block, removing the newline after a Jinja tag leaves the next line's indentation in the output, so add it
+		// here. The exception is a template that starts with a tag: YAML then treats the extra spaces as the block's own
+		// indentation.
 		if !s.startsWithTag() {
 			s.pending = append(s.pending, blockIndent...)
 		}

@@ -30,11 +30,12 @@ type Content struct {
 	// Registries is the K3s registries file, or empty if there is none.
 	Registries []byte
 
-	// spec is a shallow copy of the KThreesConfigSpec. K3s drop-in files that come from Secrets are inlined in the copy, so that
-	// package k3s can merge their settings.
+	// spec is a shallow copy of the KThreesConfigSpec. If a K3s config drop-in in spec.files comes from a Secret, the copy holds
+	// the Secret's value as inline content, so that the drop-in's settings can be merged with config.yaml.
 	spec bootstrapv1.KThreesConfigSpec
 
-	// settings holds the K3s settings derived from Secrets. settingsFiles holds the files that those settings point to.
+	// settings holds the K3s settings that come from Secrets, such as the datastore endpoint. settingsFiles holds the certificate
+	// and key files that those settings reference by path.
 	settings      k3s.Config
 	settingsFiles []bootdata.File
 }
@@ -56,13 +57,14 @@ func ReadContent(spec *bootstrapv1.KThreesConfigSpec, role bootdata.Role, get Se
 	return c, nil
 }
 
-// InlineContent builds a Content without reading any Secrets, for validating and comparing specs. For a file that comes from a
-// Secret, the encoding name is used as dummy content, so that a comparison still detects a changed encoding.
+// InlineContent builds a [Content] without reading any Secrets, for validating and comparing specs. Files that come from Secrets
+// get dummy content.
 func InlineContent(spec *bootstrapv1.KThreesConfigSpec) (*Content, error) {
 	c := &Content{spec: *spec, Registries: []byte(spec.AgentConfig.Registries.Content)}
 	for i, file := range spec.Files {
 		var placeholder []byte
 		if file.ContentFrom.Secret.Name != "" {
+			// Use the name of the file's encoding as dummy content, so that comparing two specs still detects a changed encoding.
 			placeholder, file.Encoding = []byte(file.Encoding), ""
 		}
 		decoded, err := bootdata.FromAPI(&file, placeholder)

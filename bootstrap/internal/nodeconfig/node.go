@@ -15,7 +15,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// Node holds the inputs for generating a node's configuration. To validate a spec, only Role, Version and Content need to be set.
+// Node holds the inputs for generating a K3s node's configuration. Callers that only validate a spec need to set just the Role,
+// Version and Content fields.
 type Node struct {
 	Role     bootdata.Role
 	Version  string
@@ -36,15 +37,14 @@ type Node struct {
 	WorkerTaints []string
 }
 
-// EffectiveSpec returns the spec with the Cluster's network settings applied and with K3s drop-in files from Secrets inlined. The
-// result may contain credentials, so never store or log it.
+// EffectiveSpec returns the spec with the Cluster's network settings applied. The result also contains any K3s config drop-in
+// files that were read from Secrets, so never store or log it.
 func (n *Node) EffectiveSpec() *bootstrapv1.KThreesConfigSpec {
 	return clusternetwork.Apply(n.Network, &n.Content.spec)
 }
 
-// Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. A worker gets the agent token, or the
-// server token if the cluster has no agent token. The CAs are included only for a server that initializes or restores the
-// cluster.
+// Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. Only a server that initializes or
+// restores the cluster receives the CA files.
 func (n *Node) Assemble() (bootdata.Machine, error) {
 	spec := n.EffectiveSpec()
 	m := bootdata.FromSpec(spec)
@@ -74,8 +74,9 @@ func (n *Node) Assemble() (bootdata.Machine, error) {
 	return m, nil
 }
 
-// tokens returns the node's join token in the K3s secure format (K10...), and the agent token that a server should accept from
-// workers.
+// tokens returns two tokens. The first is the token that this node joins with, in the K3s secure format (K10...). The second is
+// the cluster's agent token, which servers use to authenticate workers. Workers join with the agent token if the cluster has one,
+// and otherwise with the server token.
 func (n *Node) tokens() (join, agent string, err error) {
 	if n.Token == nil {
 		return "", "", nil
@@ -88,7 +89,7 @@ func (n *Node) tokens() (join, agent string, err error) {
 		user = k3s.NodeUser
 	}
 	if join, err = k3s.FullToken(n.Certs.ServerCABundle(), user, n.Token.Of(user)); err != nil {
-		return "", "", fmt.Errorf("building the join token of a %s: %w", n.Role, err)
+		return "", "", fmt.Errorf("building the join token for a %s: %w", n.Role, err)
 	}
 	return join, n.Token.Agent, nil
 }

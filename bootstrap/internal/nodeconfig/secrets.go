@@ -36,8 +36,8 @@ func (get SecretGetter) value(source bootstrapv1.FileSource, field string) ([]by
 	return value, nil
 }
 
-// secret fetches the named Secret. It returns an error if the value under key contains cluster credentials, which must not be
-// copied to a node. If key is empty, the check applies to the whole Secret.
+// secret fetches the named Secret. It returns an error if the given data key may hold cluster credentials, which must not be
+// copied to a node. Pass an empty data key to check the whole Secret.
 func (get SecretGetter) secret(name, key, field string) (*corev1.Secret, error) {
 	secret, err := get(name)
 	switch {
@@ -52,9 +52,9 @@ func (get SecretGetter) secret(name, key, field string) (*corev1.Secret, error) 
 	return secret, nil
 }
 
-// HoldsClusterKey reports whether the Secret's value under key may contain cluster credentials: a token, a CA key, a kubeconfig
-// or bootstrap data. If key is empty, the check applies to the whole Secret. It returns false for the key tls.crt, because
-// certificates are public.
+// HoldsClusterKey reports whether the given data key of a Secret may hold cluster credentials, such as a token, a kubeconfig or
+// bootstrap data. Pass an empty data key to check the whole Secret. The result is always false for tls.crt, because certificates
+// are public.
 func HoldsClusterKey(secret *corev1.Secret, key string) bool {
 	cluster := secret.Labels[clusterv1.ClusterNameLabel]
 	names := append(certs.SecretNames(cluster), token.SecretName(cluster), token.SnapshotSecretName(cluster))
