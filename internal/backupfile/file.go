@@ -34,7 +34,8 @@ type File struct {
 	armored bool
 	header  []byte
 
-	// key caches the decrypted file key, so that scrypt runs only once for all passes over the file.
+	// key is age's symmetric key for this backup. It is cached so that the slow scrypt step is not repeated each time the backup
+	// is read.
 	key age.Identity
 }
 
@@ -89,7 +90,8 @@ func (f *File) Close() {
 // HasPassphrase reports whether the backup is encrypted with a passphrase, and not with public keys.
 func (f *File) HasPassphrase() bool { return bytes.Contains(f.header, []byte("\n-> scrypt ")) }
 
-// Unlock decrypts the file key with the given private keys. It returns [ErrWrongKey] if none of them matches.
+// Unlock prepares the backup for reading, using age private keys. It returns [ErrWrongKey] if none of them can decrypt the
+// backup.
 func (f *File) Unlock(identities ...age.Identity) error {
 	key, err := age.DecryptHeader(f.header, identities...)
 	switch noMatch := (*age.NoIdentityMatchError)(nil); {
@@ -104,7 +106,7 @@ func (f *File) Unlock(identities ...age.Identity) error {
 	return nil
 }
 
-// UnlockWithPassphrase decrypts the backup's file key with a passphrase, which takes about a second. It returns [ErrWrongKey] if
+// UnlockWithPassphrase prepares the backup for reading, using a passphrase. It takes about a second, and returns [ErrWrongKey] if
 // the passphrase is wrong.
 func (f *File) UnlockWithPassphrase(passphrase string) error {
 	identity, err := age.NewScryptIdentity(passphrase)

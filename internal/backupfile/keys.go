@@ -28,7 +28,7 @@ func ParseIdentities(content []byte) ([]age.Identity, error) {
 func parseKeys[Key any](content []byte, parse func(io.Reader) ([]Key, error), keyType string) ([]Key, error) {
 	var keys []Key
 	for i, line := range input.Lines(content) {
-		// age-keygen prints the public key with this label, and users copy the whole line.
+		// Accept the "Public key: " prefix, because age-keygen prints it and users often copy the whole line.
 		line = strings.TrimPrefix(line, "Public key: ")
 		if line == "" || strings.HasPrefix(line, "#") {
 			continue
@@ -57,9 +57,10 @@ func Passphrase(content []byte) string {
 // legacyPassphrase returns the passphrase that releases up to v0.6.0 derived from a passphrase file.
 func legacyPassphrase(content []byte) string { return strings.TrimRight(string(content), "\r\n") }
 
-// Passphrases returns the passphrases to try when decrypting a backup, most likely first. content is the content of the
-// passphrase file. Releases up to v0.6.0 used that file's raw bytes, so the passphrase of an old backup depends on the file's
-// encoding. The list therefore also has the raw bytes, and the text as common editors and shells would have encoded it.
+// Passphrases takes the content of a passphrase file and returns the passphrases to try on a backup, most likely first.
+//
+// There are several because releases up to v0.6.0 used the file's raw bytes as the passphrase. An old backup may therefore need
+// the same text in a different encoding, such as UTF-16 or UTF-8 with a byte order mark.
 func Passphrases(content []byte) []string {
 	plain := Passphrase(content)
 	all := []string{plain, legacyPassphrase(content)}

@@ -25,8 +25,10 @@ var (
 	errTooManyObjects = fmt.Errorf("the backup exceeds the limit of %d objects", input.MaxObjects)
 )
 
-// Each decrypts the unlocked backup and calls visit with each object in turn, until visit returns an error. Damage near the end of the
-// file is found only after the earlier objects were visited, so make one pass without side effects first.
+// Each calls visit for each object in the backup, and stops at the first error. The backup must be unlocked first.
+//
+// Each may visit some objects before it detects that the file is damaged. If visit has side effects, verify the file first by
+// calling Each with a function that has none.
 func (f *File) Each(visit func(*unstructured.Unstructured) error) error {
 	encrypted, err := f.encrypted()
 	if err != nil {

@@ -48,8 +48,8 @@ func Annotation(network Network) string {
 	return string(value)
 }
 
-// Apply returns a shallow copy of the spec with the Cluster's network settings filled in. A setting is filled in only if neither
-// the spec's own field nor a K3s drop-in file sets it.
+// Apply returns a shallow copy of the spec in which unset network settings default to the Cluster's values. A setting counts as
+// set if it appears in serverConfig or in a K3s drop-in file.
 func Apply(network Network, spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThreesConfigSpec {
 	applied, dropIns := *spec, k3s.Config{}.WithDropIns(spec)
 	server := &applied.ServerConfig
@@ -80,8 +80,8 @@ func Differences(cluster Network, spec *bootstrapv1.KThreesConfigSpec) []string 
 		}
 		key, _ := k3s.ServerKey(field.setting)
 		warnings = append(warnings, fmt.Sprintf("spec.clusterNetwork.%s of the Cluster is %s, but the servers use a different %s (%s). "+
-			"%s takes precedence over the Cluster's field, and changing the Cluster's field has no effect once the cluster exists. "+
-			"Set the Cluster's field to the servers' value, or remove the field",
+			"Set the Cluster's field to the servers' value, or remove it. "+
+			"The field is read only when the cluster is created, and %s overrides it",
 			field.name, wanted.Effective(field.setting), field.setting, describe(field.setting, config, effective), key.Owner))
 	}
 	return warnings

@@ -11,7 +11,7 @@ import (
 // Stdin is the file name that stands for the standard input.
 const Stdin = "-"
 
-// These limits let the plugin run within 1 GB of address space, even though the Go runtime reserves about three quarters of it.
+// These limits keep the plugin within 1 GB of address space. They are low because the Go runtime alone reserves about 750 MB.
 // Update the documentation if you change them.
 const (
 	// MaxKeyFile limits the size of a file that contains a passphrase, private keys or public keys.
@@ -42,6 +42,7 @@ type TooLargeError struct {
 	Limit int64
 }
 
+// Error names the file and the limit.
 func (e *TooLargeError) Error() string {
 	return fmt.Sprintf("%s is larger than the limit of %d MiB", e.Name, e.Limit>>20)
 }
@@ -63,8 +64,8 @@ type File struct {
 	// opened is nil for the standard input.
 	opened *os.File
 
-	// regular is a seekable file with the input's content. For a regular file it is the file itself. For a pipe it is a temporary
-	// copy, and is nil until Reader creates that copy.
+	// regular is a seekable file with the input's content: either the input file itself, or a temporary copy if the input is a
+	// pipe. For a pipe, it is nil until [File.Reader] is first called.
 	regular *os.File
 }
 
@@ -163,8 +164,8 @@ func (f *File) Close() {
 	}
 }
 
-// CountValues estimates the number of values in a YAML or JSON document by counting punctuation, without parsing the document.
-// Callers limit this number as well as the size in bytes, because even a tiny value takes hundreds of bytes of memory once it is
+// CountValues estimates the number of values in a YAML or JSON document by counting punctuation. Use it to reject a document
+// before parsing it. A size limit alone is not enough, because even a one-byte value takes hundreds of bytes of memory once
 // decoded.
 func CountValues(document []byte) int {
 	count := 0

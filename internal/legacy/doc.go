@@ -1,5 +1,6 @@
-// Package legacy reads the state that earlier releases of this operator stored in a form that it no longer writes.
+// Package legacy reads the annotations, labels and bootstrap data that earlier releases of this operator wrote in formats that
+// have since changed. It never modifies an object.
 //
-// The package only translates, and writes nothing. All old names and formats belong here, so that the rest of the operator handles only
-// the current ones. It imports the API packages and pkg/k3s, and every other package may import it.
+// Keep all old names and formats here, so that the rest of the operator handles only the current ones. This package imports the
+// API packages and pkg/k3s, and every other package may import it.
 package legacy

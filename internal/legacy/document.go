@@ -67,8 +67,8 @@ func (f *file) UnmarshalJSON(entry []byte) (err error) {
 	if err := errors.Join(json.Unmarshal(entry, (*plain)(f)), json.Unmarshal(entry, &fields)); err != nil {
 		return err
 	}
-	// The append field differs between the formats: Ignition uses it for the content to append, and cloud-config for a boolean.
-	// Convert the Ignition form to a boolean and separate content.
+	// In Ignition, the append field holds the content to append. In cloud-config, it is a boolean. Normalize to the cloud-config
+	// form: move the content to f.Contents, and set append to true.
 	var appended []resource
 	if json.Unmarshal(fields["append"], &appended) == nil && len(appended) == 1 && f.Contents.Source == "" {
 		f.Contents, fields["append"] = appended[0], json.RawMessage("true")
@@ -133,9 +133,9 @@ var (
 	// it.
 	rawPlaceholder = regexp.MustCompile(`\{% raw %\}\{\{([^{}]*\}\})\{% endraw %\}`)
 
-	// escapedName matches the Jinja expressions for the hostname and the failure domain as earlier releases wrote them, with
-	// escaping filters. The current release omits the filters, because some infrastructure providers search for the plain
-	// expression and replace it.
+	// escapedName matches the Jinja expressions that earlier releases wrote for the hostname and the failure domain. Those
+	// releases added filters such as tojson. The current release does not, because some infrastructure providers replace the
+	// expression themselves and recognize it only without filters.
 	escapedName = regexp.MustCompile(`\{\{ \(+ds\.meta_data\|default\(\{\}\)\)\.(hostname|failuredomain)\|string(?:\|tojson\)\[1:-1\])+ \}\}`)
 )
 

@@ -16,43 +16,42 @@ type storedRecord struct {
 	Machine string      `json:"machine"`
 	Anew    bool        `json:"anew"`
 
-	// Token is the salted digest of the server token; see [TokenDigest]. Later releases drop this field when they rewrite the
-	// annotation.
+	// Token is the server token's [TokenDigest]. Only v0.1.0 wrote this field, so it identifies annotations from that release.
 	Token string `json:"token"`
 }
 
-// storedRecordOf parses the initialization record annotation that v0.1.0 wrote. It returns false if the annotation is missing or
-// a later release wrote it.
+// storedRecordOf parses the [controlplanev1.InitializedAnnotation] that v0.1.0 wrote. It returns false if the annotation is
+// missing or was written by a later release.
 func storedRecordOf(controlPlane *controlplanev1.KThreesControlPlane) (storedRecord, bool) {
 	var record storedRecord
 	err := json.Unmarshal([]byte(controlPlane.Annotations[controlplanev1.InitializedAnnotation]), &record)
 	return record, err == nil && record.Token != ""
 }
 
-// Record holds the values that are derived from an initialization record annotation written by v0.1.0. That release stored these
-// values under different names, or not at all.
+// Record describes a cluster's initialization, as derived from the [controlplanev1.InitializedAnnotation] that v0.1.0 wrote.
+// Later releases store these fields in the annotation directly.
 type Record struct {
-	// Reinit is true if the first server was created to reinitialize a cluster that had already been initialized.
+	// Reinit is true if this initialization replaces an earlier cluster that lost all of its servers.
 	Reinit bool
 
-	// Served is true if the cluster may have been initialized, regardless of the control plane's status. v0.1.0 recorded
-	// initialization only in the status, which is lost in a clusterctl move or a restore from backup. Either of these recreates
-	// the object, so Served is true if the object is newer than its initialization record annotation.
+	// Served is true if the cluster must be assumed to be initialized, even if the KThreesControlPlane's status says otherwise.
+	// This is the case after a clusterctl move or a restore from backup: both discard the status, which is the only place where
+	// v0.1.0 recorded that initialization had finished.
 	Served bool
 
-	// Abandoned is true if the first server is being remediated and never initialized the cluster. v0.1.0 did not store this
-	// value, so it is derived from [controlplanev1.RemediationInProgressAnnotation]. That annotation is removed once the
-	// replacement Machine exists.
+	// Abandoned is true if the first server failed to initialize the cluster and is being remediated. It is derived from
+	// [controlplanev1.RemediationInProgressAnnotation], so it becomes false again once the replacement Machine exists.
 	Abandoned bool
 }
 
-// RecordOf derives a [Record] from the control plane's initialization record annotation. It returns the zero value unless v0.1.0
-// wrote that annotation.
+// RecordOf returns the [Record] for a control plane that v0.1.0 initialized. It returns the zero value if
+// [controlplanev1.InitializedAnnotation] is missing or was written by a later release.
 func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) Record {
 	stored, ok := storedRecordOf(controlPlane)
 	if !ok {
 		return Record{}
 	}
+	// An object that is newer than its own annotation was recreated by a move or a restore.
 	record := Record{Reinit: stored.Anew, Served: stored.Time.Before(&controlPlane.CreationTimestamp)}
 	if !record.Served && !ptr.Deref(controlPlane.Status.Initialization.ControlPlaneInitialized, false) {
 		record.Abandoned = isRemediated(controlPlane, stored.Machine)

@@ -19,9 +19,9 @@ import (
 // withheldAnnotation is the annotation with which v0.1.0 marked a token Secret whose token must not be given to new machines.
 const withheldAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-withheld"
 
-// TokenWasVerified reports whether serverToken can be trusted as the cluster's token, based on what v0.1.0 stored. That release
-// did not write [controlplanev1.TokenVerifiedAnnotation]. The result is true if v0.1.0 initialized the cluster with this token,
-// and did not mark the token Secret as unusable for new machines.
+// TokenWasVerified reports whether v0.1.0 initialized the cluster with serverToken. It returns false if v0.1.0 marked the token
+// Secret as unusable for new machines. It also returns false if the Secret has [controlplanev1.TokenVerifiedAnnotation], which
+// later releases use instead of this check.
 //
 // It may call [TokenDigest], which is slow.
 func TokenWasVerified(controlPlane *controlplanev1.KThreesControlPlane, secret *corev1.Secret, serverToken string) bool {
@@ -65,11 +65,11 @@ func MatchesTokenDigest(digest, token string) bool {
 
 var errNoToken = errors.New("the bootstrap data contains no K3s token")
 
-// TokensIn returns the tokens, in K3s' short form, that bootstrap data writes into K3s' config.yaml. v0.1.0 and cluster-api-k3s
-// kept no other copy. The data is a cloud-config, plain or gzipped, or an Ignition config.
+// TokensIn extracts the server token and the agent token from bootstrap data, in K3s' short form. It is needed because v0.1.0 and
+// cluster-api-k3s kept no other copy of these tokens. The data is a cloud-config, plain or gzipped, or an Ignition config.
 //
-// server is empty for a worker that joins with an agent token, and agent is empty if the cluster has none. Errors never quote
-// the data.
+// The server token is empty if the data is for a worker that joins with an agent token. The agent token is empty if the cluster
+// has none. Errors never quote the data.
 func TokensIn(data []byte) (server, agent string, err error) {
 	doc, err := parseDocument(data)
 	if err != nil {

@@ -18,6 +18,7 @@ type Position struct {
 	Line int
 }
 
+// String returns the position as file:line.
 func (p Position) String() string { return fmt.Sprintf("%s:%d", p.File, p.Line) }
 
 func (p Position) errorf(format string, args ...any) error {

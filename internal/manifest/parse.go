@@ -43,7 +43,7 @@ func (o Object) Decode() (*unstructured.Unstructured, error) {
 	return object, nil
 }
 
-// parser collects the objects of documents.
+// parser accumulates the Kubernetes objects that it finds in YAML and JSON documents.
 type parser struct {
 	objects []Object
 	size    int
@@ -95,7 +95,7 @@ func (p *parser) recoverJSON(d document, first bool, offset int) error {
 			return p.add(encoded, at, metav1.TypeMeta{}, 0)
 		}
 	}
-	// Only json.Unmarshal reports the offset of a syntax error. Its message is not used, because it quotes the input.
+	// Parse again with json.Unmarshal to get the offset of the syntax error. Discard its error message, which quotes the input.
 	at := rest.atOffset(len(bytes.TrimRight(rest.text, " \t\n")))
 	if syntax := (*json.SyntaxError)(nil); errors.As(json.Unmarshal(rest.text, &struct{}{}), &syntax) {
 		at = rest.atOffset(max(int(syntax.Offset)-1, 0))
@@ -113,8 +113,8 @@ type header struct {
 	Items json.RawMessage `json:"items"`
 }
 
-// add adds the encoded object to p.objects. If the object is a list or a JSON array, it adds the items instead. itemType supplies
-// the apiVersion and kind for an object that omits them, as the items of a typed list such as PodList may do.
+// add appends the encoded object to p.objects. If the object is a list or a JSON array, it appends each item instead. itemType is
+// the default apiVersion and kind, because the items of a typed list such as PodList may omit them.
 func (p *parser) add(encoded []byte, at Position, itemType metav1.TypeMeta, depth int) error {
 	switch {
 	case string(encoded) == "null":
@@ -135,7 +135,7 @@ func (p *parser) add(encoded []byte, at Position, itemType metav1.TypeMeta, dept
 	case len(p.objects) == input.MaxObjects:
 		return tooManyObjects(at)
 	}
-	// The limit is twice the input limit, because quotes and escapes make an object larger in JSON than in YAML.
+	// Allow twice the size limit of the input files, because quotes and escapes make an object larger in JSON than in YAML.
 	if p.size += len(encoded); p.size > 2*input.MaxManifests {
 		return at.errorf("the input is larger than the limit of %d MiB after its YAML aliases are expanded and it is converted to JSON", 2*input.MaxManifests>>20)
 	}

@@ -30,7 +30,8 @@ type Set struct {
 	// Objects holds the objects in the order in which they were read. A List object is replaced by its items.
 	Objects []Object
 
-	// Unread lists the skipped entries of directories: subdirectories, and files with other extensions. Hidden entries are omitted.
+	// Unread lists the directory entries that were skipped: subdirectories, and files that are not .json, .yaml or .yml. It does
+	// not list hidden entries.
 	Unread []Unread
 }
 
@@ -60,7 +61,8 @@ func Read(paths []string, recursive bool, stdin io.Reader) (*Set, error) {
 	return &Set{Objects: p.objects, Unread: r.unread}, nil
 }
 
-// expand splits a path at commas and expands patterns, unless a file has exactly that name.
+// expand returns the file names that a path argument refers to. It splits the argument at commas and expands glob patterns. If a
+// file with that exact name exists, it returns only that name.
 func expand(path string) []string {
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return []string{path}

@@ -73,7 +73,7 @@ func dropFieldValues(message string) string {
 	}
 }
 
-// valueLength returns the length of the Go string or JSON value at the start of text, or 0.
+// valueLength returns the length of the quoted Go string or JSON value at the start of text. It returns 0 if there is neither.
 func valueLength(text string) int {
 	if quoted, err := strconv.QuotedPrefix(text); err == nil {
 		return len(quoted)
@@ -85,7 +85,7 @@ func valueLength(text string) int {
 	return len(value)
 }
 
-// collectStrings adds every string in a decoded JSON value, and every line of those strings, to the set into.
+// collectStrings adds every string in a decoded JSON value to the given set. It also adds each line of a multi-line string.
 func collectStrings(value any, into map[string]bool) {
 	switch value := value.(type) {
 	case string:

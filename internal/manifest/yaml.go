@@ -29,15 +29,16 @@ var (
 	unknownAnchor = regexp.MustCompile(`^yaml: unknown anchor '(.*)' referenced$`)
 )
 
-// yamlToJSON converts a document as kubectl does, and returns where its content starts.
+// yamlToJSON converts a YAML document to JSON, as kubectl does. It also returns the position at which the document's content
+// starts.
 func yamlToJSON(d document) ([]byte, Position, error) {
 	at, large, err := inspect(d)
 	if err != nil {
 		return nil, at, err
 	}
 	if large {
-		// Parsing a large document leaves up to 60 MB of garbage per step. Collect it after each step, to keep the peak memory
-		// use low.
+		// Each parse of a large document leaves up to 60 MB of garbage. Run the garbage collector before and after the
+		// conversion, to keep peak memory use low.
 		runtime.GC()
 		defer runtime.GC()
 	}
@@ -74,7 +75,8 @@ func inspect(d document) (start Position, large bool, err error) {
 // syntaxError describes why the document cannot be parsed. It uses version 2 of the YAML library, which reports the line of the problem;
 // version 3 reports the start of the enclosing block.
 func (d document) syntaxError() error {
-	// Prepend a newline, because the library reports no line number for the first line. Decoding into an empty struct expands no aliases.
+	// Prepend a newline, because the YAML library omits the line number for an error on the first line. Decode into an empty
+	// struct, so that aliases are not expanded.
 	decoder := yamlv2.NewDecoder(io.MultiReader(bytes.NewReader([]byte("\n")), bytes.NewReader(d.text)))
 	err := decoder.Decode(&struct{}{})
 	if mismatch := (*yamlv2.TypeError)(nil); err == nil || errors.As(err, &mismatch) {
@@ -132,8 +134,8 @@ type budget struct {
 	bytes, nodes int
 }
 
-// spend subtracts a node, with its aliases expanded, from the budget, and reports whether it fits. It walks breadth first and without
-// recursion, so that a self-referencing alias exhausts the budget instead of the stack.
+// spend subtracts the size of a YAML node, with its aliases expanded, from the budget. It returns false if the budget is
+// exceeded. It uses a queue instead of recursion, so that a self-referencing alias cannot overflow the stack.
 func (b *budget) spend(top *yamlv3.Node) bool {
 	b.nodes--
 	for queue := []*yamlv3.Node{top}; len(queue) > 0; queue = queue[1:] {

@@ -28,7 +28,8 @@ type Input struct {
 	// Servers lists the servers that have joined the cluster, oldest first.
 	Servers []Server
 
-	// DropIns holds the content of the drop-in files that come from Secrets. A file that has no entry here is not validated.
+	// DropIns holds the content of the K3s drop-in files that come from Secrets. Validation skips such a file if its content is
+	// missing from this map.
 	DropIns DropIns
 }
 
@@ -66,8 +67,9 @@ type Result struct {
 	Warnings []string
 }
 
-// Check validates the spec. An invalid K3s setting is reported only as a warning if a running server has the same problem. That
-// server proves that the configuration works, and a stricter check in a new operator release must not block a running cluster.
+// Check validates the servers' spec. If a running server already has the same invalid K3s setting, Check reports a warning
+// instead of an error. The setting evidently works, and stricter validation in a new operator release must not block an existing
+// cluster.
 func Check(in Input) Result {
 	var result Result
 	var err error
@@ -104,9 +106,9 @@ func Conflict(in Input) string {
 	return ""
 }
 
-// conflict returns a message if the spec changes a setting that must be the same on all servers. The message is empty if the spec
-// agrees with at least one existing server, because that server was able to join. certain is false if a command or a file with
-// unknown content might override the setting.
+// conflict returns a message if the spec changes a setting that must be the same on all servers. It returns "" if the spec
+// matches any server that has already joined. The boolean result is false if the conflict is only suspected, because a command or
+// a file with unknown content might override the setting.
 func (in Input) conflict() (message string, certain bool) {
 	spec := in.effectiveSpec()
 	for _, server := range slices.Backward(in.Servers) {
@@ -118,9 +120,9 @@ func (in Input) conflict() (message string, certain bool) {
 		certain = !k3s.MaySetElsewhere(running, key.Name) && !k3s.MaySetElsewhere(spec, key.Name)
 		consequence := "so a new server cannot join"
 		if !certain {
-			consequence = "so a new server cannot join unless a command or a file sets the same value"
+			consequence = "so a new server cannot join unless one of your commands or files overrides the setting to match"
 		}
-		message = fmt.Sprintf("%s (%s) differs from the value on Machine %s, %s. Restore the previous value, in its field or in a file in %s",
+		message = fmt.Sprintf("%s (%s) differs from the value on Machine %s, %s. Restore that Machine's value in the field or in a drop-in file in %s",
 			key.Owner, key.Name, server.Machine, consequence, k3s.DropInDir)
 	}
 	return message, certain
@@ -163,8 +165,8 @@ func (in Input) serverHasProblem(server Server, problem k3s.Problem) bool {
 	})
 }
 
-// inheritedHint returns a sentence to append to a validation message if the message mentions a CIDR that is inherited from the
-// Cluster. Otherwise it returns "".
+// inheritedHint returns a suffix for a validation message about clusterCidr or serviceCidr. The suffix tells the user that the
+// value comes from the Cluster's spec.clusterNetwork. It is empty if the value was not inherited from there.
 func (in Input) inheritedHint(message string, effective *bootstrapv1.KThreesConfigSpec) string {
 	hint := ""
 	own, applied := &in.Spec.ServerConfig, &effective.ServerConfig

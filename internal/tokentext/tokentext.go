@@ -9,7 +9,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Reading is one interpretation of a token value.
+// Reading is a token parsed from the value of a Secret. An ambiguous value has two readings; see [Parse].
 type Reading struct {
 	// Password is the token in K3s' short form.
 	Password string
@@ -18,11 +18,11 @@ type Reading struct {
 	CAHash, User string
 }
 
-// Parse returns the passwords that the value of a token Secret can stand for. It converts the value to UTF-8, ignores surrounding
-// white space, and extracts the password if the token is in K3s' full form. Errors never quote the value.
+// Parse extracts the token from the value of a token Secret. It converts the value to UTF-8, ignores surrounding white space, and
+// accepts K3s' short and full forms. Errors never quote the value.
 //
-// There is usually one result. There can be two if the value starts with a byte order mark, because releases up to v0.6.0 kept
-// the mark in the password, and the clusters that they created still use it. The password with the mark comes first.
+// A value that starts with a byte order mark can yield two results: first with the mark, then without it. Releases up to v0.6.0
+// treated the mark as part of the password, so the clusters that they created still expect it.
 func Parse(value []byte) ([]Reading, error) {
 	cleaned, err := clean(value)
 	literal := Reading{Password: string(value)}

@@ -11,14 +11,13 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// LaterServerKeys lists the K3s server settings that v0.1.0 did not recognize. v0.1.0 therefore accepted them in
-// agentConfig.extraConfig, and applied them to servers. The current API version accepts them only in serverConfig.extraConfig.
+// LaterServerKeys lists the K3s server settings that were unknown to v0.1.0. That release accepted them in
+// agentConfig.extraConfig, but the current API version accepts them only in serverConfig.extraConfig.
 var LaterServerKeys = []string{"etcd-snapshot-restrictions", "write-kubeconfig-name"}
 
-// implied is a field that exists only in the current API version, together with the value that makes an object behave as it did
-// in v1beta3.
+// implied is a field that v0.1.0 did not have, with the value that reproduces the behavior of v0.1.0.
 type implied struct {
-	// parent is the map that contains the field. It is nil if the object has no such map.
+	// parent is the map that contains the field. It is nil if that map is missing from the object.
 	parent map[string]any
 
 	field, value string
@@ -30,8 +29,8 @@ var (
 	badHostName   = regexp.MustCompile(`^[.-]|[.-]$|[.][.-]|-[.]`)
 )
 
-// impliedFields returns the fields that must be added to a v1beta3 object so that it is valid and behaves the same in the current
-// API version. The parent maps in the result are not copies, so writing to them modifies the object.
+// impliedFields returns the fields to add when a v1beta3 object is converted to the current API version. They keep the object
+// valid and its behavior unchanged. Each result points into the object, so writing to its parent map modifies the object.
 func impliedFields(kind string, fields map[string]any) []implied {
 	var found []implied
 	config := objectAt(fields, kinds[kind].config)
@@ -54,8 +53,10 @@ func impliedFields(kind string, fields map[string]any) []implied {
 }
 
 // ToCurrent converts the spec and status of a v1beta3 object to the current API version. It returns a [*ForeignError] if
-// cluster-api-k3s wrote the object. The result must pass the current version's validation, because clusterctl move and backup
-// tools recreate objects in that version.
+// cluster-api-k3s wrote the object.
+//
+// The converted object must be valid in the current API version, because clusterctl move and backup tools read it in that version
+// and then create it again.
 func ToCurrent(kind string, fields map[string]any) (map[string]any, error) {
 	if err := CheckOwn(kind, fields); err != nil {
 		return nil, err
@@ -69,8 +70,8 @@ func ToCurrent(kind string, fields map[string]any) (map[string]any, error) {
 	return fields, moveServerKeys(objectAt(fields, kinds[kind].config))
 }
 
-// FromCurrent converts an object's spec and status from the current API version to v1beta3. It omits the fields that [ToCurrent]
-// would add again with the same values.
+// FromCurrent converts an object's spec and status from the current API version to v1beta3. It omits a field if its value is the
+// default that [ToCurrent] fills in.
 func FromCurrent(kind string, fields map[string]any) map[string]any {
 	fields = runtime.DeepCopyJSON(fields)
 	for _, i := range impliedFields(kind, fields) {
@@ -81,8 +82,8 @@ func FromCurrent(kind string, fields map[string]any) map[string]any {
 	return fields
 }
 
-// moveServerKeys moves the settings in [LaterServerKeys] from agentConfig.extraConfig to serverConfig.extraConfig. If both maps
-// have a setting, the serverConfig value takes precedence, as it did in v0.1.0.
+// moveServerKeys moves the settings in [LaterServerKeys] from agentConfig.extraConfig to serverConfig.extraConfig. If a setting
+// is in both places, it keeps the serverConfig value, as v0.1.0 did.
 func moveServerKeys(config map[string]any) error {
 	agent := objectAt(config, "agentConfig")
 	extra := objectAt(agent, "extraConfig")
@@ -106,7 +107,7 @@ func moveServerKeys(config map[string]any) error {
 	return nil
 }
 
-// objectAt returns the object at a dot-separated path, without copying it. It returns nil if there is none.
+// objectAt returns the nested map at a dot-separated field path, without copying it. It returns nil if there is none.
 func objectAt(fields map[string]any, path string) map[string]any {
 	for name := range strings.SplitSeq(path, ".") {
 		fields, _ = fields[name].(map[string]any)

@@ -13,10 +13,10 @@ const Version = "v1beta3"
 // paths holds the dot-separated field paths at which a kind embeds the bootstrap spec and the control plane spec. A path is empty
 // if the kind does not embed that spec.
 type paths struct {
-	// config is the path of the KThreesConfigSpec.
+	// config is the field path of the embedded KThreesConfigSpec, such as spec.kthreesConfigSpec.
 	config string
 
-	// controlPlane is the path of the control plane spec: the fields that KThreesControlPlane and its template have in common.
+	// controlPlane is the field path of the spec that KThreesControlPlane and KThreesControlPlaneTemplate have in common.
 	controlPlane string
 }
 

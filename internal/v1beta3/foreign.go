@@ -78,7 +78,7 @@ func CheckOwn(kind string, object map[string]any) error {
 	return &ForeignError{Fields: found}
 }
 
-// typeOf returns the OpenAPI type of a JSON value, or "" for types that no [ForeignField] has.
+// typeOf returns the OpenAPI type of a JSON value: string, boolean or object. It returns "" for any other type.
 func typeOf(value any) string {
 	switch value.(type) {
 	case string:

@@ -34,11 +34,11 @@ func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.Grou
 	return stored, nil
 }
 
-// Guard keeps the operator from migrating or reconciling anything while the API server stores v1beta3 objects written by
-// cluster-api-k3s. A single such object blocks all work: the other objects were probably written by cluster-api-k3s as well, even
-// if no field identifies them.
+// Guard blocks storage migration and reconciliation while the API server stores any v1beta3 object written by cluster-api-k3s.
+// One such object is enough to block everything, because not all objects from cluster-api-k3s can be recognized, and there are
+// probably more.
 type Guard struct {
-	// Reader must bypass the cache.
+	// Reader must read directly from the API server, not from a cache.
 	Reader client.Reader
 
 	// Recorder is used to emit a warning event for each object written by cluster-api-k3s.
@@ -61,7 +61,7 @@ func (g *Guard) Wait(ctx context.Context) error {
 		foreign, err := g.reportForeign(ctx)
 		switch {
 		case err != nil:
-			log.Error(err, "Waiting for the stored v1beta3 objects to be readable")
+			log.Error(err, "Failed to check for v1beta3 objects written by cluster-api-k3s, retrying")
 		case len(foreign) > 0:
 			log.Error(nil, "Migration and reconciliation are blocked, because v1beta3 objects written by cluster-api-k3s exist: "+ForeignAdvice,
 				"count", len(foreign), "firstKind", foreign[0].GetKind(), "first", klog.KObj(foreign[0]))

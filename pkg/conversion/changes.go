@@ -15,10 +15,10 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// change records a field whose value does not survive a round trip through a different API version.
+// change records a field whose value is lost or altered when an object is converted to a different API version and back.
 type change struct {
-	// Path is the path of the field. A list item in the path is written as index:checksum, where the checksum covers the
-	// converted item. The checksum finds the item again if its index changes.
+	// Path lists the field names that lead to the field. A list item is written as index:checksum, so that it can still be found
+	// by its checksum if the list is reordered. The checksum is computed from the item after conversion.
 	Path []string `json:"path"`
 
 	// Converted is the checksum of the field's value after the round trip. It is empty if the field was dropped.
@@ -28,7 +28,8 @@ type change struct {
 	Original any `json:"original,omitempty"`
 }
 
-// changes returns the fields that differ between an original value and the result of its round trip.
+// changes compares an original value with the result of converting it to a different API version and back. It returns the fields
+// that differ.
 func changes(original, returned any, path ...string) []change {
 	if reflect.DeepEqual(original, returned) {
 		return nil
@@ -59,8 +60,10 @@ func changes(original, returned any, path ...string) []change {
 	return []change{{Path: path, Converted: checksum(returned), Original: original}}
 }
 
-// undo restores the fields that an earlier conversion changed, except those that were modified since. It locates all fields
-// before it writes any, because list items are identified by their checksums, which a write would change.
+// undo restores the original values of the fields that an earlier conversion changed. It skips fields that were modified after
+// that conversion.
+//
+// It locates all fields before it writes any. List items are located by checksum, and a write would change the checksum.
 func undo(fields map[string]any, changes []change) {
 	var writes []func()
 	for _, c := range changes {
@@ -84,7 +87,7 @@ func (c change) find(fields any) func() {
 				if c.Converted != "" || c.Original == nil {
 					return nil
 				}
-				// The conversion dropped the whole parent object, because this was its only field. Recreate the parent together
+				// The field's parent object is missing, because the conversion dropped its only field. Recreate the parent along
 				// with the field.
 				return func() { _ = unstructured.SetNestedField(parent, c.Original, c.Path[i:]...) }
 			}
@@ -115,8 +118,8 @@ func (c change) find(fields any) func() {
 
 func itemName(index int, item any) string { return strconv.Itoa(index) + ":" + checksum(item) }
 
-// findItem returns the index of the list item that name identifies, or -1 if there is none. name has the form index:checksum. If
-// the item at that index has a different checksum, the rest of the list is searched, because the item may have moved.
+// findItem returns the index of a list item, or -1 if it is not found. The item's name has the form index:checksum. findItem
+// tries that index first, and then searches the whole list for the checksum in case the item has moved.
 func findItem(list []any, name string) int {
 	index, sum, _ := strings.Cut(name, ":")
 	if i, err := strconv.Atoi(index); err == nil && i < len(list) && checksum(list[i]) == sum {

@@ -20,8 +20,8 @@ const (
 	externalCloudProvider = "external"
 )
 
-// specFromV1Beta2 converts a v1beta2 config spec to the storage version. It is used for both KThreesControlPlanes and
-// KThreesConfigs. The two must convert identically, because their specs are compared to decide whether a server is up to date.
+// specFromV1Beta2 converts a v1beta2 KThreesConfigSpec to the storage version. KThreesControlPlanes and KThreesConfigs must both
+// use this function: if their specs were converted differently, the servers would appear out of date and be rolled out.
 func specFromV1Beta2(old *bootstrapv1beta2.KThreesConfigSpec) bootstrapv1.KThreesConfigSpec {
 	spec := bootstrapv1.KThreesConfigSpec{
 		PreK3sCommands:  old.PreK3sCommands,
@@ -124,8 +124,9 @@ func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThrees
 	if old.AgentConfig.AirGapped {
 		old.AgentConfig.AirGappedInstallScriptPath = spec.Install.ScriptPath
 	}
-	// Omit the values that specFromV1Beta2 adds by default, and use nil instead of empty values. Otherwise, server-side apply
-	// could remove all other fields of the enclosing object, and the API server would then treat that object as null.
+	// Omit the defaults that specFromV1Beta2 adds, and use nil instead of empty values. Otherwise these values could be all that
+	// is left of a struct after server-side apply removes its other fields, and the API server would then treat the struct as
+	// null.
 	if agent.CloudProvider == externalCloudProvider {
 		old.ServerConfig.CloudProviderName = nil
 	}

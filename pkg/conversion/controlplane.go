@@ -152,8 +152,8 @@ func referenceFrom(old corev1.ObjectReference) clusterv1.ContractVersionedObject
 	}
 }
 
-// referenceTo converts a reference to the old form, which requires an API version. The version is a placeholder: Cluster API looks up the
-// actual version from the CRD's contract labels.
+// referenceTo converts a ContractVersionedObjectReference to an ObjectReference, which requires an API version. It always uses
+// v1beta1, because Cluster API looks up the actual version from the CRD's contract labels.
 func referenceTo(reference clusterv1.ContractVersionedObjectReference) corev1.ObjectReference {
 	if reference.APIGroup == "" {
 		return corev1.ObjectReference{Kind: reference.Kind, Name: reference.Name}

@@ -16,8 +16,8 @@ import (
 // hub is the storage version. All other API versions are converted to and from it.
 var hub = bootstrapv1.GroupVersion.Version
 
-// equivalents holds the functions that convert spec and status between one API version and the hub. They drop fields that have no
-// equivalent.
+// equivalents holds the functions that convert spec and status between one API version and the storage version (the hub). They
+// drop fields that do not exist in the target version.
 type equivalents struct {
 	toHub, fromHub func(fields map[string]any) (map[string]any, error)
 }
@@ -73,7 +73,8 @@ func Convert(object *unstructured.Unstructured, version string) (*unstructured.U
 	return converted, nil
 }
 
-// convert converts an object to or from the storage version. [Convert] calls it twice to convert between two other versions.
+// convert converts an object to or from the storage version. To convert between two older versions, [Convert] goes through the
+// storage version.
 func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, version string) (*unstructured.Unstructured, error) {
 	forward, backward, err := directions(from, version)
 	if err != nil {
@@ -102,8 +103,8 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 		}
 	}
 	if from.Version != hub {
-		// Do not preserve status fields that the conversion loses. The v1beta3 status loses nothing, and a status that
-		// cluster-api-k3s wrote will soon be out of date.
+		// Leave the status out of the conversion annotation. Converting a v1beta3 status is lossless, and a v1beta1 or v1beta2
+		// status will soon be recomputed anyway.
 		delete(original, "status")
 		delete(returned, "status")
 	}

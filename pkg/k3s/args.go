@@ -38,7 +38,7 @@ func (c Config) argValues(setting, flag string) []string {
 	return values
 }
 
-// splitEntries splits each entry at the commas outside of expressions, and drops empty parts.
+// splitEntries splits each entry at commas, and drops empty parts. It ignores commas inside template expressions.
 func splitEntries(entries []string) []string {
 	var parts []string
 	for _, entry := range entries {

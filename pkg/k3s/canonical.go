@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Canonical returns the settings in normalized form, so that two configurations that K3s treats alike are equal. Use it only for
+// Canonical returns the settings in normalized form, so that equivalent K3s configurations compare equal. Use it only for
 // comparisons.
 func (c Config) Canonical() Config {
 	canonical := Config{}

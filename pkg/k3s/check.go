@@ -55,8 +55,8 @@ type checker struct {
 	// config is the content of config.yaml. effective is config merged with the drop-in files.
 	config, effective Config
 
-	// incomplete is true if the machine may have K3s settings that the operator cannot see, because a command edits config.yaml
-	// or the content of a drop-in file is unknown.
+	// incomplete is true if the operator cannot determine all of the machine's K3s settings. This happens if a user's command
+	// edits config.yaml, or if the content of a drop-in file is unknown.
 	incomplete bool
 
 	problems []Problem

@@ -43,7 +43,8 @@ func (c *checker) checkKey(file *dropIn, setting dropInSetting) bool {
 	if known {
 		quoted = "the key " + name
 	} else if file.secret || !keyForm.MatchString(strings.TrimLeft(name, "-")) {
-		// Do not quote the key: the text before a colon may be part of a secret.
+		// Leave the setting's name out of the message. In a malformed file, the text that parses as a name may be part of a
+		// secret.
 		quoted = "a key"
 	}
 	switch {
@@ -90,7 +91,7 @@ func (c *checker) checkReplaced(file *dropIn, name string) {
 		lost = append(lost, c.origin(name, ""))
 	}
 	if len(lost) > 0 {
-		c.warn("%s replaces the list %s, so K3s ignores %s. Write %s+ to append to the list",
+		c.warn("%s replaces the list %s, so K3s ignores %s. To append to the list instead, rename the key to %s+",
 			file.field(), name, strings.Join(withoutDuplicates(lost), ", "), name)
 	}
 }
@@ -100,7 +101,7 @@ func sameEntry(setting, a, b string) bool {
 	return a == b || isArgs(setting) && argName(a) == argName(b)
 }
 
-// origin names the source of a list entry in config.yaml, for messages.
+// origin describes where an entry of a list setting came from, such as an API field or the CIS profile. It is used in warnings.
 func (c *checker) origin(setting, entry string) string {
 	user := Config{}
 	user.addFields("serverConfig", c.spec)

@@ -38,7 +38,8 @@ func (c *checker) checkNetwork() {
 	}
 }
 
-// ranges returns the CIDRs of a setting, and false if they are invalid or computed on the machine.
+// ranges returns the CIDRs in a setting. It returns false if an entry is invalid, or is a template that is rendered on the
+// machine.
 func (c *checker) ranges(setting string) ([]netip.Prefix, bool) {
 	var prefixes []netip.Prefix
 	for _, entry := range splitEntries([]string{c.effective.Effective(setting)}) {

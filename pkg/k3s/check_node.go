@@ -26,7 +26,8 @@ func (c *checker) checkArgs() {
 			}
 		}
 	}
-	// Warn if kubelet-arg repeats a flag that a dedicated field sets. CRD validation misses this if the flag has leading dashes.
+	// Warn if kubelet-arg sets a flag that agentConfig.providerID or agentConfig.cloudProvider also sets. CRD validation does not
+	// catch this if the flag is written with leading dashes.
 	for _, field := range []struct{ name, flag, value string }{
 		{"providerID", "provider-id", c.spec.AgentConfig.ProviderID},
 		{"cloudProvider", "cloud-provider", c.spec.AgentConfig.CloudProvider},
@@ -85,5 +86,6 @@ func literals(entries []string) []string {
 // placeholder matches the words that infrastructure providers replace, such as PROVIDER_ID, ${NODE_IP} and %NODE_IP%.
 var placeholder = regexp.MustCompile(`[A-Z0-9]+_[A-Z0-9]+|[$%<@]`)
 
-// isComputed reports whether a value contains a template expression or a placeholder, so that its final text is not known yet.
+// isComputed reports whether a value contains a template expression or a placeholder, and so is not final until the machine
+// boots.
 func isComputed(value string) bool { return hasExpression(value) || placeholder.MatchString(value) }

@@ -25,7 +25,7 @@ func TestCheckServer_ReportsProblemsOfTheEffectiveConfiguration(t *testing.T) {
 	}{
 		"replaced provider ID": {
 			spec: specWith(t, "agentConfig: {providerID: a}", "kubelet-arg: [max-pods=200]"),
-			says: "files[0]: /etc/rancher/k3s/config.yaml.d/0.yaml replaces the list kubelet-arg, so K3s ignores provider-id from agentConfig.providerID. Write kubelet-arg+",
+			says: "files[0]: /etc/rancher/k3s/config.yaml.d/0.yaml replaces the list kubelet-arg, so K3s ignores provider-id from agentConfig.providerID. To append to the list instead, rename the key to kubelet-arg+",
 		},
 		"replaced endpoint name": {spec: specWith(t, "", "tls-san: hunter2"), says: "ignores the name of the control plane endpoint"},
 		"replaced profile":       {spec: specWith(t, "profile: cis", "kube-apiserver-arg: [v=2]"), says: "ignores the flags that the cis profile adds"},

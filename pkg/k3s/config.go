@@ -17,7 +17,7 @@ const ConfigPath = "/etc/rancher/k3s/config.yaml"
 // Config is the content of K3s' config.yaml, keyed by setting name. A value is a string, a bool, an int64 or a []string.
 type Config map[string]any
 
-// Server holds the server settings that come from the operator and not from the user's spec.
+// Server holds the K3s server settings that the operator supplies, as opposed to those in the user's spec.
 type Server struct {
 	// Init is true if the server initializes the cluster. All other servers join the cluster at Endpoint.
 	Init bool
@@ -67,7 +67,7 @@ func ServerConfig(server Server, spec *bootstrapv1.KThreesConfigSpec) (Config, e
 	return c, nil
 }
 
-// Agent holds the agent settings that come from the operator and not from the user's spec.
+// Agent holds the K3s agent settings that the operator supplies, as opposed to those in the user's spec.
 type Agent struct {
 	// Endpoint is the control plane endpoint.
 	Endpoint Endpoint
@@ -102,8 +102,8 @@ func AgentConfig(agent Agent, spec *bootstrapv1.KThreesConfigSpec) (Config, erro
 	return c, nil
 }
 
-// complete finishes a config after the user's settings were added. It normalizes labels and taints, copies the drop-in settings
-// that the bootstrap data depends on, and adds the settings for dual-stack and for the CIS profile.
+// complete applies the final adjustments to a config that already contains the user's settings. It normalizes labels and taints,
+// copies settings such as data-dir from the drop-in files, and adds the settings for dual-stack and for the CIS profile.
 func (c Config) complete(spec *bootstrapv1.KThreesConfigSpec, server bool) {
 	// The API accepts several comma-separated labels or taints in one entry, but K3s does not.
 	c.setList("node-label", splitEntries(c.Strings("node-label")))
@@ -120,8 +120,10 @@ func (c Config) complete(spec *bootstrapv1.KThreesConfigSpec, server bool) {
 }
 
 // needsKubeletNodeIP reports whether the operator must set the kubelet's node-ip flag so that a dual-stack Node gets both
-// addresses. K3s sets that flag itself only if its cloud controller is enabled. A worker's spec does not say whether it is, so
-// workers are treated as if it were disabled. That is harmless, because K3s would set the same value.
+// addresses. K3s sets the flag itself only if its embedded cloud controller is enabled.
+//
+// A worker's spec does not show whether the cloud controller is enabled, so the operator assumes that it is not. A wrong guess is
+// harmless, because K3s would set the same value.
 func (c Config) needsKubeletNodeIP(server bool) bool {
 	return !slices.Contains(c.argValues("kubelet-arg", "cloud-provider"), "external") && (!server || c["disable-cloud-controller"] == true)
 }
@@ -143,8 +145,8 @@ func (c Config) HasSnapshotBucket() bool {
 	return enabled && bucket != ""
 }
 
-// addFields adds the K3s settings that the spec's typed fields set. part selects the fields, and is "serverConfig" or
-// "agentConfig". The keys table maps each setting to its field.
+// addFields adds the K3s settings that correspond to the typed fields in one part of the spec, either "serverConfig" or
+// "agentConfig". [Key.Owner] maps each setting to its field.
 func (c Config) addFields(part string, spec *bootstrapv1.KThreesConfigSpec) {
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(spec)
 	if err != nil {
@@ -164,8 +166,8 @@ func (c Config) addFields(part string, spec *bootstrapv1.KThreesConfigSpec) {
 				c[key.Name] = append(c.Strings(key.Name), element.(string))
 			}
 		case map[string]any:
-			// If the setting is a boolean, such as etcd-s3, the presence of the object enables it. Any other object is a Secret
-			// reference, whose value the caller supplies.
+			// A struct field enables its boolean setting just by being present, as etcdSnapshots.s3 enables etcd-s3. All other
+			// struct fields are Secret references, which the caller resolves.
 			if key.Type == Bool {
 				c[key.Name] = true
 			}

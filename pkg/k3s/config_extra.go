@@ -16,8 +16,8 @@ import (
 
 var keyForm = regexp.MustCompile(`^[a-z0-9][a-z0-9-]*$`)
 
-// addExtra adds the settings of an extraConfig map to c, skipping null values. It returns an error if a setting is also in
-// fields, which holds the settings from the spec's typed fields. path is the field path of the map, and is used in errors.
+// addExtra adds the settings in an extraConfig map to c, skipping null values. It returns an error if a setting is also set by a
+// typed field of the spec, that is, if it is in the fields argument. Errors start with the given field path.
 func (c Config) addExtra(path string, extra bootstrapv1.ExtraConfig, fields Config, check func(name string) (Type, error)) error {
 	for _, name := range slices.Sorted(maps.Keys(extra)) {
 		raw := bytes.TrimSpace(extra[name].Raw)
@@ -62,8 +62,8 @@ func checkAgentKey(name string) (Type, error) {
 	return checkKey(name, key, known)
 }
 
-// checkWorkerKey returns the type of a setting, or an error if a worker's agentConfig.extraConfig may not contain it. Unlike
-// [checkAgentKey], it rejects unknown settings, because they would prevent the K3s agent from starting.
+// checkWorkerKey returns the type of a setting, or an error if the setting is not allowed in a worker's agentConfig.extraConfig.
+// It rejects unknown settings, because they would prevent the K3s agent from starting.
 func checkWorkerKey(name string) (Type, error) {
 	kind, err := checkAgentKey(name)
 	if err == nil && kind == "" {
@@ -90,7 +90,8 @@ func checkKey(name string, key Key, known bool) (Type, error) {
 	return key.Type, nil
 }
 
-// convert decodes a JSON value into a [Config] value of the given type. Errors complete the sentence "the value of NAME ...".
+// convert decodes a JSON value into a [Config] value of the given type. Its errors have no subject, as in "must be an integer",
+// so the caller must prepend the setting's name.
 func convert(raw []byte, kind Type) (any, error) {
 	decoder := json.NewDecoder(bytes.NewReader(raw))
 	decoder.UseNumber()

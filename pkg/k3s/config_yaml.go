@@ -20,8 +20,8 @@ func (c Config) YAMLFunc(text func(string) string) ([]byte, error) {
 	return c.encode(text, false)
 }
 
-// CompactYAMLFunc encodes config.yaml in the format that cluster-api-k3s used, passing each string value through text first.
-// Lists are not indented. A string is quoted only if it contains braces or if K3s could parse it as a different type.
+// CompactYAMLFunc encodes config.yaml in the format that cluster-api-k3s used, applying the given function to each string value
+// first. Lists are not indented. A string is quoted only if necessary, for example if it contains braces or looks like a number.
 func (c Config) CompactYAMLFunc(text func(string) string) ([]byte, error) {
 	return c.encode(text, true)
 }
@@ -53,10 +53,10 @@ func (c Config) encode(text func(string) string, compact bool) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// simpleText matches printable ASCII without braces, double quotes and backslashes.
+// simpleText matches printable ASCII text that contains no braces, double quotes or backslashes.
 var simpleText = regexp.MustCompile(`^[ !#-\[\]-z|~]+$`)
 
-// unquote removes the double quotes from each string in a YAML node, unless the YAML encoder would quote that string by default.
+// unquote removes unnecessary double quotes from the strings in a YAML node and its children.
 func unquote(node *yaml.Node) {
 	for _, element := range node.Content {
 		unquote(element)

@@ -33,7 +33,7 @@ func IsDropIn(file string) bool {
 
 // dropIn is an entry of spec.files that K3s reads as configuration.
 type dropIn struct {
-	// index is the position in spec.files.
+	// index is the file's index in spec.files.
 	index int
 	path  string
 
@@ -44,8 +44,8 @@ type dropIn struct {
 	// the machine.
 	opaque bool
 
-	// err is set if the file is invalid and would prevent K3s from starting. Its text is written to follow the file's path, as in
-	// "PATH is not a YAML map of settings".
+	// err is set if the file is invalid and would prevent K3s from starting. The message has no subject, as in "is not a YAML map
+	// of settings", so prepend the file's path.
 	err error
 
 	settings []dropInSetting
@@ -102,8 +102,8 @@ func dropInContent(file *bootstrapv1.File) (string, bool) {
 		content, err = gunzip(content)
 	}
 	text := string(content)
-	// Template expressions are rendered only in inline, unencoded content. In other content the braces reach K3s unchanged, and
-	// parseDropIn would mistake them for an expression.
+	// Treat a file as unknown if it has {{ }} and is encoded or comes from a Secret. Such a file is not rendered as a template,
+	// so K3s reads the braces literally, but parseDropIn would treat them as a template expression.
 	literalBraces := (fromSecret || file.Encoding != "") && hasExpression(text)
 	return text, err == nil && !literalBraces && !strings.Contains(text, "{%") && !strings.Contains(text, "{#")
 }
@@ -167,8 +167,8 @@ func yamlText(value any) string {
 	return strings.TrimSpace(fmt.Sprint(value))
 }
 
-// flagValue returns the value that K3s uses when a setting is passed once for each element of texts. A list setting gets all the
-// elements, and any other setting gets the last one.
+// flagValue returns the effective value of a setting that is passed to K3s several times, once for each of the given strings. A
+// list setting keeps all of them, and any other setting keeps the last.
 func flagValue(name string, texts []string) (any, error) {
 	key, known := lookupKey(name)
 	switch {
@@ -185,8 +185,8 @@ var expression = regexp.MustCompile(`\{\{.*?\}\}|\[\[\[.*?\]\]\]`)
 
 func hasExpression(text string) bool { return expression.MatchString(text) }
 
-// maskExpressions replaces each expression by a plain word, so that its braces, quotes and commas are not parsed. unmask
-// restores the expressions in any part of the result.
+// maskExpressions replaces each template expression with a plain word, so that a parser will not interpret its braces, quotes and
+// commas. The returned function restores the expressions in any substring of the masked text.
 func maskExpressions(text string) (masked string, unmask func(string) string) {
 	var pairs []string
 	masked = expression.ReplaceAllStringFunc(text, func(found string) string {

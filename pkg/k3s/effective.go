@@ -18,9 +18,11 @@ func (c Config) WithDropIns(spec *bootstrapv1.KThreesConfigSpec) Config {
 	return c.merge(dropInsOf(spec))
 }
 
-// WithLeadingDropIns merges the spec's drop-in files into the config, up to the first file whose content is unknown. It returns
-// the result and the paths of the merged files. Use it to compare specs: the remaining files must be compared as files, because
-// their order relative to the unknown file affects the result.
+// WithLeadingDropIns merges the spec's drop-in files into the config in order, and stops at the first file whose content is
+// unknown. It returns the merged config and the paths of the merged files.
+//
+// Use it to compare two specs, and compare the remaining files separately. They cannot be merged, because the result would depend
+// on the unknown file that precedes them.
 func (c Config) WithLeadingDropIns(spec *bootstrapv1.KThreesConfigSpec) (merged Config, paths []string) {
 	files := dropInsOf(spec)
 	if i := slices.IndexFunc(files, func(d dropIn) bool { return d.opaque }); i >= 0 {
@@ -61,9 +63,9 @@ func (c Config) apply(setting dropInSetting) {
 
 var plainPath = regexp.MustCompile(`^(/[A-Za-z0-9_.-]+)+$`)
 
-// adoptDropIns copies some settings from the drop-in files into config.yaml, because the rest of the bootstrap data is generated
-// from config.yaml. For example, data-dir determines where the CAs are written. Copying does not change the values that K3s
-// reads.
+// adoptDropIns copies settings such as data-dir from the drop-in files into config.yaml. The rest of the bootstrap data, for
+// example the CA file paths, is generated from config.yaml alone and would otherwise miss them. The effective K3s configuration
+// is unchanged.
 func (c Config) adoptDropIns(files []dropIn, server bool) {
 	if len(files) == 0 {
 		return
@@ -104,8 +106,8 @@ func MaySetElsewhere(spec *bootstrapv1.KThreesConfigSpec, name string) bool {
 		slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, name+":") || strings.Contains(text, "--"+name) })
 }
 
-// Conflict compares the settings that must be the same on all servers. It returns the path of the first field whose effective
-// value differs between the two specs, or "" if there is none.
+// Conflict checks whether two specs agree on the K3s settings that must be the same on all servers. It returns the field path of
+// the first setting that differs, or "" if they agree.
 func Conflict(a, b *bootstrapv1.KThreesConfigSpec) string {
 	key, _ := ConflictingKey(a, b)
 	return key.Owner
@@ -123,7 +125,8 @@ func ConflictingKey(a, b *bootstrapv1.KThreesConfigSpec) (key Key, found bool) {
 		return Key{}, false
 	}
 	first, second = first.WithDropIns(a).Canonical(), second.WithDropIns(b).Canonical()
-	// Check service-cidr first: changing it also changes the default of cluster-dns, which would otherwise be reported instead.
+	// Check service-cidr first. The default of cluster-dns is derived from it, so a change of service-cidr would otherwise be
+	// reported as a change of cluster-dns.
 	serviceCIDR, _ := lookupKey("service-cidr")
 	for _, key := range append([]Key{serviceCIDR}, keys...) {
 		if key.Critical && first.Effective(key.Name) != second.Effective(key.Name) {

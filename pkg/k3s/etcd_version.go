@@ -6,14 +6,14 @@ import (
 	"github.com/blang/semver/v4"
 )
 
-// etcdChange is the point in K3s' releases at which the embedded etcd gets a new minor version.
+// etcdChange describes the K3s releases in which the embedded etcd moves to a new minor version.
 type etcdChange struct {
-	// possible is the first K3s version that may include the new etcd version, and certain is the first one known to include it.
-	// A version between the two is treated as if it could include the old or the new etcd version.
+	// possible and certain are the earliest and the latest K3s version in which the new etcd version may have first shipped. The
+	// exact version is unknown, so the versions between them may include either etcd version.
 	possible, certain semver.Version
 
-	// through is the earliest K3s release from which it is safe to upgrade to the new etcd version. All servers must run this
-	// release or a later one before the upgrade.
+	// through is the oldest K3s release that can be safely upgraded to the new etcd version. Servers on older releases must be
+	// upgraded to this release first.
 	through string
 }
 
@@ -25,7 +25,7 @@ var etcdChanges = []etcdChange{
 	{possible: semver.MustParse("1.37.0-0"), certain: semver.MustParse("1.37.0-0"), through: "v1.36.2+k3s1"},
 }
 
-// between reports whether an upgrade between the two K3s releases may include this change of the etcd version.
+// between reports whether upgrading K3s from the first given release to the second may cross this etcd version change.
 func (c etcdChange) between(from, to string) bool {
 	first, err := ParseVersion(from)
 	second, nextErr := ParseVersion(to)
@@ -38,12 +38,12 @@ func ChangesEtcd(from, to string) bool {
 	return slices.ContainsFunc(etcdChanges, func(c etcdChange) bool { return c.between(from, to) })
 }
 
-// UpgradeThrough checks whether servers with embedded etcd can be upgraded directly from the running versions to the target
-// version. If they cannot, from is the oldest running version, and through is the intermediate release that all servers must run
-// first. through is never older than any running version, because servers cannot be downgraded.
+// UpgradeThrough returns the intermediate K3s release, if any, that servers with embedded etcd must run before they can be
+// upgraded to the target version. The first result is the oldest running version. The second is the intermediate release, which
+// is never older than any running version.
 //
-// Both results are empty if the direct upgrade is safe, or if a server with the new etcd version has already joined. Running
-// versions that cannot be parsed are ignored.
+// Both results are empty if a direct upgrade is safe, or if a server already runs the target's etcd version. Running versions
+// that cannot be parsed are ignored.
 func UpgradeThrough(running []string, to string) (from, through string) {
 	running = slices.DeleteFunc(slices.Clone(running), func(version string) bool {
 		_, err := ParseVersion(version)

@@ -8,7 +8,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
-// The K3s settings of the CIS profile refer to these paths, which are relative to K3s' data directory.
+// These paths are used by the CIS profile. They are relative to K3s' data directory.
 const (
 	// AuditPolicyFile is kube-apiserver's audit policy.
 	AuditPolicyFile = "server/audit.yaml"

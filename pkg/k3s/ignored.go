@@ -12,9 +12,8 @@ var components = []string{
 	"ccm", "coredns", "gateway-api-crd", "local-storage", "metrics-server", "rolebindings", "runtimes", "servicelb", "traefik",
 }
 
-// WithoutIgnored returns a copy of the server config without the settings that the given K3s version would ignore, because they
-// are misspelled or were added in a later version. It also returns a warning for each removed setting. Removing these settings
-// does not change the server's behavior.
+// WithoutIgnored returns a copy of the server config without the settings that the given K3s version would ignore, and a warning
+// for each of them. K3s ignores settings that are misspelled or were added in a later version.
 func (c Config) WithoutIgnored(version string) (kept Config, ignored []string) {
 	kept = maps.Clone(c)
 	for _, name := range c.Keys() {

@@ -54,12 +54,12 @@ type Key struct {
 	// Agent is true if K3s agents support the setting. An unsupported setting prevents an agent from starting.
 	Agent bool
 
-	// Owner is the KThreesConfigSpec field that sets this setting, such as serverConfig.tlsSan. It is [OwnerOperator] if only the
-	// operator may set the setting, and empty if users set it in extraConfig.
+	// Owner is the path of the KThreesConfigSpec field for this K3s setting, such as serverConfig.tlsSan. It is [OwnerOperator]
+	// if users may not set the setting, and empty if the setting has no field and belongs in extraConfig.
 	Owner string
 
-	// InExtra is true if the setting is allowed in extraConfig even though it has a dedicated field. This keeps specs valid that
-	// were written before the field was added. Using both the field and extraConfig is an error.
+	// InExtra is true if the setting has a dedicated field but is still allowed in extraConfig, for compatibility with specs that
+	// predate the field. Setting it in both places is an error.
 	InExtra bool
 
 	// Since lists the K3s releases that introduced the setting, oldest first. It has one entry per minor version, because K3s
@@ -91,8 +91,8 @@ func ServerKey(name string) (Key, bool) {
 	return key, found && key.Server
 }
 
-// AgentKey looks up a setting by name, and reports whether K3s agents support it. If the setting's field is in serverConfig, the
-// returned Owner is empty, because serverConfig does not apply to workers.
+// AgentKey looks up a K3s setting by name, and reports whether agents support it. The returned [Key.Owner] never refers to a
+// serverConfig field, because workers ignore serverConfig; it is empty instead.
 func AgentKey(name string) (Key, bool) {
 	key, found := lookupKey(name)
 	return key.forAgent(), found && key.Agent
@@ -130,7 +130,7 @@ func lookupKey(name string) (Key, bool) {
 	return keys[i], true
 }
 
-// longName returns the name that a one-letter form stands for.
+// longName returns the full name of a K3s setting, given its one-letter alias.
 func longName(short string) (string, bool) {
 	i := slices.IndexFunc(keys, func(key Key) bool { return key.Short == short })
 	if short == "" || i < 0 {

@@ -2,8 +2,8 @@ package k3s
 
 import "github.com/blang/semver/v4"
 
-// firstVersionAfterKeys is the first Kubernetes version that the [keys] table does not cover. From this version on, an unknown
-// setting may be new and not misspelled.
+// firstVersionAfterKeys is the first Kubernetes version that is newer than the [keys] table of K3s settings. For such versions, a
+// setting that is missing from the table may be a new setting rather than a typo.
 var firstVersionAfterKeys = semver.MustParse("1.38.0-0")
 
 // keys lists all config.yaml settings of K3s 1.33 to 1.37, including hidden ones, sorted by name.

@@ -20,7 +20,7 @@ const (
 	// EtcdNodeAddressAnnotation on a Node holds the address of its etcd member.
 	EtcdNodeAddressAnnotation = "etcd.k3s.cattle.io/node-address"
 
-	// EtcdRemoveAnnotation, when set to "true" on a Node, makes K3s remove the Node's etcd member.
+	// EtcdRemoveAnnotation is the Node annotation that makes K3s remove the Node's etcd member when it is set to "true".
 	EtcdRemoveAnnotation = "etcd.k3s.cattle.io/remove"
 
 	// EtcdRemovedNodeNameAnnotation on a Node holds the name of the member that K3s removed.
@@ -29,7 +29,8 @@ const (
 	// EtcdLease is the name of a Lease in kube-system. The server that holds it runs the controller that removes etcd members.
 	EtcdLease = "k3s-etcd"
 
-	// EtcdIsVoterCondition is the Node condition that K3s on the etcd leader maintains for each member.
+	// EtcdIsVoterCondition is the Node condition that reports whether the Node's etcd member is a healthy voting member. K3s
+	// updates it from the server that is the etcd leader.
 	EtcdIsVoterCondition corev1.NodeConditionType = "EtcdIsVoter"
 )
 
@@ -74,9 +75,11 @@ func VoterHeartbeat(node *corev1.Node) time.Time {
 	return time.Time{}
 }
 
-// Voter returns the status and the message of the Node's EtcdIsVoter condition, which is True if its etcd member is a healthy
-// voter. The status is Unknown if the condition is missing or stale. It is stale if its heartbeat is much older than last, the
-// newest heartbeat of all Nodes.
+// Voter returns the status and message of the Node's EtcdIsVoter condition. The status is True if the Node's etcd member is a
+// healthy voting member, and Unknown if the condition is missing or stale.
+//
+// Pass the newest [VoterHeartbeat] of all Nodes as the second argument. The condition is stale if its own heartbeat is much
+// older.
 func Voter(node *corev1.Node, last time.Time) (status metav1.ConditionStatus, message string) {
 	c := nodeCondition(node, EtcdIsVoterCondition)
 	if c == nil {

@@ -7,7 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// SecretKeyError reports a key of a Secret that cannot be used as a K3s setting. It never contains the value.
+// SecretKeyError reports that an entry in a Secret's data is missing or is not valid as a K3s setting. It never contains the
+// value.
 type SecretKeyError struct {
 	// Secret is the name of the Secret, and Key is the key in its data.
 	Secret, Key string
@@ -18,6 +19,7 @@ type SecretKeyError struct {
 	problem string
 }
 
+// Error names the Secret, the key and the problem.
 func (e *SecretKeyError) Error() string {
 	return fmt.Sprintf("key %s of Secret %s %s", e.Key, e.Secret, e.problem)
 }

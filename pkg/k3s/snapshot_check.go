@@ -24,8 +24,8 @@ func ParseSchedule(schedule string) (cron.Schedule, error) {
 	return cron.ParseStandard(schedule)
 }
 
-// CheckSnapshotSettings returns a message for each setting that prevents K3s from saving or uploading snapshots. K3s starts normally with
-// such settings. The messages do not quote URLs, which can contain passwords.
+// CheckSnapshotSettings returns a message for each setting that would prevent K3s from saving or uploading snapshots. These
+// mistakes are easy to miss, because K3s still starts. The messages do not quote URLs, which can contain passwords.
 func CheckSnapshotSettings(spec *bootstrapv1.KThreesConfigSpec) []string {
 	settings := SnapshotSettingsOf(spec, S3Credentials{})
 	var problems []string
@@ -60,7 +60,8 @@ func scheduleProblem(schedule string) string {
 	if err != nil {
 		return fmt.Sprintf("%q cannot be parsed: %v. %s", schedule, err, example)
 	}
-	// Check that the schedule ever runs. Next searches only five years ahead, so start in a leap year to find February 29.
+	// Reject a schedule that never fires, such as February 30. Next looks only five years ahead, so start in a leap year to be
+	// sure that a schedule for February 29 is accepted.
 	if times.Next(time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)).IsZero() {
 		return fmt.Sprintf("%q matches no date. %s", schedule, example)
 	}

@@ -27,9 +27,10 @@ type snapshotListRequest struct {
 	} `json:"s3"`
 }
 
-// FindSnapshot reports whether the named snapshot exists in the bucket's folder, not counting subfolders. A K3s server lists the
-// bucket, so the call also verifies the S3 endpoint and credentials. tokenHash is the [TokenHash] of the server token that can
-// restore the snapshot, or empty if K3s reports none.
+// FindSnapshot reports whether the named snapshot exists in the S3 bucket's folder, ignoring subfolders. The lookup runs on a K3s
+// server, so it also verifies that the server can access the bucket.
+//
+// It also returns the [TokenHash] of the server token that is needed to restore the snapshot, or "" if K3s reports none.
 func (s *Supervisor) FindSnapshot(ctx context.Context, bucket SnapshotBucket, name string) (tokenHash string, found bool, err error) {
 	request := snapshotListRequest{Operation: "list"}
 	request.S3.SnapshotBucket, request.S3.Timeout.Duration = bucket, snapshotListTimeout

@@ -10,11 +10,12 @@ import (
 // etcd-snapshot-retention. In earlier releases that have etcd-s3-retention, it defaults to 5.
 var s3RetentionInherited = Key{Since: []string{"v1.33.10+k3s1", "v1.34.6+k3s1", "v1.35.3+k3s1"}}
 
-// S3Retention returns the number of snapshots that a server keeps in the S3 bucket, and the number that the spec requests. They
-// differ if the spec expects etcd-s3-retention to default to etcd-snapshot-retention, but the K3s version defaults it to 5.
+// S3Retention returns how many snapshots the given K3s version keeps in the S3 bucket, and how many the spec requests. The two
+// can differ if etcd-s3-retention is unset: newer K3s versions default it to etcd-snapshot-retention, but older ones default it
+// to 5.
 //
-// [Config.WithoutDefaults] deliberately ignores this difference between K3s versions, because an operator upgrade must not
-// replace Machines.
+// [Config.WithoutDefaults] deliberately uses the same default for all K3s versions. Otherwise an operator upgrade could make
+// existing Machines appear out of date and roll them out.
 func S3Retention(spec *bootstrapv1.KThreesConfigSpec, version string) (kept, requested int) {
 	const name = "etcd-s3-retention"
 	c := snapshotConfig(spec, S3Credentials{})

@@ -30,11 +30,10 @@ type SnapshotSettings struct {
 	Bucket *SnapshotBucket
 }
 
-// SnapshotSettingsOf returns the snapshot settings that a server gets from the spec: the typed fields, extraConfig,
-// drop-in files and K3s' defaults. Pass the zero S3Credentials if you do not need to authenticate, for example to learn the
-// bucket and folder.
+// SnapshotSettingsOf returns a server's effective snapshot settings, combining the spec's typed fields, extraConfig, drop-in
+// files and K3s' defaults. The credentials may be empty if you only need the bucket's location.
 //
-// It skips invalid entries of extraConfig, which [ServerConfig] reports, so that they cannot hide the bucket.
+// Invalid extraConfig entries are skipped, so that an unrelated mistake does not prevent snapshots. [ServerConfig] reports them.
 func SnapshotSettingsOf(spec *bootstrapv1.KThreesConfigSpec, credentials S3Credentials) SnapshotSettings {
 	return snapshotConfig(spec, credentials).snapshotSettings()
 }
@@ -57,9 +56,11 @@ func snapshotConfig(spec *bootstrapv1.KThreesConfigSpec, credentials S3Credentia
 	return c.merge(snapshotDropIns(spec))
 }
 
-// snapshotDropIns returns the spec's drop-in files for reading snapshot settings. It returns nil if the operator cannot determine
-// all of those settings. Using only some of them would make snapshots fail, for example with a bucket but no access keys, because
-// the S3 settings in a snapshot request replace all of the server's own.
+// snapshotDropIns returns the drop-in files from which to read the snapshot settings. It returns nil if any snapshot setting
+// might be unknown to the operator.
+//
+// Partial settings, such as a bucket without its access keys, would make snapshots fail. K3s does not fill the gaps in a snapshot
+// request from the server's own S3 settings.
 func snapshotDropIns(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 	files := dropInsOf(spec)
 	computed := func(s dropInSetting) bool {
@@ -73,7 +74,7 @@ func snapshotDropIns(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 }
 
 func (c Config) snapshotSettings() SnapshotSettings {
-	// K3s applies a default only to an absent setting, not to an empty one.
+	// K3s uses the default only if a setting is absent. An empty value stays empty.
 	value := func(name string) string {
 		if _, set := c[name]; set {
 			return c.text(name)

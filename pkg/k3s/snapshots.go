@@ -66,8 +66,10 @@ func (s *Supervisor) SaveSnapshot(ctx context.Context, name string, bucket *Snap
 }
 
 // SaveSnapshotWith saves an etcd snapshot to a server's disk, and uploads it if the settings include a bucket. The call can take
-// minutes. It returns the snapshot's full name, which is name followed by the server's name and the time. K3s keeps the newest
-// five snapshots whose names have the same prefix.
+// minutes.
+//
+// The given name is a prefix: K3s appends the server's name and a timestamp, and the full name is returned. K3s keeps only the
+// five newest snapshots with the same prefix.
 func (s *Supervisor) SaveSnapshotWith(ctx context.Context, name string, settings SnapshotSettings) (string, error) {
 	// Close the connection so that a retry can reach a different server, in case this one has a full disk or cannot reach the bucket.
 	defer s.withCert.CloseIdleConnections()
@@ -93,7 +95,8 @@ func (s *Supervisor) SaveSnapshotWith(ctx context.Context, name string, settings
 	return created[0], nil
 }
 
-// postSnapshot requests a snapshot. It returns the snapshot's name once for each location that stores it: the disk and the bucket.
+// postSnapshot asks the supervisor to save a snapshot. The result has one entry, the snapshot's name, for each copy that was
+// saved: one on disk, and one in the bucket if it was uploaded.
 func (s *Supervisor) postSnapshot(ctx context.Context, name string, settings SnapshotSettings) ([]string, error) {
 	request := snapshotRequest{Operation: "save", Name: []string{name}, Retention: snapshotRetention, Dir: settings.Dir}
 	timeout := snapshotTimeout

@@ -116,9 +116,9 @@ const ServerName = "kubernetes"
 // holder of the agent token can get a certificate for any name from the server CA, but not one with an organization.
 const servingOrganization = "k3s"
 
-// verifyingConfig returns a TLS config that accepts only a K3s server certificate issued by roots. The certificate must include
-// either the endpoint's host or [ServerName]. ServerName is accepted because, after the endpoint changes, the certificates will
-// not include the new host until the servers are replaced.
+// verifyingConfig returns a TLS config that accepts only a K3s server certificate issued by one of the given CAs. The certificate
+// must be valid for the endpoint's host or for [ServerName]. The latter keeps the servers reachable after an endpoint change,
+// because their certificates will not include the new host until they are replaced.
 func (s *Supervisor) verifyingConfig(roots *x509.CertPool) *tls.Config {
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS12,
@@ -160,13 +160,15 @@ func (s *Supervisor) HasEndpointName(ctx context.Context) (bool, error) {
 }
 
 // LacksEndpointName reports whether the control plane endpoint's host is missing from the servers' certificates, which prevents
-// new servers from joining. If the last TLS handshake showed no such problem, it returns false without a request. Otherwise it
-// checks again, and returns true if that request fails.
+// new servers from joining.
+//
+// It sends a request only if the host was missing in the last TLS handshake, to see whether that is still the case. If the
+// request fails, it assumes that the host is still missing.
 func (s *Supervisor) LacksEndpointName(ctx context.Context) bool {
 	if !s.lackedName.Load() {
 		return false
 	}
-	// Force a new handshake, because K3s can replace its certificate without closing connections.
+	// Close idle connections to force a new TLS handshake. K3s may have replaced its certificate since they were opened.
 	s.anonymous.CloseIdleConnections()
 	has, err := s.HasEndpointName(ctx)
 	return err != nil || !has
@@ -279,7 +281,8 @@ func (s *Supervisor) AcceptsToken(ctx context.Context, user, token string) (bool
 	}
 }
 
-// getWithRetry is like get, but retries on a new connection after a server error or a network error other than a timeout.
+// getWithRetry sends a GET request. After a 5xx response, or a network error other than a timeout, it retries on a new
+// connection.
 func (s *Supervisor) getWithRetry(ctx context.Context, c *http.Client, path string, prepare func(*http.Request)) ([]byte, error) {
 	var lastErr error
 	for range supervisorAttempts {
@@ -308,8 +311,8 @@ func (s *Supervisor) get(ctx context.Context, c *http.Client, path string, prepa
 	return s.do(c, req)
 }
 
-// send sends a request with content as its JSON body. It must set the content type, because K3s would see an empty body if the
-// request were treated as a form.
+// send sends a request with a JSON body. It sets the Content-Type header, because K3s would otherwise treat the request as a form
+// and see an empty body.
 func (s *Supervisor) send(ctx context.Context, c *http.Client, method, path string, content any) ([]byte, error) {
 	body, err := json.Marshal(content)
 	if err != nil {

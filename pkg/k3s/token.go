@@ -87,8 +87,8 @@ func TokenHash(password string) string {
 	return hexSum([]byte(password))[:12]
 }
 
-// rootOf returns the root CA that certificate chains to, or nil if that root is not in others. It must identify roots exactly as
-// K3s does, because a joining machine compares the resulting CA hash with the one that K3s computes.
+// rootOf returns the root CA that the certificate chains to, or nil if that root is not among the other certificates. It must
+// choose the same root as K3s. Otherwise the CA hash in the join token would be wrong, and machines could not join.
 func rootOf(certificate *x509.Certificate, others []*x509.Certificate) *x509.Certificate {
 	roots, intermediates := x509.NewCertPool(), x509.NewCertPool()
 	for _, other := range others {
