@@ -54,8 +54,8 @@ type ServerConfig struct {
 	// +optional
 	DisableComponents []string `json:"disableComponents,omitempty"`
 
-	// disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field is ignored in
-	// API versions other than v1beta1.
+	// disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field takes effect
+	// only in v1beta1 objects.
 	// +optional
 	DisableExternalCloudProvider bool `json:"disableExternalCloudProvider,omitempty"`
 }

@@ -27,11 +27,12 @@ type ServerConfig struct {
 	// +optional
 	DisableCloudController *bool `json:"disableCloudController,omitempty"`
 
-	// cloudProviderName is the kubelet's cloud provider on servers and workers. Defaults to external. An empty string means none.
+	// cloudProviderName sets the kubelet's cloud-provider flag on servers and workers. Defaults to "external". An empty string
+	// omits the flag.
 	// +optional
 	CloudProviderName *string `json:"cloudProviderName,omitempty"`
 
-	// systemDefaultRegistry is the registry of all system images (system-default-registry).
+	// systemDefaultRegistry is the container registry from which K3s pulls its system images (system-default-registry).
 	// +optional
 	SystemDefaultRegistry string `json:"systemDefaultRegistry,omitempty"`
 

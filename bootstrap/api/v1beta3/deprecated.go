@@ -1,8 +1,8 @@
 // Package v1beta3 contains the bootstrap API of release v0.1.0. Its types have the same fields as the v1beta4 types, but clients
 // read and write them as API version v1beta3.
 //
-// A Go conversion such as (*v1beta4.KThreesConfig)(object) changes only the Go type. It does not account for defaults that differ
-// between the versions. To convert a stored object, get it from the API server in the version that you need.
+// Some defaults differ between the two versions, and a Go type conversion such as (*v1beta4.KThreesConfig)(object) does not
+// adjust for that. To convert a stored object correctly, get it from the API server in the version that you need.
 //
 // Deprecated: Use [github.com/capk3s/capk3s/bootstrap/api/v1beta4].
 //
@@ -35,8 +35,8 @@ func addToScheme(scheme *runtime.Scheme) error {
 	return v1beta4.AddToScheme(scheme)
 }
 
-// OrderAnnotation selects whether a server initializes or joins the cluster. [v1beta4.BootstrapRoleAnnotation] has replaced it.
-// The operator still reads OrderAnnotation on existing KThreesConfigs, but no longer sets it.
+// OrderAnnotation on a KThreesConfig specifies whether the server initializes the cluster or joins it. It has been replaced by
+// [v1beta4.BootstrapRoleAnnotation]. The operator still reads OrderAnnotation, but no longer sets it.
 const OrderAnnotation = "bootstrap.cluster.x-k8s.io/k3s-order"
 
 // These are the valid values of [OrderAnnotation].
@@ -46,7 +46,7 @@ const (
 	OrderJoin     = "join"
 )
 
-// NotAvailableReason means that the bootstrap data, token or CAs are not available. It is Cluster API's standard reason.
+// NotAvailableReason is Cluster API's standard reason for an availability condition that is false.
 const NotAvailableReason = clusterv1.NotAvailableReason
 
 // These constants are re-exported from package v1beta4, where they are documented.

@@ -15,22 +15,22 @@ const (
 	// RoleJoin makes the machine join the cluster behind the control plane endpoint.
 	RoleJoin = "join"
 
-	// RoleRestore makes the machine restore the cluster from the snapshot in RestoreSnapshotAnnotation. Only one Machine has this
-	// role at a time: the control plane controller records which Machine it chose before it assigns the role.
+	// RoleRestore makes the machine restore the cluster from the etcd snapshot in RestoreSnapshotAnnotation. The control plane
+	// controller assigns this role to only one Machine at a time.
 	RoleRestore = "restore"
 )
 
-// ConversionAnnotation preserves fields that the target API version cannot represent, so that a round trip loses nothing. The
-// conversion webhook writes it on objects of both API groups.
+// ConversionAnnotation stores the fields that would be lost when an object is converted to a different API version, so that
+// converting it back restores them. The conversion webhook sets it on both bootstrap and control plane objects.
 const ConversionAnnotation = "cluster.x-k8s.io/k3s-conversion"
 
-// RestoreSnapshotAnnotation identifies the snapshot that a KThreesConfig with RoleRestore restores. The value is either an object
-// name in the bucket configured in serverConfig.etcdSnapshots.s3, or the absolute path of a file on the machine.
+// RestoreSnapshotAnnotation on a KThreesConfig names the etcd snapshot to restore when the bootstrap role is RoleRestore. The
+// value is the name of a snapshot in the S3 bucket (serverConfig.etcdSnapshots.s3), or an absolute file path on the machine.
 const RestoreSnapshotAnnotation = "bootstrap.cluster.x-k8s.io/k3s-restore-snapshot"
 
-// ClusterNetworkAnnotation is set on a server's KThreesConfig by the control plane controller. It holds, as JSON, the values that
-// Cluster.spec.clusterNetwork had when the cluster was created. They are the defaults for network settings that neither the spec
-// nor a K3s drop-in file sets.
+// ClusterNetworkAnnotation holds a JSON copy of the Cluster's spec.clusterNetwork values, taken when the cluster was created. The
+// control plane controller sets it on each server's KThreesConfig. The values are only defaults: the KThreesConfig's spec and K3s
+// configuration drop-in files override them.
 const ClusterNetworkAnnotation = "bootstrap.cluster.x-k8s.io/k3s-cluster-network"
 
 // DataSecretLabel marks bootstrap data Secrets, so that the bootstrap provider recognizes them even without an owner reference.

@@ -19,7 +19,7 @@ const (
 
 // These are the reasons used in KThreesConfig conditions.
 const (
-	// AvailableReason means that the bootstrap data, token or CAs exist.
+	// AvailableReason is used when the DataSecretAvailable, TokenAvailable or CertificatesAvailable condition is true.
 	AvailableReason = clusterv1.AvailableReason
 
 	// InternalErrorReason means that reading or writing an object failed. The controller retries.
@@ -49,11 +49,12 @@ const (
 	// WaitingForSecretReason means that a Secret or key that the spec references does not exist.
 	WaitingForSecretReason = "WaitingForSecret"
 
-	// InvalidConfigReason means that the spec cannot be rendered. The message names the field to correct.
+	// InvalidConfigReason means that bootstrap data cannot be generated because the spec is invalid. The condition message names
+	// the field to correct.
 	InvalidConfigReason = "InvalidConfig"
 
-	// ForeignSecretReason means that the bootstrap data Secret cannot be written, because an unrelated Secret with that name
-	// already exists or the name is reserved for a control plane Secret.
+	// ForeignSecretReason means that the bootstrap data Secret cannot be created because of a name conflict. Either an unrelated
+	// Secret already has the name, or the name is reserved for one of the control plane's Secrets.
 	ForeignSecretReason = "ForeignSecret"
 
 	// DataSecretLostReason means that a Machine's bootstrap data Secret was deleted. Bootstrap data is generated only once per

@@ -15,8 +15,8 @@ type DatastoreSpec struct {
 	// +optional
 	EndpointFrom FileSource `json:"endpointFrom,omitempty,omitzero"`
 
-	// tlsSecret references a Secret with the TLS files for the connection: ca.crt (datastore-cafile), tls.crt and tls.key
-	// (datastore-certfile, datastore-keyfile), or all three.
+	// tlsSecret references a Secret with the TLS files for the datastore connection. The Secret holds a CA certificate in ca.crt
+	// (datastore-cafile), a client certificate in tls.crt and tls.key (datastore-certfile, datastore-keyfile), or both.
 	// +optional
 	TLSSecret SecretReference `json:"tlsSecret,omitempty,omitzero"`
 }
@@ -97,9 +97,10 @@ type SnapshotS3Spec struct {
 	Folder string `json:"folder,omitempty"`
 
 	// retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Defaults to
-	// etcdSnapshots.retention, but to 5 in K3s releases from August 2025 to early March 2026. Setting this field to the same value
-	// as etcdSnapshots.retention does not trigger a rollout. Servers on those releases then keep using 5, and the SnapshotsUpToDate
-	// condition reports that they need a restart.
+	// etcdSnapshots.retention, except in K3s v1.33.4-v1.33.9, v1.34.0-v1.34.5 and v1.35.0-v1.35.2, where it defaults to 5.
+	//
+	// Adding this field with the same value as etcdSnapshots.retention does not trigger a rollout. On the K3s versions above, roll
+	// out the servers manually to apply it. The SnapshotsUpToDate condition reports when that is needed.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
@@ -124,14 +125,14 @@ type SnapshotS3Spec struct {
 	// +optional
 	SkipSSLVerify *bool `json:"skipSSLVerify,omitempty"`
 
-	// secret references a Secret with the S3 credentials. Its keys are etcd-s3-access-key, etcd-s3-secret-key, etcd-s3-session-token
-	// and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's own credentials.
+	// secret references a Secret with the S3 credentials. The supported Secret keys are etcd-s3-access-key, etcd-s3-secret-key,
+	// etcd-s3-session-token and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's credentials, such as an IAM role.
 	// +optional
 	Secret SecretReference `json:"secret,omitempty,omitzero"`
 }
 
-// HasDatastore reports whether the servers use an external datastore. It also checks datastore-endpoint in extraConfig, which
-// older specs use instead of the datastore field. As in K3s, an empty datastore-endpoint means no external datastore.
+// HasDatastore reports whether the servers use an external datastore. It is true if the datastore field is set, or if extraConfig
+// has a non-empty datastore-endpoint, which is how older specs configure an external datastore.
 func (c *ServerConfig) HasDatastore() bool {
 	extra, found := c.ExtraConfig["datastore-endpoint"]
 	return found && string(extra.Raw) != `""` || c.Datastore != DatastoreSpec{}

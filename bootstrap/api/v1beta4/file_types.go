@@ -27,7 +27,7 @@ type File struct {
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="self.startsWith('/')",message="path must be absolute"
 	// +kubebuilder:validation:XValidation:rule="!self.endsWith('/') && !self.contains('//') && !(self + '/').contains('/./') && !(self + '/').contains('/../')",message="path must not contain //, /./ or /../, or end with a slash"
-	// +kubebuilder:validation:XValidation:rule="self != '/etc/rancher/k3s/config.yaml'",message="the operator writes this file; use serverConfig, agentConfig or their extraConfig instead"
+	// +kubebuilder:validation:XValidation:rule="self != '/etc/rancher/k3s/config.yaml'",message="path must not be /etc/rancher/k3s/config.yaml, because the operator writes this file; put K3s settings in serverConfig or agentConfig instead"
 	Path string `json:"path,omitempty"`
 
 	// owner is the owner of the file as user:group, each a name or a numeric ID. Defaults to root:root.
@@ -52,15 +52,16 @@ type File struct {
 	// +optional
 	Append *bool `json:"append,omitempty"`
 
-	// content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as
-	// {{ ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
+	// content is the inline content of the file. cloud-init instance data expressions, such as {{ ds.meta_data.hostname }}, are
+	// replaced with their values on the machine. Other text in braces is left unchanged. If encoding is set, no expressions are
+	// replaced.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=10240
 	Content string `json:"content,omitempty"`
 
-	// contentFrom references a Secret that holds the content. Instance data expressions in the Secret's value are rendered only if
-	// spec.compatibility is ClusterAPIK3s.
+	// contentFrom references a Secret that holds the file's content. cloud-init instance data expressions in that content are
+	// replaced only if spec.compatibility is ClusterAPIK3s.
 	// +optional
 	ContentFrom FileSource `json:"contentFrom,omitempty,omitzero"`
 }
@@ -74,7 +75,8 @@ type FileSource struct {
 
 // SecretFileSource selects a key of a Secret in the namespace of the KThreesConfig.
 type SecretFileSource struct {
-	// name is the name of the Secret. A cluster's token, CA keys, kubeconfig and bootstrap data cannot be referenced.
+	// name is the name of the Secret. It must not be a Secret that holds a cluster's join token, CA keys, kubeconfig or bootstrap
+	// data.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253

@@ -21,16 +21,17 @@ type InstallSpec struct {
 	// +kubebuilder:validation:Pattern=`^(/[A-Za-z0-9_.-]+)+$`
 	ScriptPath string `json:"scriptPath,omitempty"`
 
-	// scriptSHA256 is the SHA-256 checksum of the install script in hexadecimal. A script with a different checksum is not run. The
-	// script itself verifies the binary that it downloads.
+	// scriptSHA256 is the expected SHA-256 checksum of the install script, in hexadecimal. The script is not run if its checksum
+	// differs. The K3s binary is verified separately, by the install script.
 	// +optional
 	// +kubebuilder:validation:MinLength=64
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^[0-9a-f]{64}$`
 	ScriptSHA256 string `json:"scriptSHA256,omitempty"`
 
-	// airGapped disables downloads. The install script (scriptPath, by default /opt/install.sh) and a K3s binary of the Machine's
-	// version must be part of the machine image or be listed in spec.files.
+	// airGapped installs K3s without downloading anything. The install script and the K3s binary must be part of the machine image,
+	// or be provided in spec.files. The binary must match the Machine's version. The script is read from scriptPath, which defaults
+	// to /opt/install.sh.
 	// +optional
 	AirGapped *bool `json:"airGapped,omitempty"`
 
@@ -40,7 +41,7 @@ type InstallSpec struct {
 	// +kubebuilder:validation:MinLength=8
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^https?://[^\s]+$`
-	// +kubebuilder:validation:XValidation:rule="self.endsWith('/download')",message="must end with /download, because older install scripts always append that suffix"
+	// +kubebuilder:validation:XValidation:rule="self.endsWith('/download')",message="artifactURL must end with /download, because older K3s install scripts can only download from such a URL"
 	ArtifactURL string `json:"artifactURL,omitempty"`
 
 	// caFile is the path of a CA bundle that is used instead of the system CAs to verify downloads. It requires curl or GNU wget on
@@ -51,12 +52,12 @@ type InstallSpec struct {
 	// +kubebuilder:validation:Pattern=`^(/[A-Za-z0-9_.-]+)+$`
 	CAFile string `json:"caFile,omitempty"`
 
-	// environment sets additional variables for the install script, for example INSTALL_K3S_SKIP_SELINUX_RPM.
+	// environment holds additional environment variables for the install script, for example INSTALL_K3S_SKIP_SELINUX_RPM.
 	// +optional
 	// +kubebuilder:validation:MinProperties=1
 	// +kubebuilder:validation:MaxProperties=20
-	// +kubebuilder:validation:XValidation:rule="self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))",message="keys must start with INSTALL_K3S_; configure K3s itself in serverConfig and agentConfig"
-	// +kubebuilder:validation:XValidation:rule="!self.exists(k, k in ['INSTALL_K3S_VERSION', 'INSTALL_K3S_CHANNEL', 'INSTALL_K3S_COMMIT', 'INSTALL_K3S_PR', 'INSTALL_K3S_EXEC', 'INSTALL_K3S_NAME', 'INSTALL_K3S_TYPE', 'INSTALL_K3S_SKIP_START', 'INSTALL_K3S_SKIP_ENABLE', 'INSTALL_K3S_SKIP_DOWNLOAD', 'INSTALL_K3S_ARTIFACT_URL'])",message="must not set INSTALL_K3S_VERSION, _CHANNEL, _COMMIT, _PR, _EXEC, _NAME, _TYPE, _SKIP_START, _SKIP_ENABLE, _SKIP_DOWNLOAD or _ARTIFACT_URL, which the operator manages; use airGapped and artifactURL to control downloads"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))",message="environment keys must start with INSTALL_K3S_; put other K3s settings in serverConfig or agentConfig"
+	// +kubebuilder:validation:XValidation:rule="!self.exists(k, k in ['INSTALL_K3S_VERSION', 'INSTALL_K3S_CHANNEL', 'INSTALL_K3S_COMMIT', 'INSTALL_K3S_PR', 'INSTALL_K3S_EXEC', 'INSTALL_K3S_NAME', 'INSTALL_K3S_TYPE', 'INSTALL_K3S_SKIP_START', 'INSTALL_K3S_SKIP_ENABLE', 'INSTALL_K3S_SKIP_DOWNLOAD', 'INSTALL_K3S_ARTIFACT_URL'])",message="environment must not set INSTALL_K3S_VERSION or INSTALL_K3S_{CHANNEL,COMMIT,PR,EXEC,NAME,TYPE,SKIP_START,SKIP_ENABLE,SKIP_DOWNLOAD,ARTIFACT_URL}, because the operator manages these variables; use airGapped and artifactURL to control downloads"
 	Environment map[string]EnvironmentValue `json:"environment,omitempty"`
 }
 
@@ -64,7 +65,8 @@ type InstallSpec struct {
 // +kubebuilder:validation:MaxLength=512
 type EnvironmentValue string
 
-// ProxySpec configures the proxies for the machine's commands, the installation, K3s and image pulls.
+// ProxySpec configures the machine's HTTP proxies. They apply to preK3sCommands, postK3sCommands, the install script, K3s and
+// image pulls.
 // +kubebuilder:validation:MinProperties=1
 type ProxySpec struct {
 	// httpProxy is the URL of the proxy for HTTP requests.
@@ -94,8 +96,8 @@ type ProxySpec struct {
 // CloudConfigSpec holds the settings that apply when the bootstrap data format is cloud-config.
 // +kubebuilder:validation:MinProperties=1
 type CloudConfigSpec struct {
-	// additionalConfig is a YAML cloud-config whose keys are added to the generated one, for example users, ntp, mounts or packages.
-	// It must not contain write_files or runcmd; use files, preK3sCommands and postK3sCommands instead.
+	// additionalConfig is a cloud-config in YAML that is merged into the generated cloud-config. Use it for keys such as users,
+	// ntp, mounts or packages. It must not contain write_files or runcmd; use files, preK3sCommands and postK3sCommands instead.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=65536

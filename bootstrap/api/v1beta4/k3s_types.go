@@ -2,13 +2,14 @@ package v1beta4
 
 import apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
-// ExtraConfig holds K3s settings that have no dedicated field, by their config.yaml key (for example "pause-image"). Keys that
-// have a field, and keys that the operator manages, such as token, server or cluster-init, are rejected.
+// ExtraConfig holds K3s settings that have no dedicated field in this API. Each map key is the name of a setting in the K3s
+// config.yaml, for example "pause-image". Settings that have a dedicated field are rejected, as are settings that the operator
+// manages, such as token, server and cluster-init.
 // +kubebuilder:validation:MaxProperties=100
 type ExtraConfig map[string]apiextensionsv1.JSON
 
-// ServerConfig configures the K3s server. Each field's description gives its config.yaml key in parentheses. Immutable fields
-// allow one kind of change: from unset to the default value, or back.
+// ServerConfig configures the K3s server. Each field's description gives its config.yaml key in parentheses. Fields that are
+// marked as immutable cannot be changed, except between being unset and being set to their default value.
 // +kubebuilder:validation:XValidation:rule="!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || self.clusterCidr.map(c, cidr(c).ip().family()) == self.serviceCidr.map(c, cidr(c).ip().family())",message="clusterCidr and serviceCidr must have the same IP families in the same order"
 // +kubebuilder:validation:XValidation:rule="!has(self.clusterCidr) || !has(self.serviceCidr) || !self.clusterCidr.all(c, isCIDR(c)) || !self.serviceCidr.all(c, isCIDR(c)) || !self.clusterCidr.exists(p, self.serviceCidr.exists(s, cidr(p).containsCIDR(s) || cidr(s).containsCIDR(p)))",message="clusterCidr and serviceCidr must not overlap"
 // +kubebuilder:validation:XValidation:rule="!has(self.clusterDNS) || !has(self.serviceCidr) || !self.clusterDNS.all(a, isIP(a)) || !self.serviceCidr.all(c, isCIDR(c)) || has(self.disableComponents) && self.disableComponents.exists(d, d.contains('coredns')) || self.clusterDNS.all(a, self.serviceCidr.exists(c, cidr(c).containsIP(a)))",message="clusterDNS must be within serviceCidr, unless disableComponents includes coredns"
@@ -55,7 +56,7 @@ type ServerConfig struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="must be an IP address, for example 0.0.0.0, an expression such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure provider placeholder"
+	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="bindAddress must be an IP address such as 0.0.0.0, a cloud-init expression such as {{ ds.meta_data.local_ipv4 }}, or a placeholder that the infrastructure provider replaces"
 	BindAddress string `json:"bindAddress,omitempty"`
 
 	// httpsListenPort is the port of the supervisor and the kube-apiserver (https-listen-port). Defaults to 6443.
@@ -68,7 +69,7 @@ type ServerConfig struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="must be an IP address, an expression such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure provider placeholder"
+	// +kubebuilder:validation:XValidation:rule="isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="advertiseAddress must be an IP address, a cloud-init expression such as {{ ds.meta_data.local_ipv4 }}, or a placeholder that the infrastructure provider replaces"
 	AdvertiseAddress string `json:"advertiseAddress,omitempty"`
 
 	// advertisePort is the port kube-apiserver advertises (advertise-port). Defaults to httpsListenPort.
@@ -77,8 +78,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:Maximum=65535
 	AdvertisePort int32 `json:"advertisePort,omitempty"`
 
-	// clusterCidr lists the pod CIDRs, one per IP family (cluster-cidr). Immutable. Defaults to the value that the Cluster's
-	// spec.clusterNetwork.pods had when the cluster was created, or to 10.42.0.0/16 if that was unset.
+	// clusterCidr lists the pod CIDRs, one per IP family (cluster-cidr). Immutable. Defaults to the Cluster's
+	// spec.clusterNetwork.pods at the time of cluster creation. If neither is set, 10.42.0.0/16 is used.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -88,8 +89,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",message="must contain at most one IPv4 CIDR and one IPv6 CIDR"
 	ClusterCidr []string `json:"clusterCidr,omitempty"`
 
-	// serviceCidr lists the Service CIDRs, one per IP family (service-cidr). Immutable. Defaults to the value that the Cluster's
-	// spec.clusterNetwork.services had when the cluster was created, or to 10.43.0.0/16 if that was unset.
+	// serviceCidr lists the Service CIDRs, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
+	// spec.clusterNetwork.services at the time of cluster creation. If neither is set, 10.43.0.0/16 is used.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
@@ -109,8 +110,8 @@ type ServerConfig struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a))",message="each entry must be an IP address, for example 10.43.0.10"
 	ClusterDNS []string `json:"clusterDNS,omitempty"`
 
-	// clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the value that the Cluster's
-	// spec.clusterNetwork.serviceDomain had when the cluster was created, or to cluster.local if that was unset.
+	// clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the Cluster's
+	// spec.clusterNetwork.serviceDomain at the time of cluster creation. If neither is set, cluster.local is used.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -125,7 +126,7 @@ type ServerConfig struct {
 	// +optional
 	FlannelIPv6Masq *bool `json:"flannelIPv6Masq,omitempty"`
 
-	// flannelExternalIP uses the nodes' external addresses for pod traffic (flannel-external-ip). Immutable.
+	// flannelExternalIP makes Flannel use the nodes' external IP addresses for pod traffic (flannel-external-ip). Immutable.
 	// +optional
 	FlannelExternalIP *bool `json:"flannelExternalIP,omitempty"`
 
@@ -176,7 +177,7 @@ type ServerConfig struct {
 	// +optional
 	DisableKubeProxy *bool `json:"disableKubeProxy,omitempty"`
 
-	// systemDefaultRegistry is the registry of all system images (system-default-registry).
+	// systemDefaultRegistry is the container registry from which K3s pulls its system images (system-default-registry).
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
@@ -197,7 +198,7 @@ type ServerConfig struct {
 	// +kubebuilder:validation:Pattern=`^[0-7]{3,4}$`
 	WriteKubeconfigMode string `json:"writeKubeconfigMode,omitempty"`
 
-	// etcdExposeMetrics serves etcd's metrics to other machines (etcd-expose-metrics).
+	// etcdExposeMetrics makes the etcd metrics endpoint reachable from other machines (etcd-expose-metrics).
 	// +optional
 	EtcdExposeMetrics *bool `json:"etcdExposeMetrics,omitempty"`
 
@@ -206,12 +207,14 @@ type ServerConfig struct {
 	EtcdSnapshots EtcdSnapshotsSpec `json:"etcdSnapshots,omitempty,omitzero"`
 
 	// datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two.
-	// Back up the Secrets with the cluster's token and CAs: they are deleted with the Cluster, and the datastore's contents are
-	// unusable without them.
+	//
+	// Back up the cluster's token and CA Secrets. They are deleted with the Cluster, and the data in the datastore cannot be used
+	// without them.
 	// +optional
 	Datastore DatastoreSpec `json:"datastore,omitempty,omitzero"`
 
-	// extraConfig holds any other setting of a K3s server, keyed as in config.yaml.
+	// extraConfig holds K3s server settings that have no dedicated field. The map keys are the setting names from the K3s
+	// config.yaml.
 	// +optional
 	ExtraConfig ExtraConfig `json:"extraConfig,omitempty"`
 }
@@ -220,9 +223,9 @@ type ServerConfig struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.providerID) || !has(self.kubeletArgs) || !self.kubeletArgs.exists(a, a.startsWith('provider-id='))",message="set either providerID or provider-id in kubeletArgs, not both"
 // +kubebuilder:validation:XValidation:rule="!has(self.cloudProvider) || !has(self.kubeletArgs) || !self.kubeletArgs.exists(a, a.startsWith('cloud-provider='))",message="set either cloudProvider or cloud-provider in kubeletArgs, not both"
 type AgentConfig struct {
-	// nodeName is the name of the Node (node-name). Defaults to the host name. If several machines share the spec, the name must
-	// differ per machine. Use an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder that the
-	// infrastructure provider replaces.
+	// nodeName is the name of the Node (node-name). Defaults to the host name. If several machines use this spec, the value must
+	// resolve to a different name on each. Use a cloud-init expression such as {{ ds.meta_data.local_hostname }}, or a placeholder
+	// that the infrastructure provider replaces.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -234,8 +237,8 @@ type AgentConfig struct {
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="self.all(l, l.contains('{{') || l.contains('{%') || l.contains('[[[') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))",message="each entry must be key=value in Kubernetes label syntax; the value may be empty"
-	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.split('=')[0].matches('^([^/]*[.])?(kubernetes|k8s)[.]io/') && !l.startsWith('node-role.kubernetes.io/') && !l.split('=')[0].matches('^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/') && !(l.split('=')[0] in ['kubernetes.io/hostname', 'kubernetes.io/arch', 'kubernetes.io/os', 'beta.kubernetes.io/arch', 'beta.kubernetes.io/os', 'beta.kubernetes.io/instance-type', 'topology.kubernetes.io/zone', 'topology.kubernetes.io/region', 'failure-domain.beta.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/region']))",message="the kubelet cannot set this kubernetes.io or k8s.io label; use your own prefix, or put node-restriction.kubernetes.io labels in the metadata of the machine template, which Cluster API syncs to the Node"
-	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.startsWith('node-role.kubernetes.io/'))",message="the kubelet cannot set node-role.kubernetes.io labels; put them in the metadata of the machine template, which Cluster API syncs to the Node"
+	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.split('=')[0].matches('^([^/]*[.])?(kubernetes|k8s)[.]io/') && !l.startsWith('node-role.kubernetes.io/') && !l.split('=')[0].matches('^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/') && !(l.split('=')[0] in ['kubernetes.io/hostname', 'kubernetes.io/arch', 'kubernetes.io/os', 'beta.kubernetes.io/arch', 'beta.kubernetes.io/os', 'beta.kubernetes.io/instance-type', 'topology.kubernetes.io/zone', 'topology.kubernetes.io/region', 'failure-domain.beta.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/region']))",message="the kubelet cannot set this kubernetes.io or k8s.io label, because the prefix is reserved; use your own prefix. To set a node-restriction.kubernetes.io label, add it to the Machine template's metadata, and Cluster API will copy it to the Node"
+	// +kubebuilder:validation:XValidation:rule="!self.exists(l, l.startsWith('node-role.kubernetes.io/'))",message="the kubelet cannot set node-role.kubernetes.io labels; add them to the Machine template's metadata instead, and Cluster API will copy them to the Node"
 	NodeLabels []string `json:"nodeLabels,omitempty"`
 
 	// nodeTaints lists the taints that the Node registers with, each as key=value:effect (node-taint).
@@ -264,29 +267,27 @@ type AgentConfig struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=256
-	// +kubebuilder:validation:XValidation:rule="self.matches('^(/[A-Za-z0-9_.-]+)+$')",message="must be an absolute path of letters, digits, dots, dashes and underscores, without a slash at the end"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(/[A-Za-z0-9_.-]+)+$')",message="dataDir must be an absolute path with no trailing slash; directory names may contain only letters, digits, dots, dashes and underscores"
 	DataDir string `json:"dataDir,omitempty"`
 
-	// nodeIPs lists the Node's IP addresses, one per IP family (node-ip). Instance data expressions such as
-	// {{ ds.meta_data.local_ipv4 }} are rendered on the machine. In a dual-stack cluster without a cloud controller, set both
-	// addresses.
+	// nodeIPs lists the Node's IP addresses, one per IP family (node-ip). An entry can be a cloud-init expression such as
+	// {{ ds.meta_data.local_ipv4 }}. In a dual-stack cluster without a cloud controller, set both the IPv4 and the IPv6 address.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=2
 	// +kubebuilder:validation:items:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, an expression such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure provider placeholder"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, a cloud-init expression such as {{ ds.meta_data.local_ipv4 }}, or a placeholder that the infrastructure provider replaces"
 	NodeIPs []string `json:"nodeIPs,omitempty"`
 
-	// nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). A server advertises the first
-	// address unless advertiseAddress is set. The addresses appear in the Node's status only if the K3s cloud controller is
-	// enabled.
+	// nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). On a server, the first address
+	// is the default for advertiseAddress. The addresses appear in the Node's status only if the K3s cloud controller is enabled.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=2
 	// +kubebuilder:validation:items:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, an expression such as {{ ds.meta_data.public_ipv4 }}, or an infrastructure provider placeholder"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))",message="each entry must be an IP address, a cloud-init expression such as {{ ds.meta_data.public_ipv4 }}, or a placeholder that the infrastructure provider replaces"
 	NodeExternalIPs []string `json:"nodeExternalIPs,omitempty"`
 
 	// withNodeID appends a unique ID to the Node name (with-node-id). Use it if hosts may have the same name.
@@ -301,8 +302,9 @@ type AgentConfig struct {
 	// +kubebuilder:validation:MaxLength=512
 	ProviderID string `json:"providerID,omitempty"`
 
-	// cloudProvider must be external if a cloud controller manager initializes the Nodes, and omitted otherwise (kubelet flag
-	// cloud-provider). With external, Nodes have the taint node.cloudprovider.kubernetes.io/uninitialized until they are initialized.
+	// cloudProvider sets the kubelet's cloud-provider flag. Set it to "external" if the cluster runs a cloud controller manager,
+	// and omit it otherwise. With "external", each Node keeps the taint node.cloudprovider.kubernetes.io/uninitialized until the
+	// cloud controller manager has initialized it.
 	// +optional
 	// +kubebuilder:validation:Enum=external
 	CloudProvider string `json:"cloudProvider,omitempty"`
@@ -338,7 +340,8 @@ type AgentConfig struct {
 	// +kubebuilder:validation:MaxLength=512
 	PrivateRegistry string `json:"privateRegistry,omitempty"`
 
-	// extraConfig holds any other setting of a K3s agent, keyed as in config.yaml.
+	// extraConfig holds K3s agent settings that have no dedicated field. The map keys are the setting names from the K3s
+	// config.yaml.
 	// +optional
 	ExtraConfig ExtraConfig `json:"extraConfig,omitempty"`
 }
@@ -346,7 +349,8 @@ type AgentConfig struct {
 // RegistriesSpec is the content of the K3s registries file, which configures mirrors, TLS and credentials.
 // +kubebuilder:validation:XValidation:rule="has(self.content) != has(self.contentFrom)",message="exactly one of content and contentFrom must be set"
 type RegistriesSpec struct {
-	// content is the registries file in YAML. Anyone who can read the KThreesConfig can read it, so use contentFrom for passwords.
+	// content is the inline content of registries.yaml. It is visible to anyone who can read the KThreesConfig, so use contentFrom
+	// if the file contains passwords.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=10240

@@ -55,7 +55,7 @@ const (
 	SharedCommandShell CommandShell = "Shared"
 )
 
-// Compatibility selects whether files and commands are interpreted the way the cluster-api-k3s provider interprets them.
+// Compatibility selects whether a KThreesConfig's files and commands behave as they do in the older cluster-api-k3s provider.
 // +kubebuilder:validation:Enum=None;ClusterAPIK3s
 type Compatibility string
 
@@ -90,8 +90,8 @@ type KThreesConfigSpec struct {
 	// +optional
 	Ignition IgnitionSpec `json:"ignition,omitempty,omitzero"`
 
-	// profile selects predefined settings. The cis profile applies the K3s CIS hardening guide; docs/hardening.md lists its settings.
-	// Explicit settings in the spec take precedence.
+	// profile selects a predefined set of settings. The "cis" profile applies the settings from the K3s CIS hardening guide (see
+	// docs/hardening.md). Values that are set in the spec override the profile.
 	// +optional
 	Profile Profile `json:"profile,omitempty"`
 
@@ -103,10 +103,11 @@ type KThreesConfigSpec struct {
 	// +optional
 	Proxy ProxySpec `json:"proxy,omitempty,omitzero"`
 
-	// compatibility selects how files and commands are interpreted. ClusterAPIK3s emulates the cluster-api-k3s provider: files and
-	// commands are Jinja templates, text files end with a newline, and the commands run as one script. Objects that are converted
-	// from v1beta1 or v1beta2 get ClusterAPIK3s if they have files or commands. Changing this field does not trigger a rollout.
-	// Defaults to None.
+	// compatibility selects whether files and commands behave as they do in the older cluster-api-k3s provider. With ClusterAPIK3s,
+	// they are rendered as Jinja templates, text files end with a newline, and all commands run as one script. Defaults to None.
+	//
+	// Conversion from v1beta1 or v1beta2 sets ClusterAPIK3s if the object has files or commands. Changing this field does not
+	// trigger a rollout.
 	// +optional
 	Compatibility Compatibility `json:"compatibility,omitempty"`
 
@@ -117,16 +118,17 @@ type KThreesConfigSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(file, self.exists_one(other, other.path == file.path))",message="no two files may have the same path"
 	Files []File `json:"files,omitempty"`
 
-	// commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default,
-	// stops the bootstrap. Ignore logs the failure and continues. With Ignore, later commands can also read shell variables that
-	// were not explicitly exported. Objects that are converted from v1beta1 or v1beta2 get Ignore.
+	// commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail stops the
+	// bootstrap, and Ignore logs the failure and continues. Defaults to Fail. Conversion from v1beta1 or v1beta2 sets Ignore.
+	//
+	// Ignore has a side effect: shell variables that a command sets are visible to later commands, even without export.
 	// +optional
 	CommandFailurePolicy CommandFailurePolicy `json:"commandFailurePolicy,omitempty"`
 
-	// commandShell specifies whether the commands in preK3sCommands and postK3sCommands run in one shell. With Separate, the
-	// default, a command inherits only exported variables and the working directory from earlier commands. With Shared, it also
-	// inherits functions, shell options and unexported variables, and set -e has no effect. The default in API version v1beta3 is
-	// Shared.
+	// commandShell specifies whether the commands in preK3sCommands and postK3sCommands share a shell. With Separate, each command
+	// runs in a new shell, and inherits only exported variables and the working directory. With Shared, all commands run in one
+	// shell, so they share functions, shell options and variables; "set -e" has no effect there. Defaults to Separate (Shared in
+	// v1beta3).
 	// +optional
 	CommandShell CommandShell `json:"commandShell,omitempty"`
 

@@ -69,7 +69,8 @@ type RemediationStrategy struct {
 	// +optional
 	RetryPeriod string `json:"retryPeriod,omitempty"`
 
-	// minHealthyPeriod is how long a replacement must stay healthy before the retry count is reset. Defaults to 1h.
+	// minHealthyPeriod is how long a replacement Machine must stay healthy before the remediation retry count is reset. Defaults to
+	// 1h.
 	// +optional
 	MinHealthyPeriod string `json:"minHealthyPeriod,omitempty"`
 }

@@ -1,8 +1,8 @@
 // Package v1beta3 contains the control plane API of release v0.1.0. Its types have the same fields as the v1beta4 types, but
 // clients read and write them as API version v1beta3.
 //
-// A Go conversion such as (*v1beta4.KThreesControlPlane)(object) changes only the Go type. It does not account for defaults that
-// differ between the versions. To convert a stored object, get it from the API server in the version that you need.
+// Some defaults differ between the two versions, and a Go type conversion such as (*v1beta4.KThreesControlPlane)(object) does not
+// adjust for that. To convert a stored object correctly, get it from the API server in the version that you need.
 //
 // Deprecated: Use [github.com/capk3s/capk3s/controlplane/api/v1beta4].
 //

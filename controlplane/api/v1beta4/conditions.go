@@ -16,8 +16,8 @@ const (
 	// CertificatesAvailableCondition is true when all CAs exist and the kubeconfig is valid.
 	CertificatesAvailableCondition = "CertificatesAvailable"
 
-	// CertificatesIsolatedCondition is true when the cluster's CAs are independent, so a client certificate issued by one CA is not
-	// accepted in place of one from a different CA. The condition is informational and does not block any operation.
+	// CertificatesIsolatedCondition is true when the cluster's CAs do not share a root CA. With a shared root CA, a component that
+	// trusts one of the CAs also accepts client certificates from the others. The condition is informational and blocks nothing.
 	CertificatesIsolatedCondition = "CertificatesIsolated"
 
 	// EtcdClusterHealthyCondition is true when every etcd member is a healthy voting member and belongs to a Machine.
@@ -44,8 +44,8 @@ const (
 	// RemediatingCondition is true while an unhealthy Machine is being replaced.
 	RemediatingCondition = clusterv1.RemediatingCondition
 
-	// SpecValidCondition is false when the spec has a problem that CRD validation did not catch. Examples are a setting that K3s
-	// would ignore, or an invalid value that was submitted through the v1beta1 or v1beta2 API.
+	// SpecValidCondition reports problems in the spec that CRD validation did not catch, such as a setting that K3s would ignore,
+	// or an invalid value that was submitted through the v1beta1 or v1beta2 API. It is true if there are none.
 	SpecValidCondition = "SpecValid"
 
 	// RestoredCondition is true once the restore requested in spec.restore is complete. It is absent if no restore was requested.
@@ -76,26 +76,29 @@ const (
 	// TokenUnverifiedReason means that the token in the Secret is not verified yet, because no server was reachable.
 	TokenUnverifiedReason = "TokenUnverified"
 
-	// TokenContestedReason means that a different controller repeatedly takes ownership of the token Secret.
+	// TokenContestedReason means that a different controller keeps taking ownership of the join token Secret away from the
+	// KThreesControlPlane.
 	TokenContestedReason = "TokenContested"
 
 	// TokenInvalidReason means that the token Secret is empty or holds a token that K3s rejects.
 	TokenInvalidReason = "TokenInvalid"
 
-	// ForeignClusterReason means that the Cluster references a different control plane.
+	// ForeignClusterReason means that the Cluster's controlPlaneRef does not reference this KThreesControlPlane.
 	ForeignClusterReason = "ForeignCluster"
 
-	// ForeignMachinesReason means that a different controller owns control plane Machines of the Cluster.
+	// ForeignMachinesReason means that some of the Cluster's control plane Machines are controlled by an object other than this
+	// KThreesControlPlane.
 	ForeignMachinesReason = "ForeignMachines"
 
-	// AdoptionFailedReason means that a control plane Machine without a controller cannot be adopted.
+	// AdoptionFailedReason means that the KThreesControlPlane cannot adopt a control plane Machine that has no controller
+	// reference.
 	AdoptionFailedReason = "AdoptionFailed"
 
 	// CertificatesIsolatedReason means that the cluster's CAs are independent: they are not signed by a common root CA.
 	CertificatesIsolatedReason = "Isolated"
 
-	// CertificatesShareRootReason means that the cluster's CAs are signed by one root CA, so a client certificate issued by one CA
-	// is also accepted in place of one from the others.
+	// CertificatesShareRootReason means that the cluster's CAs are all signed by one root CA. As a result, a component that trusts
+	// one of the CAs also accepts client certificates from the others.
 	CertificatesShareRootReason = "CertificatesShareRoot"
 
 	// CertificatesLostReason means that CA Secrets of an initialized cluster are missing.
@@ -104,39 +107,43 @@ const (
 	// CertificatesIncompleteReason means that only some of the cluster's CA Secrets exist.
 	CertificatesIncompleteReason = "CertificatesIncomplete"
 
-	// CertificatesInvalidReason means that a Secret holds no usable certificate authority.
+	// CertificatesInvalidReason means that a CA Secret does not hold a valid certificate and private key.
 	CertificatesInvalidReason = "CertificatesInvalid"
 
-	// CertificatesMismatchReason means that the keys or certificates that the servers use differ from those in the CA Secrets. This
-	// includes a server CA with a different hash.
+	// CertificatesMismatchReason means that the CA keys or certificates on the servers differ from those in the CA Secrets. Even a
+	// formatting difference in the server CA certificate counts, because it changes the hash that joining nodes check.
 	CertificatesMismatchReason = "CertificatesMismatch"
 
-	// CertificatesUnverifiedReason means that the keys in the CA Secrets have changed, and no server was reachable to verify them.
+	// CertificatesUnverifiedReason means that the keys in the CA Secrets have changed, and cannot be compared with the servers'
+	// keys because no server is reachable.
 	CertificatesUnverifiedReason = "CertificatesUnverified"
 
-	// CertificatesExpireSoonReason means that a CA expires within 90 days. It is also used for a kubeconfig that expires within 90
-	// days and cannot be renewed.
+	// CertificatesExpireSoonReason means that a CA, or a kubeconfig that the operator cannot renew, expires within 90 days.
 	CertificatesExpireSoonReason = "CertificatesExpireSoon"
 
 	// CertificatesRotatingReason means that a CA rotation is in progress. All CAs remain usable.
 	CertificatesRotatingReason = "CertificatesRotating"
 
-	// CertificatesRotationRefusedReason means that the operator cannot perform the requested CA rotation. All CAs remain usable.
+	// CertificatesRotationRefusedReason means that the operator cannot perform the requested CA rotation. The current CAs keep
+	// working.
 	CertificatesRotationRefusedReason = "CertificatesRotationRefused"
 
-	// EndpointNotInCertificatesReason means that the servers' certificates lack the control plane endpoint, so no server can join.
+	// EndpointNotInCertificatesReason means that the servers' TLS certificates are not valid for the control plane endpoint, so new
+	// servers cannot join through it.
 	EndpointNotInCertificatesReason = "EndpointNotInCertificates"
 
-	// KubeconfigInvalidReason means that a user-provided kubeconfig was rejected because it references local files or commands. It
-	// is also used while the kubeconfig cannot be updated because a new control plane endpoint is unreachable.
+	// KubeconfigInvalidReason means that the kubeconfig Secret has one of two problems. Either a user-provided kubeconfig
+	// references local files or commands, which is not allowed, or the control plane endpoint has changed and the kubeconfig cannot
+	// be updated until the new endpoint is reachable.
 	KubeconfigInvalidReason = "KubeconfigInvalid"
 
-	// ForeignSecretReason means that a Secret that the control plane needs belongs to a different owner.
+	// ForeignSecretReason means that a Secret that the control plane needs, such as a CA Secret, already exists but belongs to a
+	// different owner.
 	ForeignSecretReason = "ForeignSecret"
 
 	// SpecValidReason means that the spec has no known problem.
 	SpecValidReason = "Valid"
-	// SpecInvalidReason means that no server can be created from the spec.
+	// SpecInvalidReason means that the spec has an error that prevents new servers from being created.
 	SpecInvalidReason = "Invalid"
 	// ReplicasInvalidReason means that the number of replicas must be corrected.
 	ReplicasInvalidReason = "ReplicasInvalid"
@@ -163,8 +170,7 @@ const (
 	// SnapshotSettingsInvalidReason means that K3s cannot save or upload snapshots with the settings in the spec.
 	SnapshotSettingsInvalidReason = "SnapshotSettingsInvalid"
 
-	// SnapshotRetentionDiffersReason means that the S3 snapshot retention that the servers use differs from the retention in the
-	// spec.
+	// SnapshotRetentionDiffersReason means that the servers keep a different number of snapshots in S3 than the spec requests.
 	SnapshotRetentionDiffersReason = "SnapshotRetentionDiffers"
 
 	// SnapshotsOnServersReason means that the etcd snapshots are stored only on the servers' disks, not in an S3 bucket.
@@ -173,15 +179,16 @@ const (
 	// ConnectionDownReason means that the workload cluster cannot be reached.
 	ConnectionDownReason = "ConnectionDown"
 
-	// RestoredReason, RestoringReason and RestoreRefusedReason mean that the requested restore is complete, is in progress, or was
-	// rejected, respectively.
-	RestoredReason       = "Restored"
-	RestoringReason      = "Restoring"
+	// RestoredReason means that the requested etcd restore is complete.
+	RestoredReason = "Restored"
+	// RestoringReason means that the requested etcd restore is in progress.
+	RestoringReason = "Restoring"
+	// RestoreRefusedReason means that the requested etcd restore was rejected.
 	RestoreRefusedReason = "RestoreRefused"
 
-	// WaitingForWorkersDeletionReason and WaitingForMachinesDeletionReason mean that deleting the control plane is waiting for the
-	// worker Machines or for the control plane Machines, respectively, to be deleted.
-	WaitingForWorkersDeletionReason  = "WaitingForWorkersDeletion"
+	// WaitingForWorkersDeletionReason means that control plane deletion is waiting for the worker Machines to be deleted.
+	WaitingForWorkersDeletionReason = "WaitingForWorkersDeletion"
+	// WaitingForMachinesDeletionReason means that control plane deletion is waiting for the control plane Machines to be deleted.
 	WaitingForMachinesDeletionReason = "WaitingForMachineDeletion"
 
 	// DeletionCompletedReason means that nothing is left to delete.

@@ -10,12 +10,12 @@ import (
 
 // KThreesControlPlaneSpec is the desired state of a K3s control plane.
 //
-// Settings that must be identical on all K3s servers are immutable. If an invalid value was stored through an older API version,
-// other fields can still be updated without correcting that value.
+// Settings that must be identical on all K3s servers are immutable. An invalid value that an older API version accepted does not
+// block updates to other fields.
 // +kubebuilder:validation:XValidation:rule="!has(self.replicas) || self.replicas % 2 == 1 || self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue() || oldSelf.?replicas.orValue(1) == self.replicas || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))",message="replicas must be odd with the embedded etcd, because an even number adds no fault tolerance; use 1, 3 or 5, or set kthreesConfigSpec.serverConfig.datastore",fieldPath=".replicas",optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule="(self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()) == (oldSelf.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || oldSelf.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue()) || has(self.kthreesConfigSpec) && has(self.kthreesConfigSpec.files) && self.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint'))) || has(oldSelf.kthreesConfigSpec) && has(oldSelf.kthreesConfigSpec.files) && oldSelf.kthreesConfigSpec.files.exists(f, f.path.startsWith('/etc/rancher/k3s/config.yaml.d/') && (!has(f.content) || has(f.encoding) || f.content.contains('datastore-endpoint')))",message="a control plane cannot switch between the embedded etcd and an external datastore; create a new cluster and migrate the workloads"
 // +kubebuilder:validation:XValidation:rule="!has(self.restore) || !(self.?kthreesConfigSpec.?serverConfig.?datastore.hasValue() || self.?kthreesConfigSpec.?serverConfig.?extraConfig.?datastore__dash__endpoint.hasValue())",message="restore is supported only with the embedded etcd; restore an external datastore with its own tools",fieldPath=".restore"
-// +kubebuilder:validation:XValidation:rule="self.?rollout.?strategy.?rollingUpdate.?maxSurge.orValue(1) != 0 || self.?replicas.orValue(1) >= 3",message="maxSurge 0 requires at least 3 replicas, because a server is deleted before its replacement exists; set rollout.strategy.rollingUpdate.maxSurge to 1 first"
+// +kubebuilder:validation:XValidation:rule="self.?rollout.?strategy.?rollingUpdate.?maxSurge.orValue(1) != 0 || self.?replicas.orValue(1) >= 3",message="maxSurge 0 requires at least 3 replicas, because a rollout then deletes each server before creating its replacement; to run fewer replicas, set rollout.strategy.rollingUpdate.maxSurge to 1"
 // +kubebuilder:validation:XValidation:rule="!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig) || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]') || oldSelf.?kthreesConfigSpec.?agentConfig.?nodeName.orValue(\"\") == self.kthreesConfigSpec.agentConfig.nodeName",message="nodeName must be unique per machine; omit it, or use an expression such as {{ ds.meta_data.local_hostname }}",optionalOldSelf=true
 type KThreesControlPlaneSpec struct {
 	// replicas is the number of servers. With the embedded etcd it must be odd. Defaults to 1.
@@ -24,8 +24,8 @@ type KThreesControlPlaneSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self >= 1",message="replicas must be 1 or more; to remove all servers, delete the Cluster, which also deletes its data"
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// version is the K3s version of the servers, for example v1.36.3+k3s1. It can be at most one minor version newer than the
-	// oldest version that a server runs. Downgrades are not supported.
+	// version is the K3s version of the servers, for example v1.36.3+k3s1. Upgrades cannot skip a minor version, counted from the
+	// lowest version that any server runs. Downgrades are not supported.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -90,7 +90,8 @@ type MachineSettings struct {
 	// +optional
 	Deletion MachineDeletionSpec `json:"deletion,omitempty,omitzero"`
 
-	// taints are propagated to the Nodes by Cluster API. They require the Cluster API feature gate MachineTaintPropagation.
+	// taints lists the taints that Cluster API propagates to the Nodes. The Cluster API feature gate MachineTaintPropagation must
+	// be enabled.
 	// +optional
 	// +listType=map
 	// +listMapKey=key
@@ -128,8 +129,8 @@ type RolloutSpec struct {
 	After metav1.Time `json:"after,omitempty,omitzero"`
 
 	// rotateCAsAfter schedules a CA rotation. Once this time has passed, all CAs that were created before it are replaced, and then
-	// the servers are rolled out. The join token and existing nodes keep working. If the old CAs were all signed by one root CA,
-	// the new CAs will be independent of each other.
+	// the servers are rolled out. The join token and existing nodes keep working. The new CAs do not share a root CA, even if the
+	// old ones did.
 	// +optional
 	RotateCAsAfter metav1.Time `json:"rotateCAsAfter,omitempty,omitzero"`
 
@@ -148,28 +149,29 @@ type RolloutSpec struct {
 type SnapshotPolicy string
 
 const (
-	// SnapshotMinorUpgrade takes a snapshot before each change of the minor version of K3s or of etcd. It is the default.
+	// SnapshotMinorUpgrade takes an etcd snapshot before a rollout that changes the K3s or etcd minor version. It is the default.
 	SnapshotMinorUpgrade SnapshotPolicy = "MinorUpgrade"
 
 	// SnapshotAlways takes a snapshot before every rollout.
 	SnapshotAlways SnapshotPolicy = "Always"
 
-	// SnapshotNever takes no snapshot. It also unblocks a rollout whose snapshot keeps failing.
+	// SnapshotNever takes no etcd snapshot before a rollout. Use it to unblock a rollout if the snapshot keeps failing.
 	SnapshotNever SnapshotPolicy = "Never"
 )
 
 // RolloutBeforeSpec triggers a rollout before the Machines' certificates expire.
-// +kubebuilder:validation:XValidation:rule="!has(self.certificatesExpiryDays) || self.certificatesExpiryDays <= 300 || has(self.validation) && self.validation == 'Relaxed'",message="must be less than or equal to 300, or servers would be replaced too often",fieldPath=".certificatesExpiryDays"
+// +kubebuilder:validation:XValidation:rule="!has(self.certificatesExpiryDays) || self.certificatesExpiryDays <= 300 || has(self.validation) && self.validation == 'Relaxed'",message="certificatesExpiryDays must be less than or equal to 300; certificates are valid for one year, so a higher value would replace servers too often",fieldPath=".certificatesExpiryDays"
 type RolloutBeforeSpec struct {
-	// certificatesExpiryDays replaces a Machine this many days before its certificates expire. They expire one year after the Machine
-	// was created, and K3s renews them only at startup. The maximum is 300, unless validation is Relaxed.
+	// certificatesExpiryDays triggers the replacement of a Machine this many days before its certificates expire. The certificates
+	// expire one year after the Machine was created, and K3s renews them only at startup. The maximum is 300, unless the validation
+	// field is Relaxed.
 	// +optional
 	// +kubebuilder:validation:Minimum=7
 	CertificatesExpiryDays int32 `json:"certificatesExpiryDays,omitempty"`
 
-	// validation can be set to Relaxed to allow certificatesExpiryDays above 300. Values of 365 or more are then treated as 300,
-	// because otherwise every new Machine would be replaced immediately. Objects that are converted from v1beta3 get Relaxed if
-	// they exceed the limit.
+	// validation selects how strictly certificatesExpiryDays is validated. Strict, the default, allows at most 300 days. Relaxed
+	// allows more, but treats 365 or more as 300, because every new Machine would otherwise be replaced immediately. Conversion
+	// from v1beta3 sets Relaxed if certificatesExpiryDays is above 300.
 	// +optional
 	Validation ValidationMode `json:"validation,omitempty"`
 }
@@ -213,7 +215,8 @@ type RemediationSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	RetryPeriodSeconds *int32 `json:"retryPeriodSeconds,omitempty"`
 
-	// minHealthyPeriodSeconds is how long a replacement must stay healthy before the retry count is reset. Defaults to one hour.
+	// minHealthyPeriodSeconds is how long a replacement Machine must stay healthy before the remediation retry count is reset.
+	// Defaults to one hour.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	MinHealthyPeriodSeconds *int32 `json:"minHealthyPeriodSeconds,omitempty"`
@@ -278,9 +281,9 @@ type KThreesControlPlaneStatus struct {
 	// +optional
 	LastRemediation LastRemediationStatus `json:"lastRemediation,omitempty,omitzero"`
 
-	// inheritedNetwork holds the values that the Cluster's spec.clusterNetwork had when the cluster was created. They are used for
-	// network settings that kthreesConfigSpec leaves unset. The field is empty if the cluster was created by cluster-api-k3s, or by
-	// release v0.6.0 or earlier of this provider.
+	// inheritedNetwork is a copy of the Cluster's spec.clusterNetwork values, taken when the cluster was created. They are the
+	// defaults for network settings that kthreesConfigSpec leaves unset. The field is empty for clusters that were created by
+	// cluster-api-k3s, or by this provider up to v0.6.0.
 	// +optional
 	InheritedNetwork InheritedNetwork `json:"inheritedNetwork,omitempty,omitzero"`
 }

@@ -6,51 +6,55 @@ const (
 	// Finalizer blocks the deletion of a KThreesControlPlane until its Machines are deleted.
 	Finalizer = "kthrees.controlplane.cluster.x-k8s.io"
 
-	// ManagedLabel marks the Secrets that this operator created. The operator never changes the data in a Secret without this
-	// label, only its metadata.
+	// ManagedLabel marks the Secrets that this operator created. If a Secret lacks this label, the operator may update its metadata
+	// but never changes its data.
 	ManagedLabel = "controlplane.cluster.x-k8s.io/k3s-managed"
 
-	// InitializedAnnotation on a KThreesControlPlane records that cluster initialization has started. It is written before the
-	// token or CAs are given to any machine. It is an annotation because backups do not preserve the status. The JSON value holds
-	// the start time, the first Machine, the CA fingerprints, whether the API server was ever reachable, and the last etcd restore.
+	// InitializedAnnotation is set on a KThreesControlPlane when cluster initialization starts, before any machine receives the
+	// join token or the CAs. Its JSON value holds the start time, the first Machine, the CA fingerprints, whether the API server
+	// was ever reachable, and the last etcd restore. This state is not kept in the status, because backups do not preserve the
+	// status.
 	InitializedAnnotation = "controlplane.cluster.x-k8s.io/k3s-initialized"
 
-	// TokenVerifiedAnnotation on the token Secret marks the token as safe to give to new machines. It is set when the servers have
-	// accepted the token, or when no server exists yet. The value is a signature, which becomes invalid if the token or the server
-	// CA changes.
+	// TokenVerifiedAnnotation on the join token Secret means that the token can be given to new machines. It is set once the
+	// servers have accepted the token, or immediately if no server exists yet. Its value is a signature of the token, computed with
+	// the server CA's private key, so it becomes invalid if the token or that key changes.
 	TokenVerifiedAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-verified"
 
-	// TokenCAHashAnnotation on the token Secret holds the hash that the server CA had when the token was verified. If the server
-	// CA's hash no longer matches, the token is not given to new machines, because they would fail to join.
+	// TokenCAHashAnnotation on the join token Secret records the hash of the server CA at the time the servers accepted the token.
+	// If the server CA has a different hash now, new machines would fail to join, so they are not given the token.
 	TokenCAHashAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-ca-hash" //nolint:gosec // the name of an annotation
 
-	// TokenMatchedCAHashesAnnotation on the token Secret keeps secure-format tokens (K10...) valid after a CA rotation. Such a
-	// token embeds the server CA's hash, which a rotation changes. The annotation is a comma-separated list of the embedded hashes
-	// that have matched the server CA in the past and are therefore still accepted.
+	// TokenMatchedCAHashesAnnotation on the join token Secret keeps the token usable after a CA rotation. A token in the K3s secure
+	// format (K10...) embeds a hash of the server CA, which no longer matches once that CA is rotated. The annotation is a
+	// comma-separated list of hashes that matched before, and the operator keeps accepting a token with one of them.
 	TokenMatchedCAHashesAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-matched-ca-hashes" //nolint:gosec // the name of an annotation
 
-	// AllowInitAnnotation can be set to "true" on a KThreesControlPlane to allow a new, empty cluster to be initialized after all
-	// servers were lost. The operator removes the annotation once it has been used, or when the API server becomes reachable again.
+	// AllowInitAnnotation allows the operator to initialize a new, empty cluster after all servers were lost. Users set it to
+	// "true" on the KThreesControlPlane. The operator removes it after use, or if the existing cluster's API server becomes
+	// reachable again.
 	AllowInitAnnotation = "controlplane.cluster.x-k8s.io/k3s-allow-init"
 
 	// SnapshotsAnnotation on a KThreesControlPlane records the newest etcd snapshots as JSON, so that they can be found after the
 	// cluster is lost.
 	SnapshotsAnnotation = "controlplane.cluster.x-k8s.io/k3s-snapshots"
 
-	// RecordsRevisionAnnotation on a KThreesControlPlane is a revision number for the annotations in which the operator stores its
-	// state, such as InitializedAnnotation. The Secret <cluster>-k3s-records holds a backup of those annotations. If this revision
-	// is missing or lower than the backup's, the annotations are restored from the Secret.
+	// RecordsRevisionAnnotation on a KThreesControlPlane is a revision number that is used to detect lost or outdated state. The
+	// operator keeps its state in annotations, such as InitializedAnnotation, and backs them up in the Secret
+	// <cluster>-k3s-records. It restores them from that Secret if the KThreesControlPlane's revision is missing or lower than the
+	// Secret's.
 	RecordsRevisionAnnotation = "controlplane.cluster.x-k8s.io/k3s-records-revision"
 
-	// PreTerminateHookAnnotation on a control plane Machine delays the deletion of its infrastructure until its etcd member is
-	// removed. Servers with an external datastore do not have it.
+	// PreTerminateHookAnnotation is the pre-terminate hook on control plane Machines. It keeps a deleted Machine running until its
+	// etcd member has been removed. The hook is not set if the cluster uses an external datastore.
 	PreTerminateHookAnnotation = clusterv1.PreTerminateDeleteHookAnnotationPrefix + "/k3s-etcd"
 
 	// EtcdMemberAnnotation on a control plane Machine records the name of its etcd member.
 	EtcdMemberAnnotation = "controlplane.cluster.x-k8s.io/k3s-etcd-member"
 
-	// PlaceholderNodeLabel marks a placeholder Node. K3s removes an etcd member through its Node object, so the operator creates a
-	// placeholder if the real Node has already been deleted. The placeholder also has a taint with this key.
+	// PlaceholderNodeLabel marks a temporary Node that the operator creates in order to remove an etcd member whose real Node was
+	// already deleted. This is necessary because K3s removes an etcd member only through its Node object. The label's key is also
+	// used for a taint on the temporary Node.
 	PlaceholderNodeLabel = "controlplane.cluster.x-k8s.io/k3s-placeholder-node"
 
 	// RemediationInProgressAnnotation on a KThreesControlPlane tracks an ongoing remediation. It is set before the unhealthy
@@ -58,7 +62,7 @@ const (
 	// Machine's name, the time and the retry count.
 	RemediationInProgressAnnotation = "controlplane.cluster.x-k8s.io/remediation-in-progress"
 
-	// RemediationForAnnotation on a replacement Machine records the remediation that created it, so that consecutive failures can be
-	// counted.
+	// RemediationForAnnotation is set on a Machine that replaces an unhealthy one. It records that remediation, so that the retry
+	// count carries over if the replacement also becomes unhealthy.
 	RemediationForAnnotation = "controlplane.cluster.x-k8s.io/remediation-for"
 )

@@ -2,22 +2,22 @@ package v1beta4
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// LatestSnapshot is the spec.restore.snapshot value that selects the newest snapshot listed in [SnapshotsAnnotation].
+// LatestSnapshot is the spec.restore.snapshot value that selects the newest etcd snapshot that the operator has seen in S3.
 const LatestSnapshot = "latest"
 
 // RestoreSpec requests a one-time restore of the cluster's data from a snapshot of the embedded etcd.
 type RestoreSpec struct {
-	// snapshot identifies the snapshot to restore. It is one of: the name of a snapshot in the S3 bucket
-	// (kthreesConfigSpec.serverConfig.etcdSnapshots.s3); "latest", for the newest snapshot that the operator has seen in that
-	// bucket; or the absolute path of a file on the new server.
+	// snapshot identifies the etcd snapshot to restore. Use the name of a snapshot in the S3 bucket that
+	// kthreesConfigSpec.serverConfig.etcdSnapshots.s3 configures, or "latest" for the newest snapshot that the operator has seen
+	// there. To restore from a file, use its absolute path on the new server that is created for the restore.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.startsWith('/') || !self.contains('/')",message="must be a snapshot name without the folder, or the absolute path of a file on the new server; set the S3 folder in etcdSnapshots.s3.folder"
+	// +kubebuilder:validation:XValidation:rule="self.startsWith('/') || !self.contains('/')",message="snapshot must be an absolute file path, or the name of an S3 snapshot without the folder; set the S3 folder in etcdSnapshots.s3.folder"
 	Snapshot string `json:"snapshot,omitempty"`
 
-	// requestedAt is a timestamp that identifies the restore request. Each request is performed or rejected only once, so it is
-	// safe to leave it in the spec afterwards. To request another restore, set a later time.
+	// requestedAt is a timestamp that identifies the restore request. The operator handles each request only once, so spec.restore
+	// can safely stay in place afterwards. To request another restore, set a later time.
 	// +required
 	RequestedAt metav1.Time `json:"requestedAt,omitempty,omitzero"`
 
@@ -27,9 +27,9 @@ type RestoreSpec struct {
 	// +optional
 	DiscardCurrentData *bool `json:"discardCurrentData,omitempty"`
 
-	// ignoreTokenHash allows a restore even if the token hash that K3s stored with the snapshot does not match the current token.
-	// The hash can be out of date: after a token rotation, a server keeps storing the previous token's hash until it is restarted.
-	// The restore always uses the current token.
+	// ignoreTokenHash skips the check that the snapshot was taken with the cluster's current join token. The check uses a token
+	// hash that K3s stores with each snapshot. It can fail wrongly after a token rotation, because a server keeps storing the old
+	// hash until it is restarted. The restore itself always uses the current token.
 	// +optional
 	IgnoreTokenHash *bool `json:"ignoreTokenHash,omitempty"`
 }

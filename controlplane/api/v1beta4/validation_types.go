@@ -1,6 +1,6 @@
 package v1beta4
 
-// ValidationMode selects whether the other fields in the same struct are validated with strict or relaxed rules.
+// ValidationMode selects strict or relaxed validation for spec.machineNaming or spec.rollout.before.
 // +kubebuilder:validation:Enum=Strict;Relaxed
 type ValidationMode string
 
@@ -8,8 +8,8 @@ const (
 	// StrictValidation applies the v1beta4 validation rules. It is the default.
 	StrictValidation ValidationMode = "Strict"
 
-	// RelaxedValidation applies the looser v1beta3 validation rules, so that objects created as v1beta3 can still be moved with
-	// clusterctl or restored from a backup.
+	// RelaxedValidation applies the looser v1beta3 validation rules. Without it, an object that was valid in v1beta3 could be
+	// rejected when clusterctl move or a backup restore recreates it as v1beta4.
 	RelaxedValidation ValidationMode = "Relaxed"
 )
 
