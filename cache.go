@@ -34,7 +34,8 @@ func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, 
 		SyncPeriod:       &o.syncPeriod,
 		DefaultTransform: keepAppliedFields,
 		ByObject: map[client.Object]cache.ByObject{
-			// Keep all managedFields of Secrets. They show whether cluster-api-k3s wrote a Secret's data.
+			// Keep all managedFields on Secrets. The controllers read them to detect Secrets whose data was written by
+			// cluster-api-k3s.
 			&corev1.Secret{}: {Label: secrets, Transform: func(secret any) (any, error) { return secret, nil }},
 		},
 		NewInformer: capicontrollerutil.NewInformerFunc(scheme, managerName),

@@ -72,7 +72,8 @@ type options struct {
 	remoteConditionsGracePeriod time.Duration
 	restoreGracePeriod          time.Duration
 
-	// webhookRequested is true if a --webhook-* flag was set. verbosityCapped is true if a log level was lowered to maxVerbosity.
+	// webhookRequested is true if a --webhook-* flag was set.
+	// verbosityCapped is true if --v or --vmodule exceeded maxVerbosity and was lowered.
 	webhookRequested, verbosityCapped bool
 }
 
@@ -131,7 +132,7 @@ func parseFlags(args []string) (*options, error) {
 	fs.DurationVar(&o.renewDeadline, "leader-elect-renew-deadline", 40*time.Second, "How long the leader tries to renew its lease before it exits.")
 	fs.DurationVar(&o.retryPeriod, "leader-elect-retry-period", 5*time.Second, "The interval between attempts to acquire or renew the lease.")
 	fs.StringVar(&o.namespace, "namespace", "", "The namespace to watch. If empty, all namespaces are watched.")
-	fs.StringVar(&o.watchFilter, "watch-filter", "", "Reconcile only objects with this value of the label "+clusterv1.WatchLabel+". If empty, all objects are reconciled.")
+	fs.StringVar(&o.watchFilter, "watch-filter", "", "Reconcile only objects whose "+clusterv1.WatchLabel+" label has this value. If empty, all objects are reconciled.")
 	fs.StringVar(&o.healthAddr, "health-addr", ":9440", "The address that the health and readiness endpoints bind to.")
 	fs.IntVar(&o.webhookPort, "webhook-port", 9443, "The port of the conversion webhook. Set to 0 to disable the webhook if the CRDs have only the current API version.")
 	fs.StringVar(&o.webhookCertDir, "webhook-cert-dir", "/tmp/k8s-webhook-server/serving-certs/",
@@ -141,9 +142,9 @@ func parseFlags(args []string) (*options, error) {
 	fs.IntVar(&o.clusterCacheBurst, "clustercache-client-burst", 30, "The maximum burst of queries to each workload cluster.")
 	fs.DurationVar(&o.syncPeriod, "sync-period", 10*time.Minute, "The interval at which all objects are reconciled again.")
 	fs.DurationVar(&o.remoteConditionsGracePeriod, "remote-conditions-grace-period", controlplanecontrollers.DefaultRemoteConditionsGracePeriod,
-		"How long conditions keep their last known state while a workload cluster is unreachable, before they become Unknown. At least 2m; 0 selects the default.")
+		"How long a workload cluster can be unreachable before the conditions that depend on it become Unknown. Must be at least 2m, or 0 for the default.")
 	fs.DurationVar(&o.restoreGracePeriod, "restore-grace-period", controlplanecontrollers.DefaultRestoreGracePeriod,
-		"How long a workload cluster must be unreachable before a requested restore from a snapshot starts. At least 1m; 0 selects the default.")
+		"How long a workload cluster must be unreachable before a requested restore from a snapshot starts. Must be at least 1m, or 0 for the default.")
 	fs.Float32Var(&o.qps, "kube-api-qps", 100, "The maximum queries per second to the management cluster.")
 	fs.IntVar(&o.burst, "kube-api-burst", 200, "The maximum burst of queries to the management cluster.")
 	flags.AddManagerOptions(fs, &o.manager)

@@ -18,7 +18,7 @@ const (
 )
 
 var verbosityWarning = fmt.Sprintf("Lowered the log level to %[1]d, because higher levels write tokens and private keys into the log. "+
-	"Use at most %[1]d, also in --vmodule", maxVerbosity)
+	"Set --v and the levels in --vmodule to %[1]d or lower", maxVerbosity)
 
 // capVerbosity lowers --v and the levels in --vmodule to [maxVerbosity]. It returns true if it lowered any level.
 func capVerbosity(o *logs.Options) bool {

@@ -18,13 +18,14 @@ import (
 	"github.com/capk3s/capk3s/pkg/eventlog"
 )
 
-// addFunc adds controllers to the manager.
+// addFunc is a function that registers controllers with the manager.
 type addFunc func(context.Context, ctrl.Manager, *options) error
 
-// addVersions sets up the conversion webhook, the storage version migration, and the controllers that addOthers adds.
+// addVersions sets up the conversion webhook and the storage version migration, and calls addOthers to register the remaining
+// controllers.
 //
-// cluster-api-k3s has its own v1beta3 API, which this operator cannot convert. The migration and the controllers therefore start
-// only after a check has confirmed that no stored object uses that API.
+// cluster-api-k3s has its own v1beta3 API, which this operator cannot convert. The migration and the controllers therefore do not
+// start while any object is stored in that API.
 func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers addFunc) error {
 	if err := addWebhook(mgr, o); err != nil {
 		return err
@@ -42,8 +43,8 @@ func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers ad
 	if len(kinds) == 0 {
 		return addAll()
 	}
-	// Some objects may be stored as v1beta3. Checking them requires the conversion webhook, so the check runs after the manager
-	// has started.
+	// Objects stored as v1beta3 may use the incompatible API of cluster-api-k3s. Reading them to find out requires the conversion
+	// webhook, so defer the check until the manager has started.
 	recorder := eventlog.Recorder(mgr.GetEventRecorder("crdmigrator"), mgr.GetLogger())
 	guard := &v1beta3.Guard{Reader: mgr.GetAPIReader(), Recorder: recorder, Kinds: kinds, Namespace: o.namespace}
 	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
@@ -88,7 +89,8 @@ func addMigration(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if o.webhookPort == 0 {
 		return nil
 	}
-	// Migrate through the status subresource where a kind has one, because the current API version may reject the spec of an old object.
+	// Migrate objects by patching their status subresource, if they have one. Patching the object itself could fail, because an
+	// old spec may not pass the current API version's validation.
 	byStatus := crdmigrator.ByObjectConfig{UseStatusForStorageVersionMigration: true}
 	kinds := map[client.Object]crdmigrator.ByObjectConfig{}
 	if o.runs(bootstrapControllers) {

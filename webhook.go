@@ -28,14 +28,14 @@ import (
 // certificatePoll is the interval between checks for a missing webhook certificate.
 const certificatePoll = time.Second
 
-// webhookServer is a webhook server that waits for its TLS certificate instead of failing at startup. The controllers run while
-// it waits. This lets the manager run in the Deployment from v0.1.0, which does not mount a certificate.
+// webhookServer is a webhook server that waits for its TLS certificate instead of failing at startup. The controllers keep
+// running in the meantime, so the manager still works with the v0.1.0 Deployment manifest, which does not mount a certificate.
 type webhookServer struct {
 	webhook.Server
 
 	options *options
 
-	// crds reads CustomResourceDefinitions. It must be set before the manager starts.
+	// crds is the client used to read CustomResourceDefinitions. It must be set before the manager starts.
 	crds client.Reader
 
 	certificateFound atomic.Bool
@@ -48,9 +48,9 @@ func newWebhookServer(o *options, tlsOptions []func(*tls.Config)) *webhookServer
 // Start waits for the certificate, then serves until the context ends. An invalid certificate is an error.
 func (s *webhookServer) Start(ctx context.Context) error {
 	if !s.hasCertificate() {
-		klog.Warningf("Waiting for the webhook's certificate in %s. Until it exists, only API version %s can be used, "+
-			"and objects stored in an older version cannot be read. Install this release's manifests, which provide the certificate. "+
-			"If the CRDs have no older version, set --webhook-port=0 instead", s.options.webhookCertDir, bootstrapv1.GroupVersion.Version)
+		klog.Warningf("Waiting for the webhook's certificate in %s. Until it exists, objects cannot be converted between %s "+
+			"and older API versions. Install this release's manifests, which provide the certificate. "+
+			"If the CRDs have no older API version, you can disable the webhook with --webhook-port=0 instead", s.options.webhookCertDir, bootstrapv1.GroupVersion.Version)
 		exists := func(context.Context) (bool, error) { return s.hasCertificate(), nil }
 		if wait.PollUntilContextCancel(ctx, certificatePoll, false, exists) != nil {
 			return nil //nolint:nilerr // The manager is stopping.
@@ -71,15 +71,16 @@ func (s *webhookServer) hasCertificate() bool {
 	return true
 }
 
-// StartedChecker returns the webhook's readiness check. The check passes once the webhook is serving. Without a certificate, it
-// passes only if the webhook is not configured and no stored object needs conversion.
+// StartedChecker returns the webhook's readiness check, which passes once the webhook is serving. It also passes if the webhook
+// is not needed: no certificate is expected, and no objects are stored in an older API version.
 func (s *webhookServer) StartedChecker() healthz.Checker {
 	serves := s.Server.StartedChecker()
 	return func(request *http.Request) error {
 		if s.certificateFound.Load() {
 			return serves(request)
 		}
-		// If the certificate directory exists, the Deployment mounts a volume there, so a certificate is expected.
+		// Expect a certificate if a --webhook-* flag was set or if the certificate directory exists. The directory exists only if
+		// the Deployment mounts a volume for the certificate.
 		if _, err := os.Stat(s.options.webhookCertDir); err == nil || s.options.webhookRequested {
 			return fmt.Errorf("waiting for the webhook's certificate in %s", s.options.webhookCertDir)
 		}

@@ -171,8 +171,9 @@ func (m *management) explainMissingAPI(err error) error {
 	if !meta.IsNoMatchError(err) {
 		return err
 	}
-	return fmt.Errorf("the cluster at %s is not a management cluster for K3s (%w): select a different cluster with --kubeconfig or --kubeconfig-context, or run clusterctl init --bootstrap k3s --control-plane k3s. "+
-		"If cluster-api-k3s is installed there, run this instead: clusterctl upgrade apply --bootstrap k3s:VERSION --control-plane k3s:VERSION",
+	return fmt.Errorf("the cluster at %s is not a management cluster for K3s (%w). To select a different cluster, use --kubeconfig or --kubeconfig-context. "+
+		"To install the providers, run: clusterctl init --bootstrap k3s --control-plane k3s. "+
+		"To migrate from cluster-api-k3s, run: clusterctl upgrade apply --bootstrap k3s:VERSION --control-plane k3s:VERSION",
 		m.host, err)
 }
 
@@ -272,7 +273,8 @@ func (s *clusterScope) withProxy(ctx context.Context) context.Context {
 	return k3s.WithKubeconfigProxy(ctx, s.client, client.ObjectKeyFromObject(s.cluster))
 }
 
-// supervisor returns a client for the K3s supervisor API. The client authenticates with a certificate like that of a K3s server.
+// supervisor returns a client for the K3s supervisor API. It authenticates as a K3s server, using a client certificate signed by
+// the cluster's client CA.
 func (s *clusterScope) supervisor(ctx context.Context, now time.Time) (*k3s.Supervisor, error) {
 	if !s.cluster.Spec.ControlPlaneEndpoint.IsValid() {
 		return nil, errNoEndpoint

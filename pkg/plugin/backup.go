@@ -38,7 +38,7 @@ type backup struct {
 	// Existing lists the objects that the restore did not create because they already existed.
 	Existing []string `json:"existing,omitempty"`
 
-	// Warnings describe keys that are missing from a new backup, or that could not be verified.
+	// Warnings reports problems with a new backup, such as a missing Secret, or a token or CA that the operator has not verified.
 	Warnings []string `json:"warnings,omitempty"`
 }
 
@@ -116,7 +116,8 @@ func (s *clusterScope) backUp(ctx context.Context, file string, key *backupKey) 
 		return nil, err
 	}
 	for _, secret := range keySecrets(s.cluster.Name) {
-		// The root CA Secret is optional: it does not exist if the user supplied the CAs.
+		// Require every Secret except the one for the root CA that signs the other CAs. A cluster with user-supplied CAs does not
+		// have that Secret.
 		if secret != certs.Root.SecretName(s.cluster.Name) && !slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return nameOf(&o) == "Secret/"+secret }) {
 			return nil, fmt.Errorf("nothing was backed up: Secret %s is missing, and snapshots cannot be restored without it. The operator restores the Secret "+
 				"unless the control plane is paused. For details, run: %s", secret, s.command("status"))

@@ -59,8 +59,7 @@ func (k *backupKey) load(stdin io.Reader, restoring bool) error {
 	if k.passphraseSource, err = input.Read(k.passphraseFile, stdin, input.MaxKeyFile); err != nil {
 		return fmt.Errorf("reading the passphrase (--passphrase-file): %w", err)
 	}
-	// Reject a whitespace-only passphrase for a new backup, but accept it for a restore: earlier releases could encrypt a backup
-	// with such a passphrase.
+	// Reject a whitespace-only passphrase when creating a backup. Accept it when restoring, because earlier releases allowed it.
 	if len(backupfile.Passphrases(k.passphraseSource)) == 0 || !restoring && backupfile.Passphrase(k.passphraseSource) == "" {
 		return fmt.Errorf("there is no passphrase in %s", input.DisplayName(k.passphraseFile))
 	}
@@ -95,10 +94,10 @@ func (k *backupKey) unusedForBackup() []string {
 	var warnings []string
 	if k.hasRecipients() && k.passphraseFile != "" {
 		warnings = append(warnings, "--passphrase-file is ignored, because age cannot combine a passphrase with --recipient or --recipients-file. "+
-			"Only the private key opens this backup. Remove one of the flags.")
+			"This backup can be decrypted only with the private key. Use either a passphrase or public keys.")
 	}
 	if k.identity != "" {
-		warnings = append(warnings, "--identity is ignored without --restore. To encrypt to its public key, use --recipient.")
+		warnings = append(warnings, "--identity is ignored without --restore. To encrypt a backup with a key pair, pass the public key with --recipient.")
 	}
 	return warnings
 }
@@ -132,8 +131,7 @@ func (k *backupKey) encrypt(ctx context.Context, content []byte) ([]byte, error)
 	return encrypted.Bytes(), nil
 }
 
-// unlock decrypts a backup with the passphrase or the private key, depending on how the file was encrypted. It writes progress
-// messages to the notes writer.
+// unlock decrypts a backup with the passphrase or the private key, depending on how the file was encrypted.
 func (k *backupKey) unlock(ctx context.Context, file *backupfile.File, notes io.Writer) error {
 	switch {
 	case file.HasPassphrase() && k.identity != "" && k.passphraseFile == "":
@@ -157,7 +155,7 @@ func (k *backupKey) unlockWithPassphrase(ctx context.Context, file *backupfile.F
 	}
 	for i, passphrase := range backupfile.Passphrases(source) {
 		if i == 1 {
-			fmt.Fprintln(notes, "The passphrase did not decrypt the backup. Retrying with other text encodings of the passphrase, which earlier releases may have used.")
+			fmt.Fprintln(notes, "The passphrase did not decrypt the backup. Retrying with other text encodings, because backups from earlier releases depend on the passphrase file's encoding.")
 		}
 		if err := ctx.Err(); err != nil {
 			return err
@@ -169,7 +167,8 @@ func (k *backupKey) unlockWithPassphrase(ctx context.Context, file *backupfile.F
 	return errors.New("the passphrase is wrong. If the backup was created with --passphrase-file by v0.6.0 or earlier, use the original passphrase file without editing it")
 }
 
-// passphrase returns the contents of --passphrase-file, or shows each prompt on the terminal and requires the same input for all.
+// passphrase returns the contents of --passphrase-file. Without that flag, it reads the passphrase from the terminal once per
+// prompt, and returns an error if the entries differ.
 func (k *backupKey) passphrase(ctx context.Context, prompts ...string) ([]byte, error) {
 	if err := backupfile.CheckPassphraseMemory(); err != nil {
 		return nil, err

@@ -26,11 +26,11 @@ import (
 type objectCollector struct {
 	cluster *clusterv1.Cluster
 
-	// owners holds the UIDs of the objects selected so far.
+	// owners is the set of UIDs of the objects selected for the backup so far. Objects that they own are also selected.
 	owners map[types.UID]bool
 
-	// names is the set of all string values in the specs of the objects selected so far. Any of these strings may be a reference
-	// to a template, ClusterClass or Secret, so objects with a matching name are also selected.
+	// names is the set of all strings in the specs of the objects selected for the backup so far. An object whose name is in the
+	// set is also selected, because the string may be a reference to it.
 	names map[string]bool
 }
 
@@ -113,8 +113,8 @@ func (s *clusterScope) kinds(ctx context.Context) ([]schema.GroupVersionKind, er
 	kinds := []schema.GroupVersionKind{corev1.SchemeGroupVersion.WithKind("Secret"), corev1.SchemeGroupVersion.WithKind("ConfigMap")}
 	for i := range definitions.Items {
 		_, hasClusterctlLabel := definitions.Items[i].Labels[clusterctlv1.ClusterctlLabel]
-		// Accept the provider label as well as the clusterctl label, because CRDs that were installed without clusterctl have
-		// only the provider label.
+		// Include CRDs that have either the clusterctl label or the provider label. CRDs installed without clusterctl have only
+		// the provider label.
 		if _, hasProviderLabel := definitions.Items[i].Labels[clusterv1.ProviderNameLabel]; !hasClusterctlLabel && !hasProviderLabel {
 			continue
 		}

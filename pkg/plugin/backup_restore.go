@@ -112,9 +112,8 @@ func (b *backup) restore(ctx context.Context, m *management, source *backupfile.
 	})
 }
 
-// compare sets b.Existing to the objects in the backup that already exist in the management cluster. It returns an error if
-// restoring is unsafe: a token or CA Secret differs from the backup, an object is being deleted, or the existing Cluster is
-// unpaused or references different objects.
+// compare checks the backup against the management cluster, and records the objects that already exist in b.Existing. It returns
+// an error if restoring would be unsafe, for example because an existing token or CA Secret differs from the backup.
 func (b *backup) compare(ctx context.Context, m *management, source *backupfile.File) error {
 	b.Existing = nil
 	var saved *clusterv1.Cluster
@@ -144,8 +143,8 @@ func (b *backup) compareObject(ctx context.Context, m *management, object *unstr
 	case err != nil:
 		return fmt.Errorf("reading %s: %w", nameOf(object), err)
 	case existing.GetDeletionTimestamp() != nil:
-		return fmt.Errorf("nothing was restored: %s is being deleted. Wait until the deletion finishes, then restore the backup again. If the Cluster is paused, "+
-			"the deletion will not finish until you set its spec.paused to false. Doing so also deletes the cluster's machines", nameOf(object))
+		return fmt.Errorf("nothing was restored: %s is being deleted. Wait until the deletion finishes, then restore the backup again. A paused Cluster "+
+			"blocks the deletion until you set its spec.paused to false. Unpausing a deleted Cluster also deletes its machines", nameOf(object))
 	}
 	isKey := object.GetKind() == "Secret" && slices.Contains(keySecrets(b.Cluster), object.GetName())
 	if isKey && !b.sameKeys(object, existing) {
@@ -170,11 +169,11 @@ func (b *backup) sameKeys(saved, existing *unstructured.Unstructured) bool {
 		maps.EqualFunc(first.Data, second.Data, same)
 }
 
-// checkExistingCluster returns an error if the Cluster already exists and it is unsafe to restore objects into it.
+// checkExistingCluster returns an error if the Cluster already exists and is not safe to restore into. An existing Cluster must
+// be paused, and must reference the same control plane and infrastructure as the backup.
 //
-// The Cluster must be paused, and must reference the same control plane and infrastructure as the backup. If a running cluster
-// lacks objects from the backup, such as the Machines of replaced servers, they were deleted on purpose and must not be
-// recreated.
+// Restoring into an unpaused Cluster would recreate objects that were deliberately deleted after the backup, such as the Machines
+// of replaced servers.
 func (b *backup) checkExistingCluster(ctx context.Context, m *management, saved *clusterv1.Cluster) error {
 	cluster := &clusterv1.Cluster{}
 	err := m.Get(ctx, client.ObjectKey{Namespace: b.Namespace, Name: b.Cluster}, cluster)
@@ -192,8 +191,8 @@ func (b *backup) checkExistingCluster(ctx context.Context, m *management, saved 
 	} {
 		if refs[0].IsDefined() && refs[0] != refs[1] {
 			return fmt.Errorf("nothing was restored: Cluster %s/%s exists and references %s %s, but the backup references %s %s. "+
-				"Deleting the existing Cluster destroys its machines, data and keys. If you need none of them, delete that Cluster, "+
-				"set its spec.paused to false so that the deletion finishes, and restore the backup again",
+				"The backup can be restored only after the existing Cluster is deleted, which destroys its machines, data and keys. "+
+				"If you do not need them, delete the Cluster, then set its spec.paused to false so that the deletion finishes",
 				b.Namespace, b.Cluster, refs[0].Kind, refs[0].Name, refs[1].Kind, refs[1].Name)
 		}
 	}
@@ -247,8 +246,8 @@ func create(ctx context.Context, m *management, object *unstructured.Unstructure
 	return nil
 }
 
-// restoreRecords copies the initialization record and the snapshot list annotations from the backup to an existing control plane.
-// A control plane that was recreated from Git does not have them. Existing values are not overwritten.
+// restoreRecords copies [controlplanev1.InitializedAnnotation] and [controlplanev1.SnapshotsAnnotation] from the backup to an
+// existing control plane, unless they are already set. A control plane that was recreated from Git lacks these annotations.
 func restoreRecords(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	controlPlane := &controlplanev1.KThreesControlPlane{}
 	if err := m.Get(ctx, client.ObjectKeyFromObject(object), controlPlane); err != nil {

@@ -25,9 +25,9 @@ func (s *clusterScope) verifyKeys(ctx context.Context) (warnings []string, err e
 		reason, message := conditions.GetReason(s.controlPlane, name), conditions.GetMessage(s.controlPlane, name)
 		switch reason {
 		case controlplanev1.TokenDriftedReason, controlplanev1.CertificatesMismatchReason:
-			return nil, fmt.Errorf("condition %s has the reason %s: %s", name, reason, message)
+			return nil, fmt.Errorf("the control plane's %s condition reports %s: %s", name, reason, message)
 		case controlplanev1.TokenUnverifiedReason, controlplanev1.CertificatesUnverifiedReason:
-			warnings = append(warnings, fmt.Sprintf("The operator has not verified the token or the certificate authorities in this backup, so keep your previous backup. Condition %s: %s", name, message))
+			warnings = append(warnings, fmt.Sprintf("The token or the certificate authorities in this backup may be wrong, because the operator has not verified them. Keep your previous backup. Condition %s: %s", name, message))
 		}
 	}
 	// Also check the Secrets directly, because the conditions are out of date while the cluster is paused or the operator is
@@ -57,15 +57,15 @@ func (s *clusterScope) verifyKeys(ctx context.Context) (warnings []string, err e
 	}
 	_, err = s.secretOf(ctx, certs.Root)
 	if apierrors.IsNotFound(err) {
-		return append(warnings, fmt.Sprintf("Secret %s is missing, so it is not in the backup. The cluster can be restored, but its certificate "+
-			"authorities cannot be rotated. Restore the Secret from a previous backup, and keep that backup.", certs.Root.SecretName(s.cluster.Name))), nil
+		return append(warnings, fmt.Sprintf("Secret %s is missing, so it is not in the backup. Without it, the cluster can be restored, but its certificate "+
+			"authorities cannot be rotated. Recover the Secret from an older backup, and do not delete that backup.", certs.Root.SecretName(s.cluster.Name))), nil
 	}
 	return warnings, err
 }
 
-// verifyRecorded returns an error if a CA's Secret does not contain the key whose fingerprint is in the initialization record
-// annotation. It checks every data key in the Secret. During a CA rotation, the annotation still has the fingerprint of the
-// previous CA, which the Secret stores next to the new CA.
+// verifyRecorded returns an error if a CA Secret does not contain the CA whose fingerprint the operator recorded on the control
+// plane. All entries in the Secret are checked: during a rotation, the Secret holds both the old and the new CA, and the recorded
+// fingerprint still belongs to the old CA.
 func (s *clusterScope) verifyRecorded(ctx context.Context, purpose certs.Purpose, recorded string) error {
 	if recorded == "" {
 		return nil
@@ -79,8 +79,8 @@ func (s *clusterScope) verifyRecorded(ctx context.Context, purpose certs.Purpose
 			return nil
 		}
 	}
-	return fmt.Errorf("the key in Secret %s does not match the fingerprint that the operator recorded for the cluster. If you rotated the CA, "+
-		"wait until the operator has verified the new key. Otherwise restore the Secret's previous content. For details, run: %s", secret.Name, s.command("status"))
+	return fmt.Errorf("the content of Secret %s has changed since the operator last verified it. If you rotated the CA, "+
+		"wait until the operator has verified the new CA. Otherwise restore the Secret's previous content. For details, run: %s", secret.Name, s.command("status"))
 }
 
 func (s *clusterScope) secretOf(ctx context.Context, purpose certs.Purpose) (*corev1.Secret, error) {

@@ -42,7 +42,7 @@ func TestBackup_FailsOnKeysKnownToBeWrong(t *testing.T) {
 		fails, warns string
 	}{
 		"the recorded keys":             {change: func(*testing.T, *backupFixture) {}},
-		"a CA that the record excludes": {change: replacesServerCA(false), fails: "the key in Secret c-ca does not match"},
+		"a CA that the record excludes": {change: replacesServerCA(false), fails: "Secret c-ca has changed since the operator last verified it"},
 		"a CA rotation in progress":     {change: replacesServerCA(true)},
 		"a server CA with a different hash": {change: func(t *testing.T, b *backupFixture) {
 			b.change(t, "c-ca", func(secret *corev1.Secret) {

@@ -17,7 +17,7 @@ type change struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
 
-	// Field is the field or annotation that was set to Value. An empty Value means that it was removed.
+	// Field names the field or annotation that the command changed. Value is its new value, or empty if it was removed.
 	Field string `json:"field"`
 	Value string `json:"value,omitempty"`
 

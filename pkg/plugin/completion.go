@@ -16,10 +16,11 @@ import (
 // clusterctl does not pass completion requests on to plugins. The scripts that "completion" prints therefore send all requests for
 // clusterctl to the plugin. The plugin completes its own commands and forwards the other requests to clusterctl.
 
-// completeClusterctl is the first argument of a completion request for a command line that starts with "clusterctl".
+// completeClusterctl is the hidden command that the completion scripts call to complete a "clusterctl ..." command line.
 const completeClusterctl = "__complete-clusterctl"
 
-// completionRequest matches the command that cobra's scripts run, in the syntax of bash, zsh, fish and PowerShell.
+// completionRequest matches the call to the "__complete" command in the completion scripts that cobra generates for bash, zsh,
+// fish and PowerShell.
 var completionRequest = regexp.MustCompile(`(\$\{words\[[01]\]\}|\$args\[1\]|\$Program) ` + cobra.ShellCompRequestCmd + `\b`)
 
 var completionScripts = map[string]func(*cobra.Command, io.Writer) error{

@@ -84,7 +84,7 @@ func (c *command) completeContexts(_ *cobra.Command, _ []string, typed string) (
 }
 
 func (c *command) completeNamespaces(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
-	// Pass nil as the arguments. completer omits candidates that are already on the command line, which would hide a namespace
+	// Do not pass the positional arguments to the completer. It filters them out of its suggestions, which would hide a namespace
 	// that has the same name as the Cluster.
 	return c.completer(func(ctx context.Context, m *management, _ []string, _ string) ([]string, error) {
 		list := &corev1.NamespaceList{}

@@ -85,7 +85,7 @@ func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.K
 	dropIns, err := speccheck.ReadDropIns(ctx, c.cluster.Namespace, specs, c.client)
 	var unread []string
 	if lacksPermission(err) {
-		unread = []string{"files: K3s configuration drop-ins that come from Secrets were not checked, because you lack permission to read the Secrets"}
+		unread = []string{"files: K3s configuration files whose content comes from a Secret were not checked, because you lack permission to read the Secrets"}
 	} else if err != nil {
 		return nil, err
 	}

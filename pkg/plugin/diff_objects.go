@@ -53,8 +53,8 @@ func (c *comparison) dryRunWith(ctx context.Context, wanted *unstructured.Unstru
 		}
 		after = before.DeepCopy()
 		for key, value := range wanted.Object {
-			// Copy any other top-level fields from the manifest. A spec field with the wrong indentation ends up at the top
-			// level, and the API server then rejects it as unknown.
+			// Also copy unexpected top-level fields from the manifest, so that the API server rejects them. This catches spec
+			// fields that ended up at the top level because of wrong indentation.
 			if key != "metadata" && key != "status" && key != "spec" {
 				after.Object[key] = value
 			}
@@ -73,8 +73,8 @@ func lacksPermission(err error) bool {
 	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "is forbidden: User ")
 }
 
-// overlay recursively merges the JSON value wanted into live and returns the result. Fields that wanted omits keep their live
-// values. The arguments are not modified.
+// overlay returns the result of recursively merging two decoded JSON values. Fields in the second value override those in the
+// first, and all other fields are kept. The arguments are not modified.
 func overlay(live, wanted any) any {
 	fields, isObject := live.(map[string]any)
 	changes, stillObject := wanted.(map[string]any)
@@ -124,7 +124,7 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 		for i := range servers {
 			o.replace(&servers[i], []string{"spec.controlPlaneRef references a different control plane"})
 		}
-		const effect = "spec.controlPlaneRef would change. Deleting the previous control plane would delete its servers, the token and the certificate authorities. Keep the name "
+		const effect = "spec.controlPlaneRef would change. Deleting the existing control plane would delete its servers, the token and the certificate authorities. Keep the reference set to "
 		if len(o.Replaced) == 0 {
 			c.skipUndetermined(source, effect+c.controlPlane.Name)
 		} else {
@@ -146,14 +146,14 @@ func (c *comparison) compareTemplate(ctx context.Context, source manifest.Object
 		c.skipNew(source, c.workerWarnings(wanted)...)
 		return nil
 	case lacksPermission(err):
-		c.skip(source, "you lack permission to read or update the template. Changing a template in place does not replace existing machines")
+		c.skip(source, "you lack permission to read or update the template. This does not affect the result, because editing a template never replaces existing machines")
 		return nil
 	case err != nil:
 		return err
 	}
 	o := newObjectDiff(source, before, after)
 	if len(o.Changed) > 0 {
-		o.Warnings = []string{"the template changes in place, so only new machines get the change. To replace the machines, give the template a new name"}
+		o.Warnings = []string{"editing an existing template affects only new machines. To replace the existing machines, give the template a new name"}
 	}
 	o.Ignored = c.workerWarnings(after)
 	c.result.Objects = append(c.result.Objects, o)
@@ -192,7 +192,8 @@ func (c *comparison) compareUnpredictable(ctx context.Context, source manifest.O
 	return nil
 }
 
-// useTemplates records that the cluster uses the templates, and warns about those that are neither in the input nor in the namespace.
+// useTemplates marks the referenced templates as used by the cluster. It returns a warning for each template that exists neither
+// in the input manifests nor in the management cluster.
 func (c *comparison) useTemplates(ctx context.Context, refs ...clusterv1.ContractVersionedObjectReference) (warnings []string, err error) {
 	for _, ref := range slices.DeleteFunc(refs, func(ref clusterv1.ContractVersionedObjectReference) bool { return !ref.IsDefined() }) {
 		if c.templates.Insert(refTo(ref)); c.given.Has(refTo(ref)) {

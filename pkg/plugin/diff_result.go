@@ -48,8 +48,8 @@ type replacedMachine struct {
 	Reasons []string `json:"reasons"`
 }
 
-// skippedObject is an entry in the "Not compared" list of "diff". Source is empty if the object exists in the cluster but not in
-// the input. If the entry is a file or directory that was not read, only Source and Reason are set.
+// skippedObject is an object, file or directory that "diff" lists under "Not compared". Source is its location in the input, or
+// empty for an object that exists only in the management cluster. For a file or directory, only Source and Reason are set.
 type skippedObject struct {
 	Kind      string `json:"kind,omitempty"`
 	Namespace string `json:"namespace,omitempty"`

@@ -53,7 +53,7 @@ type comparison struct {
 	// templates is the set of templates that the control plane and the MachineDeployments reference, either live or in the input.
 	templates sets.Set[objectRef]
 
-	// poolParts is the set of bootstrap configs and infrastructure objects that the cluster's MachinePools reference.
+	// poolParts is the set of bootstrap configs and infrastructure objects referenced by the cluster's MachinePools.
 	poolParts sets.Set[objectRef]
 
 	// claimed maps each control plane to the name of the Cluster that references it. If a Cluster in the input and a live Cluster
@@ -81,7 +81,8 @@ func (s *clusterScope) diff(ctx context.Context, manifests *manifest.Set, inputN
 	if err := c.indexInput(manifests.Objects); err != nil {
 		return nil, err
 	}
-	// Compare the control plane and the MachineDeployments first, because they determine which templates the second pass compares.
+	// Make two passes over the manifests. The first compares the control plane and the MachineDeployments, and collects the
+	// templates that they reference. The second compares those templates and all other objects.
 	for _, ownsMachines := range []bool{true, false} {
 		for _, o := range manifests.Objects {
 			if kind := refOf(o).kind; ownsMachines != (kind == controlPlaneKind || kind == deploymentKind) {
@@ -146,7 +147,8 @@ func (c *comparison) readLive(ctx context.Context) error {
 	return nil
 }
 
-// indexInput records which objects are in the input, and which control plane each Cluster in the input references.
+// indexInput indexes the input manifests. It adds each object to c.given, and each Cluster's control plane reference to
+// c.claimed.
 func (c *comparison) indexInput(objects []manifest.Object) error {
 	for _, o := range objects {
 		if !c.inNamespace(o) {
@@ -216,7 +218,7 @@ func (c *comparison) handleServed(ctx context.Context, o manifest.Object) error 
 	case ref == objectRef{clusterKind, c.cluster.Name}:
 		return c.compareCluster(ctx, o, wanted)
 	case ref.kind == clusterKind:
-		c.skip(o, "this is not the Cluster named on the command line")
+		c.skip(o, "only the Cluster named on the command line is compared")
 	case ref == objectRef{controlPlaneKind, c.controlPlane.Name}:
 		return c.compareControlPlane(ctx, o, wanted)
 	case ref.kind == controlPlaneKind:
@@ -256,14 +258,14 @@ func (c *comparison) isServed(kind schema.GroupVersionKind) (bool, error) {
 func (c *comparison) skipControlPlane(o manifest.Object) {
 	switch cluster := c.claimed[refOf(o)]; {
 	case cluster == c.cluster.Name:
-		c.skip(o, "this new control plane would replace "+c.controlPlane.Name+", so it has no existing servers to compare")
+		c.skip(o, "this control plane is new and has no servers to compare. It would replace the existing control plane "+c.controlPlane.Name)
 	case cluster != "":
 		c.skip(o, "the control plane belongs to Cluster "+cluster)
 	case c.given.Has(objectRef{controlPlaneKind, c.controlPlane.Name}):
 		c.skip(o, "no Cluster references this control plane in spec.controlPlaneRef")
 	default:
-		c.skipUndetermined(o, fmt.Sprintf("the Cluster's control plane is named %s. Do not rename it: that would delete its servers, the token and the "+
-			"certificate authorities. If this control plane belongs to a new Cluster, add that Cluster to the input", c.controlPlane.Name))
+		c.skipUndetermined(o, fmt.Sprintf("the name differs from the Cluster's existing control plane, %s. Keep the existing name, because a rename would delete the servers, "+
+			"the token and the certificate authorities. If this control plane belongs to a new Cluster, add that Cluster to the input", c.controlPlane.Name))
 	}
 }
 
@@ -284,7 +286,7 @@ func (c *comparison) skipNew(o manifest.Object, warnings ...string) {
 
 func (c *comparison) skipUnread(paths []manifest.Unread) {
 	for _, unread := range paths {
-		reason := "only .yaml, .yml and .json files are read from a directory"
+		reason := "the file extension is not .yaml, .yml or .json"
 		if unread.Directory {
 			reason = "subdirectories are read only with -R"
 		}

@@ -28,8 +28,9 @@ const (
 	exitFailed
 )
 
-// errNegativeResult exits with exitNegative and prints nothing, because the command has already printed its result.
-var errNegativeResult = errors.New("the command completed with a negative result")
+// errNegativeResult makes the plugin exit with code 1 without printing an error. A command returns it after printing an
+// unsuccessful result, such as a rejected token.
+var errNegativeResult = errors.New("the command reported an unsuccessful result; see its output")
 
 // command holds the global flags and the output stream, which all commands share.
 type command struct {
@@ -155,8 +156,8 @@ func (c *command) addGlobalFlags(root *cobra.Command) {
 	completeFlag(root, "output", cobra.FixedCompletions([]string{outputJSON}, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// group returns a parent command for the given subcommands. Its help shows the examples of the first subcommand. It returns an
-// error for an unknown subcommand, whereas cobra would print the help and exit with 0.
+// group returns a parent command for the given subcommands. Its help shows the examples of the first subcommand. The parent
+// command fails on an unknown subcommand; by default, cobra would print the help and exit with 0.
 func group(use, short string, children ...*cobra.Command) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: use, Short: short, Example: children[0].Example, Args: cobra.ArbitraryArgs, SuggestionsMinimumDistance: 2,
@@ -194,8 +195,8 @@ func (c *command) controlPlaneCommand(use, short, long string, run func(context.
 	}
 }
 
-// withAlternative adds a second mode to a command, such as "backup --restore" or "restore --all". If selected returns true, cmd
-// accepts no NAME argument and runs alternative instead of its usual action.
+// withAlternative adds a mode that takes no NAME argument to a command, such as "backup --restore" or "restore --all". When the
+// selected callback returns true, the command runs the alternative callback instead of its usual action.
 func withAlternative(cmd *cobra.Command, selected func() bool, alternative func(context.Context) error) *cobra.Command {
 	checkName, run := cmd.Args, cmd.RunE
 	cmd.Args = func(cmd *cobra.Command, args []string) error {

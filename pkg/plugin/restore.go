@@ -94,8 +94,8 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 		switch {
 		case err != nil:
 			failed = errors.Join(failed, err)
-		// If the same restore is already in progress, show its progress instead of requesting it again. With --all or --selector,
-		// do that for any restore in progress, even if it uses a different snapshot.
+		// Follow a restore that is already in progress instead of requesting a new one, if it matches the command-line flags.
+		// With --all or --selector, follow any restore in progress, even from a different snapshot.
 		case (last.Reason != "" || f.all || f.selector != "") && s.isRestoring(c.now()):
 			restores = append(restores, newRestoreTracker(s))
 		default:
@@ -157,8 +157,8 @@ func (s *clusterScope) checkRestore(ctx context.Context, from string) error {
 	return err
 }
 
-// snapshotOf resolves the value of --from against the control plane's snapshots annotation. If the annotation does not list a
-// snapshot with that name, the result has only its Name set.
+// snapshotOf returns the snapshot that --from refers to, looking it up in the snapshot list annotation on the control plane. For
+// a snapshot name that is not listed, it returns a Snapshot with only Name set.
 func (s *clusterScope) snapshotOf(ctx context.Context, from string) (snapshot.Snapshot, error) {
 	known, err := snapshot.RecordOf(s.controlPlane)
 	if err != nil {
@@ -201,15 +201,15 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 			continue
 		}
 		record, err := initialization.RecordOf(&controlPlanes.Items[at])
-		// Select only control planes that were initialized. A restore resets Served in the initialization record annotation, so a
-		// control plane that is being restored also counts as initialized.
+		// Skip control planes that were never initialized. Check record.Restore as well as record.Served, because the operator
+		// resets record.Served while it restores a snapshot.
 		if err != nil || record != nil && (record.Served || record.Restore != nil) {
 			found = append(found, &clusterScope{client: m, cluster: cluster, controlPlane: &controlPlanes.Items[at]})
 		}
 	}
 	if len(found) == 0 {
 		return nil, errors.New("nothing was restored: found no control plane that was initialized and is now unavailable. " +
-			"A control plane counts as available for five minutes after it was last reachable")
+			"If a control plane has just become unreachable, wait five minutes for it to be reported as unavailable, then try again")
 	}
 	return found, nil
 }
@@ -239,8 +239,8 @@ func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *res
 	return confirm(ctx, cmd)
 }
 
-// lastRestore returns the Restored condition if the current spec.restore requests the same restore as the command-line flags.
-// Otherwise it returns an empty condition.
+// lastRestore returns the Restored condition if spec.restore already matches the command-line flags, which means that the same
+// restore was requested before. Otherwise it returns an empty condition.
 func (s *clusterScope) lastRestore(f *restoreFlags) metav1.Condition {
 	last := &s.controlPlane.Spec.Restore
 	if last.Snapshot != f.from || ptr.Deref(last.DiscardCurrentData, false) != f.discard || ptr.Deref(last.IgnoreTokenHash, false) != f.ignoreTokenHash {
@@ -249,8 +249,8 @@ func (s *clusterScope) lastRestore(f *restoreFlags) metav1.Condition {
 	return ptr.Deref(conditions.Get(s.controlPlane, controlplanev1.RestoredCondition), metav1.Condition{})
 }
 
-// requestRestore sets spec.restore. It fails if a different restore was requested since the control plane was read, because the user has
-// not agreed to discard the result of that restore.
+// requestRestore sets spec.restore. It returns an error if a different restore was requested after the control plane was read,
+// because the user's confirmation did not cover overwriting that restore.
 func (c *command) requestRestore(ctx context.Context, s *clusterScope, f *restoreFlags) error {
 	request := controlplanev1.RestoreSpec{Snapshot: f.from, RequestedAt: s.nextRequest(c.now())}
 	if f.discard {
@@ -289,9 +289,8 @@ func (s *clusterScope) requestedInFuture(now time.Time) bool {
 	return s.controlPlane.Spec.Restore.RequestedAt.After(now.Add(5 * time.Minute))
 }
 
-// nextRequest returns the spec.restore.requestedAt value for a new restore. The value must increase with each request, so it is
-// the current time or one second after the previous request, whichever is later. A previous request that is far in the future is
-// ignored.
+// nextRequest returns the spec.restore.requestedAt value for a new restore, normally the current time. The value must increase
+// with each request, so it is at least one second after the existing value, unless that value is far in the future.
 func (s *clusterScope) nextRequest(now time.Time) metav1.Time {
 	now = now.UTC().Truncate(time.Second)
 	if last := s.controlPlane.Spec.Restore.RequestedAt.Time; !now.After(last) && !s.requestedInFuture(now) {

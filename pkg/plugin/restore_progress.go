@@ -23,18 +23,19 @@ import (
 // pollInterval is the interval at which the progress of restores and rollouts is read.
 const pollInterval = time.Second
 
-// restoreSuperseded is the result of a restore that did not finish, because spec.restore was changed or the control plane was
-// deleted.
+// restoreSuperseded is the result reported when spec.restore is changed, or the control plane is deleted, before a restore
+// finishes.
 const restoreSuperseded = "Superseded"
 
 // restoreResult is a restore request and its outcome.
 type restoreResult struct {
 	change
 
-	// Result is the reason of the condition Restored, or restoreSuperseded. It is Restoring until the restore has ended.
+	// Result is "Restoring" while the restore is in progress. Afterwards it is the reason of the Restored condition, or
+	// "Superseded" if spec.restore was changed or the control plane was deleted.
 	Result string `json:"result"`
 
-	// Message is the last line of progress.
+	// Message is the most recent progress message for the restore.
 	Message string `json:"message"`
 }
 
@@ -81,7 +82,7 @@ func followRestores(ctx context.Context, out io.Writer, restores []*restoreTrack
 		return len(left) == 0, nil
 	})
 	if err != nil {
-		return errors.New("interrupted, but the restore continues in the background. To see its progress, run the same command again before the restore ends")
+		return errors.New("interrupted, but the restore continues in the background. While it is in progress, you can run the same command again to follow it")
 	}
 	if slices.ContainsFunc(restores, func(r *restoreTracker) bool { return !r.restored }) {
 		return errNegativeResult

@@ -60,13 +60,14 @@ current time. Servers are replaced one at a time, and workers according to their
 certificate authorities do not change. The command fails if the object is paused, is being deleted, or has a rollout.after in
 the future.
 
-If the Cluster uses a ClusterClass, the command sets a field that the topology controller will not revert.
+If the Cluster uses a ClusterClass, rollout.after is set where the topology controller will not revert it:
 
-For a control plane, it sets spec.topology.controlPlane.rollout.after in the Cluster. If the ClusterClass references the
-control plane as v1beta1 or v1beta2, it sets the field on the control plane instead.
-
-For a MachineDeployment, it updates rollout.after in the topology only if the field is already set there. Otherwise it sets
-the field on the MachineDeployment, because adding it to the topology would discard the rollout strategy of the ClusterClass.`,
+  - Control plane: in the Cluster's spec.topology.controlPlane. If the
+    ClusterClass uses the v1beta1 or v1beta2 control plane API, it is set on the
+    control plane itself.
+  - MachineDeployment: on the MachineDeployment itself, which preserves the
+    ClusterClass's rollout strategy. If the Cluster's topology already sets
+    rollout.after for the MachineDeployment, it is updated there instead.`,
 		Example: `  # Replace the servers
   ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
 
@@ -81,7 +82,7 @@ the field on the MachineDeployment, because adding it to the topology would disc
 func (c *command) pause() *cobra.Command {
 	return c.changeRollouts(&cobra.Command{
 		Use: "pause", Short: "Pause a control plane or a MachineDeployment",
-		Long: `Pause a control plane with the annotation ` + clusterv1.PausedAnnotation + `. The servers keep running, but the operator
+		Long: `Pause a control plane by adding the ` + clusterv1.PausedAnnotation + ` annotation. The servers keep running, but the operator
 will not replace them, scale them or restore deleted Secrets until you resume the control plane.
 
 Pause a MachineDeployment by setting spec.paused. A paused MachineDeployment still scales, but does not roll out changes.`,
@@ -93,17 +94,18 @@ Pause a MachineDeployment by setting spec.paused. A paused MachineDeployment sti
 func (c *command) resume() *cobra.Command {
 	return c.changeRollouts(&cobra.Command{
 		Use: "resume", Short: "Resume a paused control plane or MachineDeployment",
-		Long: `Resume a control plane by removing the annotation ` + clusterv1.PausedAnnotation + `. Resume a MachineDeployment by removing
-the same annotation and setting spec.paused to false.`,
+		Long: `Resume a control plane by removing the ` + clusterv1.PausedAnnotation + ` annotation. Resume a MachineDeployment by setting
+spec.paused to false and removing that annotation if it is present.`,
 		Example: `  ROLLOUT resume kthreescontrolplane/my-cluster-control-plane
   ROLLOUT resume machinedeployment/my-cluster-md-0`,
 	}, func(ctx context.Context, r rollable) (*change, error) { return r.resume(ctx) })
 }
 
-// changeRollouts sets up cmd to call apply for each object named on the command line.
+// changeRollouts configures cmd to call the apply function for each object selected on the command line. An error from apply does
+// not stop the remaining objects from being processed.
 //
-// All objects are read first, and nothing is changed if one is missing. Otherwise a mistyped kind, which is parsed as a Cluster
-// name, could make the command change the wrong objects. If apply fails for one object, the command continues with the next.
+// Nothing is changed unless all objects exist. This guards against a mistyped kind: it is parsed as a Cluster name, and so are
+// the names after it, which could select the wrong objects.
 func (c *command) changeRollouts(cmd *cobra.Command, apply func(context.Context, rollable) (*change, error)) *cobra.Command {
 	return c.withRolloutArgs(cmd, func(ctx context.Context, m *management, references []reference) error {
 		var objects []rollable
@@ -142,8 +144,8 @@ func (c *command) withRolloutArgs(cmd *cobra.Command, run func(context.Context, 
 	return cmd
 }
 
-// selectObjects connects to the management cluster and returns the objects that a command should operate on. If selector is set,
-// args must be a single comma-separated list of kinds.
+// selectObjects connects to the management cluster and returns the objects selected by a command's arguments. With a label
+// selector, the only argument must be a comma-separated list of kinds.
 func (a access) selectObjects(ctx context.Context, args []string, selector string) (*management, []reference, error) {
 	if selector != "" {
 		return a.selectByLabels(ctx, args, selector)

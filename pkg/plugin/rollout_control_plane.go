@@ -31,9 +31,9 @@ func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, err
 		Action: "restart", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
 		Note: "All existing servers will be replaced, one at a time. To wait for the rollout, run: " + s.rolloutCommand("status"),
 	}
-	// For a Cluster with a topology, set rollout.after in the topology, because the topology controller would revert a change to
-	// the control plane. The exception is a ClusterClass that references the control plane as v1beta1 or v1beta2. The topology
-	// controller cannot write the field in those versions, so it is set on the control plane.
+	// For a Cluster with a topology, set rollout.after in the topology, because the topology controller would revert a direct
+	// change to the control plane. If the ClusterClass uses the v1beta1 or v1beta2 control plane API, the topology controller
+	// cannot write rollout.after, so patch the control plane directly.
 	if s.cluster.Spec.Topology.IsDefined() && !s.hasOlderClass() {
 		result.Kind, result.Field = "Cluster", "spec.topology.controlPlane.rollout.after"
 		return result, patch(ctx, s.client, s.cluster, result, func() { s.cluster.Spec.Topology.ControlPlane.Rollout.After = after })
@@ -41,9 +41,8 @@ func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, err
 	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.After = after })
 }
 
-// hasOlderClass returns true if the ClusterClass references the control plane as v1beta1 or v1beta2, which have no
-// spec.rollout.after field. It finds the API version in the managedFields entry that the topology controller wrote on the control
-// plane.
+// hasOlderClass returns true if the ClusterClass uses the v1beta1 or v1beta2 control plane API. Those versions have no
+// spec.rollout.after field. The version is read from the topology controller's managedFields entry on the control plane.
 func (s *clusterScope) hasOlderClass() bool {
 	return slices.ContainsFunc(s.controlPlane.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		version := path.Base(entry.APIVersion)
@@ -143,8 +142,8 @@ func (s *clusterScope) readRollout(ctx context.Context) (*rolloutState, error) {
 
 		observedGeneration: cp.Status.ObservedGeneration,
 	}
-	// Once rotateCAsAfter has passed, count the Machines created before that time as old. Otherwise the rollout would look
-	// complete until the operator has generated the new CAs and updated the conditions.
+	// A CA rotation replaces all servers, so treat Machines created before rotateCAsAfter as outdated once that time has passed.
+	// Otherwise the rollout would look complete before the operator has started the rotation.
 	if rotation := cp.Spec.Rollout.RotateCAsAfter.Time; rotation.Before(time.Now()) {
 		state.after = latest(state.after, rotation)
 	}

@@ -40,8 +40,8 @@ type rolloutState struct {
 	// paused is a message that names the paused object, or empty if neither the object nor its Cluster is paused.
 	paused string
 
-	// after is the effective rollout.after time. Machines created before this time must be replaced. It is zero if unset, and may
-	// be in the future.
+	// after is the effective rollout.after time, or zero if it is not set. Machines created before this time must be replaced.
+	// The time may be in the future.
 	after time.Time
 
 	// reported holds the total, up-to-date and available replica counts from the object's status. The rollout is complete only
@@ -132,8 +132,8 @@ func (r *rolloutState) waitsFor(now time.Time) string {
 	return ""
 }
 
-// waitsForTopology returns a wait message if the topology controller may not have applied the latest spec.topology to the object
-// yet. Otherwise it returns "".
+// waitsForTopology returns a progress message while the topology controller has yet to apply the Cluster's latest spec.topology.
+// It returns "" once the topology is applied, or if the object is not managed by a topology.
 func (r *rolloutState) waitsForTopology() string {
 	if r.topology == nil {
 		return ""
@@ -142,8 +142,8 @@ func (r *rolloutState) waitsForTopology() string {
 	if reconciled == nil || reconciled.ObservedGeneration < r.topology.Generation {
 		return "the topology of Cluster " + r.topology.Name + " has not been applied yet"
 	}
-	// TopologyReconciled stays false until the whole cluster is upgraded. Ignore that state if this object already has the new
-	// version, so that its rollout can complete while other objects are still upgrading.
+	// During an upgrade, the TopologyReconciled condition stays false until the whole cluster is upgraded. Ignore the condition
+	// once this control plane or MachineDeployment has the new version, so that its rollout does not wait for the others.
 	upgrading := slices.Contains([]string{
 		clusterv1.ClusterTopologyReconciledClusterUpgradingReason,
 		clusterv1.ClusterTopologyReconciledMachineDeploymentsUpgradeDeferredReason,
@@ -187,7 +187,8 @@ func (r *rolloutState) details() []string {
 	if conditions.GetReason(r.object, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason {
 		add(r.object, controlplanev1.RestoredCondition, metav1.ConditionTrue)
 	}
-	// Add the ScalingUp message of the newest MachineSet, because no other condition reports failed preflight checks.
+	// Include the newest MachineSet's ScalingUp condition message, because it is the only place where failed preflight checks are
+	// reported.
 	if set := r.newestSet(); set != nil {
 		add(set, clusterv1.ScalingUpCondition, metav1.ConditionFalse)
 	}

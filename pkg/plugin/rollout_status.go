@@ -25,7 +25,8 @@ type rolloutProgress struct {
 	Complete  bool          `json:"complete"`
 	Machines  rolloutCounts `json:"machines"`
 
-	// Message explains why the rollout is not complete. Details lists the condition messages that give more information.
+	// Message explains why the rollout is not complete. Details lists related condition messages, such as a failed preflight
+	// check.
 	Message string   `json:"message,omitempty"`
 	Details []string `json:"details,omitempty"`
 }
@@ -58,18 +59,20 @@ func (c *command) rolloutStatus() *cobra.Command {
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use: "status", Short: "Show the progress of a rollout, and wait until it is complete",
-		Long: `Show the progress of a rollout, and wait until all Machines are updated and available and the old Machines are deleted. Below
-each state, the command prints the related condition messages, such as a failed preflight check or a Pod that blocks a drain.
-Interrupting the command does not affect the rollout. It also keeps waiting while:
+		Long: `Show the progress of a rollout, and wait until all Machines are updated and available and the old Machines are deleted. The
+command also prints condition messages that explain a delay, such as a failed preflight check or a Pod that blocks a drain.
+Interrupting the command does not affect the rollout.
+
+The command keeps waiting while:
 
   - the latest spec or topology has not been reconciled;
   - the object or its Cluster is paused, or rollout.after is in the future;
   - the CAs are being rotated, or a snapshot is being restored;
-  - the management cluster is unreachable, if the first request succeeded.
+  - the management cluster is unreachable after the first successful request.
 
 The exit code is 0 when the rollout is complete, and 1 after --timeout. It is 2 if the object does not exist or is being
 deleted, the first request fails, or you interrupt the command. With --watch=false it is 0 even if the rollout is incomplete,
-as in kubectl; read "complete" from -o json.`,
+as in kubectl. To check for completion in that case, use -o json and read the "complete" key.`,
 		Example: `  # Wait for the servers, for at most 30 minutes
   ROLLOUT status k3cp/my-cluster-control-plane --timeout 30m
 
@@ -114,7 +117,7 @@ type rolloutWatcher struct {
 	references []reference
 	progress   []*rolloutProgress
 
-	// printed is the index of the rollout that was printed last.
+	// printed is the index in the progress slice of the rollout that was printed most recently.
 	printed int
 
 	// failing is true if the last poll failed. It prevents repeating the warning on every retry.
@@ -216,7 +219,8 @@ func (w *rolloutWatcher) poll(ctx context.Context) (bool, error) {
 	return w.complete(), nil
 }
 
-// update prints the changes in a rollout. It repeats the rollout's headline if the previous output was about a different rollout.
+// update stores the new progress of rollout i and prints what changed. If the preceding output was about a different rollout, it
+// repeats the "Waiting for" line, so that the user can see which rollout changed.
 func (w *rolloutWatcher) update(i int, progress *rolloutProgress) {
 	previous := w.progress[i]
 	w.progress[i] = progress

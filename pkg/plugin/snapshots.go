@@ -29,7 +29,8 @@ const (
 // onDemandPrefix is the name prefix of snapshots saved with --save. "k3s etcd-snapshot save" uses the same prefix.
 const onDemandPrefix = "on-demand"
 
-// snapshots is the result of the "snapshots" command. It lists the etcd snapshots in the control plane's snapshots annotation.
+// snapshots is the result of the "snapshots" command: the etcd snapshots that the operator has recorded in an annotation on the
+// control plane.
 type snapshots struct {
 	Namespace string           `json:"namespace"`
 	Cluster   string           `json:"cluster"`
@@ -39,7 +40,7 @@ type snapshots struct {
 type listedSnapshot struct {
 	snapshot.Snapshot
 
-	// Token says which join token restores the snapshot: currentToken, olderToken or unknownToken.
+	// Token indicates which join token is needed to restore the snapshot: "current", "older" or "unknown".
 	Token string `json:"token"`
 }
 
@@ -88,7 +89,7 @@ func (s *clusterScope) snapshots(ctx context.Context) (*snapshots, error) {
 		return nil, err
 	}
 	current := ""
-	// Ignore errors from reading the token. The snapshots are still listed, but the TOKEN column never shows "current".
+	// List the snapshots even if the join token cannot be read. In that case no snapshot is marked "current" in the TOKEN column.
 	if stored, err := token.Stored(ctx, s.client, key); err == nil {
 		current = k3s.TokenHash(stored.Server)
 	}

@@ -32,7 +32,7 @@ type status struct {
 	Secrets      []secretStatus     `json:"secrets"`
 	Conditions   []metav1.Condition `json:"conditions"`
 
-	// Custody is a copy of Secrets. It keeps scripts working that read the "custody" JSON key from v0.1.0.
+	// Custody duplicates the Secrets field under its v0.1.0 JSON key, for backward compatibility with existing scripts.
 	Custody []secretStatus `json:"custody"`
 
 	now time.Time
@@ -77,7 +77,7 @@ type etcd struct {
 func (c *command) status() *cobra.Command {
 	cmd := c.controlPlaneCommand("status", "Show the servers, etcd, and the cluster's Secrets",
 		`Show the servers and their etcd members, the token and certificate Secrets, and the conditions of the control plane. For each
-Secret, the command prints the controller and the expiry date, never the data. It reads only the management cluster.
+Secret, the command prints the controlling owner and the expiry date, but never the data. It does not contact the workload cluster.
 
 With -o json, the Secrets are listed under "secrets", and again under the deprecated key "custody".`,
 		func(ctx context.Context, s *clusterScope) error { return c.report(s.status(ctx, c.now())) })

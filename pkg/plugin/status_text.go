@@ -58,7 +58,8 @@ func (s *status) text(w io.Writer) error {
 // seenMessages is the set of condition message lines that were already printed.
 type seenMessages map[string]bool
 
-// next splits a condition message into its bullet points, and returns those that no earlier call returned.
+// next splits a condition message into its bullet points and returns the ones that have not been seen before, marking them as
+// seen.
 func (m seenMessages) next(message string) []string {
 	var lines []string
 	for _, line := range strings.Split("\n"+message, "\n* ") {

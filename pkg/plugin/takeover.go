@@ -43,7 +43,7 @@ type clusterTakeover struct {
 	Findings []finding `json:"findings"`
 }
 
-// finding is a problem that the operator would encounter after the takeover.
+// finding is a problem that this operator would encounter after taking over a cluster from cluster-api-k3s.
 type finding struct {
 	// About is the kind and name of the object that has the problem.
 	About   string `json:"about"`
@@ -147,12 +147,11 @@ func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*t
 	return result, failed
 }
 
-// checkTakeoverVersions returns an error if the installed cluster-api-k3s serves its own v1beta3 API, which is incompatible with
-// this operator's v1beta3.
+// checkTakeoverVersions returns an error if the installed CRDs serve the v1beta3 API of cluster-api-k3s, which is incompatible
+// with this operator's API version of the same name.
 //
-// The objects of the two APIs can look the same, so the check uses the list of served versions instead. This operator serves
-// v1beta3 either alone (in v0.1.0) or together with the current version. In any other combination, v1beta3 is the API of
-// cluster-api-k3s.
+// Objects of the two APIs can look identical, so the check relies on the list of served versions. This operator's CRDs serve
+// v1beta3 either alone (v0.1.0) or together with the current API version. Any other list with v1beta3 comes from cluster-api-k3s.
 func checkTakeoverVersions(m *management) error {
 	for _, kind := range []schema.GroupKind{
 		{Group: controlplanev1.GroupVersion.Group, Kind: controlplanev1.KThreesControlPlaneKind},

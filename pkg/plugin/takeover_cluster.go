@@ -55,7 +55,7 @@ func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*cluste
 		}
 		if len(reasons) > 0 {
 			result.Replaced = append(result.Replaced, machine.Name)
-			result.addFinding("Machine "+machine.Name, strings.Join(reasons, ", "), "would replace the Machine. Newer releases of cluster-api-k3s would also replace it")
+			result.addFinding("Machine "+machine.Name, strings.Join(reasons, ", "), "would replace the Machine, as would newer releases of cluster-api-k3s")
 		}
 	}
 	if desired := int(ptr.Deref(s.controlPlane.Spec.Replicas, 1)); desired != result.Servers {

@@ -82,7 +82,7 @@ func (s *clusterScope) findInPools(ctx context.Context, result *clusterTakeover)
 // rendered. The prefix argument is the field path of spec within its object.
 func (t *clusterTakeover) findNotices(about, prefix string, spec *bootstrapv1.KThreesConfigSpec) {
 	for _, notice := range rendered.Notices(spec) {
-		t.addFinding(about, prefix+notice, "would keep the existing machines, and would report a warning when it creates new machines")
+		t.addFinding(about, prefix+notice, "would keep the existing machines, and would warn about this field when it creates new machines")
 	}
 }
 
@@ -93,7 +93,7 @@ func (t *clusterTakeover) findInvalidFields(ctx context.Context, about string, r
 	}
 	problems, err := validator.validate(ctx, object)
 	for _, problem := range problems {
-		t.addFinding(about, problem, "would keep the existing machines running. Correct the field before you add machines or move the cluster")
+		t.addFinding(about, problem, "would keep the existing machines running. Correct the invalid field before you add machines or run clusterctl move")
 	}
 	return err
 }

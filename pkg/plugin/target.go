@@ -110,11 +110,11 @@ func parseReferences(args []string) ([]reference, error) {
 	return references, nil
 }
 
-// target names a control plane, directly or through its Cluster.
+// target identifies a control plane, either by its own name or by the name of its Cluster.
 type target struct {
 	name string
 
-	// controlPlane is true if name is the name of a control plane, and false if it is the name of a Cluster.
+	// controlPlane is true if the name field refers to a control plane, and false if it refers to a Cluster.
 	controlPlane bool
 }
 

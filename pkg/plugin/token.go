@@ -79,8 +79,8 @@ is reachable or you cannot read the Secrets. It is 1 for these reasons:
 	return cmd
 }
 
-// verification runs the checks of "token verify". A rejected token or a wrong CA is reported in the result. An error is returned
-// only if the checks could not be completed.
+// verification runs the "token verify" checks. A failed check, such as a rejected token, is reported in the result. An error is
+// returned only if the checks could not be run.
 func (s *clusterScope) verification(ctx context.Context) (*verification, error) {
 	v := &verification{
 		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name,
@@ -136,7 +136,8 @@ func (s *clusterScope) verify(ctx context.Context) error {
 	return s.verifyTokens(ctx, serverCAs, stored)
 }
 
-// lostIfNotFound converts the NotFound error for a Secret into a refusal with the given reason. Other errors are returned unchanged.
+// lostIfNotFound converts a NotFound error into a [*refusal.Error] with the given reason, which tells the user that the Secret is
+// missing. Other errors are returned unchanged.
 func (s *clusterScope) lostIfNotFound(err error, reason, secret string) error {
 	if !apierrors.IsNotFound(err) {
 		return err
@@ -146,7 +147,8 @@ func (s *clusterScope) lostIfNotFound(err error, reason, secret string) error {
 		secret, s.command("status"))
 }
 
-// verifyCA checks that the server's CA has the same hash as bundle. Joining machines verify the server with this hash from their token.
+// verifyCA returns an error if the hash of the server's CA differs from the hash of the given CA bundle. Joining machines make
+// the same check, using the CA hash in their join token.
 func (s *clusterScope) verifyCA(ctx context.Context, bundle []byte) error {
 	endpoint := k3s.EndpointOf(s.cluster)
 	served, err := k3s.FetchCACerts(ctx, endpoint)

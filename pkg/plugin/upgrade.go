@@ -38,7 +38,7 @@ type clusterUpgrade struct {
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
 
-	// From is the lowest server version at the start of the command.
+	// From is the lowest K3s version among the cluster's servers when the command started.
 	From  string `json:"from"`
 	State string `json:"state"`
 
@@ -206,8 +206,8 @@ func (m *management) upgradeFleet(ctx context.Context, fleet *fleetUpgrade, o up
 		defer mutex.Unlock()
 		return ctx.Err() != nil || failures >= o.stopAfter
 	}
-	// First finish the upgrades that an interrupted run left in progress, and only then start new ones. If the version is broken,
-	// the first group fails before more clusters are affected.
+	// Resume the upgrades left in progress by an interrupted run before starting new ones. If the target version is broken, the
+	// resumed upgrades will fail before any more clusters are affected.
 	for _, state := range []string{upgradeRunning, upgradePending} {
 		wave := errgroup.Group{}
 		wave.SetLimit(o.maxParallel)

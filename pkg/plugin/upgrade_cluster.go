@@ -33,32 +33,34 @@ type versionedObject struct {
 	kind    string
 	version *string
 
-	// managed is true if the topology controller sets the object's version, so the plugin must not.
+	// managed is true if the topology controller sets the object's version. The plugin then leaves the version unchanged.
 	managed bool
 
-	// These fields are copied from the object's spec and status. The desired and ready counts are nil for a Cluster and a
-	// MachineDeployment, because their conditions are used to check their health.
+	// These fields track the object's upgrade progress. The desired and ready replica counts are nil for Clusters and
+	// MachineDeployments, whose health is checked through conditions instead.
 	observedGeneration int64
 	running            []clusterv1.StatusVersion
 	desired, ready     *int32
 }
 
-// healthyConditions lists the condition statuses of an upgraded, healthy object. Conditions that an object lacks are ignored.
+// healthyConditions lists the status that each condition must have for an upgrade to be complete. A condition is not checked if
+// the object does not have it.
 var healthyConditions = []metav1.Condition{
 	{Type: clusterv1.ClusterTopologyReconciledCondition, Status: metav1.ConditionTrue},
 	{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionFalse},
 	{Type: clusterv1.AvailableCondition, Status: metav1.ConditionTrue},
 }
 
-// waitsFor returns a wait message until all of the object's Machines run the given version and are healthy. It then returns "".
+// waitsFor returns a message that explains why the object's upgrade is not complete, or "" if all of its Machines run the given
+// version and are healthy.
 func (v *versionedObject) waitsFor(version string) string {
 	name := v.kind + " " + v.object.GetName()
 	if *v.version != version {
 		return fmt.Sprintf("%s has version %s", name, *v.version)
 	}
 	for _, want := range healthyConditions {
-		// Do not wait for TopologyReconciled if topology reconciliation is paused, because the condition would never become true.
-		// The versions of the control plane and the workers are still checked on their own objects.
+		// Ignore the TopologyReconciled condition while topology reconciliation is paused, because it would never become true.
+		// This is safe because the control plane and the workers are checked separately.
 		if c := conditions.Get(v.object, want.Type); c != nil && c.Status != want.Status && c.Reason != clusterv1.ClusterTopologyReconcilePausedReason {
 			return fmt.Sprintf("%s: %s is %s: %s", name, c.Type, c.Status, c.Message)
 		}
@@ -150,8 +152,8 @@ func (m *management) planClusterUpgrade(ctx context.Context, key client.ObjectKe
 		err = s.checkUpgrade(ctx, steps, version, false)
 	}
 	if refused := refusal.In(err); refused != nil {
-		// Report a cluster that is being deleted as refused, not as failed. Although it has the target version, that version may
-		// have been set long ago, so the deletion is no sign of a broken upgrade.
+		// Never count a cluster that is being deleted as a failed upgrade. It may have had the target version long before this
+		// command ran, so its deletion does not indicate a problem with that version.
 		plan.markRefused(refused, plan.State == upgradeRunning && s.cluster.DeletionTimestamp.IsZero())
 	} else if err != nil {
 		plan.Message = err.Error() // The error may be transient, so the state does not change.
@@ -168,9 +170,8 @@ func (c *clusterUpgrade) markRefused(refused *refusal.Error, started bool) {
 	}
 }
 
-// checkUpgrade returns a [*refusal.Error] if the cluster cannot be upgraded. A paused or deleting cluster is always refused. If
-// the upgrade has not started yet, the control plane must also be available, the upgrade must be safe for etcd, and the API
-// server must accept the version in a dry run.
+// checkUpgrade returns a [*refusal.Error] if the cluster cannot be upgraded, for example because it is paused or being deleted.
+// Before an upgrade starts, it also checks control plane availability and etcd compatibility, and dry-runs the version change.
 func (s *clusterScope) checkUpgrade(ctx context.Context, steps [][]*versionedObject, version string, started bool) error {
 	switch {
 	case !s.cluster.DeletionTimestamp.IsZero():
@@ -263,8 +264,9 @@ func (m *management) upgradeCluster(ctx context.Context, c *clusterUpgrade, o up
 	}
 }
 
-// continueUpgrade sets the version on the objects of the current step, at most once per object. It returns what the step is waiting for, or
-// "" if the whole cluster is upgraded and healthy.
+// continueUpgrade advances a cluster's upgrade without blocking. It sets the version on the next objects to upgrade, and records
+// them in the upgraded map so that each is changed only once. It returns a progress message, or "" if the whole cluster is
+// upgraded and healthy.
 func (m *management) continueUpgrade(ctx context.Context, key client.ObjectKey, version string, upgraded map[string]bool) (string, error) {
 	s, steps, err := m.readUpgrade(ctx, key)
 	if err != nil {

@@ -45,9 +45,9 @@ func (s *clusterScope) checkEtcdUpgrade(ctx context.Context, version string) err
 	return nil
 }
 
-// upgradePath returns the sequence of versions that a control plane upgrade goes through, ending with the target version. The
-// listed argument is the ClusterClass's spec.kubernetesVersions, which is in ascending order and may be empty. As in Cluster API,
-// the path includes the highest listed version of each intermediate minor version.
+// upgradePath returns the versions that a control plane upgrade passes through, ending with the target version. Like Cluster API,
+// it picks the latest release of each intermediate minor version from the given list. The list is the ClusterClass's
+// spec.kubernetesVersions, which is in ascending order and may be empty.
 func upgradePath(listed []string, from, to string) []string {
 	var path []string
 	for _, version := range listed {

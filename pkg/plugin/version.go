@@ -22,7 +22,8 @@ func pluginVersion() string {
 	return versionOf(release, info)
 }
 
-// versionOf returns the version set by the linker, else the module version that "go install" records, else "devel". Info may be nil.
+// versionOf returns the plugin's version. It prefers the version set by the linker, then the module version in the build info
+// (which may be nil), and falls back to "devel".
 func versionOf(linked string, info *debug.BuildInfo) string {
 	if linked == "" && info != nil && info.Main.Version != "(devel)" {
 		linked = info.Main.Version
