@@ -30,8 +30,8 @@ var (
 	machineKind      = capicontrollerutil.StructuredObject(clusterv1.GroupVersion, "Machine")
 )
 
-// writer returns a Writer for the control plane's Machines. After it creates or deletes a Machine, the next reconcile waits until
-// the cache shows that change. With a stale cache, the reconcile would create or delete a Machine twice.
+// writer returns a Writer for the control plane's Machines. After the Writer creates or deletes a Machine, the next reconcile is
+// delayed until the cache shows the change, so that the operation is not repeated.
 func (r *Reconciler) writer(s *scope) *machines.Writer {
 	return &machines.Writer{
 		Desired: *s.desired(), Client: r.Client, APIReader: r.APIReader, Deleter: r.machineDeleter, Recorder: r.Recorder,
@@ -41,13 +41,13 @@ func (r *Reconciler) writer(s *scope) *machines.Writer {
 	}
 }
 
-// sync updates the existing Machines and the infrastructure template, independently of the plan.
+// sync makes the updates that need no preflight checks: it sets the infrastructure template's owner, updates Machines in place,
+// and deletes orphaned KThreesConfigs and infrastructure machines.
 func (r *Reconciler) sync(ctx context.Context, s *scope) error {
 	w := r.writer(s)
 	err := errors.Join(w.OwnTemplate(ctx), w.Sync(ctx))
-	// Searching for KThreesConfigs and infrastructure machines without a Machine scans the namespace, so it runs only at startup,
-	// after a failed creation, and hourly. The hourly run finds objects that a previous leader left behind after this operator
-	// started.
+	// The search for orphaned KThreesConfigs and infrastructure machines scans the whole namespace. It therefore runs only at
+	// startup, after a Machine creation fails, and hourly in case a previous leader left objects behind.
 	if s.now.Before(s.memory.nextCleanup) && s.retries[createMachineOperation].Cause == "" {
 		return err
 	}
@@ -97,8 +97,8 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	return errors.Join(errs...)
 }
 
-// uploadCAs uploads the CAs in the Secrets to K3s. It runs before the upload is recorded, because repeating it is safe. If the
-// upload fails, it removes the update of the initialization record from the plan, and the rest of the plan continues.
+// uploadCAs uploads the CAs from their Secrets to K3s. If that fails, it drops the planned update of the initialization record
+// annotation, so that a later reconcile will retry. Repeating an upload is safe.
 func uploadCAs(ctx context.Context, s *scope, p *plan) {
 	supervisor, err := s.remote.Supervisor()
 	if err == nil {
@@ -114,8 +114,8 @@ func uploadCAs(ctx context.Context, s *scope, p *plan) {
 	p.requeue(slowPoll)
 }
 
-// saveRecords saves the initialization, remediation and snapshot annotations of the control plane, and backs them up to the
-// records Secret. This includes annotations that loadRecords has repaired in memory.
+// saveRecords writes the control plane's initialization, remediation and snapshots annotations, and backs them up to a Secret. It
+// also persists any annotations that loadRecords restored from that backup.
 func saveRecords(ctx context.Context, s *scope, p *plan) (err error) {
 	annotations := map[string]string{}
 	maps.Copy(annotations, s.ControlPlane.Annotations)
@@ -163,8 +163,8 @@ func deleteEtcdProxy(ctx context.Context, s *scope, released *clusterv1.Machine)
 	}
 }
 
-// assignInitRole marks the KThreesConfig of p.initialize as the one that initializes the cluster. The caller must have saved the
-// initialization record with that Machine's name first.
+// assignInitRole marks the selected Machine's KThreesConfig as the one that initializes the cluster. The caller must first save
+// the Machine's name in the initialization record annotation.
 func (r *Reconciler) assignInitRole(ctx context.Context, s *scope, p *plan) error {
 	role := bootstrapv1.RoleInit
 	if cmp.Or(p.record, s.record).Reinit {

@@ -133,7 +133,7 @@ func scalingDownCondition(s *scope, p *plan) metav1.Condition {
 	return condition(controlplanev1.ScalingDownCondition, metav1.ConditionTrue, clusterv1.ScalingDownReason, p.withWaits(message, scaleDown, removeMember))
 }
 
-// withWaits returns message followed by a bullet for each check that blocks one of the given changes.
+// withWaits appends a bullet to the message for each failed preflight check that blocks one of the given operations.
 func (p *plan) withWaits(message string, changes ...change) string {
 	for _, blocked := range p.waiting {
 		if slices.Contains(changes, blocked.change) {
@@ -178,8 +178,7 @@ func availableCondition(s *scope) metav1.Condition {
 		return condition(available, metav1.ConditionFalse, controlplanev1.NotInitializedReason, notInitializedMessage(s))
 	}
 	if view.NodesErr != nil && s.onlyHeldServers() {
-		// Report False instead of Unknown, so that the condition changes at once and not after the remote conditions grace
-		// period.
+		// Report False rather than Unknown, because a change to Unknown would be delayed by the remote conditions grace period.
 		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason,
 			"All servers are being deleted, and the endpoint is unreachable. See the ScalingDown condition")
 	}

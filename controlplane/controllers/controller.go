@@ -45,17 +45,17 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
 const (
-	// GuessedManager is the field manager that the API server assigns to all fields of an object that has no managed fields
-	// when it is first applied. An object loses its managed fields if it is written while its conversion webhook is unavailable:
-	// see https://github.com/kubernetes/kubernetes/issues/136919.
+	// GuessedManager is the placeholder field manager that the API server assigns to the existing fields when server-side apply
+	// is used on an object without managedFields. An object can lose its managedFields while its conversion webhook is down: see
+	// https://github.com/kubernetes/kubernetes/issues/136919.
 	GuessedManager = machines.GuessedManager
 
 	// DefaultRemoteConditionsGracePeriod is the default of [Reconciler.RemoteConditionsGracePeriod], as in
 	// KubeadmControlPlane.
 	DefaultRemoteConditionsGracePeriod = 5 * time.Minute
 
-	// minRemoteConditionsGracePeriod exceeds the 75 seconds that the cluster cache may take to drop a dead connection.
-	// After the grace period the reconciler stops polling, and relies on the cache to report a new connection.
+	// minRemoteConditionsGracePeriod must exceed the 75 seconds that the cluster cache can take to drop a dead connection. The
+	// reconciler stops polling when the grace period ends, and would miss the recovery if the cache had not disconnected by then.
 	minRemoteConditionsGracePeriod = 2 * time.Minute
 
 	// DefaultRestoreGracePeriod is the default and the minimum of [Reconciler.RestoreGracePeriod]. A restore rolls
@@ -66,7 +66,8 @@ const (
 
 // Reconciler reconciles KThreesControlPlanes.
 type Reconciler struct {
-	// Client reads from the cache, which holds only Secrets with the cluster name label and may omit bootstrap data.
+	// Client reads from the manager's cache. Secrets are cached only if they have the cluster name label, and bootstrap data
+	// Secrets may be cached without their data.
 	Client client.Client
 
 	// APIReader reads directly from the API server. It is used when the cache may be stale, such as to confirm a NotFound error.

@@ -47,8 +47,8 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 	if s.record.Restores() {
 		in.SnapshotTokenHash = s.catalog().Resolve(s.record.Restore.Snapshot).TokenHash
 	}
-	// A restore request can make the operator trust CA Secrets that it cannot verify. A request that is much older than the
-	// control plane object was probably left in a manifest by accident, so it is ignored here.
+	// If only the Secrets remain of a cluster, a restore request makes the operator trust the CAs in them without verification.
+	// Ignore a request that long predates the KThreesControlPlane, because it was probably left in a manifest by accident.
 	if requested := s.requestedRestore(); requested != nil && s.ControlPlane.CreationTimestamp.Sub(requested.RequestedAt.Time) <= discardPeriod {
 		in.OnlySecretsLeft = len(s.Machines) == 0 && len(s.record.Certificates) == 0
 	}
@@ -110,14 +110,14 @@ func planCARotation(s *scope, p *plan) {
 	switch {
 	case p.record != nil || set == nil || !s.workload.Ready:
 	case set.Rotates(s.record.Certificates):
-		// Upload only when the kubeconfig is up to date, because new servers may reject the previous one. The endpoint must also
-		// serve the expected cluster, or the CAs would go to the wrong datastore.
+		// Wait until the kubeconfig Secret is updated, because servers with the new CAs may reject the old kubeconfig. Also
+		// verify the cluster's UID, so that the CAs are not uploaded to a different cluster.
 		if s.credentials.KubeconfigErr == nil && noRecentUploadFailure(s) == nil && servesRecordedCluster(s) {
 			p.planCAUpload(s, s.draftRecord())
 		}
 	case rotating && initialization.ReinitAllowed(s.ControlPlane) && membersKnown(s) == nil && !servesRecordedCluster(s):
-		// The cluster was re-initialized during a rotation, and the user has accepted that with the k3s-allow-init annotation.
-		// The new cluster has the CAs from its first server's bootstrap data, so the current CAs must be uploaded again.
+		// The cluster was re-initialized during a CA rotation, and the user has accepted that with the k3s-allow-init annotation.
+		// The new cluster started with the old CAs from its first server's bootstrap data, so upload the new CAs again.
 		record := s.draftRecord()
 		record.ClusterUID = s.workload.ClusterUID
 		p.planCAUpload(s, record)

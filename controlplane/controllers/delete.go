@@ -43,8 +43,7 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (ctrl.Result
 					"Do not remove the finalizer: that would delete the servers, the token and the CAs"
 			}
 			reportDeleting(s, controlplanev1.WaitingForWorkersDeletionReason, message)
-			// Poll, because a worker's deletion triggers a reconcile only for the control plane that the Cluster references,
-			// which may be a different one.
+			// Poll, because worker events only enqueue the Cluster's current control plane, which may no longer be this one.
 			return ctrl.Result{RequeueAfter: slowPoll}, r.writer(s).Sync(ctx)
 		}
 	}
@@ -65,15 +64,15 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (ctrl.Result
 	return ctrl.Result{}, nil
 }
 
-// workersDependOnControlPlane reports whether the Cluster's workers need this control plane's servers or keys. It returns false
-// in three cases: the Cluster was recreated, this control plane was never initialized, or all servers belong to a different
-// control plane.
+// workersDependOnControlPlane reports whether the Cluster's workers need this control plane's servers, token or CAs. They do not
+// if the Cluster was recreated, if this control plane was never initialized, or if a different control plane owns all servers.
 func (s *scope) workersDependOnControlPlane() bool {
 	sameCluster := slices.ContainsFunc(s.ControlPlane.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.UID == s.Cluster.UID })
 	return sameCluster && (s.record.Served || s.initializedInStatus()) && (len(s.Machines) > 0 || len(s.Foreign) == 0)
 }
 
-// warnOfTokenDeletion records a warning if data outside the cluster is encrypted with a token that is about to be deleted.
+// warnOfTokenDeletion records a warning event if deleting the token Secret would make S3 snapshots or an external datastore
+// unusable. K3s needs the token to decrypt them.
 func (r *Reconciler) warnOfTokenDeletion(ctx context.Context, s *scope) error {
 	data := "The data in the external datastore"
 	if s.embeddedEtcd() {

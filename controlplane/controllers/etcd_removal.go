@@ -11,9 +11,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// planEtcdRemoval plans the removal of the etcd members of deleted Machines, one at a time. Once a Machine's member is removed,
-// it plans to remove the pre-terminate hook. It skips Machines that etcd still needs for its quorum, because a dead member may
-// have to be removed before a healthy one.
+// planEtcdRemoval plans to remove the etcd members of deleted Machines one at a time, and then their pre-terminate hooks. A
+// member that is needed for quorum is skipped for now, so that a dead member can be removed first.
 func planEtcdRemoval(s *scope, p *plan) {
 	var drained []*clusterv1.Machine
 	for _, machine := range s.Deleting().Filter(etcd.HasHook).SortedByDeletionTimestamp() {
@@ -71,8 +70,8 @@ func waitingForRemoval(member string, machine *clusterv1.Machine) *refusal.Error
 	return refusal.New(removingMemberReason, "Waiting for K3s to remove etcd member %s of Machine %s", member, machine.Name)
 }
 
-// mayRequestRemoval checks that the removal of a Machine's etcd member can be requested now. It fails while a different member is
-// joining, and during the backoff after an earlier request.
+// mayRequestRemoval returns an error if it is too early to remove a Machine's etcd member: either a different member is still
+// joining, or a previous removal request is in backoff.
 func mayRequestRemoval(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	view := s.etcd()
 	switch member := view.PresumedMemberOf(machine); {
@@ -89,20 +88,20 @@ func noRecentRemovalRequest(s *scope, member *k3s.Member) *refusal.Error {
 	return s.retryDue(member.Name, backoffReason, "K3s did not remove etcd member "+member.Name)
 }
 
-// mayRelease reports whether it is safe for etcd to remove the pre-terminate hook from a deleted Machine. Without the hook,
-// Cluster API deletes the Machine's infrastructure.
+// mayRelease reports whether a deleted Machine's pre-terminate hook can be removed without endangering the etcd cluster. Once the
+// hook is removed, Cluster API deletes the Machine's infrastructure.
 func mayRelease(s *scope, machine *clusterv1.Machine) bool {
 	view := s.etcd()
 	if view.External || !view.Initialized || initialization.ReinitAllowed(s.ControlPlane) && len(s.Active()) == 0 && !s.workload.Ready {
 		return true
 	}
-	// If the endpoint serves a different cluster, the Machine is missing from the member list even though its disk may hold the
-	// original cluster's data. The member list is therefore trusted only if the cluster UID matches.
+	// Trust the etcd member list only if the cluster UID is unchanged. A different cluster at the endpoint would not list this
+	// Machine, which would then be deleted although its disk may hold the original data.
 	if view.NodesErr != nil || !servesRecordedCluster(s) {
 		return false
 	}
-	// Check the member list instead of the Node's annotations, because K3s may remove a member without annotating the Node. A
-	// learner that never started can be ignored, because K3s evicts it.
+	// Use the etcd member list to confirm the removal, because K3s does not always annotate the Node afterwards. A learner that
+	// never started counts as removed, because K3s will evict it.
 	member := view.PresumedMemberOf(machine)
 	return (member == nil || !member.Started() && member.IsLearner) && view.CannotJoinLate(machine, s.BootStart(machine)) == nil
 }

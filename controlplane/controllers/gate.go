@@ -36,11 +36,10 @@ type removal struct {
 }
 
 // admit adds a Machine creation, Machine deletion or etcd member removal to the plan. It returns an error instead if etcd would
-// lose its quorum, or if the snapshot that a rollout requires does not exist yet. Call it after all other checks have passed, so
-// that the snapshot is taken immediately before the rollout.
+// lose quorum, or if the pre-rollout snapshot has not been taken yet. Call it after all other checks, so that the snapshot is as
+// recent as possible.
 //
-// Only a restore and the deletion of the control plane delete Machines without calling admit, because both give up the whole
-// etcd cluster. A restore has its own checks: see mayDiscardServers.
+// Snapshot restores and control plane deletion bypass admit, because they discard the whole etcd cluster.
 func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 	if blocked := keepsQuorum(s, d); blocked != nil {
 		return blocked
@@ -72,7 +71,7 @@ func (p *plan) planDelete(s *scope, machine *clusterv1.Machine) bool {
 	return !p.waitFor(scaleDown, p.admit(s, disruption{machineChange: machineChange{delete: machine}}))
 }
 
-// keepsQuorum fails if deleting the Machine or removing the member in d would leave etcd without a quorum of healthy voters.
+// keepsQuorum returns an error if the given Machine deletion or member removal would cause etcd to lose quorum.
 func keepsQuorum(s *scope, d disruption) *refusal.Error {
 	switch {
 	case d.remove != nil && d.remove.machine == nil:
@@ -85,8 +84,8 @@ func keepsQuorum(s *scope, d disruption) *refusal.Error {
 	return nil
 }
 
-// requireSnapshot fails if d would start a rollout that requires a recent snapshot, and none exists. In that case it adds a
-// snapshot request to the plan.
+// requireSnapshot blocks the start of a rollout until a recent etcd snapshot exists, if spec.rollout.snapshotPolicy requires one.
+// It adds a request for the missing snapshot to the plan.
 func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	if !s.needsSnapshot(d) {
 		return nil
@@ -112,16 +111,16 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	return refusal.New(snapshotRequiredReason, "Waiting for an etcd snapshot to be saved before the rollout")
 }
 
-// needsSnapshot reports whether a snapshot must be taken before d. That is the case if d is the first step of a rollout and
-// spec.rollout.snapshotPolicy applies to that rollout.
+// needsSnapshot reports whether the given change starts a rollout for which spec.rollout.snapshotPolicy requires an etcd
+// snapshot.
 func (s *scope) needsSnapshot(d disruption) bool {
 	policy := s.ControlPlane.Spec.Rollout.SnapshotPolicy
 	switch {
 	case d.remove != nil, policy == controlplanev1.SnapshotNever, !s.embeddedEtcd(), !s.initialized():
 		return false
 	case s.onlyHeldServers(), d.remediate != nil && !s.etcd().IsHealthyVoter(d.delete):
-		// Do not delay a repair for a snapshot. If all servers are being deleted and unreachable, no snapshot can be requested,
-		// and deleting a failed server puts no data at risk.
+		// Two kinds of repair need no snapshot. When all servers are being deleted and are unreachable, none can be taken. When
+		// the server to remediate has already failed, deleting it puts no data at risk.
 		return false
 	case policy == controlplanev1.SnapshotAlways && len(s.outdated()) > 0 && !s.rolloutHasBegun():
 		return true

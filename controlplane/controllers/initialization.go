@@ -50,9 +50,9 @@ func (s *scope) initializedInStatus() bool {
 // foundRunningServer reports whether a K3s server responds at the endpoint of a cluster that otherwise appears to be new.
 func (s *scope) foundRunningServer() bool { return s.liveFacts != nil && s.liveFacts.EndpointAnswers }
 
-// confirmNotStarted verifies that a cluster is really new before its keys or its first server are created. It reads from the API
-// server and probes the control plane endpoint. The probe matters if a user reapplies the manifests after losing the management
-// cluster: the objects then look new, but the servers are still running.
+// confirmNotStarted verifies that a cluster is really new before its token, CAs or first server are created. It bypasses the
+// cache and probes the control plane endpoint. The probe detects servers that are still running after the management cluster was
+// lost and the manifests were reapplied.
 func (r *Reconciler) confirmNotStarted(ctx context.Context, s *scope) error {
 	if s.state().Phase != initialization.NotStarted {
 		return nil
@@ -98,8 +98,7 @@ func planInitRole(s *scope, p *plan) {
 }
 
 // firstMachine returns the Machine that may initialize the cluster, or nil if any Machine has bootstrap data or is being deleted.
-// There can be two candidates if the old and the new leader both created one. It then returns the Machine that is named in the
-// initialization record, or else the oldest.
+// If a leader change produced two Machines, it prefers the one named in the initialization record annotation, then the oldest.
 func (s *scope) firstMachine() *clusterv1.Machine {
 	for _, machine := range s.Machines {
 		if machine.Spec.Bootstrap.DataSecretName != nil || machine.Status.NodeRef.IsDefined() || !machine.DeletionTimestamp.IsZero() {
@@ -140,8 +139,8 @@ func clusterLost(s *scope, state initialization.State) *refusal.Error {
 		"resort, set the annotation %s=true to initialize a new cluster", state.Reason, snapshotAdvice, controlplanev1.AllowInitAnnotation)
 }
 
-// planBootingServer handles the time until the first server accepts requests. If the spec changes during that time, it replaces
-// the server, which is safe because there is no data yet.
+// planBootingServer waits for the first server to accept requests. If the spec changes in the meantime, it plans to replace the
+// server, which is safe because the cluster has no data yet.
 func planBootingServer(s *scope, p *plan) {
 	first := s.Machines[s.state().Machine]
 	if first == nil {
@@ -157,27 +156,26 @@ func planBootingServer(s *scope, p *plan) {
 	}
 }
 
-// planRecord updates the initialization record with what this reconcile has observed: whether the cluster is initialized, whether
-// its first Machine was deleted before that, the cluster's UID, and the CAs in use. It leaves the record alone if another planner
-// has already changed it.
+// planRecord plans to save newly observed facts in the initialization record annotation, such as the cluster's UID, its CAs, and
+// whether it is initialized. It leaves the annotation alone if the plan already updates it.
 func planRecord(s *scope, p *plan) {
-	// Ready alone does not prove that a server is running, because Nodes can be read from the cache for almost a minute after the
-	// last server has stopped. The etcd member list is read live.
+	// Confirm that a server is running with the etcd member list, which is not cached. Cached Nodes remain readable for almost a
+	// minute after the last server has stopped.
 	running := s.workload.Ready && membersKnown(s) == nil
 	p.endReinit = initialization.ReinitAllowed(s.ControlPlane) && (running || p.initialize != nil)
 	if p.record != nil {
 		return
 	}
 	state, record := s.state(), s.draftRecord()
-	// v0.1.0 did not store the Abandoned field, which is derived from the remediation annotation instead. Store the field now,
-	// because that annotation is about to be removed.
+	// Release v0.1.0 did not store the Abandoned field, so its value is inferred from the remediation annotation. Persist the
+	// value now, before that annotation is removed.
 	changed := legacy.RecordOf(s.ControlPlane).Abandoned
 	switch first := s.Machines[state.Machine]; {
 	case first != nil && !record.Abandoned && (!first.DeletionTimestamp.IsZero() || p.delete == first):
 		record.Abandoned, changed = true, true
 	case state.Phase == initialization.Served && !record.Served && (s.workload.Ready || s.initializedInStatus() || s.onlyHeldServers()):
-		// A deleted first server that the pre-terminate hook keeps running also counts, even if it was never reachable. Its
-		// replacement will get no bootstrap data until the cluster is marked as initialized.
+		// Also mark the cluster as initialized if its first server is being deleted but is kept running by the pre-terminate
+		// hook. Otherwise the replacement server would never get bootstrap data.
 		record.Served, changed = true, true
 	}
 	if s.credentials.Certificates != nil && s.workload.Ready {
@@ -186,8 +184,8 @@ func planRecord(s *scope, p *plan) {
 		}
 	}
 	if uid := s.workload.ClusterUID; uid != record.ClusterUID && (record.ClusterUID == "" || p.endReinit) {
-		// With the k3s-allow-init annotation, the user accepts whichever cluster is at the endpoint, so its UID replaces the
-		// recorded one. If the UID is unknown now, a later reconcile will record it.
+		// Record the cluster's UID when it is first seen. Overwrite it only if the user has set the k3s-allow-init annotation to
+		// accept a different cluster. If the new UID is not known yet, a later reconcile will record it.
 		record.ClusterUID, changed = uid, true
 	}
 	if changed {
@@ -201,8 +199,8 @@ func (s *scope) network() clusternetwork.Network {
 	if clusternetwork.Annotation(s.record.Network) != "" && !s.record.Abandoned {
 		return s.record.Network
 	}
-	// Fall back to the settings of an existing Machine. The initialization record is written only after the first Machine is
-	// created, and the user can delete both its annotation and its backup Secret.
+	// Fall back to the network settings in an existing Machine's KThreesConfig. The initialization record annotation may not have
+	// been written yet, or the user may have deleted it.
 	for _, machine := range s.Active().SortedByCreationTimestamp() {
 		if config := s.Configs[machine.Name]; config != nil {
 			if network, err := clusternetwork.OfConfig(config); err == nil {
@@ -210,8 +208,8 @@ func (s *scope) network() clusternetwork.Network {
 			}
 		}
 	}
-	// Only a brand-new cluster reads the settings from the Cluster. A cluster that is re-initialized keeps its previous network,
-	// because its workers and its external datastore may still exist.
+	// Use the Cluster's spec.clusterNetwork only for the very first initialization. A re-initialized cluster keeps its previous
+	// network settings, because its workers and its external datastore may still use them.
 	if s.state().Phase == initialization.NotStarted && !s.record.Served && !s.record.Reinit && !initialization.ReinitAllowed(s.ControlPlane) {
 		return clusternetwork.OfCluster(s.Cluster)
 	}

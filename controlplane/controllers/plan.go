@@ -15,11 +15,11 @@ import (
 
 // plan is everything that a reconcile writes, except the credentials and the status. It is complete before the first write.
 type plan struct {
-	// Only [plan.admit], which protects the etcd quorum, may set the fields machineChange, remove, placeholder and snapshot.
+	// Set the machineChange, remove, placeholder and snapshot fields only through [plan.admit], which protects the etcd quorum.
 	machineChange
 
-	// The remove field is an etcd member to remove by annotating its Node. The placeholder field is an etcd member to remove that
-	// has no Node, so a placeholder Node must be created for it.
+	// These fields identify the etcd member to remove. K3s removes members through a Node annotation, so the remove field is used
+	// if the member has a Node, and the placeholder field if a temporary Node must be created for it.
 	remove      *removal
 	placeholder *k3s.Member
 
@@ -29,7 +29,7 @@ type plan struct {
 	// record is the new value of the initialization record annotation, or nil to leave it unchanged.
 	record *initialization.Record
 
-	// endReinit is true if the k3s-allow-init annotation must be removed, because it has been used or the cluster is running.
+	// endReinit is true if the k3s-allow-init annotation, which permits one re-initialization of the cluster, must be removed.
 	endReinit bool
 
 	// initialize is the Machine that is selected to initialize the cluster, or nil.
@@ -59,7 +59,7 @@ type plan struct {
 	// refused describes an unhealthy Machine that cannot be remediated now, and the reason. It is nil if there is none.
 	refused *blockedRemediation
 
-	// waiting lists the failed checks, for the conditions and events.
+	// waiting lists the preflight checks that failed. They are reported in conditions and events.
 	waiting []blockedChange
 
 	// requeueAfter is the time until the next reconcile, or zero if a watch event will start it.
@@ -86,11 +86,11 @@ const (
 	// fastPoll is the interval for reading the etcd member list, which cannot be watched, while it is expected to change.
 	fastPoll = 3 * time.Second
 
-	// slowPoll is the interval for checking on a missing object or an unreachable cluster.
+	// slowPoll is the requeue interval while waiting for something that has no watch, such as a missing template.
 	slowPoll = 20 * time.Second
 )
 
-// decide plans a reconcile of a control plane that is not being deleted.
+// decide returns the changes to make in this reconcile. It is not called for a control plane that is being deleted.
 func decide(s *scope) plan {
 	p := plan{}
 	if planRestore(s, &p) {
@@ -130,7 +130,8 @@ func planRequeue(s *scope, p *plan) {
 	}
 }
 
-// pollInterval returns how soon the template or the workload cluster must be read again, or zero if watches are sufficient.
+// pollInterval returns the requeue interval for state that cannot be watched, such as the infrastructure template or the etcd
+// member list. It returns zero if no polling is needed.
 func pollInterval(s *scope) time.Duration {
 	switch {
 	case s.Template == nil:
@@ -154,7 +155,7 @@ func pollInterval(s *scope) time.Duration {
 	return 0
 }
 
-// waitFor records the failed checks that block a change, and reports whether there are any. Nil entries are skipped.
+// waitFor adds the non-nil errors to the plan as reasons why an operation is blocked. It returns true if there are any.
 func (p *plan) waitFor(c change, failures ...*refusal.Error) (blocked bool) {
 	for _, failure := range failures {
 		if failure != nil {

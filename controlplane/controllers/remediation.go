@@ -38,8 +38,8 @@ func impossible(format string, args ...any) *refusal.Error {
 func planRemediation(s *scope, p *plan) (exclusive bool) {
 	unhealthy := s.Unhealthy().Filter(collections.ActiveMachines)
 	if len(unhealthy) == 0 {
-		// Reaching the replica count does not complete a remediation during a rollout, where the surge Machine can make up the
-		// count before the replacement exists.
+		// During a rollout, the surge Machine can bring the count up to spec.replicas before the unhealthy Machine is replaced.
+		// The replica count therefore shows that a remediation is complete only if no Machine is outdated.
 		pending := s.PendingRemediation()
 		p.remediated = pending != nil && (s.HasReplacement(pending) || !s.LacksServer() && len(s.outdated()) == 0)
 		return false
@@ -67,8 +67,8 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 	return false
 }
 
-// byRemediationPriority returns the unhealthy Machines in the order in which to remediate them: those with the remediate-machine
-// annotation, those without a Node, those without a healthy etcd voter, and then the rest. Ties go to the oldest.
+// byRemediationPriority sorts unhealthy Machines into the order in which to remediate them. Machines with the remediate-machine
+// annotation come first, then those without a Node, then those whose etcd member is not a healthy voter. Ties go to the oldest.
 func byRemediationPriority(view *etcd.View, unhealthy collections.Machines) []*clusterv1.Machine {
 	rank := func(m *clusterv1.Machine) int {
 		switch {
@@ -86,7 +86,8 @@ func byRemediationPriority(view *etcd.View, unhealthy collections.Machines) []*c
 	return sorted
 }
 
-// mayRemediate fails if the retry limits or the spec prevent a replacement, or if the cluster cannot lose the Machine.
+// mayRemediate returns an error if an unhealthy Machine must not be replaced now, for example because the retry limit is reached,
+// the spec is invalid, or the Machine is the only server.
 func mayRemediate(s *scope, machine *clusterv1.Machine, record machines.Remediation, wait time.Duration) *refusal.Error {
 	switch limit := s.ControlPlane.Spec.Remediation.MaxRetry; {
 	case wait > 0:
@@ -104,15 +105,15 @@ func mayRemediate(s *scope, machine *clusterv1.Machine, record machines.Remediat
 	return mayLoseServer(s, machine)
 }
 
-// mayLoseServer fails if it is not safe to remediate a Machine of an initialized cluster now. It does not check the etcd quorum,
-// which [plan.admit] does afterwards.
+// mayLoseServer returns an error if an initialized cluster cannot safely do without the given unhealthy Machine now. The etcd
+// quorum is checked separately, by [plan.admit].
 func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	view := s.etcd()
 	timedOut := conditions.GetReason(machine, clusterv1.MachineHealthCheckSucceededCondition) == clusterv1.MachineHealthCheckNodeStartupTimeoutReason
 	switch {
 	case timedOut && view.NodeReady(machine):
-		// The server is not unhealthy: after the management cluster is restored from a backup, the MachineHealthCheck's startup
-		// timeout can expire before Cluster API has reconnected and set the nodeRef.
+		// The MachineHealthCheck timed out although the Node is ready. After the management cluster is restored from a backup,
+		// the node startup timeout can expire before Cluster API has reconnected and set the nodeRef.
 		return deferred("The server has a ready Node that Cluster API has not matched to the Machine yet. If this persists, compare their provider IDs")
 	case len(s.Machines) <= 1 && view.External:
 		return impossible("The Machine is the only server. Repair it, or delete the Machine to get a new server that uses the existing datastore")
@@ -122,8 +123,8 @@ func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	}
 	checks := []check{noOtherRemoval, apiReachable, membersKnown, clusterUIDKnown, dataKept}
 	if view.External || view.IsHealthyVoter(machine) {
-		// A server that may still work is deleted only if a replacement can be created. These checks are skipped for a dead etcd
-		// voter, because no new server can join until it is removed.
+		// Delete a server that may still work only if its replacement can be created. A server with a dead etcd member is exempt,
+		// because etcd rejects new members until the dead one is removed.
 		checks = append(checks, noServerStarting, noServerMissing, tokenAvailable, certificatesAvailable, endpointInCertificates, templateExists, noRecentCreateFailure)
 	}
 	if view.External && view.IsHealthy(machine) {
@@ -138,8 +139,8 @@ func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	return nil
 }
 
-// noOtherRemoval fails while a Machine is being deleted. It ignores Machines that etcd needs for its quorum, because their deletion
-// waits for the removal of the unhealthy member.
+// noOtherRemoval returns an error while a Machine is being deleted. To avoid a deadlock, it ignores deleted Machines that etcd
+// still needs for quorum: they cannot go away until an unhealthy member has been removed.
 func noOtherRemoval(s *scope) *refusal.Error {
 	view := s.etcd()
 	return waitingForDeletion(s.Deleting().Filter(func(m *clusterv1.Machine) bool { return !etcd.WaitsForHook(m) || view.CanRemove(m) == nil }))
@@ -164,9 +165,8 @@ func noServerMissing(s *scope) *refusal.Error {
 	return refusal.New(replacementFirstReason, "Waiting for a missing or failed server to be replaced first")
 }
 
-// enoughServersReady fails while there are fewer healthy servers than replicas. With an external datastore, it postpones the
-// remediation of a working server until the broken ones are replaced. Otherwise a spec whose servers never start would replace
-// every working server in turn.
+// enoughServersReady returns an error while fewer than spec.replicas servers are healthy. It delays the remediation of a working
+// server in a cluster with an external datastore. Without it, every working server could be replaced by one that never starts.
 func enoughServersReady(s *scope) *refusal.Error {
 	if len(s.Active().Filter(s.etcd().IsHealthy)) >= s.Replicas() {
 		return nil

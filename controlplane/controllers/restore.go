@@ -30,8 +30,8 @@ import (
 // Each step is saved in the initialization record annotation before it is carried out.
 
 const (
-	// discardPeriod is how long after spec.restore.requestedAt a restore may delete reachable servers. The limit prevents an old
-	// request that was left in a manifest from running again if the operator loses track of its completion.
+	// discardPeriod is how long after spec.restore.requestedAt a restore may delete reachable servers. The limit prevents a
+	// request that was left in a manifest from running a second time if the record of its completion is lost.
 	discardPeriod = time.Hour
 
 	// verifyPeriod is how long after spec.restore.requestedAt the operator keeps trying to verify the spec and the snapshot.
@@ -44,7 +44,8 @@ func (s *scope) requestedRestore() *controlplanev1.RestoreSpec {
 	return s.parsed.RequestedRestore(s.ControlPlane)
 }
 
-// planRestore plans the next step of a restore. It reports whether the other planners must wait.
+// planRestore plans the next step of a snapshot restore. It returns true if the restore blocks all other changes, such as
+// scaling.
 func planRestore(s *scope, p *plan) (exclusive bool) {
 	requested, first := s.requestedRestore(), s.Machines[s.record.Machine]
 	switch continues := s.record.Restores() && (requested == nil || s.restore.endpointResponds); {
@@ -99,8 +100,7 @@ func planDiscardOfRunningServers(s *scope, p *plan, requested *controlplanev1.Re
 	return p.waitFor(restoreSnapshot, refusal.New(previousServersReason, "Waiting for the previous servers to be deleted"))
 }
 
-// whyKeepData returns the reason to reject a restore request for a reachable control plane, or "" if the servers may be deleted.
-// A request is rejected if it is too old, unless all Machines are already being deleted.
+// whyKeepData returns a message that explains why a restore must not delete the running servers, or "" if it may delete them.
 func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
 	endpoint, discard := k3s.EndpointOf(s.Cluster), ptr.Deref(requested.DiscardCurrentData, false)
 	expired := requested.RequestedAt.Before(&s.ControlPlane.CreationTimestamp) || s.now.Sub(requested.RequestedAt.Time) > discardPeriod
@@ -112,14 +112,14 @@ func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
 		return fmt.Sprintf("The control plane is still reachable at %s. To replace its servers and lose all data written since the snapshot, "+
 			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time", endpoint)
 	case expired && len(s.Active()) > 0:
-		return "The control plane is reachable, and spec.restore may already have been processed: it is over an hour old, or older than this " +
-			"object. To replace the servers, set spec.restore.requestedAt to the current time"
+		return "The control plane is reachable, and spec.restore may already have been processed: the request is over an hour old, or older than this " +
+			"object. To replace the servers anyway, set spec.restore.requestedAt to the current time"
 	}
 	return ""
 }
 
-// startRestore picks the name of the Machine that will restore the snapshot, and saves it in the initialization record. Saving
-// the name before the Machine is created ensures that only one such Machine can exist.
+// startRestore chooses a name for the Machine that will restore the snapshot, and plans to save it in the initialization record
+// annotation. Fixing the name in advance prevents two such Machines from being created.
 func (p *plan) startRestore(s *scope, restore initialization.Restore) {
 	restore.DecidedAt = metav1.NewTime(s.now.Truncate(time.Second))
 	// Keep the cluster UID, because the restored cluster will have the same one. Keep the CA state, so that a CA rotation in
@@ -131,7 +131,7 @@ func (p *plan) startRestore(s *scope, restore initialization.Restore) {
 	p.endReinit = initialization.ReinitAllowed(s.ControlPlane)
 }
 
-// markInitialized marks the cluster as initialized in record. It is called when the existing servers turn out to be reachable.
+// markInitialized updates the given initialization record to say that the cluster is initialized.
 func markInitialized(record *initialization.Record) {
 	if record.Abandoned {
 		record.Machine, record.Abandoned = "", false
@@ -147,8 +147,8 @@ func (p *plan) rejectRestore(s *scope, record *initialization.Record) {
 	p.record = record
 }
 
-// abandon plans the deletion of a first or restored server that never accepted requests. It also sets Abandoned in the
-// initialization record, so that the replacement Machine gets a new name.
+// abandon plans to delete a server that was created to initialize or restore the cluster but never accepted requests. It notes
+// the failed attempt in the initialization record annotation, so that the next attempt uses a new Machine name.
 func (p *plan) abandon(server *clusterv1.Machine, record *initialization.Record) {
 	if !record.Abandoned {
 		record.Abandoned = true
@@ -218,7 +218,7 @@ func whyCancelRestore(s *scope) string {
 	case requested != nil && ptr.Deref(requested.DiscardCurrentData, false):
 		return "The restore was canceled by a newer request"
 	case s.ControlPlane.Spec.Restore.Snapshot == "" && initialization.ReinitAllowed(s.ControlPlane):
-		return "The restore was canceled because spec.restore was removed and the cluster was annotated to allow a new initialization"
+		return "The restore was canceled because spec.restore was removed and the k3s-allow-init annotation was set"
 	}
 	return ""
 }
@@ -231,10 +231,11 @@ func planRestoreCleanup(s *scope, p *plan) {
 		return
 	}
 	view := s.etcd()
-	// If the restored server is not in the member list, the list may have come from an old server that is running again.
+	// Verify that the etcd member list contains the restored server. If it does not, the list may have come from a server that
+	// predates the restore and is running again.
 	if server := s.Machines[s.record.Machine]; server != nil && view.MemberOf(server) == nil {
 		p.waitFor(restoreSnapshot, refusal.New(previousServersReason, "Waiting for Machine %s to appear in the etcd member list. "+
-			"The endpoint may still lead to a previous server", server.Name))
+			"The load balancer may still forward to a server from before the restore", server.Name))
 		return
 	}
 	for _, machine := range s.Machines.SortedByCreationTimestamp() {

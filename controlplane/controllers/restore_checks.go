@@ -32,10 +32,10 @@ type restoreFacts struct {
 	// specProblem is set if no bootstrap data can be rendered from the spec and its Secrets.
 	specProblem error
 
-	// bucket is the result of looking up the requested snapshot in the bucket.
+	// bucket is the result of looking up the snapshot from spec.restore in S3.
 	bucket snapshots.BucketEntry
 
-	// err is set if the spec or the snapshot could not be checked. A retry may succeed.
+	// err is a possibly transient error from validating the spec or from looking up the snapshot in S3.
 	err error
 
 	// staleWorkers lists the worker Nodes that the snapshot has brought back although their Machines no longer exist.
@@ -85,7 +85,8 @@ func (s *scope) discardHasBegun() bool {
 	return released == len(s.Machines) || released > 0 && s.catalog().Verified() != ""
 }
 
-// previousServersGone fails until the cluster has been unreachable for the restore grace period.
+// previousServersGone returns an error until the servers that a restore replaces have been unreachable for the restore grace
+// period.
 func previousServersGone(s *scope) *refusal.Error {
 	if !s.restore.connected && s.now.Sub(s.unreachableSince) >= s.grace.restore {
 		return nil
@@ -102,8 +103,8 @@ func tokenExists(s *scope) *refusal.Error {
 	return tokenAvailable(s)
 }
 
-// tokenOpensSnapshot fails if the snapshot to restore was encrypted with a different token. It also runs after the restore has
-// started, because a token that no server could verify becomes available for the comparison only then.
+// tokenOpensSnapshot returns an error if the snapshot to restore was encrypted with a token other than the cluster's. The check
+// is repeated once the restore has started, because an unverified token is not loaded before then.
 func tokenOpensSnapshot(s *scope) *refusal.Error {
 	if s.requestedRestore() == nil && s.record.Restore != nil {
 		return s.catalog().CheckToken(s.record.Restore.Snapshot)
@@ -133,7 +134,7 @@ func snapshotOutlivesServers(s *scope) *refusal.Error {
 	return s.catalog().CheckOutlivesServers(&s.restore.bucket)
 }
 
-// servedCAsKnown fails if the CA bundle could not be fetched from the restored server.
+// servedCAsKnown returns an error if the CA bundle could not be fetched from the server that restored the snapshot.
 func servedCAsKnown(s *scope) *refusal.Error {
 	if s.workload.CAsErr == nil {
 		return nil

@@ -38,9 +38,9 @@ func topologyVersionSettled(s *scope) *refusal.Error {
 	if want == "" || want == version {
 		return nil
 	}
-	// Allow a mismatch if etcd requires an intermediate version on the way to the topology's version. Cluster API rejects
-	// lowering the topology's version, so the user sets the intermediate version directly on the control plane. The topology
-	// controller leaves it in place until all servers run it.
+	// Allow spec.version to be an intermediate version that etcd requires before the topology's version. The user has to set it
+	// directly on the control plane, because Cluster API rejects lowering the topology's version. The topology controller does
+	// not overwrite it until all servers run it.
 	if _, through := k3s.UpgradeThrough(s.etcd().MemberVersions(), want); s.embeddedEtcd() && through != "" &&
 		k3s.SameMinor(version, through) && k3s.Compare(version, through) >= 0 {
 		return nil
@@ -67,7 +67,7 @@ func versionInOrder(s *scope) *refusal.Error {
 		switch running := view.RunningVersion(s.Machines[name]); {
 		case running == "":
 		case k3s.Compare(wanted, running) < 0:
-			return refusal.New(versionReason, "Machine %s runs K3s %s, and %s cannot read its data: set spec.version to %s or newer", name, running, wanted, running)
+			return refusal.New(versionReason, "Machine %s runs K3s %s, and cannot be downgraded to %s: set spec.version to %s or newer", name, running, wanted, running)
 		case k3s.SkipsMinor(running, wanted):
 			return refusal.New(versionReason, "Machine %s runs K3s %s, and an upgrade cannot skip a minor version: set spec.version to the next minor version first", name, running)
 		}

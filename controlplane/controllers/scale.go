@@ -37,7 +37,7 @@ func planReplicas(s *scope, p *plan) {
 func planScaleDown(s *scope, p *plan, outdated collections.Machines, checks []check) {
 	view := s.etcd()
 	machine := s.NextToDelete(view, outdated)
-	// The gate checks the quorum too. It is checked here so that the user sees it together with the other failures.
+	// planDelete checks the etcd quorum again. Checking it here lets the user see all failed checks at once.
 	failures := append(failed(s, checks...), othersReady(s, machine, outdated), cmp.Or(mayRequestRemoval(s, machine), view.CanRemove(machine)))
 	if p.waitFor(scaleDown, failures...) || !p.planDelete(s, machine) {
 		_, deadIn := view.IsDead(machine)
@@ -45,9 +45,11 @@ func planScaleDown(s *scope, p *plan, outdated collections.Machines, checks []ch
 	}
 }
 
-// othersReady checks that the other servers allow a Machine to be deleted. All of them must be provisioned. In a rollout, the
-// up-to-date ones must also be ready, or a broken spec would replace every working server. A dead server needs only one other
-// ready server, because etcd rejects new members until the dead one is removed.
+// othersReady returns an error if the remaining servers are not ready for the given Machine to be deleted. They must all be
+// provisioned. During a rollout the up-to-date ones must also be ready, so that a broken spec cannot replace every working
+// server.
+//
+// Deleting a dead server requires only one other ready server, because etcd rejects new members until the dead one is removed.
 func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Machines) *refusal.Error {
 	view := s.etcd()
 	if dead, _ := view.IsDead(machine); dead {
@@ -70,8 +72,8 @@ func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Mach
 // intact. The control plane then creates one replacement, which joins through the IP address of a held server and becomes the
 // load balancer's new backend.
 
-// mayReplaceHeldServers lists the checks that must pass before a server is added while all existing servers are being deleted.
-// The cluster is unreachable then, so etcd's health cannot be checked, but etcd itself rejects an unsafe join.
+// mayReplaceHeldServers lists the checks that must pass before a server is added to an unreachable cluster whose servers are all
+// being deleted. It omits the etcd health checks, which need a connection. That is safe because etcd rejects unsafe joins.
 var mayReplaceHeldServers = []check{
 	tokenAvailable, certificatesAvailable, endpointKnown, templateExists, specValid, noRecentCreateFailure, upgradePathSafe,
 	topologyVersionSettled,
@@ -82,8 +84,8 @@ func (s *scope) hasJoined(machine *clusterv1.Machine) bool {
 	return machine.Status.NodeRef.IsDefined() || machine.Annotations[controlplanev1.EtcdMemberAnnotation] != "" || machine.Name == s.record.Machine
 }
 
-// unreachableHeld returns the deleted Machines that have joined etcd and that the pre-terminate hook keeps running. Their disks
-// may hold the cluster's data. It returns nil if the cluster is reachable.
+// unreachableHeld returns the deleted Machines that the pre-terminate hook keeps running because they may hold the etcd data of
+// an unreachable cluster. It returns nil if the cluster is reachable.
 func (s *scope) unreachableHeld() collections.Machines {
 	if s.workload.NodesErr == nil && s.workload.MembersErr == nil || !s.embeddedEtcd() || !s.initialized() {
 		return nil
@@ -103,8 +105,8 @@ func planReplacementOfHeldServers(s *scope, p *plan) {
 	p.requeue(slowPoll)
 	switch replacement := s.Active().Oldest(); {
 	case initialization.ReinitAllowed(s.ControlPlane):
-		// By setting the k3s-allow-init annotation, the user has given up the data. Delete the replacement as well, because the
-		// pre-terminate hooks are removed only once every Machine is being deleted.
+		// The user has set the k3s-allow-init annotation to give up the data and start a new cluster. The old servers keep their
+		// pre-terminate hooks until every Machine is being deleted, so delete the replacement Machine too.
 		if replacement != nil {
 			p.planDelete(s, replacement)
 		}

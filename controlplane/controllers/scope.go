@@ -36,20 +36,20 @@ type scope struct {
 	// records saves the control plane's state annotations and backs them up to a Secret. It is nil until loadRecords has run.
 	records *records.Store
 
-	// The parsed field is the result of decoding the initialization record annotation. The record field points to the decoded
-	// record, or to an empty one if the annotation is missing or invalid. Do not modify it; use draftRecord to get a copy.
+	// These fields hold the decoded initialization record annotation. The record field is never nil: it is empty if the
+	// annotation is missing or invalid. Treat it as read-only, and use draftRecord to get a copy.
 	parsed initialization.Parsed
 	record *initialization.Record
 
-	// liveFacts holds uncached reads that confirm whether the cluster is really new. It is nil if the cache already shows that
-	// the cluster was started.
+	// liveFacts holds the objects that were read from the API server to confirm that the cluster was never initialized. It is nil
+	// if no confirmation was needed.
 	liveFacts *initialization.Facts
 
 	// dropIns holds the K3s config drop-in files whose content comes from Secrets.
 	dropIns speccheck.DropIns
 
-	// datastoreChanged is true if the spec switches between embedded etcd and an external datastore, compared with the running
-	// servers.
+	// datastoreChanged is true if the running servers use embedded etcd and the spec selects an external datastore, or vice
+	// versa.
 	datastoreChanged bool
 
 	// The retries and savingSnapshot fields are copied from [clusterState] at the start of the reconcile.
@@ -76,8 +76,8 @@ type scope struct {
 // initialization record annotation.
 func (r *Reconciler) newScope(group machines.Group) *scope {
 	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.of(group.Cluster, group.ControlPlane)}
-	// Read savingSnapshot before retries. The background save stores its result in retries before it clears the flag, so this
-	// order cannot miss the result.
+	// Read the savingSnapshot flag before the retries. The snapshot goroutine stores its outcome in the retries and then clears
+	// the flag, so the opposite order could miss the outcome.
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
 	s.retries = s.memory.retries.All(s.now)
 	s.parseRecord()
@@ -127,8 +127,8 @@ func (r *Reconciler) loadRecords(ctx context.Context, s *scope) error {
 	recorded, _ := snapshot.RecordOf(s.ControlPlane)
 	s.tokenHashes = snapshot.TokenHashes(ctx, r.Client, client.ObjectKeyFromObject(s.Cluster))
 	s.snapshots = snapshot.WithTokens(recorded, s.tokenHashes)
-	// RetryAfter is set if the Secret is left over from a deleted cluster. The garbage collector is about to delete it, so no
-	// warning is needed.
+	// Warn if the backup Secret belongs to a different owner. Skip the warning if RetryAfter is set, which means that the owner
+	// was deleted and the Secret will soon be garbage collected.
 	if foreign := s.records.Foreign(); foreign != nil && foreign.RetryAfter == 0 && !s.now.Before(s.memory.nextRecordsWarning) {
 		s.memory.nextRecordsWarning = s.now.Add(time.Hour)
 		r.event(s, corev1.EventTypeWarning, "RecordsNotCopied", "Record",
@@ -137,8 +137,8 @@ func (r *Reconciler) loadRecords(ctx context.Context, s *scope) error {
 	return nil
 }
 
-// embeddedEtcd reports whether the running servers use embedded etcd, which can differ from the spec. A drop-in file can switch
-// the spec to an external datastore without the CRD noticing, and the running etcd cluster must stay protected in that case.
+// embeddedEtcd reports whether the running servers use embedded etcd, even if the spec now selects a different datastore. CRD
+// validation cannot reject such a change if it is made in a K3s config drop-in file.
 func (s *scope) embeddedEtcd() bool {
 	return k3s.UsesDatastore(&s.ControlPlane.Spec.KThreesConfigSpec) == s.datastoreChanged
 }
@@ -157,7 +157,7 @@ func (s *scope) catalog() *snapshots.Catalog {
 	return &snapshots.Catalog{Group: &s.Group, Record: s.record, Now: s.now, Known: s.snapshots, Token: s.credentials.Token, TokenHashes: s.tokenHashes}
 }
 
-// desired returns the desired state of the Machines.
+// desired returns a builder for the desired state of the control plane's Machines.
 func (s *scope) desired() *machines.Desired {
 	return &machines.Desired{Group: &s.Group, Etcd: s.etcd(), Record: s.record}
 }

@@ -26,9 +26,9 @@ import (
 func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 	last := conditions.Get(s.ControlPlane, controlplanev1.SpecValidCondition)
 	var rejected error
-	// Validate each generation of the spec by creating a KThreesConfig in dry-run mode, because the API versions inherited from
-	// cluster-api-k3s accept values that a KThreesConfig rejects. Repeat the dry run while the spec is invalid, because the cause
-	// may be an admission policy that has changed since.
+	// Validate each generation of the spec by creating a KThreesConfig in dry-run mode. This is needed because the older control
+	// plane API versions accept values that a KThreesConfig rejects. Retry a rejected spec on every reconcile, in case an
+	// admission policy has changed.
 	if last == nil || last.ObservedGeneration != s.ControlPlane.Generation || last.Reason == controlplanev1.SpecInvalidReason {
 		switch err := r.writer(s).DryRunConfig(ctx, s.network()); {
 		case apierrors.IsInvalid(err):
@@ -48,7 +48,8 @@ func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 	return nil
 }
 
-// specValidCondition lists all problems of the spec under the reason of the most severe one. rejected is the error of the dry run.
+// specValidCondition returns the SpecValid condition. Its message lists the spec's problems, and its reason reflects the most
+// severe one. The error argument is the result of creating a KThreesConfig in dry-run mode.
 func specValidCondition(s *scope, rejected error) metav1.Condition {
 	c := metav1.Condition{Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionTrue, Reason: controlplanev1.SpecValidReason}
 	var problems []string
@@ -77,7 +78,7 @@ func specValidCondition(s *scope, rejected error) metav1.Condition {
 	return c
 }
 
-// maxSpecProblems keeps the message within the size limit of a condition.
+// maxSpecProblems is the maximum number of problems that the SpecValid condition lists, to limit the size of its message.
 const maxSpecProblems = 20
 
 // readDropIns reads the K3s drop-in files that the spec and the existing servers take from Secrets.
@@ -104,14 +105,14 @@ func (s *scope) specInput(network clusternetwork.Network) speccheck.Input {
 	return in
 }
 
-// replicasProblem returns a message if spec.replicas is zero, negative, or even with embedded etcd. Only earlier API versions
-// accepted such values. Zero or a negative value also stops scaling and rollouts.
+// replicasProblem returns a message if spec.replicas is not positive, or is an even number while embedded etcd is used. Only
+// older API versions accept such values.
 func replicasProblem(s *scope) []string {
 	switch replicas := ptr.Deref(s.ControlPlane.Spec.Replicas, 1); {
 	case replicas <= 0:
 		return []string{fmt.Sprintf("spec.replicas is %d, so no server is added, replaced or removed. Set it to 1, 3 or 5", replicas)}
 	case replicas%2 == 0 && s.embeddedEtcd():
-		return []string{fmt.Sprintf("spec.replicas is %d, but must be odd with embedded etcd. Correct it before you change the spec, "+
+		return []string{fmt.Sprintf("spec.replicas is %d, but must be odd with embedded etcd. Set it to an odd number before you make other spec changes, "+
 			"run clusterctl move, or restore the objects from a backup", replicas)}
 	}
 	return nil

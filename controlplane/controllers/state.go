@@ -13,13 +13,14 @@ import (
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
-// These are the keys of [clusterState.retries]. In addition, the name of an etcd member is the key for retrying its removal.
+// These constants identify the operations whose backoff is tracked in [clusterState.retries]. The removal of an etcd member is
+// tracked under the member's name.
 const (
 	createMachineOperation = "Machine/"
 	uploadCAsOperation     = "CertificateAuthorities/"
 	saveSnapshotOperation  = "Snapshot/"
 
-	// failedSnapshotOperation is a key that is present only while the most recent attempt to save a snapshot has failed.
+	// failedSnapshotOperation has an entry in [clusterState.retries] only if the last attempt to save a snapshot failed.
 	failedSnapshotOperation = "Snapshot/failed"
 )
 
@@ -35,21 +36,21 @@ type clusterState struct {
 	savingSnapshot atomic.Bool
 	background     sync.WaitGroup
 
-	// recordsRevision is the revision that this process last wrote to the Secret that backs up the state annotations.
+	// recordsRevision is the revision number of this process's latest backup of the control plane's annotations to a Secret.
 	recordsRevision int64
 
 	// unreachableSince is when reading the workload cluster started to fail, or zero if the last read succeeded.
 	unreachableSince time.Time
 
-	// nextRecordsWarning is the earliest time for the next RecordsNotCopied event, and nextCleanup is the earliest time for the
-	// next search for objects without a Machine. Both are limited to once per hour.
+	// These times limit two actions to once per hour: emitting the RecordsNotCopied warning event, and searching for orphaned
+	// KThreesConfigs and infrastructure machines. Each is the earliest time at which the action may run again.
 	nextRecordsWarning, nextCleanup time.Time
 
 	// waiting lists the checks that failed in the previous reconcile, so that they are not reported again.
 	waiting []blockedChange
 }
 
-// clusterStates holds the state of each cluster by the key of its control plane. The zero value is ready to use.
+// clusterStates maps the namespaced name of each control plane to its in-memory state. The zero value is ready to use.
 type clusterStates struct{ states sync.Map }
 
 // of returns the in-memory state of a cluster. It resets the state if the Cluster or the control plane was recreated.

@@ -85,8 +85,8 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, controlPlane *cont
 	return errors.Join(errs...)
 }
 
-// patchStatus patches a status with an optimistic lock, so that parts of two statuses are never merged. A conflict is not an
-// error, because the conflicting change starts another reconcile.
+// patchStatus patches an object's status with an optimistic lock, so that concurrent updates are never mixed. It ignores
+// conflicts, because the conflicting update will trigger another reconcile.
 func (r *Reconciler) patchStatus(ctx context.Context, before, after client.Object) error {
 	err := r.Client.Status().Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 	if apierrors.IsConflict(err) {
@@ -120,9 +120,9 @@ func reportReplicas(s *scope) {
 	status.UpToDateReplicas = count(clusterv1.MachineUpToDateCondition)
 }
 
-// reportVersions sets status.versions, lowest version first, and status.version. A server that has not joined yet is counted
-// under the highest version that is actually running, so that the user can still revert spec.version. If no server is running,
-// each Machine is counted under its own spec.version.
+// reportVersions sets status.version and status.versions, lowest version first. A Machine that has not joined yet is counted
+// under the highest running version, so that the user can still revert an upgrade whose first server never joins. If no server is
+// running, the Machines' spec.version is used.
 func reportVersions(s *scope) {
 	view, highest := s.etcd(), ""
 	for _, machine := range s.Machines {
@@ -157,9 +157,9 @@ func reportLastRemediation(s *scope) {
 // reportInitialized sets status.initialization.controlPlaneInitialized once the initialization is recorded, and never clears it.
 func (r *Reconciler) reportInitialized(s *scope, p *plan) {
 	recorded := s.record.Served || p.record != nil && p.record.Served
-	// Setting controlPlaneInitialized starts the MachineHealthCheck timeouts, so after clusterctl move it is normally set only
-	// once the cluster is reachable. It is set earlier with an external datastore, or if all servers are being deleted, because a
-	// new server must then be able to join an unreachable cluster.
+	// After clusterctl move, wait until the cluster is reachable, because setting controlPlaneInitialized starts the
+	// MachineHealthCheck timeouts. A new server cannot join until the field is set, so do not wait if the cluster may need one to
+	// become reachable: with an external datastore, or when all servers are being deleted.
 	due := s.workload.Ready || !s.embeddedEtcd() || s.onlyHeldServers()
 	if recorded && due && !s.initializedInStatus() {
 		s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
@@ -204,8 +204,8 @@ func reportRemediated(p *plan, machine *clusterv1.Machine) {
 	}
 }
 
-// reportCredentials records a warning for each new problem with the token or the certificates. That includes expiring
-// certificates, which are easy to miss because their condition stays true.
+// reportCredentials records a warning event for each new problem with the token or the certificates. It also warns about
+// certificates that expire soon, which is easy to miss because the CertificatesAvailable condition stays True.
 func (r *Reconciler) reportCredentials(s *scope) {
 	report := s.credentialsReport()
 	for _, c := range []metav1.Condition{report.TokenCondition(), report.CertificatesCondition(), report.IsolationCondition()} {
@@ -216,8 +216,8 @@ func (r *Reconciler) reportCredentials(s *scope) {
 	}
 }
 
-// reportWaits records a warning event for checks that have started to fail since the previous reconcile. While servers are being
-// created or deleted, or a snapshot is being requested, waiting is normal and the failures are only logged.
+// reportWaits records a warning event for preflight checks that have newly failed. Failures are only logged while they are
+// expected, such as while a server is starting or being deleted.
 func (r *Reconciler) reportWaits(ctx context.Context, s *scope, p *plan) {
 	var warnings []string
 	for _, blocked := range p.waiting {

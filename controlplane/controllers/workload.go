@@ -45,8 +45,8 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 	case s.workload.NodesErr == nil && membersKnown(s) == nil:
 		*since = time.Time{}
 	case since.IsZero() || s.restore.endpointResponds:
-		// A restore starts only after the servers have been unreachable for the grace period, so any response from the endpoint
-		// restarts that period.
+		// The restore grace period measures how long the servers have been continuously unreachable, so restart it whenever the
+		// endpoint responds.
 		*since = s.now
 	}
 	s.unreachableSince = s.memory.unreachableSince
@@ -73,13 +73,13 @@ func (r *Reconciler) observe(ctx context.Context, s *scope) {
 	}
 }
 
-// query selects the optional reads that this reconcile needs.
+// query returns the options that determine what this reconcile reads from the workload cluster.
 func (s *scope) query(phase initialization.Phase) workload.Query {
 	q := workload.Query{
 		Phase:             phase,
 		ExternalDatastore: !s.embeddedEtcd(),
-		// No CA hash is recorded after an operator upgrade or a migration from cluster-api-k3s. Read it from a server instead of
-		// computing it from the Secret, which the user may already have changed.
+		// The CA hash has not been recorded yet after an operator upgrade or a migration from cluster-api-k3s. Fetch it from a
+		// running server, because the user may have changed the CA Secret since the servers started.
 		CAHash:      s.record.Certificates[certs.CAHashKey] == "",
 		LeaseHolder: len(s.Active()) > s.Replicas() || s.MaxSurge() <= 0 && len(s.outdated()) > 0,
 	}
@@ -88,8 +88,8 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 			q.PreviousMembers = append(q.PreviousMembers, member)
 		}
 	}
-	// Check which server CA is in use after a restore, because the snapshot may contain the CAs from before a rotation. Also
-	// check at the end of a rotation, because a server that joins while the datastore is unavailable gets the previous CAs.
+	// Check which CA the servers actually use in two cases. A restored snapshot may contain the CAs from before a rotation. At
+	// the end of a rotation, a server may still have the old CAs if it joined while the datastore was unavailable.
 	rotationEnds := len(s.record.FormerCAs) > 0 && len(s.withPreviousCAs()) == 0
 	if set := s.credentials.Certificates; set != nil && (s.record.Restores() || rotationEnds) {
 		q.ServerCA = set.Fingerprints()[string(certs.ServerCA)]
@@ -107,11 +107,12 @@ func (s *scope) readSnapshots(ctx context.Context) {
 	s.snapshots, s.snapshotsListed = s.catalog().Merge(listed, s.etcd()), true
 }
 
-// bootingError reports that the first or the restored server does not accept requests yet. Its text is a complete message.
+// bootingError indicates that the server that initializes or restores the cluster does not accept requests yet. Its message can
+// be used in a condition as is.
 type bootingError struct {
 	state initialization.State
-	// late is true if the server should have started by now. The message includes the cause only then, because the cause keeps
-	// changing during a normal boot.
+	// late is true if the server has exceeded its expected startup time. Only then does the message include the underlying error,
+	// which changes constantly during a normal boot.
 	late  bool
 	cause error
 }

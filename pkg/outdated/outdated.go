@@ -51,8 +51,8 @@ func Reasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now ti
 	return reasons
 }
 
-// Requests returns the reasons why updating a control plane from before to after would replace all servers through a CA rotation
-// or a restore. [Reasons] does not cover these, because they take effect only once the controller has acted on them.
+// Requests compares two revisions of a control plane, and describes any CA rotation or snapshot restore that the newer one
+// requests. Both replace all servers, but [Reasons] cannot predict them from the spec.
 func Requests(before, after *controlplanev1.KThreesControlPlane, now time.Time) []string {
 	var reasons []string
 	if due := after.Spec.Rollout.RotateCAsAfter; due.After(before.Spec.Rollout.RotateCAsAfter.Time) && !due.After(now) {
@@ -64,8 +64,8 @@ func Requests(before, after *controlplanev1.KThreesControlPlane, now time.Time) 
 	return reasons
 }
 
-// configMatches reports whether a server's effective configuration equals the spec's. Setting a field to the value that the
-// server inherited from the Cluster is not a difference.
+// configMatches reports whether a server's KThreesConfig is equivalent to the desired one. The network settings inherited from
+// the Cluster are applied to both first, so that setting the same values explicitly does not cause a rollout.
 func configMatches(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstrapv1.KThreesConfig) bool {
 	// Ignore the error: if the cluster network annotation is invalid, the two specs are compared without the Cluster's network
 	// settings.
