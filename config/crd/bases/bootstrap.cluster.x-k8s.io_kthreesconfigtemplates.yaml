@@ -198,8 +198,8 @@ spec:
                             type: array
                           disableExternalCloudProvider:
                             description: |-
-                              disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field is ignored in
-                              API versions other than v1beta1.
+                              disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field takes effect
+                              only in v1beta1 objects.
                             type: boolean
                           httpsListenPort:
                             description: httpsListenPort is the port of the kube-apiserver
@@ -410,9 +410,9 @@ spec:
                               (bind-address).
                             type: string
                           cloudProviderName:
-                            description: cloudProviderName is the kubelet's cloud
-                              provider on servers and workers. Defaults to external.
-                              An empty string means none.
+                            description: |-
+                              cloudProviderName sets the kubelet's cloud-provider flag on servers and workers. Defaults to "external". An empty string
+                              omits the flag.
                             type: string
                           clusterCidr:
                             description: clusterCidr is a comma-separated list of
@@ -439,8 +439,8 @@ spec:
                             type: array
                           disableExternalCloudProvider:
                             description: |-
-                              disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field is ignored in
-                              API versions other than v1beta1.
+                              disableExternalCloudProvider makes K3s use its built-in cloud controller instead of an external one. The field takes effect
+                              only in v1beta1 objects.
                             type: boolean
                           etcdProxyImage:
                             description: etcdProxyImage has no effect, because the
@@ -473,8 +473,8 @@ spec:
                               Service CIDRs (service-cidr).
                             type: string
                           systemDefaultRegistry:
-                            description: systemDefaultRegistry is the registry of
-                              all system images (system-default-registry).
+                            description: systemDefaultRegistry is the container registry
+                              from which K3s pulls its system images (system-default-registry).
                             type: string
                           tlsSan:
                             description: tlsSan lists additional host names and IP
@@ -567,9 +567,9 @@ spec:
                             minLength: 2
                             type: string
                             x-kubernetes-validations:
-                            - message: must be an absolute path of letters, digits,
-                                dots, dashes and underscores, without a slash at the
-                                end
+                            - message: dataDir must be an absolute path with no trailing
+                                slash; directory names may contain only letters, digits,
+                                dots, dashes and underscores
                               rule: self.matches('^(/[A-Za-z0-9_.-]+)+$')
                           extraConfig:
                             maxProperties: 100
@@ -1355,9 +1355,10 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                             x-kubernetes-validations:
-                            - message: each entry must be an IP address, an expression
-                                such as {{ ds.meta_data.public_ipv4 }}, or an infrastructure
-                                provider placeholder
+                            - message: each entry must be an IP address, a cloud-init
+                                expression such as {{ ds.meta_data.public_ipv4 }},
+                                or a placeholder that the infrastructure provider
+                                replaces
                               rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                           nodeIPs:
                             items:
@@ -1368,9 +1369,10 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                             x-kubernetes-validations:
-                            - message: each entry must be an IP address, an expression
-                                such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
-                                provider placeholder
+                            - message: each entry must be an IP address, a cloud-init
+                                expression such as {{ ds.meta_data.local_ipv4 }},
+                                or a placeholder that the infrastructure provider
+                                replaces
                               rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                           nodeLabels:
                             items:
@@ -1385,9 +1387,10 @@ spec:
                               rule: self.all(l, l.contains('{{') || l.contains('{%')
                                 || l.contains('[[[') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
                             - message: the kubelet cannot set this kubernetes.io or
-                                k8s.io label; use your own prefix, or put node-restriction.kubernetes.io
-                                labels in the metadata of the machine template, which
-                                Cluster API syncs to the Node
+                                k8s.io label, because the prefix is reserved; use
+                                your own prefix. To set a node-restriction.kubernetes.io
+                                label, add it to the Machine template's metadata,
+                                and Cluster API will copy it to the Node
                               rule: '!self.exists(l, l.split(''='')[0].matches(''^([^/]*[.])?(kubernetes|k8s)[.]io/'')
                                 && !l.startsWith(''node-role.kubernetes.io/'') &&
                                 !l.split(''='')[0].matches(''^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/'')
@@ -1397,8 +1400,8 @@ spec:
                                 ''topology.kubernetes.io/zone'', ''topology.kubernetes.io/region'',
                                 ''failure-domain.beta.kubernetes.io/zone'', ''failure-domain.beta.kubernetes.io/region'']))'
                             - message: the kubelet cannot set node-role.kubernetes.io
-                                labels; put them in the metadata of the machine template,
-                                which Cluster API syncs to the Node
+                                labels; add them to the Machine template's metadata
+                                instead, and Cluster API will copy them to the Node
                               rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
                           nodeName:
                             maxLength: 253
@@ -1547,8 +1550,9 @@ spec:
                                 rule: '!self.endsWith(''/'') && !self.contains(''//'')
                                   && !(self + ''/'').contains(''/./'') && !(self +
                                   ''/'').contains(''/../'')'
-                              - message: the operator writes this file; use serverConfig,
-                                  agentConfig or their extraConfig instead
+                              - message: path must not be /etc/rancher/k3s/config.yaml,
+                                  because the operator writes this file; put K3s settings
+                                  in serverConfig or agentConfig instead
                                 rule: self != '/etc/rancher/k3s/config.yaml'
                             permissions:
                               maxLength: 5
@@ -1594,8 +1598,9 @@ spec:
                             pattern: ^https?://[^\s]+$
                             type: string
                             x-kubernetes-validations:
-                            - message: must end with /download, because older install
-                                scripts always append that suffix
+                            - message: artifactURL must end with /download, because
+                                older K3s install scripts can only download from such
+                                a URL
                               rule: self.endsWith('/download')
                           caFile:
                             maxLength: 512
@@ -1610,14 +1615,13 @@ spec:
                             minProperties: 1
                             type: object
                             x-kubernetes-validations:
-                            - message: keys must start with INSTALL_K3S_; configure
-                                K3s itself in serverConfig and agentConfig
+                            - message: environment keys must start with INSTALL_K3S_;
+                                put other K3s settings in serverConfig or agentConfig
                               rule: self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))
-                            - message: must not set INSTALL_K3S_VERSION, _CHANNEL,
-                                _COMMIT, _PR, _EXEC, _NAME, _TYPE, _SKIP_START, _SKIP_ENABLE,
-                                _SKIP_DOWNLOAD or _ARTIFACT_URL, which the operator
-                                manages; use airGapped and artifactURL to control
-                                downloads
+                            - message: environment must not set INSTALL_K3S_VERSION
+                                or INSTALL_K3S_{CHANNEL,COMMIT,PR,EXEC,NAME,TYPE,SKIP_START,SKIP_ENABLE,SKIP_DOWNLOAD,ARTIFACT_URL},
+                                because the operator manages these variables; use
+                                airGapped and artifactURL to control downloads
                               rule: '!self.exists(k, k in [''INSTALL_K3S_VERSION'',
                                 ''INSTALL_K3S_CHANNEL'', ''INSTALL_K3S_COMMIT'', ''INSTALL_K3S_PR'',
                                 ''INSTALL_K3S_EXEC'', ''INSTALL_K3S_NAME'', ''INSTALL_K3S_TYPE'',
@@ -1694,9 +1698,10 @@ spec:
                             minLength: 2
                             type: string
                             x-kubernetes-validations:
-                            - message: must be an IP address, an expression such as
-                                {{ ds.meta_data.local_ipv4 }}, or an infrastructure
-                                provider placeholder
+                            - message: advertiseAddress must be an IP address, a cloud-init
+                                expression such as {{ ds.meta_data.local_ipv4 }},
+                                or a placeholder that the infrastructure provider
+                                replaces
                               rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                           advertisePort:
                             format: int32
@@ -1708,9 +1713,10 @@ spec:
                             minLength: 2
                             type: string
                             x-kubernetes-validations:
-                            - message: must be an IP address, for example 0.0.0.0,
-                                an expression such as {{ ds.meta_data.local_ipv4 }},
-                                or an infrastructure provider placeholder
+                            - message: bindAddress must be an IP address such as 0.0.0.0,
+                                a cloud-init expression such as {{ ds.meta_data.local_ipv4
+                                }}, or a placeholder that the infrastructure provider
+                                replaces
                               rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                           cloudProviderName:
                             type: string
@@ -2522,8 +2528,9 @@ spec:
                         properties:
                           cloudProvider:
                             description: |-
-                              cloudProvider must be external if a cloud controller manager initializes the Nodes, and omitted otherwise (kubelet flag
-                              cloud-provider). With external, Nodes have the taint node.cloudprovider.kubernetes.io/uninitialized until they are initialized.
+                              cloudProvider sets the kubelet's cloud-provider flag. Set it to "external" if the cluster runs a cloud controller manager,
+                              and omit it otherwise. With "external", each Node keeps the taint node.cloudprovider.kubernetes.io/uninitialized until the
+                              cloud controller manager has initialized it.
                             enum:
                             - external
                             type: string
@@ -2534,13 +2541,14 @@ spec:
                             minLength: 2
                             type: string
                             x-kubernetes-validations:
-                            - message: must be an absolute path of letters, digits,
-                                dots, dashes and underscores, without a slash at the
-                                end
+                            - message: dataDir must be an absolute path with no trailing
+                                slash; directory names may contain only letters, digits,
+                                dots, dashes and underscores
                               rule: self.matches('^(/[A-Za-z0-9_.-]+)+$')
                           extraConfig:
-                            description: extraConfig holds any other setting of a
-                              K3s agent, keyed as in config.yaml.
+                            description: |-
+                              extraConfig holds K3s agent settings that have no dedicated field. The map keys are the setting names from the K3s
+                              config.yaml.
                             maxProperties: 100
                             properties:
                               advertise-address:
@@ -3345,9 +3353,8 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                           nodeExternalIPs:
                             description: |-
-                              nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). A server advertises the first
-                              address unless advertiseAddress is set. The addresses appear in the Node's status only if the K3s cloud controller is
-                              enabled.
+                              nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). On a server, the first address
+                              is the default for advertiseAddress. The addresses appear in the Node's status only if the K3s cloud controller is enabled.
                             items:
                               maxLength: 253
                               type: string
@@ -3356,15 +3363,15 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                             x-kubernetes-validations:
-                            - message: each entry must be an IP address, an expression
-                                such as {{ ds.meta_data.public_ipv4 }}, or an infrastructure
-                                provider placeholder
+                            - message: each entry must be an IP address, a cloud-init
+                                expression such as {{ ds.meta_data.public_ipv4 }},
+                                or a placeholder that the infrastructure provider
+                                replaces
                               rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                           nodeIPs:
                             description: |-
-                              nodeIPs lists the Node's IP addresses, one per IP family (node-ip). Instance data expressions such as
-                              {{ ds.meta_data.local_ipv4 }} are rendered on the machine. In a dual-stack cluster without a cloud controller, set both
-                              addresses.
+                              nodeIPs lists the Node's IP addresses, one per IP family (node-ip). An entry can be a cloud-init expression such as
+                              {{ ds.meta_data.local_ipv4 }}. In a dual-stack cluster without a cloud controller, set both the IPv4 and the IPv6 address.
                             items:
                               maxLength: 253
                               type: string
@@ -3373,9 +3380,10 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                             x-kubernetes-validations:
-                            - message: each entry must be an IP address, an expression
-                                such as {{ ds.meta_data.local_ipv4 }}, or an infrastructure
-                                provider placeholder
+                            - message: each entry must be an IP address, a cloud-init
+                                expression such as {{ ds.meta_data.local_ipv4 }},
+                                or a placeholder that the infrastructure provider
+                                replaces
                               rule: self.all(a, isIP(a) || a.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'))
                           nodeLabels:
                             description: nodeLabels lists the labels that the Node
@@ -3392,9 +3400,10 @@ spec:
                               rule: self.all(l, l.contains('{{') || l.contains('{%')
                                 || l.contains('[[[') || l.matches('^(([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)(,([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?=([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?)*$'))
                             - message: the kubelet cannot set this kubernetes.io or
-                                k8s.io label; use your own prefix, or put node-restriction.kubernetes.io
-                                labels in the metadata of the machine template, which
-                                Cluster API syncs to the Node
+                                k8s.io label, because the prefix is reserved; use
+                                your own prefix. To set a node-restriction.kubernetes.io
+                                label, add it to the Machine template's metadata,
+                                and Cluster API will copy it to the Node
                               rule: '!self.exists(l, l.split(''='')[0].matches(''^([^/]*[.])?(kubernetes|k8s)[.]io/'')
                                 && !l.startsWith(''node-role.kubernetes.io/'') &&
                                 !l.split(''='')[0].matches(''^([^/]*[.])?(kubelet|node)[.]kubernetes[.]io/'')
@@ -3404,14 +3413,14 @@ spec:
                                 ''topology.kubernetes.io/zone'', ''topology.kubernetes.io/region'',
                                 ''failure-domain.beta.kubernetes.io/zone'', ''failure-domain.beta.kubernetes.io/region'']))'
                             - message: the kubelet cannot set node-role.kubernetes.io
-                                labels; put them in the metadata of the machine template,
-                                which Cluster API syncs to the Node
+                                labels; add them to the Machine template's metadata
+                                instead, and Cluster API will copy them to the Node
                               rule: '!self.exists(l, l.startsWith(''node-role.kubernetes.io/''))'
                           nodeName:
                             description: |-
-                              nodeName is the name of the Node (node-name). Defaults to the host name. If several machines share the spec, the name must
-                              differ per machine. Use an instance data expression such as {{ ds.meta_data.local_hostname }}, or a placeholder that the
-                              infrastructure provider replaces.
+                              nodeName is the name of the Node (node-name). Defaults to the host name. If several machines use this spec, the value must
+                              resolve to a different name on each. Use a cloud-init expression such as {{ ds.meta_data.local_hostname }}, or a placeholder
+                              that the infrastructure provider replaces.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -3455,9 +3464,9 @@ spec:
                               credentials.
                             properties:
                               content:
-                                description: content is the registries file in YAML.
-                                  Anyone who can read the KThreesConfig can read it,
-                                  so use contentFrom for passwords.
+                                description: |-
+                                  content is the inline content of registries.yaml. It is visible to anyone who can read the KThreesConfig, so use contentFrom
+                                  if the file contains passwords.
                                 maxLength: 10240
                                 minLength: 1
                                 type: string
@@ -3476,9 +3485,9 @@ spec:
                                         minLength: 1
                                         type: string
                                       name:
-                                        description: name is the name of the Secret.
-                                          A cluster's token, CA keys, kubeconfig and
-                                          bootstrap data cannot be referenced.
+                                        description: |-
+                                          name is the name of the Secret. It must not be a Secret that holds a cluster's join token, CA keys, kubeconfig or bootstrap
+                                          data.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
@@ -3520,37 +3529,39 @@ spec:
                         properties:
                           additionalConfig:
                             description: |-
-                              additionalConfig is a YAML cloud-config whose keys are added to the generated one, for example users, ntp, mounts or packages.
-                              It must not contain write_files or runcmd; use files, preK3sCommands and postK3sCommands instead.
+                              additionalConfig is a cloud-config in YAML that is merged into the generated cloud-config. Use it for keys such as users,
+                              ntp, mounts or packages. It must not contain write_files or runcmd; use files, preK3sCommands and postK3sCommands instead.
                             maxLength: 65536
                             minLength: 1
                             type: string
                         type: object
                       commandFailurePolicy:
                         description: |-
-                          commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail, the default,
-                          stops the bootstrap. Ignore logs the failure and continues. With Ignore, later commands can also read shell variables that
-                          were not explicitly exported. Objects that are converted from v1beta1 or v1beta2 get Ignore.
+                          commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail stops the
+                          bootstrap, and Ignore logs the failure and continues. Defaults to Fail. Conversion from v1beta1 or v1beta2 sets Ignore.
+
+                          Ignore has a side effect: shell variables that a command sets are visible to later commands, even without export.
                         enum:
                         - Fail
                         - Ignore
                         type: string
                       commandShell:
                         description: |-
-                          commandShell specifies whether the commands in preK3sCommands and postK3sCommands run in one shell. With Separate, the
-                          default, a command inherits only exported variables and the working directory from earlier commands. With Shared, it also
-                          inherits functions, shell options and unexported variables, and set -e has no effect. The default in API version v1beta3 is
-                          Shared.
+                          commandShell specifies whether the commands in preK3sCommands and postK3sCommands share a shell. With Separate, each command
+                          runs in a new shell, and inherits only exported variables and the working directory. With Shared, all commands run in one
+                          shell, so they share functions, shell options and variables; "set -e" has no effect there. Defaults to Separate (Shared in
+                          v1beta3).
                         enum:
                         - Separate
                         - Shared
                         type: string
                       compatibility:
                         description: |-
-                          compatibility selects how files and commands are interpreted. ClusterAPIK3s emulates the cluster-api-k3s provider: files and
-                          commands are Jinja templates, text files end with a newline, and the commands run as one script. Objects that are converted
-                          from v1beta1 or v1beta2 get ClusterAPIK3s if they have files or commands. Changing this field does not trigger a rollout.
-                          Defaults to None.
+                          compatibility selects whether files and commands behave as they do in the older cluster-api-k3s provider. With ClusterAPIK3s,
+                          they are rendered as Jinja templates, text files end with a newline, and all commands run as one script. Defaults to None.
+
+                          Conversion from v1beta1 or v1beta2 sets ClusterAPIK3s if the object has files or commands. Changing this field does not
+                          trigger a rollout.
                         enum:
                         - None
                         - ClusterAPIK3s
@@ -3576,15 +3587,16 @@ spec:
                               type: boolean
                             content:
                               description: |-
-                                content is the inline content of the file. Unless encoding is set, cloud-init instance data expressions such as
-                                {{ ds.meta_data.hostname }} are rendered on the machine. All other braces are kept as text.
+                                content is the inline content of the file. cloud-init instance data expressions, such as {{ ds.meta_data.hostname }}, are
+                                replaced with their values on the machine. Other text in braces is left unchanged. If encoding is set, no expressions are
+                                replaced.
                               maxLength: 10240
                               minLength: 1
                               type: string
                             contentFrom:
                               description: |-
-                                contentFrom references a Secret that holds the content. Instance data expressions in the Secret's value are rendered only if
-                                spec.compatibility is ClusterAPIK3s.
+                                contentFrom references a Secret that holds the file's content. cloud-init instance data expressions in that content are
+                                replaced only if spec.compatibility is ClusterAPIK3s.
                               properties:
                                 secret:
                                   description: secret selects the Secret key that
@@ -3597,9 +3609,9 @@ spec:
                                       minLength: 1
                                       type: string
                                     name:
-                                      description: name is the name of the Secret.
-                                        A cluster's token, CA keys, kubeconfig and
-                                        bootstrap data cannot be referenced.
+                                      description: |-
+                                        name is the name of the Secret. It must not be a Secret that holds a cluster's join token, CA keys, kubeconfig or bootstrap
+                                        data.
                                       maxLength: 253
                                       minLength: 1
                                       type: string
@@ -3639,8 +3651,9 @@ spec:
                                 rule: '!self.endsWith(''/'') && !self.contains(''//'')
                                   && !(self + ''/'').contains(''/./'') && !(self +
                                   ''/'').contains(''/../'')'
-                              - message: the operator writes this file; use serverConfig,
-                                  agentConfig or their extraConfig instead
+                              - message: path must not be /etc/rancher/k3s/config.yaml,
+                                  because the operator writes this file; put K3s settings
+                                  in serverConfig or agentConfig instead
                                 rule: self != '/etc/rancher/k3s/config.yaml'
                             permissions:
                               description: |-
@@ -3695,8 +3708,9 @@ spec:
                         properties:
                           airGapped:
                             description: |-
-                              airGapped disables downloads. The install script (scriptPath, by default /opt/install.sh) and a K3s binary of the Machine's
-                              version must be part of the machine image or be listed in spec.files.
+                              airGapped installs K3s without downloading anything. The install script and the K3s binary must be part of the machine image,
+                              or be provided in spec.files. The binary must match the Machine's version. The script is read from scriptPath, which defaults
+                              to /opt/install.sh.
                             type: boolean
                           artifactURL:
                             description: |-
@@ -3707,8 +3721,9 @@ spec:
                             pattern: ^https?://[^\s]+$
                             type: string
                             x-kubernetes-validations:
-                            - message: must end with /download, because older install
-                                scripts always append that suffix
+                            - message: artifactURL must end with /download, because
+                                older K3s install scripts can only download from such
+                                a URL
                               rule: self.endsWith('/download')
                           caFile:
                             description: |-
@@ -3724,20 +3739,19 @@ spec:
                                 variable.
                               maxLength: 512
                               type: string
-                            description: environment sets additional variables for
-                              the install script, for example INSTALL_K3S_SKIP_SELINUX_RPM.
+                            description: environment holds additional environment
+                              variables for the install script, for example INSTALL_K3S_SKIP_SELINUX_RPM.
                             maxProperties: 20
                             minProperties: 1
                             type: object
                             x-kubernetes-validations:
-                            - message: keys must start with INSTALL_K3S_; configure
-                                K3s itself in serverConfig and agentConfig
+                            - message: environment keys must start with INSTALL_K3S_;
+                                put other K3s settings in serverConfig or agentConfig
                               rule: self.all(k, k.matches('^INSTALL_K3S_[A-Z0-9_]+$'))
-                            - message: must not set INSTALL_K3S_VERSION, _CHANNEL,
-                                _COMMIT, _PR, _EXEC, _NAME, _TYPE, _SKIP_START, _SKIP_ENABLE,
-                                _SKIP_DOWNLOAD or _ARTIFACT_URL, which the operator
-                                manages; use airGapped and artifactURL to control
-                                downloads
+                            - message: environment must not set INSTALL_K3S_VERSION
+                                or INSTALL_K3S_{CHANNEL,COMMIT,PR,EXEC,NAME,TYPE,SKIP_START,SKIP_ENABLE,SKIP_DOWNLOAD,ARTIFACT_URL},
+                                because the operator manages these variables; use
+                                airGapped and artifactURL to control downloads
                               rule: '!self.exists(k, k in [''INSTALL_K3S_VERSION'',
                                 ''INSTALL_K3S_CHANNEL'', ''INSTALL_K3S_COMMIT'', ''INSTALL_K3S_PR'',
                                 ''INSTALL_K3S_EXEC'', ''INSTALL_K3S_NAME'', ''INSTALL_K3S_TYPE'',
@@ -3753,8 +3767,8 @@ spec:
                             type: string
                           scriptSHA256:
                             description: |-
-                              scriptSHA256 is the SHA-256 checksum of the install script in hexadecimal. A script with a different checksum is not run. The
-                              script itself verifies the binary that it downloads.
+                              scriptSHA256 is the expected SHA-256 checksum of the install script, in hexadecimal. The script is not run if its checksum
+                              differs. The K3s binary is verified separately, by the install script.
                             maxLength: 64
                             minLength: 64
                             pattern: ^[0-9a-f]{64}$
@@ -3797,8 +3811,8 @@ spec:
                         x-kubernetes-list-type: atomic
                       profile:
                         description: |-
-                          profile selects predefined settings. The cis profile applies the K3s CIS hardening guide; docs/hardening.md lists its settings.
-                          Explicit settings in the spec take precedence.
+                          profile selects a predefined set of settings. The "cis" profile applies the settings from the K3s CIS hardening guide (see
+                          docs/hardening.md). Values that are set in the spec override the profile.
                         enum:
                         - cis
                         type: string
@@ -3843,9 +3857,10 @@ spec:
                             minLength: 2
                             type: string
                             x-kubernetes-validations:
-                            - message: must be an IP address, an expression such as
-                                {{ ds.meta_data.local_ipv4 }}, or an infrastructure
-                                provider placeholder
+                            - message: advertiseAddress must be an IP address, a cloud-init
+                                expression such as {{ ds.meta_data.local_ipv4 }},
+                                or a placeholder that the infrastructure provider
+                                replaces
                               rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                           advertisePort:
                             description: advertisePort is the port kube-apiserver
@@ -3861,14 +3876,15 @@ spec:
                             minLength: 2
                             type: string
                             x-kubernetes-validations:
-                            - message: must be an IP address, for example 0.0.0.0,
-                                an expression such as {{ ds.meta_data.local_ipv4 }},
-                                or an infrastructure provider placeholder
+                            - message: bindAddress must be an IP address such as 0.0.0.0,
+                                a cloud-init expression such as {{ ds.meta_data.local_ipv4
+                                }}, or a placeholder that the infrastructure provider
+                                replaces
                               rule: isIP(self) || self.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')
                           clusterCidr:
                             description: |-
-                              clusterCidr lists the pod CIDRs, one per IP family (cluster-cidr). Immutable. Defaults to the value that the Cluster's
-                              spec.clusterNetwork.pods had when the cluster was created, or to 10.42.0.0/16 if that was unset.
+                              clusterCidr lists the pod CIDRs, one per IP family (cluster-cidr). Immutable. Defaults to the Cluster's
+                              spec.clusterNetwork.pods at the time of cluster creation. If neither is set, 10.42.0.0/16 is used.
                             items:
                               maxLength: 49
                               type: string
@@ -3900,16 +3916,17 @@ spec:
                               rule: self.all(a, isIP(a))
                           clusterDomain:
                             description: |-
-                              clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the value that the Cluster's
-                              spec.clusterNetwork.serviceDomain had when the cluster was created, or to cluster.local if that was unset.
+                              clusterDomain is the DNS domain of the cluster (cluster-domain). Immutable. Defaults to the Cluster's
+                              spec.clusterNetwork.serviceDomain at the time of cluster creation. If neither is set, cluster.local is used.
                             maxLength: 253
                             minLength: 1
                             type: string
                           datastore:
                             description: |-
                               datastore configures an external datastore instead of the embedded etcd. An existing cluster cannot switch between the two.
-                              Back up the Secrets with the cluster's token and CAs: they are deleted with the Cluster, and the datastore's contents are
-                              unusable without them.
+
+                              Back up the cluster's token and CA Secrets. They are deleted with the Cluster, and the data in the datastore cannot be used
+                              without them.
                             properties:
                               endpoint:
                                 description: |-
@@ -3934,9 +3951,9 @@ spec:
                                         minLength: 1
                                         type: string
                                       name:
-                                        description: name is the name of the Secret.
-                                          A cluster's token, CA keys, kubeconfig and
-                                          bootstrap data cannot be referenced.
+                                        description: |-
+                                          name is the name of the Secret. It must not be a Secret that holds a cluster's join token, CA keys, kubeconfig or bootstrap
+                                          data.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
@@ -3949,8 +3966,8 @@ spec:
                                 type: object
                               tlsSecret:
                                 description: |-
-                                  tlsSecret references a Secret with the TLS files for the connection: ca.crt (datastore-cafile), tls.crt and tls.key
-                                  (datastore-certfile, datastore-keyfile), or all three.
+                                  tlsSecret references a Secret with the TLS files for the datastore connection. The Secret holds a CA certificate in ca.crt
+                                  (datastore-cafile), a client certificate in tls.crt and tls.key (datastore-certfile, datastore-keyfile), or both.
                                 properties:
                                   name:
                                     description: name is the name of the Secret.
@@ -4017,8 +4034,8 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           etcdExposeMetrics:
-                            description: etcdExposeMetrics serves etcd's metrics to
-                              other machines (etcd-expose-metrics).
+                            description: etcdExposeMetrics makes the etcd metrics
+                              endpoint reachable from other machines (etcd-expose-metrics).
                             type: boolean
                           etcdSnapshots:
                             description: etcdSnapshots configures the schedule and
@@ -4104,17 +4121,18 @@ spec:
                                   retention:
                                     description: |-
                                       retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Defaults to
-                                      etcdSnapshots.retention, but to 5 in K3s releases from August 2025 to early March 2026. Setting this field to the same value
-                                      as etcdSnapshots.retention does not trigger a rollout. Servers on those releases then keep using 5, and the SnapshotsUpToDate
-                                      condition reports that they need a restart.
+                                      etcdSnapshots.retention, except in K3s v1.33.4-v1.33.9, v1.34.0-v1.34.5 and v1.35.0-v1.35.2, where it defaults to 5.
+
+                                      Adding this field with the same value as etcdSnapshots.retention does not trigger a rollout. On the K3s versions above, roll
+                                      out the servers manually to apply it. The SnapshotsUpToDate condition reports when that is needed.
                                     format: int32
                                     maximum: 10000
                                     minimum: 1
                                     type: integer
                                   secret:
                                     description: |-
-                                      secret references a Secret with the S3 credentials. Its keys are etcd-s3-access-key, etcd-s3-secret-key, etcd-s3-session-token
-                                      and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's own credentials.
+                                      secret references a Secret with the S3 credentials. The supported Secret keys are etcd-s3-access-key, etcd-s3-secret-key,
+                                      etcd-s3-session-token and etcd-s3-endpoint-ca (PEM). If omitted, K3s uses the machine's credentials, such as an IAM role.
                                     properties:
                                       name:
                                         description: name is the name of the Secret.
@@ -4140,8 +4158,9 @@ spec:
                                 type: string
                             type: object
                           extraConfig:
-                            description: extraConfig holds any other setting of a
-                              K3s server, keyed as in config.yaml.
+                            description: |-
+                              extraConfig holds K3s server settings that have no dedicated field. The map keys are the setting names from the K3s
+                              config.yaml.
                             maxProperties: 100
                             properties:
                               advertise-address:
@@ -4554,8 +4573,9 @@ spec:
                             - wireguard-native
                             type: string
                           flannelExternalIP:
-                            description: flannelExternalIP uses the nodes' external
-                              addresses for pod traffic (flannel-external-ip). Immutable.
+                            description: flannelExternalIP makes Flannel use the nodes'
+                              external IP addresses for pod traffic (flannel-external-ip).
+                              Immutable.
                             type: boolean
                           flannelIPv6Masq:
                             description: flannelIPv6Masq enables masquerading for
@@ -4610,8 +4630,8 @@ spec:
                             type: string
                           serviceCidr:
                             description: |-
-                              serviceCidr lists the Service CIDRs, one per IP family (service-cidr). Immutable. Defaults to the value that the Cluster's
-                              spec.clusterNetwork.services had when the cluster was created, or to 10.43.0.0/16 if that was unset.
+                              serviceCidr lists the Service CIDRs, one per IP family (service-cidr). Immutable. Defaults to the Cluster's
+                              spec.clusterNetwork.services at the time of cluster creation. If neither is set, 10.43.0.0/16 is used.
                             items:
                               maxLength: 49
                               type: string
@@ -4641,8 +4661,8 @@ spec:
                               the K3s supervisor (supervisor-metrics). Immutable.
                             type: boolean
                           systemDefaultRegistry:
-                            description: systemDefaultRegistry is the registry of
-                              all system images (system-default-registry).
+                            description: systemDefaultRegistry is the container registry
+                              from which K3s pulls its system images (system-default-registry).
                             maxLength: 512
                             minLength: 1
                             type: string
