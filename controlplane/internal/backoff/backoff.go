@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// Retry is the result of an operation's last attempt.
+// Retry is the backoff state of one operation.
 type Retry struct {
 	// Next is the earliest time of the next attempt.
 	Next time.Time
@@ -20,8 +20,8 @@ type Retry struct {
 	backoff wait.Backoff
 }
 
-// Retries tracks operations by name. It lives only in memory, so a restart allows one early attempt. The zero value is
-// ready to use, and it is safe for concurrent use.
+// Retries tracks the backoff of failing operations by name. The state is kept in memory, so all delays are reset when the
+// operator restarts. The zero value is ready to use and is safe for concurrent use.
 type Retries struct {
 	mu      sync.Mutex
 	retries map[string]Retry

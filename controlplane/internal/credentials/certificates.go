@@ -31,7 +31,7 @@ func (in *Input) CertificatesInput() certs.Input {
 
 // verifyCertificates checks with a running server that the cluster uses the given CAs.
 func (in *Input) verifyCertificates(ctx context.Context, set *certs.Set) error {
-	// Only the server CA is trusted and not its issuers, which may have signed the CAs of other clusters too.
+	// Trust only the server CA itself. Its issuers may also have signed the CAs of other clusters, whose servers would then pass.
 	serverCA := certs.CertificateOf(set.ServerCABundle(), set.Fingerprints()[string(certs.ServerCA)])
 	supervisor, err := certs.NewSupervisor(in.Cluster, serverCA, new(set.ClientCA()), in.Now)
 	if err != nil {
@@ -48,8 +48,8 @@ func (in *Input) recoverCertificates(ctx context.Context) (map[certs.Purpose]cer
 	if err != nil {
 		return nil, err
 	}
-	// A request with a client certificate returns the CAs that the server started with, which are outdated during a rotation.
-	// A request with a token returns the CAs in the datastore.
+	// Do not authenticate with a client certificate during a CA rotation, because K3s would return the outdated CAs that the
+	// server started with. With a token, K3s returns the current CAs from the datastore.
 	if len(in.Record.FormerCAs) == 0 {
 		if bootstrap, err := in.bootstrapByCertificate(ctx, serverCA); err == nil {
 			return certs.FromServerBootstrap(bootstrap), nil
@@ -83,13 +83,14 @@ func (in *Input) fetchServerCA(ctx context.Context) ([]byte, error) {
 	return serverCA, nil
 }
 
-// expectedFingerprint returns the fingerprint of the CA that the servers must present, as stored in the initialization record. If
-// none is stored, as for a cluster that a different provider initialized, it uses the server CA Secret.
+// expectedFingerprint returns the fingerprint of the CA that the servers must present. It normally comes from the initialization
+// record annotation. A cluster that a different provider initialized has no recorded fingerprint, so the server CA Secret is used
+// instead.
 func (in *Input) expectedFingerprint(ctx context.Context) (string, error) {
 	purpose := certs.ServerCA
 	if len(in.Record.FormerCAs) > 0 {
-		// During a rotation, a server may use either the old or the new server CA, so expect the root CA that signed both. That
-		// is safe because the root CA is unique to this cluster.
+		// During a CA rotation, a server may use either the old or the new server CA, so trust the root CA that signed both. This
+		// is safe because no other cluster uses this root CA.
 		purpose = certs.Root
 	}
 	if fingerprint := in.Record.Certificates[string(purpose)]; fingerprint != "" {
@@ -115,7 +116,8 @@ func (in *Input) bootstrapByCertificate(ctx context.Context, serverCA []byte) (k
 	return supervisor.ServerBootstrap(ctx)
 }
 
-// bootstrapByToken requests the server's bootstrap files with the token in the Secret, and then with each copy of the token.
+// bootstrapByToken downloads the K3s bootstrap files, which include the CAs, from a running server. It authenticates with the
+// token from the token Secret. If that fails, it tries the tokens from [Input.tokenCandidates].
 func (in *Input) bootstrapByToken(ctx context.Context, serverCA []byte) (k3s.Bootstrap, error) {
 	supervisor, err := certs.NewSupervisor(in.Cluster, serverCA, nil, in.Now)
 	if err != nil {

@@ -28,13 +28,14 @@ type Report struct {
 	// EmbeddedEtcd is true if the servers run etcd.
 	EmbeddedEtcd bool
 
-	// EndpointErr is set if the serving certificates are not valid for the control plane endpoint.
+	// EndpointErr is set if the API server certificates are not valid for the address of the control plane endpoint.
 	EndpointErr *refusal.Error
 
-	// UploadErr is set while a failed upload of new CAs waits for its retry.
+	// UploadErr is the error of the last attempt to upload new CAs to K3s. It is set only until the next attempt is due.
 	UploadErr *refusal.Error
 
-	// WithPreviousCAs names the servers that still have to be replaced for a rotation, or is empty.
+	// WithPreviousCAs lists the Machines that still use the old CAs during a CA rotation, such as "Machines a, b". It is empty if
+	// there are none.
 	WithPreviousCAs string
 }
 
@@ -129,7 +130,7 @@ func (r *Report) IsolationCondition() metav1.Condition {
 	for i, purpose := range shared {
 		names[i] = purpose.SecretName(r.Cluster.Name)
 		if r.EmbeddedEtcd && (purpose == certs.EtcdCA || purpose == certs.EtcdPeerCA) {
-			exposure = " A worker that can reach port 2379 or 2380 of a server may be able to read and write all of etcd: allow these ports only between servers."
+			exposure = " A worker that can reach port 2379 or 2380 of a server may be able to read and write all data in etcd. Allow traffic on these ports only between servers."
 		}
 	}
 	c.Status, c.Reason = metav1.ConditionFalse, controlplanev1.CertificatesShareRootReason

@@ -25,15 +25,15 @@ type Input struct {
 	// Memory is the cluster's state from earlier reconciles.
 	Memory *Memory
 
-	// Phase and Record describe the initialization of the cluster.
+	// Phase is the cluster's initialization phase. Record is the content of the control plane's initialization record annotation.
 	Phase  initialization.Phase
 	Record *initialization.Record
 
 	// RotateCAsAfter requests a rotation of the CAs that were created before this time. Zero requests none.
 	RotateCAsAfter time.Time
 
-	// OnlySecretsLeft is true if a restore is requested and the CA Secrets cannot be verified, because the cluster has neither
-	// Machines nor recorded CA fingerprints.
+	// OnlySecretsLeft is true if a restore is requested for a cluster that has no Machines and no recorded CA fingerprints. There
+	// is then nothing to verify the CA Secrets against.
 	OnlySecretsLeft bool
 
 	// SnapshotTokenHash is the token hash of the snapshot that is being restored, or empty if it is unknown.
@@ -42,17 +42,17 @@ type Input struct {
 	// Reachable returns an error if the cluster is known to be unreachable. It must not block.
 	Reachable func(ctx context.Context) error
 
-	// TokenCopies returns the tokens that are copied into the servers' bootstrap data, oldest first. It is called only to recover
-	// from a lost Secret.
+	// TokenCopies returns the join tokens found in the servers' bootstrap data, oldest first. It is called only if the token
+	// Secret or a CA Secret was lost.
 	TokenCopies func(ctx context.Context) ([]token.Token, error)
 
-	// OldestWorker returns when the cluster's oldest worker was created, or zero if it has none. A CA rotation uses it to avoid
-	// locking out old workers.
+	// OldestWorker returns the creation time of the cluster's oldest worker, or zero if there are no workers. It is used to
+	// reject a CA rotation after which old workers could no longer connect.
 	OldestWorker func(ctx context.Context) (time.Time, error)
 }
 
-// Result holds a cluster's credentials, each with the error from reconciling it. A credential can be usable even if its error is
-// set, provided that the error is a [*refusal.Error].
+// Result holds a cluster's credentials and the error from reconciling each of them. A [*refusal.Error] may be only a warning, so
+// check the credential itself to see whether it is usable.
 type Result struct {
 	// Token is the join token, or nil if no token is safe to give to new machines.
 	Token    *token.Token
@@ -67,8 +67,8 @@ type Result struct {
 	KubeconfigErr    error
 }
 
-// Reconcile creates, verifies or restores the CAs, the token and the kubeconfig. A failure of one does not stop the others. The
-// result is valid even with an error, which contains only the failures that an immediate retry may fix.
+// Reconcile creates, verifies or restores the CAs, the token and the kubeconfig. It continues if one of them fails, and always
+// returns a valid Result. The returned error includes only the failures that an immediate retry may fix.
 func Reconcile(ctx context.Context, in Input) (Result, error) {
 	var r Result
 	r.Certificates, r.CertificatesErr = certs.Reconcile(ctx, in.CertificatesInput())

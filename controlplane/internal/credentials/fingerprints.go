@@ -5,8 +5,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// The functions in this file compute the CA fingerprints that are stored in [initialization.Record.Certificates]. Their
-// servedHash argument is the CA hash that the servers report, or empty if it is unknown.
+// The functions in this file compute the CA fingerprints that are stored in [initialization.Record.Certificates]. The servedHash
+// parameter is the server CA hash that the running servers expect in a join token, or empty if it is unknown.
 
 // InitialFingerprints returns the CA fingerprints to record for a new cluster that will use the given CAs.
 func InitialFingerprints(set *certs.Set) map[string]string { return withCAHash(set, set.CAHash()) }
@@ -14,8 +14,8 @@ func InitialFingerprints(set *certs.Set) map[string]string { return withCAHash(s
 // UploadedFingerprints returns the CA fingerprints to record after the given CAs have been uploaded to K3s.
 func UploadedFingerprints(set *certs.Set, record *initialization.Record, servedHash string) map[string]string {
 	if record.Certificates[certs.CAHashKey] != "" {
-		// If a CA hash is already recorded, the hash of these CAs can be trusted: pkg/certs accepts CAs with a different hash
-		// only after a server has confirmed them.
+		// Compute the CA hash locally instead of using the one that the servers report. This is safe once a hash is recorded,
+		// because pkg/certs accepts CAs with a different hash only after verifying them with a server.
 		servedHash = set.CAHash()
 	}
 	return withCAHash(set, servedHash)
@@ -42,8 +42,8 @@ func withCAHash(set *certs.Set, caHash string) map[string]string {
 	return fingerprints
 }
 
-// lostRoot returns the recorded fingerprint of the root CA if the root CA Secret is missing, and "" otherwise. The servers have
-// no copy of the root key, so only this fingerprint shows that the Secret once existed.
+// lostRoot detects a deleted root CA Secret. It returns the recorded fingerprint of the root CA if the Secret is missing, and ""
+// otherwise. The fingerprint is the only evidence that the Secret existed, because the servers do not store the root CA key.
 func lostRoot(set *certs.Set, record *initialization.Record) string {
 	recorded := record.Certificates[string(certs.Root)]
 	if _, found := set.Pair(certs.Root); found || certs.CertificateOf(set.ServerCABundle(), recorded) == nil {

@@ -13,7 +13,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// tokenInput returns the input of [token.Reconcile]. set is nil if the CAs are not usable.
 func (in *Input) tokenInput(set *certs.Set) token.Input {
 	input := token.Input{
 		Keeper:       in.Keeper,
@@ -31,9 +30,8 @@ func (in *Input) tokenInput(set *certs.Set) token.Input {
 	return input
 }
 
-// tokenCandidates returns the possible values of a lost token, the most likely first. They come from the servers' bootstrap data
-// and from the Secret that keeps previous tokens for snapshots. During a restore, newer copies come first, and tokens that do not
-// match the snapshot's token hash are omitted.
+// tokenCandidates returns the tokens to try when the token Secret is lost, most likely first. They are read from the servers'
+// bootstrap data and from the <cluster>-snapshot-tokens Secret.
 func (in *Input) tokenCandidates(ctx context.Context) ([]token.Token, error) {
 	copies, err := in.TokenCopies(ctx)
 	if err != nil {
@@ -46,6 +44,8 @@ func (in *Input) tokenCandidates(ctx context.Context) ([]token.Token, error) {
 	if in.Phase != initialization.Restoring {
 		return kept.Candidates(copies), nil
 	}
+	// A restore needs the token that the snapshot was encrypted with. Try the newest tokens first, and skip those that do not
+	// match the token hash of the snapshot.
 	slices.Reverse(copies)
 	return slices.DeleteFunc(kept.Candidates(copies), func(t token.Token) bool {
 		return in.SnapshotTokenHash != "" && k3s.TokenHash(t.Server) != in.SnapshotTokenHash

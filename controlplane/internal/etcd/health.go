@@ -25,7 +25,8 @@ const (
 	deadTimeout = 5 * time.Minute
 )
 
-// MemberHealth reports whether a Machine's etcd member is a healthy voter. The message explains any other result.
+// MemberHealth returns ConditionTrue if a Machine's etcd member is a healthy voter. Otherwise it returns ConditionFalse or
+// ConditionUnknown, and a message with the cause.
 func (v *View) MemberHealth(machine *clusterv1.Machine) (status metav1.ConditionStatus, message string) {
 	if !v.Initialized {
 		return metav1.ConditionUnknown, "Waiting for the control plane to be initialized"
@@ -60,7 +61,8 @@ func (v *View) lastHeartbeat() time.Time {
 	return last
 }
 
-// MissesHeartbeat reports whether any server has a ready Node but an etcd member of unknown health.
+// MissesHeartbeat reports whether a server's Node is ready while the health of its etcd member is unknown. That happens when K3s
+// has not recently updated the etcd condition on the Node.
 func (v *View) MissesHeartbeat() bool {
 	return !v.External && v.MembersErr == nil && len(v.Machines.Filter(v.NodeReady, func(machine *clusterv1.Machine) bool {
 		status, _ := v.MemberHealth(machine)
@@ -85,8 +87,8 @@ func (v *View) IsHealthy(machine *clusterv1.Machine) bool {
 	return machine.Status.NodeRef.IsDefined() && v.NodeReady(machine) && (v.External || v.IsHealthyVoter(machine))
 }
 
-// IsDead reports whether a server never started, lost its Node, or has been down for longer than a reboot takes. For a server
-// that has been down more briefly, it returns the remaining time. A healthy voter is never dead, even if its kubelet is.
+// IsDead reports whether a server has no Node or has been down for longer than deadTimeout. For a server that is down but not
+// dead yet, it also returns the time left until that timeout. A server is never dead while its etcd member is a healthy voter.
 func (v *View) IsDead(machine *clusterv1.Machine) (dead bool, remaining time.Duration) {
 	node := v.NodeOf(machine)
 	if node == nil {
@@ -112,8 +114,8 @@ func (v *View) IsStarting(machine *clusterv1.Machine) bool {
 	return v.Now.Sub(node.CreationTimestamp.Time) < readyTimeout
 }
 
-// RunningVersion returns the kubelet version of a Machine, or spec.version if its Node has not reported one. It returns "" for
-// a server that never had a Node, so that the user can still revert a version that fails to start.
+// RunningVersion returns the kubelet version of a Machine, or its spec.version if the Node has not reported one. It returns "" if
+// the Machine never had a Node. This lets the user revert an upgrade to a version that fails to start.
 func (v *View) RunningVersion(machine *clusterv1.Machine) string {
 	if info := machine.Status.NodeInfo; info != nil && info.KubeletVersion != "" {
 		return info.KubeletVersion
@@ -124,8 +126,8 @@ func (v *View) RunningVersion(machine *clusterv1.Machine) string {
 	return ""
 }
 
-// MemberVersions returns the K3s version of each server that has joined etcd, and "" for the others. A new server joins etcd
-// before it has a Node.
+// MemberVersions returns one K3s version per Machine, or "" for a Machine that has not joined etcd. Unlike [View.RunningVersion],
+// it includes a new server that has joined etcd but has no Node yet.
 func (v *View) MemberVersions() []string {
 	var versions []string
 	for _, machine := range v.sorted() {

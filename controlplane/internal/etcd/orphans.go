@@ -30,8 +30,9 @@ func (v *View) Orphans() []string {
 		}
 	}
 	for name, node := range v.Nodes {
-		// Ignore the Node of a server that is no longer in etcd. K3s normally marks such a Node with an annotation, but not if
-		// the member was removed too early for that, or if the server failed before it got a member name.
+		// Ignore a Node that is left over from a server that is no longer in etcd. K3s normally annotates such a Node, but the
+		// annotation can be missing if the member was removed soon after it joined, or if the server failed while starting. So
+		// check the member list as well.
 		_, down := k3s.DownSince(node)
 		member := k3s.EtcdMemberName(node)
 		leftover := k3s.LeftEtcd(node) || !v.External && v.Member(member) == nil && (member != "" || down)
@@ -43,13 +44,14 @@ func (v *View) Orphans() []string {
 	return orphans
 }
 
-// MatchesMachines fails if the member list is unknown, or if an etcd member or a server Node has no Machine.
+// MatchesMachines returns an error if the etcd member list is unknown, or if an etcd member or a server Node has no Machine.
 func (v *View) MatchesMachines() *refusal.Error {
 	if v.External || v.MembersErr != nil {
 		return v.MembersKnown()
 	}
 	if orphans := v.Orphans(); len(orphans) > 0 {
-		return refusal.New(OrphanReason, "No Machine matches %s. See the %s condition", strings.Join(orphans, ", "), controlplanev1.EtcdClusterHealthyCondition)
+		return refusal.New(OrphanReason, "No Machine matches %s. See the %s condition for how to fix this",
+			strings.Join(orphans, ", "), controlplanev1.EtcdClusterHealthyCondition)
 	}
 	return nil
 }
@@ -84,8 +86,8 @@ func (v *View) ServerWithoutMemberName() string {
 	return ""
 }
 
-// RemovalEnded reports whether K3s has removed the member of a placeholder Node, or has rejected the request by deleting its
-// annotation.
+// RemovalEnded reports whether K3s has finished handling the etcd member removal that a placeholder Node requests. It is true if
+// the member was removed, or if K3s rejected the request by deleting the removal annotation from the Node.
 func (v *View) RemovalEnded(placeholder *corev1.Node) bool {
 	removed := placeholder.Annotations[k3s.EtcdRemovedNodeNameAnnotation]
 	rejected := removed == "" && placeholder.Annotations[k3s.EtcdRemoveAnnotation] != "true"
@@ -113,13 +115,15 @@ func (v *View) StaleNodes() []*corev1.Node {
 // servers that are still starting.
 func (v *View) Problems() []string {
 	var problems []string
-	advice := "Restore the Machine from a newer backup of the management cluster. Do not delete the Node, because none of the remaining etcd members has a Machine"
+	advice := "Restore the Machine from a newer backup of the management cluster. Do not delete the Node: K3s would remove its etcd member, " +
+		"and no Machine has an etcd member that could keep the cluster running"
 	for _, machine := range v.sorted() {
 		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue && !v.IsStarting(machine) {
 			problems = append(problems, "Machine "+machine.Name+": "+message)
 		}
 		if v.MemberOf(machine) != nil {
-			advice = "Restore the Machine, or delete the Node. After you delete the Node, K3s removes its etcd member and you can stop the server"
+			advice = "Restore the Machine from a backup to keep this server. To remove the server instead, delete its Node, " +
+				"wait for K3s to remove its etcd member, and then shut it down"
 		}
 	}
 	for _, orphan := range v.Orphans() {

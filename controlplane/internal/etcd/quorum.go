@@ -13,7 +13,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// Reasons of the checks in this package. Each check returns nil if it passes.
+// Reasons for the errors that the checks in this package return.
 const (
 	MembersUnknownReason  = "EtcdMembersUnknown"
 	MemberJoiningReason   = "EtcdMemberJoining"
@@ -37,14 +37,15 @@ func (v *View) Voters() int {
 	return n
 }
 
-// healthyVoters counts the healthy voters, excluding one Machine and all Machines whose infrastructure is being deleted.
+// healthyVoters returns the number of Machines whose etcd member is a healthy voter. It does not count the given Machine, or
+// Machines whose infrastructure is being deleted.
 func (v *View) healthyVoters(excluded *clusterv1.Machine) int {
 	return len(v.Machines.Filter(v.IsHealthyVoter, func(machine *clusterv1.Machine) bool {
 		return machine != excluded && (machine.DeletionTimestamp.IsZero() || HasHook(machine))
 	}))
 }
 
-// MembersKnown fails if the cluster has embedded etcd and the member list could not be read.
+// MembersKnown returns an error if the cluster has embedded etcd and the member list could not be read.
 func (v *View) MembersKnown() *refusal.Error {
 	if v.MembersErr == nil || v.External {
 		return nil
@@ -52,7 +53,8 @@ func (v *View) MembersKnown() *refusal.Error {
 	return refusal.New(MembersUnknownReason, "Failed to list the etcd members: %v", v.MembersErr)
 }
 
-// NoMemberJoining fails if any member other than except has not become a voter yet.
+// NoMemberJoining returns an error if an etcd member is still a learner or has not started. The given member, which may be nil,
+// is ignored.
 func (v *View) NoMemberJoining(except *k3s.Member) *refusal.Error {
 	for i := range v.Members {
 		switch m := &v.Members[i]; {
@@ -66,7 +68,8 @@ func (v *View) NoMemberJoining(except *k3s.Member) *refusal.Error {
 	return nil
 }
 
-// CanAdd fails unless every Machine has a healthy voter. etcd rejects a new member while it has a learner or a voter is down.
+// CanAdd returns an error unless every Machine's etcd member is a healthy voter. etcd rejects new members while an existing
+// member is a learner or is down.
 func (v *View) CanAdd() *refusal.Error {
 	if v.External {
 		return nil
@@ -82,8 +85,8 @@ func (v *View) CanAdd() *refusal.Error {
 	return nil
 }
 
-// CanRemove fails if removing a Machine's member would leave etcd without a quorum of healthy voters. It passes if the member
-// list is unknown, so callers must check MembersKnown first.
+// CanRemove returns an error if removing a Machine's etcd member would leave too few healthy voters for a quorum. It returns nil
+// if the member list is unknown, so callers must check [View.MembersKnown] first.
 func (v *View) CanRemove(machine *clusterv1.Machine) *refusal.Error {
 	if v.External || v.MembersErr != nil {
 		return nil
@@ -115,7 +118,7 @@ func (v *View) missingNodesAdvice(except *clusterv1.Machine) string {
 	return ". Restart K3s on " + text.Machines(missing) + " to register the missing Node again"
 }
 
-// CanRemoveOrphan fails if removing a voter that has no Machine would leave etcd without a quorum of healthy voters.
+// CanRemoveOrphan returns an error if removing an etcd voter that has no Machine would leave too few healthy voters for a quorum.
 func (v *View) CanRemoveOrphan(member string) *refusal.Error {
 	if v.healthyVoters(nil) >= quorum(v.Voters()-1) {
 		return nil
@@ -123,7 +126,7 @@ func (v *View) CanRemoveOrphan(member string) *refusal.Error {
 	return refusal.New(QuorumReason, "etcd member %s has no Machine and no Node, but cannot be removed because too few other voters are healthy", member)
 }
 
-// HasQuorum fails if too few voters are healthy. The voter of a starting server counts as healthy.
+// HasQuorum returns an error if etcd has too few healthy voters for a quorum. A server that is still starting counts as healthy.
 func (v *View) HasQuorum() *refusal.Error {
 	if v.External || v.MembersErr != nil {
 		return v.MembersKnown()
@@ -139,9 +142,11 @@ func (v *View) HasQuorum() *refusal.Error {
 	return refusal.New(QuorumReason, "etcd has %d healthy voters of %d, but its quorum needs %d", healthy, voters, quorum(voters))
 }
 
-// CannotJoinLate guards the deletion of a Machine whose server has not been seen in etcd. It fails if the server may have joined
-// unnoticed, or may still join before its infrastructure is deleted. Deleting such a server would cost a two-member etcd cluster
-// its quorum. bootStart is when the server began to boot, or zero if it has no bootstrap data.
+// CannotJoinLate checks that it is safe to delete a Machine that has no known etcd member. It returns an error if the server may
+// already have joined etcd, or may still join. Deleting the server would then leave a dead member behind, and a two-member etcd
+// cluster would lose its quorum.
+//
+// bootStart is when the server began to boot, or zero if it has no bootstrap data.
 func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *refusal.Error {
 	member := v.PresumedMemberOf(machine)
 	if machine.Status.NodeRef.IsDefined() || v.MemberNameOf(machine) != "" || member != nil && member.Started() || bootStart.IsZero() {
@@ -149,13 +154,15 @@ func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *
 	}
 	voters, healthy := v.Voters(), v.healthyVoters(machine)
 	if orphans := v.Orphans(); len(orphans) > 0 && healthy < quorum(voters) {
-		return refusal.New(OrphanReason, "No Machine matches %s, which may belong to the deleted Machine %s. Delete that Node so that K3s removes its etcd member",
+		return refusal.New(OrphanReason, "No Machine matches %s. This may be the server of Machine %s, which is being deleted. "+
+			"Delete the server's Node so that K3s removes its etcd member",
 			strings.Join(orphans, ", "), machine.Name)
 	}
-	// The server can still join only if all voters are healthy, because etcd rejects new members otherwise.
+	// Wait for the server to join etcd only if all voters are healthy. Otherwise it cannot join, because etcd rejects new
+	// members.
 	if deadline := bootStart.Add(BootTimeout); healthy == voters && deadline.After(v.Now) {
-		return refusal.New(MayStillJoinReason, "Machine %s may still join etcd, so its deletion waits until %s. If K3s cannot start on it, "+
-			"remove its annotation %s to continue now", machine.Name, text.Time(deadline), controlplanev1.PreTerminateHookAnnotation)
+		return refusal.New(MayStillJoinReason, "Machine %s may still join etcd, so its deletion is delayed until %s. If you know that K3s cannot start "+
+			"on this Machine, remove the annotation %s from it to skip the delay", machine.Name, text.Time(deadline), controlplanev1.PreTerminateHookAnnotation)
 	}
 	return nil
 }

@@ -46,7 +46,8 @@ func (v *View) NodeOf(machine *clusterv1.Machine) *corev1.Node {
 	if machine.Status.NodeRef.IsDefined() {
 		return v.Nodes[machine.Status.NodeRef.Name]
 	}
-	// A Machine whose Node has the wrong provider ID never gets a nodeRef, but its server can still be an etcd voter.
+	// Without a nodeRef, find the Node by provider ID or through the etcd member. A Machine never gets a nodeRef if its Node has
+	// the wrong provider ID, but its server can still be an etcd voter.
 	member := v.memberAt(addressesOf(machine))
 	for _, node := range v.Nodes {
 		if machine.Spec.ProviderID != "" && node.Spec.ProviderID == machine.Spec.ProviderID ||
@@ -115,13 +116,13 @@ func (v *View) MemberNameOf(machine *clusterv1.Machine) string {
 	return machine.Annotations[controlplanev1.EtcdMemberAnnotation]
 }
 
-// HoldsLease reports whether a Machine's server is the one that removes etcd members. The Lease contains the host name,
-// while the Node name is in lower case and, in some clouds, includes a domain.
+// HoldsLease reports whether a Machine's server holds K3s's etcd Lease, which makes it the server that removes etcd members.
 func (v *View) HoldsLease(machine *clusterv1.Machine) bool {
 	node := v.NodeOf(machine)
 	if node == nil {
 		return false
 	}
+	// The Lease holder is a host name. The Node name is that host name in lower case, and some clouds append a domain to it.
 	host, _, _ := strings.Cut(node.Name, ".")
 	return strings.EqualFold(node.Name, v.LeaseHolder) || strings.EqualFold(host, v.LeaseHolder)
 }

@@ -30,7 +30,8 @@ const (
 	// metadataManager is the default field manager for the labels and annotations of KThreesConfigs and infrastructure machines.
 	metadataManager = "capi-kthreescontrolplane-metadata"
 
-	// GuessedManager is the field manager that the API server assigns to all fields of an object without managed fields.
+	// GuessedManager is the field manager that the API server creates on the first server-side apply to an object that has no
+	// managed fields. It owns all fields that existed before that apply.
 	GuessedManager = "before-first-apply"
 )
 
@@ -96,12 +97,12 @@ func (w *Writer) applyMetadata(ctx context.Context, current client.Object) error
 	return nil
 }
 
-// metadataOwner returns the field manager with which to apply an object's labels and annotations. That is normally
-// metadataManager. However, cluster-api-k3s up to v0.4 applied them as fieldManager, and only the same manager can remove them,
-// so such objects keep using fieldManager. If fieldManager also owns the spec, it is not used, because applying only metadata
-// would delete the spec.
+// metadataOwner returns the field manager to use when applying an object's labels and annotations, normally metadataManager.
 func metadataOwner(object client.Object) string {
 	for _, entry := range object.GetManagedFields() {
+		// cluster-api-k3s up to v0.4 applied labels and annotations as fieldManager. Keep using that manager, because no other
+		// manager can remove them. The exception is an object whose spec fieldManager also owns: applying only the metadata would
+		// delete that spec.
 		if entry.Manager == fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil &&
 			!bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:spec"`)) {
 			return fieldManager
@@ -110,15 +111,16 @@ func metadataOwner(object client.Object) string {
 	return metadataManager
 }
 
-// annotateExpiry adds the certificate expiry date to a KThreesConfig from cluster-api-k3s, which does not set it. K3s issues the
-// certificates just before it registers the Node. A date in the past is skipped, because a restart must have renewed them.
+// annotateExpiry adds the certificate expiry annotation to a KThreesConfig that lacks it because cluster-api-k3s created it.
 func (w *Writer) annotateExpiry(ctx context.Context, machine *clusterv1.Machine, config *bootstrapv1.KThreesConfig) error {
 	node := w.Etcd.NodeOf(machine)
 	if config.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation] != "" || node == nil {
 		return nil
 	}
+	// K3s issues its certificates just before it registers the Node, so the Node's creation time gives their expiry date.
 	expiry := node.CreationTimestamp.Add(k3s.CertificateLifetime)
 	if expiry.Before(w.Etcd.Now) {
+		// K3s must have renewed the certificates during a restart, so their real expiry date is unknown.
 		return nil
 	}
 	patch := client.MergeFrom(config.DeepCopy())
@@ -129,8 +131,8 @@ func (w *Writer) annotateExpiry(ctx context.Context, machine *clusterv1.Machine,
 	return nil
 }
 
-// dropGuessedManager removes the before-first-apply entry from a Machine's managed fields. That entry co-owns all fields, so a
-// field that the user removes from spec.machineTemplate would otherwise stay on the Machine.
+// dropGuessedManager removes the before-first-apply field manager from a Machine's managed fields. While that manager co-owns a
+// field, removing the field from spec.machineTemplate would not remove it from the Machine.
 func (w *Writer) dropGuessedManager(ctx context.Context, machine *clusterv1.Machine) error {
 	isGuessed := func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == GuessedManager }
 	if !slices.ContainsFunc(machine.ManagedFields, isGuessed) {

@@ -17,11 +17,11 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// defaultNodeDeletionTimeoutSeconds is the default of Cluster API's Machine webhook. Without it, a Machine would always differ
-// from its desired state and be applied in every reconcile.
+// defaultNodeDeletionTimeoutSeconds is the default that Cluster API's Machine webhook sets. The desired state must use the same
+// default, or every reconcile would find a difference and apply the Machine again.
 const defaultNodeDeletionTimeoutSeconds int32 = 10
 
-// Desired computes the desired state of a Group's objects.
+// Desired computes the desired state of the control plane's Machines and KThreesConfigs.
 type Desired struct {
 	*Group
 
@@ -34,11 +34,11 @@ type Creation struct {
 	// Name is set only for a server that restores a snapshot. Other Machines get a generated name.
 	Name string
 
-	// Snapshot is the snapshot that the server restores, or empty.
+	// Snapshot is the name or path of the etcd snapshot that the new server will restore. It is empty for all other servers.
 	Snapshot string
 
-	// First is true if the server will initialize the cluster. Its KThreesConfig is created without a bootstrap role, and gets
-	// the init role once the Machine's name is saved in the initialization record.
+	// First is true if the server will initialize the cluster. Its KThreesConfig gets the init bootstrap role later, after the
+	// Machine's name has been saved in the initialization record annotation.
 	First bool
 
 	FailureDomain string
@@ -74,8 +74,9 @@ func (d *Desired) Machine(machine *clusterv1.Machine) *clusterv1.Machine {
 	}
 	desired.Spec.Taints = template.Spec.Taints
 	if len(template.Spec.Taints) > 0 && !feature.Gates.Enabled(feature.MachineTaintPropagation) {
-		// Without the feature gate, Cluster API's webhook rejects new taints, so keep the Machine's current ones. Do not remove
-		// them: if an operator upgrade omitted the gate by mistake, workloads could move onto the servers of every cluster.
+		// Cluster API's webhook rejects new taints while the feature gate is disabled, so leave the Machine's taints unchanged.
+		// Clearing them would be unsafe: if the gate was disabled by mistake, workloads could be scheduled on the servers of
+		// every cluster.
 		desired.Spec.Taints = machine.Spec.Taints
 	}
 	return desired
@@ -162,7 +163,7 @@ func copyMap(m map[string]string) map[string]string {
 	return c
 }
 
-// Config returns the KThreesConfig of a new server. network has the values that the server inherits from the Cluster.
+// Config returns the KThreesConfig of a new server. The network parameter holds the network settings inherited from the Cluster.
 func (d *Desired) Config(c *Creation, name string, network clusternetwork.Network) *bootstrapv1.KThreesConfig {
 	var annotations map[string]string
 	switch {

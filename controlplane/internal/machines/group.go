@@ -76,9 +76,8 @@ func Read(ctx context.Context, cache, apiReader client.Reader, cluster *clusterv
 	return g, nil
 }
 
-// List returns the cluster's control plane Machines in two groups: those that this control plane controls or can adopt, and those
-// that have a different controller. While the control plane is being deleted, the first group has only Machines that are labeled
-// as its own.
+// List returns the cluster's control plane Machines in two groups. The first has the Machines that this control plane controls or
+// can adopt, and the second has those with a different controller.
 func (g *Group) List(ctx context.Context, reader client.Reader) (own, foreign collections.Machines, err error) {
 	all, err := collections.GetFilteredMachinesForCluster(ctx, reader, g.Cluster, collections.ControlPlaneMachines(g.Cluster.Name))
 	if err != nil {
@@ -86,6 +85,7 @@ func (g *Group) List(ctx context.Context, reader client.Reader) (own, foreign co
 	}
 	own, foreign = all.Filter(collections.Not(g.hasOtherController)), all.Filter(g.hasOtherController)
 	if !g.ControlPlane.DeletionTimestamp.IsZero() {
+		// A control plane that is being deleted adopts no Machines, so keep only those that are labeled with its name.
 		own = own.Filter(g.hasControlPlaneLabel)
 	}
 	return own, foreign, nil
@@ -146,7 +146,7 @@ func (g *Group) Replicas() int {
 	return len(g.Active())
 }
 
-// LacksServer reports whether there are fewer active Machines than replicas.
+// LacksServer reports whether the control plane needs to scale up. Machines that are being deleted are not counted.
 func (g *Group) LacksServer() bool { return len(g.Active()) < g.Replicas() }
 
 // MaxSurge returns how many Machines a rollout may add above the number of replicas.
@@ -160,11 +160,11 @@ func (g *Group) MaxSurge() int {
 // Names returns the sorted names of Machines. Iterating in this order keeps messages stable between reconciles.
 func Names(machines collections.Machines) []string { return slices.Sorted(maps.Keys(machines)) }
 
-// BootStart returns when a Machine's server could start to boot: the later of when it got bootstrap data and when its
-// infrastructure became ready. It returns zero if there is no bootstrap data. Data that is only on the KThreesConfig counts,
-// because Cluster API will pass it on even to a deleted Machine. The infrastructure need not be ready yet, because some providers
-// report it as ready only once K3s runs.
+// BootStart returns when a Machine's server began to boot, or zero if it has no bootstrap data. This is the time when the
+// bootstrap data or the infrastructure became ready, whichever is later. The infrastructure is ignored until it is ready, because
+// some providers report it as ready only once K3s runs.
 func (g *Group) BootStart(machine *clusterv1.Machine) time.Time {
+	// Bootstrap data counts as soon as the KThreesConfig has it, because Cluster API will pass it on even to a deleted Machine.
 	start := renderedAt(g.Configs[machine.Name])
 	if start.IsZero() && machine.Spec.Bootstrap.DataSecretName == nil {
 		return start
@@ -177,8 +177,9 @@ func (g *Group) BootStart(machine *clusterv1.Machine) time.Time {
 	return start
 }
 
-// renderedAt returns when bootstrap data was rendered, or zero if that is unknown or config is nil. It derives the time from
-// the certificate expiry, which the bootstrap provider records before it stores the data.
+// renderedAt returns when a KThreesConfig's bootstrap data was rendered, or zero if that is unknown or config is nil. The
+// bootstrap provider sets the certificate expiry annotation just before it stores the data, so the result is that expiry minus
+// the certificate lifetime.
 func renderedAt(config *bootstrapv1.KThreesConfig) time.Time {
 	if config == nil {
 		return time.Time{}

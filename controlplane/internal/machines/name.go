@@ -22,12 +22,12 @@ const (
 	// maxNameLength is the maximum length of a host name and of a label value.
 	maxNameLength = 63
 
-	// maxNameValueLength limits the result of a function in a name template.
+	// maxNameValueLength is the maximum number of bytes that a function in the Machine name template may return.
 	maxNameValueLength = 4096
 )
 
-// NewName returns a name for a new Machine, and falls back to the default pattern if spec.machineNaming.template fails. The
-// fallback is for templates that fail only for some random values; [Group.CheckNaming] rejects those that always fail.
+// NewName generates a Machine name from spec.machineNaming.template. If the template fails, it uses the default name pattern.
+// This happens only if the failure depends on the random suffix, because [Group.CheckNaming] rejects other broken templates.
 func (g *Group) NewName() string {
 	random := utilrand.String(randomLength)
 	name, err := g.renderName(random)
@@ -39,7 +39,8 @@ func (g *Group) NewName() string {
 
 // CheckNaming returns an error if spec.machineNaming.template does not produce a valid name.
 func (g *Group) CheckNaming() error {
-	// Use a fixed value for .random, because the error appears in a condition and must not change between reconciles.
+	// Use a fixed value for the template variable .random. Errors are shown in a condition, whose message must stay the same
+	// between reconciles.
 	if _, err := g.renderName(strings.Repeat("x", randomLength)); err != nil {
 		return fmt.Errorf("spec.machineNaming.template is invalid: %w. Correct or remove it", err)
 	}
@@ -57,7 +58,7 @@ func (g *Group) renderName(random string) (string, error) {
 		return "", err
 	}
 	if repetition.MatchString(parsed.Root.String()) {
-		return "", errors.New("the actions range, template and block are not supported")
+		return "", errors.New("the template actions {{range}}, {{template}} and {{block}} are not supported")
 	}
 	var text strings.Builder
 	err = parsed.Execute(&text, map[string]any{
@@ -83,7 +84,8 @@ func truncateName(name, random string) string {
 	return name
 }
 
-// boundedFunctions override the built-in template functions whose output can be longer than their input.
+// boundedFunctions replaces the built-in template functions that can produce large strings with versions that limit their output.
+// This keeps a Machine name template from exhausting the operator's memory.
 var boundedFunctions = template.FuncMap{
 	"print":    func(args ...any) (string, error) { return bounded(fmt.Sprint(args...)) },
 	"println":  func(args ...any) (string, error) { return bounded(fmt.Sprintln(args...)) },
@@ -95,7 +97,7 @@ var boundedFunctions = template.FuncMap{
 
 func bounded(value string) (string, error) {
 	if len(value) > maxNameValueLength {
-		return "", fmt.Errorf("the result is longer than %d bytes", maxNameValueLength)
+		return "", fmt.Errorf("a template function returned more than %d bytes", maxNameValueLength)
 	}
 	return value, nil
 }

@@ -31,10 +31,11 @@ func (g *Group) hasOtherController(machine *clusterv1.Machine) bool {
 	return controller != nil && !clustersecret.RefersTo(*controller, g.ControlPlane.Name)
 }
 
-// hasControlPlaneLabel reports whether a Machine is labeled with the control plane's name. Unlike the owner reference, the label
-// survives a backup and restore. An empty label value also matches, because cluster-api-k3s sets the label that way.
+// hasControlPlaneLabel reports whether a Machine is labeled with the control plane's name. Unlike an owner reference, this label
+// survives a backup and restore.
 func (g *Group) hasControlPlaneLabel(machine *clusterv1.Machine) bool {
 	name, ok := machine.Labels[clusterv1.MachineControlPlaneNameLabel]
+	// cluster-api-k3s sets the label to an empty value, so accept that too.
 	return ok && (name == "" || format.MustEqualValue(g.ControlPlane.Name, name))
 }
 
@@ -48,8 +49,8 @@ func (g *Group) noForeignMachines() *refusal.Error {
 		"while Cluster %s has control plane Machines that belong to a different controller", machine.Name, controller.Kind, controller.Name, g.Cluster.Name)
 }
 
-// allAdoptable fails if there is a control plane Machine without a controller that cannot be adopted. Machines that are labeled
-// with this control plane's name are not checked, because they belonged to it before.
+// allAdoptable returns an error if the control plane cannot adopt one of the Machines that have no controller. It skips Machines
+// that are labeled with this control plane's name, because they already belonged to it.
 func (g *Group) allAdoptable() *refusal.Error {
 	for _, name := range Names(g.Machines) {
 		machine := g.Machines[name]
@@ -80,8 +81,9 @@ func adoptionObstacle(machine *clusterv1.Machine, version string) string {
 	return ""
 }
 
-// Adopt prepares the adoption of Machines that have no controller, or that an earlier control plane of this name controlled.
-// [Writer.Sync] then sets the controller reference.
+// Adopt prepares Machines for adoption by removing their owner references to a deleted control plane with the same name. It also
+// records an event for each Machine that is new to this control plane. [Writer.Sync] completes the adoption by setting the
+// controller reference.
 func (w *Writer) Adopt(ctx context.Context) error {
 	unowned := w.Machines.Filter(func(m *clusterv1.Machine) bool { return !metav1.IsControlledBy(m, w.ControlPlane) })
 	if len(unowned) == 0 {
@@ -101,8 +103,8 @@ func (w *Writer) Adopt(ctx context.Context) error {
 	return nil
 }
 
-// confirmMayAdopt verifies without a cache that the control plane exists and is not being deleted. Otherwise the garbage
-// collector would delete the adopted Machines.
+// confirmMayAdopt reads the control plane from the API server, and returns an error if it was deleted or is being deleted. If a
+// deleted control plane adopted Machines, the garbage collector would delete them.
 func (w *Writer) confirmMayAdopt(ctx context.Context) error {
 	current := &controlplanev1.KThreesControlPlane{}
 	if err := w.APIReader.Get(ctx, client.ObjectKeyFromObject(w.ControlPlane), current); err != nil {

@@ -42,8 +42,8 @@ func (g *Group) NextToDelete(view *etcd.View, outdated collections.Machines) *cl
 		prefer(collections.Not(view.IsHealthyVoter))
 	}
 	eligible = g.inFullestDomain(eligible)
-	// The server that holds K3s's etcd Lease carries out member removals. If it removes its own member, it cannot record the
-	// result, and no other server can take over until the Lease expires after 45 seconds.
+	// Avoid the server that holds K3s's etcd Lease, because it performs all etcd member removals. After removing its own member,
+	// it could not report the result, and further removals would stall for 45 seconds until the Lease expires.
 	prefer(collections.Not(view.HoldsLease))
 	return eligible.Oldest()
 }

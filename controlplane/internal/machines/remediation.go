@@ -62,7 +62,7 @@ func (g *Group) LastRemediation() *Remediation {
 	return last
 }
 
-// HasReplacement reports whether an active Machine was created for a remediation.
+// HasReplacement reports whether the replacement Machine for the given remediation exists and is not being deleted.
 func (g *Group) HasReplacement(remediation *Remediation) bool {
 	return len(g.Active().Filter(func(machine *clusterv1.Machine) bool {
 		record := RemediationFor(machine)
@@ -75,13 +75,16 @@ func (g *Group) Unhealthy() collections.Machines {
 	return g.Machines.Filter(collections.IsUnhealthyAndOwnerRemediated)
 }
 
-// NextRemediation returns the Remediation to record for an unhealthy Machine, and how long it must still wait for
-// spec.remediation.retryPeriodSeconds. The remediation counts as a retry if the Machine is itself a replacement that failed
-// early. It does not count if the Machine is outdated, because the next Machine will have a different spec.
+// NextRemediation returns the Remediation to record for an unhealthy Machine, and how long to wait before remediating it. The
+// wait is the remainder of spec.remediation.retryPeriodSeconds and applies only to a retry.
+//
+// A remediation is a retry if the Machine is itself a replacement and failed within spec.remediation.minHealthyPeriodSeconds.
+// Replacing an outdated Machine is never a retry, because the next Machine will have a different spec.
 func (g *Group) NextRemediation(machine *clusterv1.Machine, outdated bool, now time.Time) (Remediation, time.Duration) {
 	record := Remediation{Machine: machine.Name, Timestamp: metav1.NewTime(now.UTC().Truncate(time.Second))}
 	if pending := g.PendingRemediation(); pending != nil && pending.Machine != machine.Name {
-		// Only one pending remediation is stored, and this one will overwrite it, so carry over its retry count.
+		// The control plane stores only one pending remediation. Keep the retry count of the remediation that is about to be
+		// overwritten.
 		record.RetryCount = pending.RetryCount
 	}
 	last, spec := RemediationFor(machine), g.ControlPlane.Spec.Remediation

@@ -66,7 +66,8 @@ func (w *Writer) deleteUnclaimedObject(ctx context.Context, object client.Object
 	return nil
 }
 
-// isReferenced reports whether any Machine references the object. cluster-api-k3s names such objects differently from their Machine.
+// isReferenced reports whether any Machine references the given KThreesConfig or infrastructure machine. Looking for a Machine
+// with the same name is not enough, because cluster-api-k3s gave these objects names of their own.
 func (w *Writer) isReferenced(object client.Object) bool {
 	return len(w.Machines.Filter(func(machine *clusterv1.Machine) bool {
 		return machine.Spec.Bootstrap.ConfigRef.Name == object.GetName() || machine.Spec.InfrastructureRef.Name == object.GetName()

@@ -69,8 +69,9 @@ func (g *Group) OldestWorker(ctx context.Context, reader client.Reader) (time.Ti
 	return oldest, nil
 }
 
-// StaleWorkerNodes returns the worker Nodes whose Machines no longer exist, as after a restore. It omits Nodes that are older
-// than the control plane object: their Machines may have been lost with a management cluster while the workers keep running.
+// StaleWorkerNodes returns the worker Nodes whose Machine no longer exists, such as Nodes that a snapshot restore brought back.
+// It skips Nodes that are older than the KThreesControlPlane. Those workers may still be running, because their Machines may only
+// have been lost with a previous management cluster.
 func (g *Group) StaleWorkerNodes(ctx context.Context, reader client.Reader, nodes []corev1.Node) ([]*corev1.Node, error) {
 	all, err := g.listAll(ctx, reader)
 	if err != nil {

@@ -30,7 +30,7 @@ type Writer struct {
 	Deleter   capicontrollerutil.ClientWithDeleteResponse
 	Recorder  events.EventRecorder
 
-	// Written is called with the resourceVersion of each Machine that was created or deleted.
+	// Written is called after a Machine is created or deleted, with the resourceVersion of that write.
 	Written func(resourceVersion string)
 }
 
@@ -103,15 +103,17 @@ func (w *Writer) createInfraMachine(ctx context.Context, name string) (*unstruct
 	return infra, nil
 }
 
-// DryRunConfig returns the error that the API server would return for the KThreesConfig of a new server.
+// DryRunConfig validates the KThreesConfig of a new server with a dry-run create request, and returns the API server's error.
 func (w *Writer) DryRunConfig(ctx context.Context, network clusternetwork.Network) error {
-	// Use a fixed name, because the error appears in a condition and must not change between reconciles.
+	// Use a fixed name instead of a generated one. Errors include the name and are shown in a condition, whose message must stay
+	// the same between reconciles.
 	config := w.Config(&Creation{}, w.ControlPlane.Name, network)
 	config.Labels, config.Annotations = w.machineLabels(), copyMap(w.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
 	return w.Client.Create(ctx, config, client.DryRunAll, client.FieldOwner(fieldManager))
 }
 
-// AssignRole sets the bootstrap role on a Machine's KThreesConfig. The bootstrap provider renders no data without a role.
+// AssignRole annotates a Machine's KThreesConfig with its bootstrap role: init, join or restore. The bootstrap provider does not
+// generate bootstrap data until the role is set.
 func (w *Writer) AssignRole(ctx context.Context, machine *clusterv1.Machine, role string) error {
 	before := w.Configs[machine.Name]
 	config := before.DeepCopy()
@@ -177,8 +179,7 @@ func (w *Writer) Discard(ctx context.Context, machine *clusterv1.Machine) error 
 	return w.Delete(ctx, machine, "Restoring", "because it is not part of the restored cluster")
 }
 
-// sharesNodeWithRestoredServer reports whether the nodeRef of an old Machine has the same name as the restored server's Node.
-// That Node may not exist yet, so its name is derived from the etcd member name, which is <node name>-<8 hex digits>.
+// sharesNodeWithRestoredServer reports whether the server that restores a snapshot reuses the Node name of the given old Machine.
 func (d *Desired) sharesNodeWithRestoredServer(machine *clusterv1.Machine) bool {
 	restored := d.Machines[d.Record.Machine]
 	if !d.Record.Restores() || restored == nil || machine.Name == restored.Name || !machine.Status.NodeRef.IsDefined() {
@@ -188,6 +189,8 @@ func (d *Desired) sharesNodeWithRestoredServer(machine *clusterv1.Machine) bool 
 	if member == nil {
 		return false
 	}
+	// The restored server's Node may not exist yet, so take its name from the etcd member name, which is <node name>-<8 hex
+	// digits>.
 	end := strings.LastIndex(member.Name, "-")
 	return end > 0 && member.Name[:end] == machine.Status.NodeRef.Name
 }

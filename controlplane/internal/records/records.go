@@ -17,15 +17,16 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// kind describes one annotation that is backed up in the Secret. Its value is treated as opaque text, and an empty value means
-// that it is not set.
+// kind describes one control plane annotation that is backed up in a Secret. An empty value is the same as a missing annotation.
 type kind struct {
-	// The annotation field is the annotation key on the control plane, and the key field is the matching data key in the Secret.
+	// annotation is the name of the control plane annotation. key is where the backup Secret stores its value.
 	annotation, key string
 
-	// compare, if set, returns a positive number if value a is newer than b, a negative number if it is older, and zero to let
-	// the revision numbers decide. Set it if reverting the annotation could destroy data, because kubectl apply can revert a
-	// single annotation without changing the revision.
+	// compare optionally orders two values of the annotation. It returns a positive number if a is newer than b, a negative
+	// number if a is older, and zero if it cannot tell. A nonzero result overrides the revision numbers.
+	//
+	// Set compare if an old value could cause data loss. The revision numbers do not detect every old value, because kubectl
+	// apply can revert one annotation and leave the revision unchanged.
 	compare func(a, b string) int
 }
 
@@ -35,10 +36,10 @@ var kinds = []kind{
 	{annotation: controlplanev1.RemediationInProgressAnnotation, key: "remediation"},
 }
 
-// revisionKey is the Secret's key for the revision.
+// revisionKey is the data key under which the backup Secret stores its revision number.
 const revisionKey = "revision"
 
-// Data is the data of the records Secret. Nil means that the Secret does not exist.
+// Data is the content of the Secret that backs up the control plane's annotations. It is nil if the Secret does not exist.
 type Data map[string][]byte
 
 func (d Data) revision() int64 { return parseRevision(string(d[revisionKey])) }
@@ -47,7 +48,8 @@ func revisionOf(annotations map[string]string) int64 {
 	return parseRevision(annotations[controlplanev1.RecordsRevisionAnnotation])
 }
 
-// parseRevision returns 0 for a missing or invalid revision. The limit of 62 bits leaves room to count up.
+// parseRevision parses a revision number, and returns 0 if it is missing or invalid. It accepts only 62 bits, so that
+// incrementing the result cannot overflow.
 func parseRevision(text string) int64 {
 	revision, err := strconv.ParseInt(text, 10, 62)
 	if err != nil {
@@ -56,7 +58,7 @@ func parseRevision(text string) int64 {
 	return max(revision, 0)
 }
 
-// Agree reports whether the annotations and their backup in the Secret have the same revision and the same values.
+// Agree reports whether the control plane's annotations match their backup in the Secret, including the revision number.
 func Agree(annotations map[string]string, stored Data) bool {
 	return revisionOf(annotations) == stored.revision() && sameRecords(annotations, stored)
 }
@@ -70,14 +72,15 @@ func sameRecords(annotations map[string]string, stored Data) bool {
 	return true
 }
 
-// Merge returns a copy of the control plane's annotations in which stale values are replaced with those from the backup Secret.
+// Merge returns a copy of the control plane's annotations, with stale values replaced by those from the backup Secret.
 //
-// The Secret wins if its revision is higher, which means that the control plane object was replaced. Otherwise the annotations
-// win. They can be newer because writing the Secret failed, because the Secret was deleted or restored from an old backup, or
-// because a user or an older operator changed them.
+// The annotations are stale if the Secret has a higher revision number, as happens after kubectl replace. Otherwise the
+// annotations are kept, even if the Secret has different values.
 func Merge(annotations map[string]string, stored Data) map[string]string {
 	merged := make(map[string]string, len(annotations))
 	maps.Copy(merged, annotations)
+	// The annotations can be newer than the Secret for several reasons: writing the Secret failed, the Secret was deleted or
+	// restored from an old backup, or a user or an older operator changed the annotations.
 	replaced := stored.revision() > revisionOf(annotations)
 	for _, k := range kinds {
 		value, useStored := string(stored[k.key]), replaced
@@ -97,8 +100,8 @@ func Merge(annotations map[string]string, stored Data) map[string]string {
 	return merged
 }
 
-// Stamp sets the revision annotation in annotations, and returns the Secret data that backs them up. It increases the revision
-// only if a backed-up value has changed. Unknown keys in the Secret are kept, because a newer operator may have added them.
+// Stamp prepares the control plane's annotations for saving. It sets the revision annotation, which it increases if a backed-up
+// value has changed, and returns the new data for the backup Secret.
 func Stamp(annotations map[string]string, stored Data, now time.Time) Data {
 	revision := max(revisionOf(annotations), stored.revision())
 	if !sameRecords(annotations, stored) {
@@ -112,6 +115,7 @@ func Stamp(annotations map[string]string, stored Data, now time.Time) Data {
 	text := strconv.FormatInt(revision, 10)
 	annotations[controlplanev1.RecordsRevisionAnnotation] = text
 	data := make(Data, len(kinds)+1)
+	// Keep unknown keys, because a newer operator may have added them to the Secret.
 	maps.Copy(data, stored)
 	data[revisionKey] = []byte(text)
 	for _, k := range kinds {

@@ -14,23 +14,25 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// Store reads and writes the records of one control plane during one reconcile. Call Load before Save.
+// Store reads and writes a control plane's state annotations and the Secret that backs them up. Use a new Store for each
+// reconcile, and call Load before Save.
 type Store struct {
-	// Keeper reads and writes the Secret on behalf of the control plane. Keeper.Initialized must not be derived from that Secret,
-	// because it determines whether the Secret may be adopted.
+	// Keeper reads and writes the backup Secret. Do not compute Keeper.Initialized from that Secret's content: a Secret left over
+	// from a deleted cluster would make the new cluster look initialized, and would then be adopted.
 	Keeper clustersecret.Keeper
 
-	// Written points to the revision that was last written for this control plane, and is used to detect a stale Secret in the
-	// cache. The caller must keep the value between reconciles.
+	// Written points to the revision number that was last written to the backup Secret. A cached Secret with a lower revision is
+	// stale. The caller must keep the value between reconciles.
 	Written *int64
 
-	// annotations are the control plane's annotations as stored in the API server.
+	// annotations holds the control plane's annotations as stored in the API server, without the in-memory repairs made by Load.
 	annotations map[string]string
 
-	// secret is the Secret that backs up the annotations. It is nil if that Secret does not exist or belongs to something else.
+	// secret is the Secret that backs up the annotations. It is nil if that Secret does not exist or does not belong to this
+	// cluster.
 	secret *corev1.Secret
 
-	// foreign is the reason why the Secret cannot be used, or nil.
+	// foreign is set if the backup Secret belongs to the user or to a different cluster.
 	foreign *refusal.Error
 }
 
@@ -50,22 +52,23 @@ func (s *Store) Load(ctx context.Context) (repaired bool, err error) {
 	return !maps.Equal(s.annotations, controlPlane.GetAnnotations()), nil
 }
 
-// Foreign returns an error if the backup Secret belongs to the user or to a different cluster. In that case [Store.Save] writes
-// only the annotations.
+// Foreign returns an error if the name of the backup Secret is taken by a Secret of the user or of a different cluster. In that
+// case [Store.Save] writes the annotations without a backup.
 func (s *Store) Foreign() *refusal.Error { return s.foreign }
 
-// read returns the backup Secret. It uses the cached Secret only if that matches the annotations and is at least as new as the
-// last write. Matching the annotations is not enough, because they may have been reverted to the same old values that a stale
-// cache still has.
+// read returns the backup Secret. It reads from the API server unless the cached Secret is known to be up to date.
 func (s *Store) read(ctx context.Context) (*corev1.Secret, error) {
 	key := client.ObjectKey{Namespace: s.Keeper.Cluster.Namespace, Name: s.name()}
 	cached, err := clustersecret.Read(ctx, key, s.Keeper.Client)
+	// A cached Secret that matches the annotations can still be stale, because the annotations may have been reverted to the same
+	// old values. So also compare its revision with the one that was last written.
 	if err == nil && Agree(s.annotations, cached.Data) && Data(cached.Data).revision() >= *s.Written {
 		return cached, nil
 	}
 	live, err := clustersecret.Read(ctx, key, s.Keeper.APIReader)
 	if err == nil {
-		// The revision can go down if the Secret is restored from a backup.
+		// Remember the Secret's revision even if it is lower than the last one written, as happens when the Secret is restored
+		// from a backup.
 		*s.Written = Data(live.Data).revision()
 	}
 	return live, err
@@ -82,17 +85,14 @@ func (s *Store) checkOwner(secret *corev1.Secret) *refusal.Error {
 	return refusal.In(s.Keeper.Check(secret))
 }
 
-// Save writes annotations to the control plane, then updates the backup Secret. It skips writes that would change nothing. It
-// modifies annotations, which must not be nil. The caller must not act on the new values unless Save returns nil.
-//
-// The control plane is written first, so that its optimistic lock rejects changes that were planned from a stale object. If
-// writing the Secret then fails and the object is replaced before the retry, the new values are lost. That is harmless, because
-// nothing has acted on them.
+// Save writes the given annotations to the control plane and to the backup Secret, unless they are unchanged. It adds the
+// revision annotation to the map, which must not be nil. The caller must not act on the new values unless Save succeeds.
 func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 	if s.foreign != nil {
 		if s.foreign.RetryAfter > 0 && !maps.Equal(annotations, s.annotations) {
-			// The Secret is left over from a deleted cluster with the same name, so wait for the garbage collector. If the
-			// annotations were saved now, the new cluster would count as initialized and adopt that Secret.
+			// The backup Secret is left over from a deleted cluster with the same name. Save nothing until it is garbage
+			// collected. Otherwise the new cluster would be marked as initialized, and an initialized cluster would adopt the
+			// leftover Secret.
 			return fmt.Errorf("saving the records: %s", s.foreign.Message)
 		}
 		return s.annotate(ctx, annotations)
@@ -102,6 +102,9 @@ func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 		stored = s.secret.Data
 	}
 	data := Stamp(annotations, stored, s.Keeper.Now)
+	// Write the control plane before the Secret, so that its optimistic lock rejects values that were computed from a stale
+	// object. If the Secret write then fails, the new values have no backup and can be lost. That is harmless, because the caller
+	// has not acted on them.
 	if err := s.annotate(ctx, annotations); err != nil {
 		return err
 	}
@@ -115,8 +118,8 @@ func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 	if s.secret == nil {
 		return nil
 	}
-	// EnsureMetadata returns the Secret along with an error if a different controller keeps claiming it. Ignore that error,
-	// because the data has been saved.
+	// If a different controller keeps taking ownership of the Secret, EnsureMetadata returns both the Secret and an error. Ignore
+	// that error, because the data is already saved.
 	if kept, err := s.Keeper.EnsureMetadata(ctx, s.secret); kept == nil {
 		return err
 	}
@@ -151,7 +154,7 @@ func (s *Store) write(ctx context.Context, data Data) (err error) {
 		return err
 	}
 	if !created {
-		return fmt.Errorf("creating Secret %s: it appeared during the reconcile", s.name())
+		return fmt.Errorf("creating Secret %s: it already exists", s.name())
 	}
 	s.secret = secret
 	return nil

@@ -19,7 +19,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// maxFreshAge is the maximum age of the snapshot that a rollout requires.
+// maxFreshAge is how old a snapshot may be to count as the backup that is required before a rollout.
 const maxFreshAge = time.Hour
 
 // Catalog holds the known etcd snapshots of a cluster, along with the cluster state that is needed to evaluate them.
@@ -42,7 +42,8 @@ type Catalog struct {
 // HasBucket reports whether the spec configures an S3 bucket for snapshots.
 func (c *Catalog) HasBucket() bool { return snapshot.SettingsOf(c.ControlPlane).Bucket != nil }
 
-// HasFresh reports whether a recent snapshot of this cluster has the given name prefix and is in the bucket, if one is configured.
+// HasFresh reports whether this cluster has a snapshot with the given name prefix that is younger than maxFreshAge. If an S3
+// bucket is configured, only snapshots in the bucket count.
 func (c *Catalog) HasFresh(prefix string) bool {
 	return slices.ContainsFunc(c.Known, func(s snapshot.Snapshot) bool {
 		// Compare the token hashes to exclude the snapshots of a deleted cluster that used the same bucket.
@@ -55,8 +56,8 @@ func (c *Catalog) HasFresh(prefix string) bool {
 // preserves two things that K3s's list can lack: the K3s version of a snapshot whose server has been replaced, and S3 snapshots
 // that a new server has not discovered yet.
 func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.Snapshot {
-	// Filter out other clusters' snapshots only if the token is verified. Otherwise the servers may be using an unknown token,
-	// and their snapshots would be dropped by mistake.
+	// Use the token hashes to drop the snapshots of other clusters. Skip this while the current token is unavailable: the servers
+	// may be using a token that is not in TokenHashes, so this cluster's own snapshots would be dropped.
 	if c.Token != nil {
 		listed = snapshot.WithTokens(listed, c.TokenHashes)
 	}
@@ -87,8 +88,8 @@ func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.
 	return listed
 }
 
-// hasNewServer reports whether any server is less than an hour old. The list of snapshots may then be incomplete, because a
-// cluster that was just restored or initialized lists the bucket only after ten minutes.
+// hasNewServer reports whether any server is less than an hour old. If so, K3s's snapshot list may be incomplete, because K3s
+// first scans the S3 bucket ten minutes after a cluster is initialized or restored.
 func (c *Catalog) hasNewServer(view *etcd.View) bool {
 	return len(c.Machines.Filter(func(machine *clusterv1.Machine) bool {
 		node := view.NodeOf(machine)

@@ -19,7 +19,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// Reasons of the checks in this package. Each check returns nil if it passes.
+// Reasons for the errors that the checks in this package return.
 const (
 	UnavailableReason  = "SnapshotUnavailable"
 	IncompatibleReason = "SnapshotIncompatible"
@@ -29,8 +29,8 @@ const (
 // maxClockSkew is how far spec.restore.requestedAt may be in the future.
 const maxClockSkew = 5 * time.Minute
 
-// Verified returns the name of the snapshot that passed the checks before the current restore request started to delete servers.
-// It returns "" if no snapshot has passed them for this request.
+// Verified returns the name of the snapshot that has passed validation for the current spec.restore, or "" if none has. The name
+// is recorded before the restore deletes any server.
 func (c *Catalog) Verified() string {
 	requested, verified := &c.ControlPlane.Spec.Restore, c.Record.Verified
 	if verified == nil || !verified.RequestedAt.Equal(&requested.RequestedAt) ||
@@ -40,8 +40,8 @@ func (c *Catalog) Verified() string {
 	return verified.Snapshot
 }
 
-// Resolve looks up a snapshot by name, by path, or as "latest". For an unknown name or path, it returns a Snapshot with only Name
-// set. If "latest" cannot be resolved, Name is empty. TokenHash is cleared if spec.restore.ignoreTokenHash is set.
+// Resolve returns the snapshot for a name, a file path or "latest". If the snapshot is unknown, the result has only its Name set,
+// and for "latest" even Name is empty. The result has no TokenHash if spec.restore.ignoreTokenHash is true.
 func (c *Catalog) Resolve(name string) snapshot.Snapshot {
 	wanted := c.find(name)
 	if c.ignoresTokenHash() {
@@ -60,8 +60,8 @@ func (c *Catalog) find(name string) snapshot.Snapshot {
 	if name == controlplanev1.LatestSnapshot {
 		name = cmp.Or(c.Verified(), name)
 	} else {
-		// Also search the snapshots annotation. It includes snapshots with an unknown token, which are never chosen as "latest"
-		// but can be requested by name.
+		// Also search the control plane's snapshots annotation. Unlike c.Known, it includes snapshots that were encrypted with an
+		// unknown token. The user can request those by name, but "latest" never selects them.
 		recorded, _ := snapshot.RecordOf(c.ControlPlane)
 		candidates = slices.Concat(candidates, recorded)
 	}
@@ -76,7 +76,7 @@ func (c *Catalog) ignoresTokenHash() bool {
 	return ptr.Deref(c.ControlPlane.Spec.Restore.IgnoreTokenHash, false)
 }
 
-// CheckRequest fails if a new server could not download or read the requested snapshot.
+// CheckRequest returns an error if a new server would be unable to download or read the snapshot that spec.restore requests.
 func (c *Catalog) CheckRequest() *refusal.Error {
 	switch wanted := c.Requested(); {
 	case c.ControlPlane.Spec.Restore.RequestedAt.After(c.Now.Add(maxClockSkew)):
@@ -96,18 +96,18 @@ func (c *Catalog) CheckRequest() *refusal.Error {
 	return nil
 }
 
-// CheckCAs fails if the CAs in the requested snapshot are incompatible with the current CAs. After restoring such a snapshot, the
-// operator would be unable to connect to the server, and no other server could join it.
+// CheckCAs returns an error if the CAs in the requested snapshot are incompatible with the current CAs. After restoring such a
+// snapshot, the operator would be unable to connect to the server, and no other server could join it.
 func (c *Catalog) CheckCAs(set *certs.Set) *refusal.Error {
 	wanted := c.Requested()
 	if set == nil || wanted.Created.IsZero() || !wanted.Created.Time.Before(set.CompatibleSince()) {
 		return nil
 	}
-	return refusal.New(IncompatibleReason, "Snapshot %s has CAs that are incompatible with the current ones, because later CA rotations "+
-		"moved them to different root CAs. Choose a snapshot that was taken after %s", wanted.Name, text.Time(set.CompatibleSince()))
+	return refusal.New(IncompatibleReason, "Snapshot %s contains CAs that are incompatible with the current ones, because the cluster's root CAs "+
+		"have changed since it was taken. Choose a snapshot that was taken after %s", wanted.Name, text.Time(set.CompatibleSince()))
 }
 
-// CheckToken fails if the named snapshot is known to be encrypted with a token other than the current one.
+// CheckToken returns an error if the named snapshot is known to be encrypted with a token other than the current one.
 func (c *Catalog) CheckToken(name string) *refusal.Error {
 	wanted := c.Resolve(name)
 	if wanted.TokenHash == "" || c.Token == nil || wanted.TokenHash == k3s.TokenHash(c.Token.Server) {
@@ -117,12 +117,13 @@ func (c *Catalog) CheckToken(name string) *refusal.Error {
 }
 
 func (c *Catalog) wrongToken(name, hash string) *refusal.Error {
-	const override = "If the current token is the right one, set spec.restore.ignoreTokenHash to true"
+	const override = "If you are sure that the snapshot was encrypted with the current token, set spec.restore.ignoreTokenHash to true"
 	if len(c.TokenHashes) > 0 && !slices.Contains(c.TokenHashes, hash) {
-		return refusal.New(WrongTokenReason, "Snapshot %s needs an unknown token with the hash %s and may belong to a different cluster. Choose a different "+
-			"snapshot, or write that token to Secret %s. %s", name, hash, token.SecretName(c.Cluster.Name), override)
+		return refusal.New(WrongTokenReason, "Snapshot %s needs an unknown token (hash %s), so it may belong to a different cluster. Choose a different "+
+			"snapshot, or write the token that encrypted this snapshot to Secret %s. %s", name, hash, token.SecretName(c.Cluster.Name), override)
 	}
-	return refusal.New(WrongTokenReason, "Snapshot %s is labeled with the hash of a previous token. To use that token, copy key %s of Secret %s to key value of Secret %s. %s",
+	return refusal.New(WrongTokenReason, "Snapshot %s appears to be encrypted with a previous token of this cluster. To switch back to that token, "+
+		"copy data.%s of Secret %s to data.value of Secret %s. %s",
 		name, hash, token.SnapshotSecretName(c.Cluster.Name), token.SecretName(c.Cluster.Name), override)
 }
 
@@ -134,20 +135,23 @@ type BucketEntry struct {
 	TokenHash string
 }
 
-// CheckOutlivesServers fails unless the requested snapshot is in the S3 bucket and belongs to this cluster. A restore deletes
-// running servers before it reads the snapshot, so a wrong name or a snapshot on their disks would lose all data. Pass a nil
-// entry if the bucket lookup failed; reporting that error is up to the caller.
+// CheckOutlivesServers returns an error unless the requested snapshot is in the S3 bucket and belongs to this cluster. A restore
+// deletes the running servers before it reads the snapshot, so all data would be lost if the snapshot turned out to be unusable.
+//
+// If the bucket lookup failed, pass a nil entry and report the lookup error separately.
 func (c *Catalog) CheckOutlivesServers(entry *BucketEntry) *refusal.Error {
 	name, bucket := c.ControlPlane.Spec.Restore.Snapshot, snapshot.SettingsOf(c.ControlPlane).Bucket
 	list := fmt.Sprintf("To list this cluster's snapshots, run clusterctl k3s snapshots %s -n %s", c.Cluster.Name, c.Cluster.Namespace)
 	if path.IsAbs(name) {
-		return refusal.New(UnavailableReason, "Snapshot %s is a file, but it must be in a bucket before running servers are deleted. %s", name, list)
+		return refusal.New(UnavailableReason, "Snapshot %s is a file on a server's disk, and the restore would delete the running servers first. "+
+			"Choose a snapshot in the S3 bucket instead. %s", name, list)
 	}
 	known := c.find(name)
 	if bucket == nil || known.Name == "" || entry == nil {
 		return nil // CheckRequest reports a missing bucket or name.
 	}
-	// Prefer the token hash that the server reported for its local copy, which is more reliable than the S3 object's metadata.
+	// Prefer the token hash that K3s reported for the snapshot file on the server's disk. The hash in the S3 object's metadata is
+	// less reliable.
 	switch hash := cmp.Or(known.TokenHash, entry.TokenHash); {
 	case !entry.Found:
 		return refusal.New(UnavailableReason, "Snapshot %s does not exist at %s. %s", known.Name, bucket.Location(known.Name), list)

@@ -17,7 +17,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-// listingDelay is how late a scheduled snapshot may appear in the list. K3s lists the bucket every ten minutes.
+// listingDelay is the grace period for a scheduled snapshot to appear in K3s's snapshot list. It is needed because K3s scans the
+// S3 bucket only every ten minutes.
 const listingDelay = 30 * time.Minute
 
 // Condition returns the SnapshotsUpToDate condition. notInitialized is the message for a cluster that is not initialized yet.
@@ -62,19 +63,21 @@ func (c *Catalog) last() *snapshot.Snapshot {
 	return &c.Known[0]
 }
 
-// expectedSince returns the time from which missed scheduled snapshots are counted, which is normally that of the last snapshot.
-// It is never earlier than the cluster's initialization or restore, because older snapshots may be in the bucket from before a
-// restore or from a deleted cluster.
+// expectedSince returns the time from which to count missed scheduled snapshots. This is normally the time of the last snapshot.
 func (c *Catalog) expectedSince(last *snapshot.Snapshot) time.Time {
+	// Never count from before the cluster was initialized or restored. The bucket can hold older snapshots, from before the
+	// restore or from a deleted cluster.
 	times := []time.Time{c.Record.Time.Time}
 	switch {
 	case last != nil:
 		times = append(times, last.Created.Time)
 	case len(c.Machines) > 0 && c.HasBucket():
-		// Count from the oldest Machine, because the bucket may have been configured only by the rollout that created it.
+		// No snapshot is in the bucket yet. Count from the creation of the oldest Machine, because earlier Machines may not have
+		// had the bucket configured.
 		times = append(times, c.Machines.Oldest().CreationTimestamp.Time)
 	case len(c.Machines) > 0:
-		// Count from the newest Machine, because the server that it replaced may have had the only local snapshots.
+		// No snapshot is known. Count from the creation of the newest Machine, because earlier snapshots may have been lost with
+		// the disk of the server that it replaced.
 		times = append(times, c.Machines.Newest().CreationTimestamp.Time)
 	}
 	return slices.MaxFunc(times, time.Time.Compare)
@@ -91,9 +94,9 @@ func isOverdue(schedule string, since, now time.Time) bool {
 	return !second.IsZero() && now.After(second.Add(listingDelay))
 }
 
-// retentionDifference returns a message if the servers keep a different number of S3 snapshots than the spec requests, and ""
-// otherwise. The user must trigger a rollout to fix this. Setting s3.retention to the same value as retention does not trigger
-// one, because it is treated as the default.
+// retentionDifference returns a warning if the servers keep a different number of S3 snapshots than the spec requests, and ""
+// otherwise. The warning asks the user to start a rollout, because setting s3.retention to the same value as retention does not
+// count as a spec change.
 func (c *Catalog) retentionDifference(isOutdated collections.Func) string {
 	if !c.HasBucket() {
 		return ""
@@ -111,7 +114,8 @@ func (c *Catalog) retentionDifference(isOutdated collections.Func) string {
 			continue
 		}
 		if kept, _ := k3s.S3Retention(&config.Spec, machine.Spec.Version); kept != requested && !isOutdated(machine) {
-			return fmt.Sprintf("Machine %s keeps %d snapshots in the bucket, not %d, because it was created without s3.retention. Run %s", name, kept, requested, restart)
+			return fmt.Sprintf("Machine %s keeps %d snapshots in the bucket, not %d, because it was created before etcdSnapshots.s3.retention was set. "+
+				"To replace it, run %s", name, kept, requested, restart)
 		}
 	}
 	return ""

@@ -33,7 +33,8 @@ type Cluster interface {
 
 	CreateNode(ctx context.Context, node *corev1.Node) error
 
-	// PatchNode writes the difference between two versions of a Node. It fails with a conflict if before is stale.
+	// PatchNode patches a Node with the changes between the two given versions. It uses an optimistic lock, so it returns a
+	// conflict error if the Node has changed in the meantime.
 	PatchNode(ctx context.Context, before, after *corev1.Node) error
 
 	// DeleteNode deletes a Node. A missing Node is not an error.
@@ -42,7 +43,7 @@ type Cluster interface {
 	// EtcdLeaseHolder returns the host name of the server that removes etcd members.
 	EtcdLeaseHolder(ctx context.Context) (string, error)
 
-	// Snapshots lists the snapshots in the locations that the control plane configures.
+	// Snapshots lists the cluster's etcd snapshots in the storage locations that the control plane's spec configures.
 	Snapshots(ctx context.Context, controlPlane *controlplanev1.KThreesControlPlane) ([]snapshot.Snapshot, error)
 
 	// DeleteEtcdProxy deletes the etcd proxy that the servers of cluster-api-k3s deploy, if it exists.

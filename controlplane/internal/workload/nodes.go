@@ -13,8 +13,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// RequestRemoval annotates a Node so that K3s removes its etcd member. It fails if node is stale, because K3s never
-// acknowledges a second request for a member that it has already removed.
+// RequestRemoval annotates a Node so that K3s removes its etcd member. It returns a conflict error if the given Node is stale.
+// This prevents a second request for a member that is already removed, which K3s would never acknowledge.
 func RequestRemoval(ctx context.Context, c Cluster, node *corev1.Node, member *k3s.Member) error {
 	after := node.DeepCopy()
 	metav1.SetMetaDataAnnotation(&after.ObjectMeta, k3s.EtcdRemoveAnnotation, "true")
@@ -40,14 +40,14 @@ func CancelRemoval(ctx context.Context, c Cluster, node *corev1.Node) error {
 	return nil
 }
 
-// CreatePlaceholder requests the removal of an etcd member that has no Node. K3s removes members only through Nodes, so it
-// creates a placeholder Node. It does nothing if an uncached list finds a Node with the member's name or address. etcd gives
-// an address to only one member at a time, so either match means that the member has a Node.
+// CreatePlaceholder requests the removal of an etcd member that has no Node. K3s accepts such a request only as an annotation on
+// a Node, so this function creates a placeholder Node. It does nothing if the member turns out to have a Node.
 func CreatePlaceholder(ctx context.Context, c Cluster, member *k3s.Member) (created bool, err error) {
 	nodes, err := c.AllNodes(ctx)
 	if err != nil {
 		return false, err
 	}
+	// A Node with the member's address belongs to that member, because no two etcd members can have the same address.
 	hasAddress := func(a corev1.NodeAddress) bool { return a.Address == etcd.PeerHost(member) }
 	for i := range nodes {
 		if k3s.EtcdMemberName(&nodes[i]) == member.Name || slices.ContainsFunc(nodes[i].Status.Addresses, hasAddress) {
@@ -60,8 +60,8 @@ func CreatePlaceholder(ctx context.Context, c Cluster, member *k3s.Member) (crea
 	return true, nil
 }
 
-// PlaceholderNode returns an unschedulable Node that requests the removal of a member. It has the control plane label, because
-// the cache holds only Nodes with that label.
+// PlaceholderNode returns an unschedulable Node whose annotations request that K3s remove the given etcd member. The Node has the
+// control plane label, because the operator caches only Nodes with that label.
 func PlaceholderNode(member *k3s.Member) *corev1.Node {
 	return &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{

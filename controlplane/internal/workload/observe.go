@@ -35,7 +35,7 @@ type Query struct {
 	// ServerCA is the fingerprint of the server CA that the servers should use. If it is empty, their CA is not checked.
 	ServerCA string
 
-	// CAHash and LeaseHolder are true if [Observe] must also read the CA hash and the holder of K3s's etcd Lease.
+	// CAHash and LeaseHolder enable the optional reads that fill Observation.CAHash and Observation.LeaseHolder.
 	CAHash, LeaseHolder bool
 }
 
@@ -51,7 +51,7 @@ type Observation struct {
 	Nodes    map[string]*corev1.Node
 	NodesErr error
 
-	// Placeholder is the Node that [CreatePlaceholder] created, or nil.
+	// Placeholder is the temporary Node that [CreatePlaceholder] created to remove an etcd member, or nil if there is none.
 	Placeholder *corev1.Node
 
 	// Members is the etcd member list. MembersErr is set if it could not be read.
@@ -61,10 +61,11 @@ type Observation struct {
 	// LeaseHolder is the host name of the server that removes etcd members, or empty if it is unknown.
 	LeaseHolder string
 
-	// PreviousServers is true if a restore is in progress and the endpoint still leads to a server of the old etcd cluster.
+	// PreviousServers is true during a restore if the control plane endpoint still routes to a server from before the restore.
 	PreviousServers bool
 
-	// PreviousCAs is true if the server behind the endpoint does not use Query.ServerCA. CAsErr is set if that is unknown.
+	// PreviousCAs is true if the server at the control plane endpoint does not use the CA in Query.ServerCA yet. CAsErr is set if
+	// the server's CA could not be read.
 	PreviousCAs bool
 	CAsErr      error
 
@@ -116,7 +117,7 @@ func Observe(ctx context.Context, c Cluster, q Query) Observation {
 	return o
 }
 
-var errPreviousServers = errors.New("the previous servers are reachable again")
+var errPreviousServers = errors.New("the control plane endpoint routes to a server from before the restore")
 
 // probe returns nil if the first server, or the server that restores a snapshot, accepts requests.
 func probe(ctx context.Context, supervisor Supervisor, q Query) error {
@@ -164,9 +165,9 @@ func (o *Observation) readSupervisor(ctx context.Context, supervisor Supervisor,
 		}
 		o.LacksEndpointName = supervisor.LacksEndpointName(ctx)
 	}
-	// Read the UID through the supervisor instead of the cluster cache. The cache can stay connected to a server that was removed
-	// from etcd and can no longer serve reads. That would deadlock, because the server's pre-terminate hook is removed only once
-	// the UID is known.
+	// Read the cluster UID through the supervisor, not the cluster cache. The cache can stay connected to a deleted server that
+	// has left etcd and cannot serve reads. Waiting for that read would deadlock, because the server's pre-terminate hook is not
+	// removed until the UID is known.
 	if uid, err := supervisor.ClusterUID(ctx); err == nil {
 		o.ClusterUID = uid
 	}

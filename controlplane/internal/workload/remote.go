@@ -128,9 +128,9 @@ func (r *Remote) EtcdLeaseHolder(ctx context.Context) (string, error) {
 	return ptr.Deref(lease.Spec.HolderIdentity, ""), err
 }
 
-// Snapshots implements [Cluster]. Snapshots are not cached, because a second watch would take a third of the memory that the
-// operator uses per cluster. Changes still trigger a reconcile, because K3s annotates its Node whenever it updates the snapshot
-// list.
+// Snapshots implements [Cluster]. It reads from the API server, because watching snapshots would take a third of the operator's
+// memory per cluster. The Node watch still triggers a reconcile when the snapshot list changes, because K3s then updates an
+// annotation on the server's Node.
 func (r *Remote) Snapshots(ctx context.Context, controlPlane *controlplanev1.KThreesControlPlane) (listed []snapshot.Snapshot, err error) {
 	err = r.uncached(ctx, func(c client.Client) error {
 		listed, err = snapshot.ListOf(ctx, c, controlPlane)
@@ -155,8 +155,8 @@ func (r *Remote) DeleteEtcdProxy(ctx context.Context) error {
 			object.SetName("etcd-proxy")
 			switch err := c.Delete(ctx, object); {
 			case apierrors.IsNotFound(err) || meta.IsNoMatchError(err):
-				// Stop at the first missing object. If the Addon does not exist, K3s did not install the proxy, and a DaemonSet
-				// with this name belongs to the user.
+				// If the Addon does not exist, K3s did not install the etcd proxy. Stop here, because a DaemonSet with the same
+				// name would belong to the user.
 				return nil
 			case err != nil:
 				return fmt.Errorf("deleting %s %s: %w", kind.Kind, object.GetName(), err)
