@@ -18,21 +18,21 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// specPaths are where the two CRDs have the schema of a KThreesConfigSpec.
+// specPaths locates the KThreesConfigSpec schema in each of the two CRDs.
 var specPaths = []struct{ crd, path string }{
 	{"kthreesconfigs." + bootstrapv1.GroupVersion.Group, "/properties/spec"},
 	{"kthreescontrolplanes." + controlplanev1.GroupVersion.Group, "/properties/spec/properties/kthreesConfigSpec"},
 }
 
-// TestReconcile_AnAddedDefaultReplacesNoMachine starts a release whose CRDs have a new default over an existing server.
-func TestReconcile_AnAddedDefaultReplacesNoMachine(t *testing.T) {
+// A new release may add a default to its CRDs while servers exist.
+func TestReconcile_NewCRDDefaultReplacesNoMachine(t *testing.T) {
 	cases := []struct {
 		name string
 		crds []int
 	}{
 		{name: "both providers are upgraded", crds: []int{0, 1}},
-		{name: "the bootstrap provider comes first", crds: []int{0}},
-		{name: "the control plane provider comes first", crds: []int{1}},
+		{name: "the bootstrap provider is upgraded first", crds: []int{0}},
+		{name: "the control plane provider is upgraded first", crds: []int{1}},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
@@ -57,12 +57,12 @@ func TestReconcile_AnAddedDefaultReplacesNoMachine(t *testing.T) {
 			f.controlPlane.Spec.KThreesConfigSpec.ServerConfig.TLSSan = []string{"b"}
 			require.NoError(t, env.Client.Patch(context.Background(), f.controlPlane, client.MergeFrom(before)))
 			f.run(t, 1)
-			assert.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.RollingOutCondition), "a real change is seen")
+			assert.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.RollingOutCondition), "a real change starts a rollout")
 		})
 	}
 }
 
-// addDefaultToCRD adds a default to a field of the specs in one of the two CRDs until the test ends.
+// addDefaultToCRD adds a default for clusterDomain to the CRD specPaths[i] until the test ends.
 func addDefaultToCRD(t *testing.T, i int) {
 	t.Helper()
 	crd := &apiextensionsv1.CustomResourceDefinition{}
@@ -77,7 +77,7 @@ func addDefaultToCRD(t *testing.T, i int) {
 	t.Cleanup(func() { patch("remove") })
 }
 
-// awaitDefault waits until the API server puts the default where its CRD has it, and only there.
+// awaitDefault waits until the API server applies the default to objects of the given CRDs, and to no others.
 func (f *fixture) awaitDefault(t *testing.T, crds []int) {
 	t.Helper()
 	ctx := context.Background()

@@ -49,8 +49,8 @@ func TestReconcile_PropagatesMetadataInPlace(t *testing.T) {
 	assert.Equal(t, bootstrapv1.RoleInit, config.Annotations[bootstrapv1.BootstrapRoleAnnotation])
 }
 
-// The API server loses the managed fields of what is written while the webhook for its versions is away.
-func TestReconcile_RemovesMetadataThoughManagedFieldsWereLost(t *testing.T) {
+// The API server drops the managed fields of objects that are written while the conversion webhook is down.
+func TestReconcile_RemovesMetadataAfterManagedFieldsWereLost(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.MachineTemplate.ObjectMeta.Labels = map[string]string{"team": "a", "old": "1"}
@@ -71,8 +71,8 @@ func TestReconcile_RemovesMetadataThoughManagedFieldsWereLost(t *testing.T) {
 	assert.NotContains(t, machine.Labels, "old")
 }
 
-// Whoever was started with --watch-filter overlooks a server without the label.
-func TestReconcile_PassesTheWatchFilterLabelOn(t *testing.T) {
+// Controllers that run with --watch-filter ignore a server's objects unless they have the label.
+func TestReconcile_PropagatesTheWatchFilterLabel(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		metav1.SetMetaDataLabel(&cp.ObjectMeta, clusterv1.WatchLabel, "before")

@@ -19,27 +19,27 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// newRotation is a control plane with three servers whose CAs were just replaced in the Secrets.
+// newRotation returns the scope of a control plane with three servers whose CAs were just replaced in the Secrets.
 func newRotation(t *testing.T) *scope {
 	t.Helper()
 	in := newCertificatesInput(t)
-	former, err := certs.Reconcile(context.Background(), in)
+	previous, err := certs.Reconcile(context.Background(), in)
 	require.NoError(t, err)
-	in.Initialized, in.Fingerprints = true, former.Fingerprints()
+	in.Initialized, in.Fingerprints = true, previous.Fingerprints()
 	in.Now = testTime.Add(time.Hour)
 	in.RotateBefore = testTime.Add(time.Minute)
 
 	s := testScope(3)
-	setRecord(t, s, &initialization.Record{Machine: "m0", Served: true, Certificates: former.Fingerprints()})
+	setRecord(t, s, &initialization.Record{Machine: "m0", Served: true, Certificates: previous.Fingerprints()})
 	for range 2 {
 		s.credentials.Certificates, err = certs.Reconcile(context.Background(), in)
 		require.NoError(t, err)
 	}
-	require.NotEqual(t, former.Fingerprints(), s.credentials.Certificates.Fingerprints())
+	require.NotEqual(t, previous.Fingerprints(), s.credentials.Certificates.Fingerprints())
 	return s
 }
 
-// replaceServers puts new servers in the place of m0, m1 and m2.
+// replaceServers replaces m0, m1 and m2 with new servers.
 func replaceServers(s *scope) {
 	for _, name := range []string{"m0", "m1", "m2"} {
 		addServer(s, "new-"+name)
@@ -52,7 +52,7 @@ func replaceServers(s *scope) {
 func TestDecide_RotatesTheCAsStepByStep(t *testing.T) {
 	s := newRotation(t)
 	p := decide(s)
-	require.True(t, p.uploadCAs, "K3s gets them before a server is replaced")
+	require.True(t, p.uploadCAs, "the CAs are uploaded before a server is replaced")
 	assert.Nil(t, p.create)
 	assert.Equal(t, []string{"m0", "m1", "m2"}, p.record.FormerCAs)
 	assert.Equal(t, s.credentials.Certificates.Fingerprints(), p.record.Certificates)
@@ -60,8 +60,8 @@ func TestDecide_RotatesTheCAsStepByStep(t *testing.T) {
 	setRecord(t, s, p.record)
 
 	p = decide(s)
-	assert.False(t, p.uploadCAs, "once")
-	require.NotNil(t, p.create, "then the servers are replaced")
+	assert.False(t, p.uploadCAs, "the CAs are uploaded only once")
+	require.NotNil(t, p.create, "the servers are replaced after the upload")
 	assert.Len(t, s.outdated(), 3)
 	assert.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Machines m0, m1, m2")
 
@@ -69,7 +69,7 @@ func TestDecide_RotatesTheCAsStepByStep(t *testing.T) {
 	s.workload.PreviousCAs = true
 	p = decide(s)
 	assert.Empty(t, s.outdated())
-	assert.Nil(t, p.record, "a server has joined with the former ones all the same")
+	assert.Nil(t, p.record, "the rotation is incomplete while a new server serves the previous CAs")
 	assert.Equal(t, slowPoll, p.requeueAfter)
 	assert.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Restart K3s")
 
@@ -82,11 +82,11 @@ func TestDecide_RotatesTheCAsStepByStep(t *testing.T) {
 	assert.Nil(t, decide(s).record)
 }
 
-func TestDecide_GivesK3sNewCAsOnlyWhenItCanBeReachedAfterwards(t *testing.T) {
+func TestDecide_PostponesCAUploadWhileAPreconditionFails(t *testing.T) {
 	for name, change := range map[string]func(*scope){
-		"the cluster doesn't answer":    loseAPI,
-		"the kubeconfig is the old one": func(s *scope) { s.credentials.KubeconfigErr = errors.New("conflict") },
-		"K3s has just refused them": func(s *scope) {
+		"the cluster is unreachable":     loseAPI,
+		"the kubeconfig was not updated": func(s *scope) { s.credentials.KubeconfigErr = errors.New("conflict") },
+		"K3s recently rejected the CAs": func(s *scope) {
 			s.retries = map[string]backoff.Retry{uploadCAsOperation: {Next: s.now.Add(time.Minute), Cause: "no"}}
 		},
 	} {
@@ -95,7 +95,7 @@ func TestDecide_GivesK3sNewCAsOnlyWhenItCanBeReachedAfterwards(t *testing.T) {
 			change(s)
 			p := decide(s)
 			assert.False(t, p.uploadCAs)
-			assert.Nil(t, p.record, "what the servers use stays on record")
+			assert.Nil(t, p.record, "the record keeps the CAs that the servers use")
 			assert.Empty(t, s.outdated())
 		})
 	}
@@ -108,15 +108,15 @@ func TestDecide_SendsNewCAsOnlyToTheRecordedOrAcceptedCluster(t *testing.T) {
 		sentBefore, accepted bool
 		sends                bool
 	}{
-		"the same cluster":                           {uid: "a", sends: true},
-		"a different cluster":                        {uid: "b"},
-		"the UID can't be read":                      {},
-		"the members can't be read":                  {membersErr: errors.New("down")},
-		"a different cluster during the rollout":     {uid: "b", sentBefore: true},
-		"an accepted cluster during the rollout":     {uid: "b", sentBefore: true, accepted: true, sends: true},
-		"an accepted cluster with an unknown UID":    {sentBefore: true, accepted: true, sends: true},
-		"a needless permission during the rollout":   {uid: "a", sentBefore: true, accepted: true},
-		"a permission while the members are unknown": {membersErr: errors.New("down"), sentBefore: true, accepted: true},
+		"the same cluster":                                        {uid: "a", sends: true},
+		"a different cluster":                                     {uid: "b"},
+		"the UID can't be read":                                   {},
+		"the members can't be read":                               {membersErr: errors.New("down")},
+		"a different cluster during the rollout":                  {uid: "b", sentBefore: true},
+		"an accepted cluster during the rollout":                  {uid: "b", sentBefore: true, accepted: true, sends: true},
+		"an accepted cluster with an unknown UID":                 {sentBefore: true, accepted: true, sends: true},
+		"an unnecessary allow-init annotation during the rollout": {uid: "a", sentBefore: true, accepted: true},
+		"an allow-init annotation while the members are unknown":  {membersErr: errors.New("down"), sentBefore: true, accepted: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newRotation(t)
@@ -141,13 +141,13 @@ func TestDecide_SendsNewCAsOnlyToTheRecordedOrAcceptedCluster(t *testing.T) {
 	}
 }
 
-// A rotation that a restore interrupts goes on from where it was: the former servers may come back, and a snapshot may have
-// the former CAs, also one from before a rotation that was complete.
-func TestDecide_GoesOnWithARotationAfterARestore(t *testing.T) {
-	for name, given := range map[string]bool{"K3s wasn't given the new CAs yet": false, "servers were being replaced": true} {
+// A restore keeps the state of a rotation. The previous servers may become reachable again, and the snapshot may contain the
+// previous CAs, even if the rotation had completed.
+func TestDecide_KeepsRotationStateDuringARestore(t *testing.T) {
+	for name, uploaded := range map[string]bool{"the new CAs were not uploaded yet": false, "servers were being replaced": true} {
 		t.Run(name, func(t *testing.T) {
 			s := newRotation(t)
-			if given {
+			if uploaded {
 				setRecord(t, s, decide(s).record)
 			}
 			before := *s.draftRecord()
@@ -163,14 +163,14 @@ func TestDecide_GoesOnWithARotationAfterARestore(t *testing.T) {
 	}
 }
 
-func TestDecide_GivesK3sTheCAsAgainThatASnapshotLacks(t *testing.T) {
+func TestDecide_UploadsCAsAgainAfterRestoringAnOlderSnapshot(t *testing.T) {
 	s := newRotation(t)
 	restored := &initialization.Record{
 		Machine: "m0", Served: true, Certificates: s.credentials.Certificates.Fingerprints(),
 		Restore: &initialization.Restore{RequestedAt: metav1.NewTime(testTime), Snapshot: "s"},
 	}
 	setRecord(t, s, restored)
-	assert.False(t, decide(s).uploadCAs, "the snapshot has them")
+	assert.False(t, decide(s).uploadCAs, "the snapshot has the current CAs")
 
 	s.workload.PreviousCAs = true
 	p := decide(s)
@@ -180,12 +180,12 @@ func TestDecide_GivesK3sTheCAsAgainThatASnapshotLacks(t *testing.T) {
 
 	s.retries = map[string]backoff.Retry{uploadCAsOperation: {Next: s.now.Add(time.Minute), Cause: "no"}}
 	p = decide(s)
-	assert.Nil(t, p.record, "the restore isn't over before")
-	assert.Contains(t, joined(p), "upload the new CAs to K3s: no")
+	assert.Nil(t, p.record, "the restore does not complete until the upload succeeds")
+	assert.Contains(t, waitMessages(p), "upload the new CAs to K3s: no")
 }
 
-// No server has the key of the root, so that only a backup helps, for as long as there is one.
-func TestCertificatesCondition_SaysThatTheRootIsLost(t *testing.T) {
+// No server has the root CA's key, so only a backup can restore it. The user must be warned while a backup still exists.
+func TestCertificatesCondition_ReportsMissingRootCA(t *testing.T) {
 	in := newCertificatesInput(t)
 	set, err := certs.Reconcile(context.Background(), in)
 	require.NoError(t, err)
@@ -199,7 +199,7 @@ func TestCertificatesCondition_SaysThatTheRootIsLost(t *testing.T) {
 	in.Initialized, in.Fingerprints = true, set.Fingerprints()
 	s.credentials.Certificates, err = certs.Reconcile(context.Background(), in)
 	require.NoError(t, err)
-	require.Nil(t, decide(s).record, "the root stays on record")
+	require.Nil(t, decide(s).record, "the root CA remains recorded")
 	require.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Secret c1-root is missing")
 	require.Equal(t, metav1.ConditionTrue, s.credentialsReport().CertificatesCondition().Status)
 }

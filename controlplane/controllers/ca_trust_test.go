@@ -22,7 +22,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest/authority"
 )
 
-// A cluster whose CAs were rotated once under the shared root has workers and snapshots with the CAs from before.
+// A cluster whose CAs were rotated under the shared root may have workers and snapshots that use the previous CAs.
 func TestSeparation_RespectsWorkersAndSnapshotsFromBeforeAnEarlierRotation(t *testing.T) {
 	ctx, s, scheme := context.Background(), testScope(1), runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, clusterv1.AddToScheme, controlplanev1.AddToScheme, bootstrapv1.AddToScheme} {
@@ -65,7 +65,7 @@ func TestSeparation_RespectsWorkersAndSnapshotsFromBeforeAnEarlierRotation(t *te
 	reconcile(time.Time{})
 	require.Contains(t, s.credentialsReport().IsolationCondition().Message, "port 2379 or 2380")
 	require.Contains(t, s.credentialsReport().IsolationCondition().Message, "replace the workers that were created before "+rotated.UTC().Format(time.RFC3339))
-	require.Empty(t, restores(72*time.Hour), "the shared root still vouches for its CAs")
+	require.Empty(t, restores(72*time.Hour), "the shared root still validates the snapshot's CAs")
 
 	reconcile(time.Now().Add(-time.Hour))
 	reconcile(time.Time{})

@@ -26,7 +26,7 @@ import (
 	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
-func TestDecide_KnowsTheClusterByItsUID(t *testing.T) {
+func TestDecide_IdentifiesTheClusterByUID(t *testing.T) {
 	s := testScope(1)
 	s.workload.ClusterUID = "a"
 	p := decide(s)
@@ -36,17 +36,17 @@ func TestDecide_KnowsTheClusterByItsUID(t *testing.T) {
 	assert.Nil(t, decide(s).record)
 
 	s.workload.ClusterUID = "b"
-	assert.Nil(t, decide(s).record, "a server has lost its disk")
+	assert.Nil(t, decide(s).record, "the recorded UID is kept after a server loses its disk")
 	assert.NotEmpty(t, dataKept(s))
 
 	restoring := &plan{}
 	restoring.startRestore(s, initialization.Restore{Snapshot: "latest"})
-	assert.Equal(t, types.UID("a"), restoring.record.ClusterUID, "the snapshot may be one of the wrong cluster")
+	assert.Equal(t, types.UID("a"), restoring.record.ClusterUID, "the UID is kept because the snapshot may be from a different cluster")
 
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 	s.workload.ClusterUID = ""
 	p = decide(s)
-	require.NotNil(t, p.record, "the permission is used up, although nobody knows which cluster answers")
+	require.NotNil(t, p.record, "the allow-init annotation is consumed even if the UID is unknown")
 	assert.Empty(t, p.record.ClusterUID)
 
 	s.workload.ClusterUID = "b"
@@ -54,28 +54,29 @@ func TestDecide_KnowsTheClusterByItsUID(t *testing.T) {
 	require.NotNil(t, p.record)
 	assert.True(t, p.endReinit)
 	setRecord(t, s, p.record)
-	assert.Empty(t, dataKept(s), "the user goes on without the data")
+	assert.Empty(t, dataKept(s), "the user accepted the data loss")
 }
 
-// After a power failure the first server may come back alone, with a new disk. The others have the data, and no Node in its cluster.
-func TestDecide_DeletesNoServerWhileAnotherClusterMayAnswer(t *testing.T) {
+// After a power failure, the first server may start alone with an empty disk. The other servers still have the data, but have no
+// Node in the empty cluster.
+func TestDecide_DeletesNoServerUnlessTheClusterUIDMatches(t *testing.T) {
 	for cause, change := range map[string]func(*scope){
 		"remediation": func(s *scope) { markUnhealthy(s, "m1"); markUnhealthy(s, "m2") },
 		"scale down":  func(s *scope) { s.ControlPlane.Spec.Replicas = ptr.To[int32](1) },
 	} {
 		for name, tt := range map[string]struct {
-			answers types.UID
+			uid     types.UID
 			waits   string
 			requeue time.Duration
 		}{
-			"the same cluster":   {answers: "a"},
-			"another cluster":    {answers: "b", waits: "serves a different cluster"},
-			"an unknown cluster": {waits: "read Namespace kube-system", requeue: slowPoll},
+			"the same cluster":    {uid: "a"},
+			"a different cluster": {uid: "b", waits: "serves a different cluster"},
+			"an unknown cluster":  {waits: "read Namespace kube-system", requeue: slowPoll},
 		} {
 			t.Run(cause+" in "+name, func(t *testing.T) {
 				s := testScope(3)
 				setAnnotation(s, controlplanev1.InitializedAnnotation, `{"served":true,"clusterUID":"a"}`)
-				s.workload.ClusterUID = tt.answers
+				s.workload.ClusterUID = tt.uid
 				for _, machine := range []string{"m1", "m2"} {
 					delete(s.workload.Nodes, machine)
 					removeMemberOf(s, machine)
@@ -83,7 +84,7 @@ func TestDecide_DeletesNoServerWhileAnotherClusterMayAnswer(t *testing.T) {
 				change(s)
 				p := decide(s)
 				assert.Equal(t, tt.waits == "", p.delete != nil, "whether a server is deleted")
-				assert.Contains(t, joined(p)+remediatingCondition(s, &p).Message, tt.waits)
+				assert.Contains(t, waitMessages(p)+remediatingCondition(s, &p).Message, tt.waits)
 				assert.Equal(t, tt.requeue, p.requeueAfter)
 			})
 		}
@@ -91,7 +92,7 @@ func TestDecide_DeletesNoServerWhileAnotherClusterMayAnswer(t *testing.T) {
 }
 
 // The Machine has no member in an empty cluster, so it looks as if it had left etcd.
-func TestDecide_HoldsADeletingMachineWhileADifferentClusterMayBeReachable(t *testing.T) {
+func TestDecide_HoldsDeletingMachineUnlessTheClusterUIDMatches(t *testing.T) {
 	for name, tc := range map[string]struct {
 		uid   types.UID
 		waits string
@@ -109,7 +110,7 @@ func TestDecide_HoldsADeletingMachineWhileADifferentClusterMayBeReachable(t *tes
 			markDeleting(s, "m1")
 			p := decide(s)
 			assert.Equal(t, tc.waits == "", len(p.release) == 1, "whether the Machine is released")
-			assert.Contains(t, joined(p), tc.waits)
+			assert.Contains(t, waitMessages(p), tc.waits)
 		})
 	}
 }
@@ -153,8 +154,8 @@ func TestDecide_ChangesNoServerOfAnEmptiedExternalDatastore(t *testing.T) {
 				s.workload.Members, s.workload.ClusterUID = nil, tc.uid
 				p := decide(s)
 				assert.Equal(t, tc.waits == "", p.create != nil || p.delete != nil, "whether a server is added or deleted")
-				assert.Contains(t, joined(p), tc.waits)
-				assert.NotContains(t, joined(p), "snapshot")
+				assert.Contains(t, waitMessages(p), tc.waits)
+				assert.NotContains(t, waitMessages(p), "snapshot")
 			})
 		}
 	}

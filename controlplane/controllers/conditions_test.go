@@ -26,8 +26,8 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// What isn't healthy is never said to be.
-func TestConditions_SayWhatIsTrue(t *testing.T) {
+// An unhealthy control plane must never be reported as healthy.
+func TestComputeConditions_ReflectTheClusterState(t *testing.T) {
 	const (
 		yes, no, unknown = metav1.ConditionTrue, metav1.ConditionFalse, metav1.ConditionUnknown
 		available, etcd  = controlplanev1.AvailableCondition, controlplanev1.EtcdClusterHealthyCondition
@@ -52,7 +52,7 @@ func TestConditions_SayWhatIsTrue(t *testing.T) {
 		{name: "one server is down: etcd isn't healthy but has its quorum", change: func(s *scope) {
 			setNode(s, "m0", corev1.NodeReady, corev1.ConditionUnknown)
 		}, want: map[string]metav1.ConditionStatus{available: yes, etcd: no}, message: "m0"},
-		{name: "a server began with an empty datastore", change: func(s *scope) {
+		{name: "a server started with an empty datastore", change: func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"served":true,"clusterUID":"a"}`)
 			s.workload.ClusterUID = "b"
 		}, want: map[string]metav1.ConditionStatus{available: no, etcd: yes}, message: "serves a different cluster"},
@@ -93,7 +93,7 @@ func TestConditions_SayWhatIsTrue(t *testing.T) {
 		{name: "outdated", change: func(s *scope) {
 			s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
 		}, want: map[string]metav1.ConditionStatus{controlplanev1.RollingOutCondition: yes}, message: "v1.36.3+k3s2 required"},
-		{name: "a rollout waits", change: func(s *scope) {
+		{name: "a rollout is blocked", change: func(s *scope) {
 			s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
 			setNode(s, "m1", corev1.NodeReady, corev1.ConditionFalse)
 		}, want: map[string]metav1.ConditionStatus{controlplanev1.RollingOutCondition: yes}, message: "Node m1 of Machine m1 to become ready"},
@@ -129,7 +129,7 @@ func TestConditions_SayWhatIsTrue(t *testing.T) {
 	}
 }
 
-func TestConditions_KeepWhatWasLastKnownForAWhile(t *testing.T) {
+func TestComputeConditions_KeepLastStatusDuringGracePeriod(t *testing.T) {
 	s := testScope(3)
 	report := func() metav1.ConditionStatus {
 		p := decide(s)
@@ -144,20 +144,20 @@ func TestConditions_KeepWhatWasLastKnownForAWhile(t *testing.T) {
 	}
 	require.Equal(t, metav1.ConditionTrue, report())
 	s.workload.MembersErr, s.unreachableSince = errors.New("no answer in time"), s.now
-	assert.Equal(t, metav1.ConditionTrue, report(), "one question without an answer")
+	assert.Equal(t, metav1.ConditionTrue, report(), "a single failed request changes nothing")
 	s.now = s.now.Add(DefaultRemoteConditionsGracePeriod)
 	assert.Equal(t, metav1.ConditionUnknown, report())
 }
 
-// A server that joins is no failure, whatever it lacks yet.
-func TestConditions_StayTrueWhileAServerJoins(t *testing.T) {
+// A joining server is not a failure, even if it has no Node or no vote yet.
+func TestComputeConditions_StayTrueWhileAServerJoins(t *testing.T) {
 	for name, change := range map[string]func(s *scope){
-		"it has no Node": func(s *scope) { neverJoined(s, "m1") },
-		"its member is a learner": func(s *scope) {
+		"the server has no Node": func(s *scope) { neverJoined(s, "m1") },
+		"the member is a learner": func(s *scope) {
 			s.workload.Members[1].IsLearner = true
 			setNode(s, "m1", corev1.NodeReady, corev1.ConditionFalse)
 		},
-		"its member votes, and K3s hasn't said so yet": func(s *scope) {
+		"the member votes, but K3s has not reported it yet": func(s *scope) {
 			s.workload.Nodes["m1"].Status.Conditions = s.workload.Nodes["m1"].Status.Conditions[:1]
 		},
 	} {
@@ -176,8 +176,8 @@ func TestConditions_StayTrueWhileAServerJoins(t *testing.T) {
 	}
 }
 
-// What expires is said 90 days ahead, while there is time for a rotation.
-func TestCertificatesCondition_SaysWhatExpiresSoon(t *testing.T) {
+// An expiry is reported 90 days ahead, which leaves time for a rotation.
+func TestCertificatesCondition_ReportsCertificatesThatExpireSoon(t *testing.T) {
 	t.Parallel()
 	certificates := newCertificates(t)
 	untilCAs := certificates.Expiring(testTime.AddDate(100, 0, 0))[certs.ServerCA].Sub(testTime)
@@ -186,11 +186,11 @@ func TestCertificatesCondition_SaysWhatExpiresSoon(t *testing.T) {
 		kubeconfig time.Duration
 		want       []string
 	}{
-		"nothing":                       {later: 0, kubeconfig: 365 * 24 * time.Hour},
-		"CAs in 91 days":                {later: untilCAs - 91*24*time.Hour},
-		"CAs in 89 days":                {later: untilCAs - 89*24*time.Hour, want: []string{"c1-ca", "c1-cca", "c1-etcd", "c1-etcd-peer", "c1-proxy"}},
-		"a kubeconfig that isn't ours":  {kubeconfig: 89 * 24 * time.Hour, want: []string{"c1-kubeconfig"}},
-		"a kubeconfig with enough time": {kubeconfig: 91 * 24 * time.Hour},
+		"nothing expires soon":                  {later: 0, kubeconfig: 365 * 24 * time.Hour},
+		"CAs in 91 days":                        {later: untilCAs - 91*24*time.Hour},
+		"CAs in 89 days":                        {later: untilCAs - 89*24*time.Hour, want: []string{"c1-ca", "c1-cca", "c1-etcd", "c1-etcd-peer", "c1-proxy"}},
+		"a user-supplied kubeconfig in 89 days": {kubeconfig: 89 * 24 * time.Hour, want: []string{"c1-kubeconfig"}},
+		"a user-supplied kubeconfig in 91 days": {kubeconfig: 91 * 24 * time.Hour},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := testScope(1)
@@ -216,12 +216,12 @@ func TestCertificatesCondition_SaysWhatExpiresSoon(t *testing.T) {
 			for _, secret := range tc.want {
 				require.Contains(t, condition.Message, "Secret "+secret+": a certificate expires on ")
 			}
-			require.Len(t, recorder.Events, 1, "said once")
+			require.Len(t, recorder.Events, 1, "the event is emitted once")
 		})
 	}
 }
 
-func TestReportCredentials_SaysOnceWhatTheUserMustDo(t *testing.T) {
+func TestReportCredentials_EmitsOneEventPerProblem(t *testing.T) {
 	recorder := events.NewFakeRecorder(10)
 	r := &Reconciler{Recorder: recorder}
 	s := testScope(1)
@@ -230,17 +230,17 @@ func TestReportCredentials_SaysOnceWhatTheUserMustDo(t *testing.T) {
 		tokenErr, certificatesErr, kubeErr error
 		want                               []string
 	}{
-		{name: "all is well"},
-		{name: "lost", tokenErr: refusal.New(controlplanev1.TokenLostReason, "create it"), want: []string{"TokenLost create it"}},
-		{name: "still", tokenErr: refusal.New(controlplanev1.TokenLostReason, "create it")},
-		{name: "an error that passes", tokenErr: errors.New("time-out")},
+		{name: "no errors"},
+		{name: "token lost", tokenErr: refusal.New(controlplanev1.TokenLostReason, "create it"), want: []string{"TokenLost create it"}},
+		{name: "token still lost", tokenErr: refusal.New(controlplanev1.TokenLostReason, "create it")},
+		{name: "transient token error", tokenErr: errors.New("time-out")},
 		{
-			name: "both", tokenErr: refusal.New(controlplanev1.TokenInvalidReason, "correct it"),
+			name: "token invalid and certificates lost", tokenErr: refusal.New(controlplanev1.TokenInvalidReason, "correct it"),
 			certificatesErr: refusal.New(controlplanev1.CertificatesLostReason, "restore them"),
 			want:            []string{"TokenInvalid correct it", "CertificatesLost restore them"},
 		},
-		{name: "the kubeconfig", kubeErr: refusal.New(controlplanev1.ForeignSecretReason, "rename it"), want: []string{"ForeignSecret rename it"}},
-		{name: "a kubeconfig that will be right soon", kubeErr: errors.New("conflict")},
+		{name: "foreign kubeconfig Secret", kubeErr: refusal.New(controlplanev1.ForeignSecretReason, "rename it"), want: []string{"ForeignSecret rename it"}},
+		{name: "transient kubeconfig error", kubeErr: errors.New("conflict")},
 	} {
 		s.credentials.TokenErr, s.credentials.CertificatesErr, s.credentials.KubeconfigErr = step.tokenErr, step.certificatesErr, step.kubeErr
 		r.reportCredentials(s)
@@ -254,8 +254,8 @@ func TestReportCredentials_SaysOnceWhatTheUserMustDo(t *testing.T) {
 	}
 }
 
-// Reconciles come often, and each event is a write.
-func TestReportWaits_OnlyWhatChanged(t *testing.T) {
+// Reconciles are frequent, and each event is a write to the API server.
+func TestReportWaits_EmitsEventsOnlyForNewFailures(t *testing.T) {
 	recorder := events.NewFakeRecorder(10)
 	r := &Reconciler{Recorder: recorder}
 	s := testScope(2)
@@ -265,12 +265,12 @@ func TestReportWaits_OnlyWhatChanged(t *testing.T) {
 		failures []string
 		want     []string
 	}{
-		{name: "first", failures: []string{"m1 is down"}, want: []string{"m1 is down"}},
-		{name: "the same", failures: []string{"m1 is down"}},
-		{name: "one more", failures: []string{"m0 is down", "m1 is down"}, want: []string{"m0 is down"}},
-		{name: "one less", failures: []string{"m0 is down"}},
-		{name: "none"},
-		{name: "again", failures: []string{"m0 is down"}, want: []string{"m0 is down"}},
+		{name: "first failure", failures: []string{"m1 is down"}, want: []string{"m1 is down"}},
+		{name: "same failure", failures: []string{"m1 is down"}},
+		{name: "additional failure", failures: []string{"m0 is down", "m1 is down"}, want: []string{"m0 is down"}},
+		{name: "one failure resolved", failures: []string{"m0 is down"}},
+		{name: "no failure"},
+		{name: "failure recurs", failures: []string{"m0 is down"}, want: []string{"m0 is down"}},
 	} {
 		p := &plan{}
 		for _, message := range step.failures {
@@ -287,8 +287,8 @@ func TestReportWaits_OnlyWhatChanged(t *testing.T) {
 	}
 }
 
-// Nothing is wrong while servers come and go, but a detailed log tells what is waited for, once.
-func TestReportWaits_LogsWhatIsNormal(t *testing.T) {
+// Waiting for a Machine's deletion is normal, so it is logged once at high verbosity and emits no event.
+func TestReportWaits_LogsExpectedWaitOnceWithoutAnEvent(t *testing.T) {
 	var lines []string
 	ctx := logr.NewContext(context.Background(), funcr.New(func(_, line string) { lines = append(lines, line) }, funcr.Options{Verbosity: 4}))
 	recorder := events.NewFakeRecorder(10)
@@ -308,7 +308,7 @@ func TestReportWaits_LogsWhatIsNormal(t *testing.T) {
 	require.Empty(t, recorder.Events)
 }
 
-// newCertificates are those of a new cluster.
+// newCertificates generates the CAs of a new cluster.
 func newCertificates(t *testing.T) *certs.Set {
 	t.Helper()
 	set, err := certs.Reconcile(context.Background(), newCertificatesInput(t))
@@ -335,8 +335,8 @@ func TestMachineConditions_NameTheProblem(t *testing.T) {
 		member   metav1.ConditionStatus
 		message  string
 	}{
-		{name: "good", upToDate: metav1.ConditionTrue, member: metav1.ConditionTrue},
-		{name: "the kubelet runs another version", change: func(s *scope) {
+		{name: "healthy", upToDate: metav1.ConditionTrue, member: metav1.ConditionTrue},
+		{name: "the kubelet runs a different version", change: func(s *scope) {
 			s.Machines["m0"].Status.NodeInfo.KubeletVersion = "v1.36.2+k3s1"
 		}, upToDate: metav1.ConditionFalse, member: metav1.ConditionTrue, message: "v1.36.2+k3s1"},
 		{

@@ -33,13 +33,13 @@ func TestReconcile_InitializesTheClusterWithOneServer(t *testing.T) {
 
 	f.run(t, 1)
 	machines := f.listMachines(t)
-	require.Len(t, machines, 1, "the first server comes alone")
+	require.Len(t, machines, 1, "only the first server is created")
 	machine := machines[0]
-	assert.Contains(t, machine.Annotations, controlplanev1.PreTerminateHookAnnotation, "the hook is there from the start")
+	assert.Contains(t, machine.Annotations, controlplanev1.PreTerminateHookAnnotation, "the Machine is created with the hook")
 	assert.True(t, metav1.IsControlledBy(&machine, f.controlPlane))
 	config := &bootstrapv1.KThreesConfig{}
 	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKeyFromObject(&machine), config))
-	assert.NotContains(t, config.Annotations, bootstrapv1.BootstrapRoleAnnotation, "the order comes after the evidence")
+	assert.NotContains(t, config.Annotations, bootstrapv1.BootstrapRoleAnnotation, "the role is assigned only after the record is written")
 	assert.Nil(t, metav1.GetControllerOf(config), "Cluster API's Machine controller becomes the controller")
 	assert.NotContains(t, f.controlPlane.Annotations, controlplanev1.InitializedAnnotation)
 
@@ -54,7 +54,7 @@ func TestReconcile_InitializesTheClusterWithOneServer(t *testing.T) {
 	assert.Equal(t, bootstrapv1.RoleInit, config.Annotations[bootstrapv1.BootstrapRoleAnnotation])
 
 	f.run(t, 3)
-	assert.Len(t, f.listMachines(t), 1, "no second server before the first one answers")
+	assert.Len(t, f.listMachines(t), 1, "no second server is created until the first server responds")
 	assert.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.TokenAvailableCondition))
 	assert.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.CertificatesAvailableCondition))
 	assert.True(t, conditions.IsFalse(f.controlPlane, controlplanev1.AvailableCondition))
@@ -62,8 +62,8 @@ func TestReconcile_InitializesTheClusterWithOneServer(t *testing.T) {
 	assert.Equal(t, envtest.Version, f.controlPlane.Status.Version)
 }
 
-// The Secret isn't ours and holds no kubeconfig: that is for its owner to mend, and no reason to keep servers waiting.
-func TestReconcile_AKubeconfigThatIsBrokenHoldsNothingUp(t *testing.T) {
+// The user supplied the Secret and must correct it. An invalid kubeconfig must not delay the servers.
+func TestReconcile_InvalidKubeconfigDoesNotBlockInitialization(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	secret := envtest.Secret(f.cluster, f.cluster.Name+"-kubeconfig", map[string]string{"value": "no: [kubeconfig"})
@@ -90,12 +90,12 @@ func TestReconcile_WritesNothingWhenNothingChanged(t *testing.T) {
 	assert.Empty(t, f.counter.Writes())
 }
 
-// A rotation on the servers is no event.
-func TestReconcile_ComesBackToHaveTheTokenChecked(t *testing.T) {
+// A token rotation on the servers triggers no watch event.
+func TestReconcile_RequeuesToCheckTheToken(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
-	// Without Machines nothing else is waited for but the user.
+	// Without Machines, the control plane waits only for the user, so no shorter requeue applies.
 	for _, machine := range f.listMachines(t) {
 		require.NoError(t, env.Client.Delete(context.Background(), &machine))
 	}
@@ -113,12 +113,12 @@ func TestReconcile_NeverInitializesASecondCluster(t *testing.T) {
 		require.NoError(t, env.Client.Delete(context.Background(), &machine))
 	}
 	f.run(t, 2)
-	require.Empty(t, f.listMachines(t), "evidence and no Machines: wait for the user")
+	require.Empty(t, f.listMachines(t), "an initialized cluster without Machines waits for the user")
 	condition := conditions.Get(f.controlPlane, controlplanev1.ScalingUpCondition)
 	require.NotNil(t, condition)
 	assert.Contains(t, condition.Message, controlplanev1.AllowInitAnnotation)
 
-	// Without its status, as after a restore, it is no other.
+	// The result is the same without a status, as after a restore from a backup.
 	before := f.controlPlane.DeepCopy()
 	f.controlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
 	require.NoError(t, env.Client.Status().Patch(context.Background(), f.controlPlane, client.MergeFrom(before)))
@@ -129,26 +129,26 @@ func TestReconcile_NeverInitializesASecondCluster(t *testing.T) {
 	f.controlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"
 	require.NoError(t, env.Client.Patch(context.Background(), f.controlPlane, client.MergeFrom(before)))
 	f.run(t, 2)
-	require.Len(t, f.listMachines(t), 1, "a user's word counts")
+	require.Len(t, f.listMachines(t), 1, "the allow-init annotation permits a new first server")
 	config := &bootstrapv1.KThreesConfig{}
 	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKey{Namespace: f.cluster.Namespace, Name: f.listMachines(t)[0].Name}, config))
 	assert.Equal(t, bootstrapv1.RoleReinit, config.Annotations[bootstrapv1.BootstrapRoleAnnotation])
-	assert.NotContains(t, f.controlPlane.Annotations, controlplanev1.AllowInitAnnotation, "once")
+	assert.NotContains(t, f.controlPlane.Annotations, controlplanev1.AllowInitAnnotation, "the annotation is removed after use")
 }
 
-func TestCreateMachine_BelievesThatThereIsNoServerOnlyFromTheAPIServer(t *testing.T) {
+func TestCreateMachine_ConfirmsWithoutCacheThatNoServerExists(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 1)
 	require.Len(t, f.listMachines(t), 1)
 	s, err := f.readScope(context.Background(), f.cluster, f.controlPlane)
 	require.NoError(t, err)
-	s.Machines = nil // as a cache has it that lags behind
+	s.Machines = nil // Simulate a stale cache.
 	require.NoError(t, f.createMachine(context.Background(), s, &machines.Creation{First: true}))
 	assert.Len(t, f.listMachines(t), 1)
 }
 
-func TestReconcile_LeavesTheControlPlanesOfAnotherInstanceAlone(t *testing.T) {
+func TestReconcile_IgnoresControlPlaneOutsideTheWatchFilter(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.WatchFilterValue = "this"
@@ -163,7 +163,7 @@ func TestReconcile_LeavesTheControlPlanesOfAnotherInstanceAlone(t *testing.T) {
 	assert.NotEmpty(t, f.counter.Writes())
 }
 
-func TestReconcile_OwnsItsMachinesAgainAfterARestore(t *testing.T) {
+func TestReconcile_RestoresMissingMachineOwnerReference(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
@@ -177,7 +177,7 @@ func TestReconcile_OwnsItsMachinesAgainAfterARestore(t *testing.T) {
 	assert.True(t, metav1.IsControlledBy(&machines[0], f.controlPlane))
 }
 
-func TestReconcile_DeletesOnlyItsOwnStrays(t *testing.T) {
+func TestReconcile_DeletesOnlyItsOwnUnclaimedConfigs(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
@@ -192,7 +192,7 @@ func TestReconcile_DeletesOnlyItsOwnStrays(t *testing.T) {
 	ours, restored, stale := unclaimed("ours", f.ownerReference()), unclaimed("restored"), unclaimed("stale", staleOwner)
 	env.Create(t, ours, restored, stale)
 	f.run(t, 1)
-	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKeyFromObject(ours), ours), "this process has made its Machines well")
+	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKeyFromObject(ours), ours), "nothing is deleted unless a Machine creation has failed")
 
 	f.states.of(f.cluster, f.controlPlane).retries.Add(createMachineOperation, "refused", time.Now())
 	f.run(t, 1)
@@ -228,14 +228,14 @@ func TestReconcile_DoesNothingWhilePaused(t *testing.T) {
 	assert.True(t, conditions.IsTrue(f.controlPlane, clusterv1.PausedCondition))
 }
 
-func TestReconcile_DeletionAlwaysEnds(t *testing.T) {
+func TestReconcile_DeletionAlwaysFinishes(t *testing.T) {
 	t.Parallel()
 	cases := []struct {
 		name   string
 		change func(*testing.T, *fixture)
 	}{
-		{name: "no Machine was ever made"},
-		{name: "a server", change: func(t *testing.T, f *fixture) { f.run(t, 2) }},
+		{name: "no Machine was ever created"},
+		{name: "one server", change: func(t *testing.T, f *fixture) { f.run(t, 2) }},
 		{name: "infrastructure not provisioned", change: func(t *testing.T, f *fixture) {
 			before := f.cluster.DeepCopy()
 			f.cluster.Status.Initialization.InfrastructureProvisioned = nil
@@ -260,12 +260,12 @@ func TestReconcile_DeletionAlwaysEnds(t *testing.T) {
 			f.run(t, 3)
 			assert.Empty(t, f.listMachines(t))
 			err := env.Client.Get(context.Background(), client.ObjectKeyFromObject(f.controlPlane), f.controlPlane)
-			assert.True(t, apierrors.IsNotFound(err), "the control plane is gone")
+			assert.True(t, apierrors.IsNotFound(err), "the control plane is deleted")
 		})
 	}
 }
 
-func TestReconcile_SaysWhyAControlPlaneWithoutItsClusterStays(t *testing.T) {
+func TestReconcile_ReportsDeletionBlockedByMissingCluster(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
@@ -297,7 +297,7 @@ func TestReconcile_DeletesServersAfterWorkers(t *testing.T) {
 	assert.Empty(t, f.listMachines(t))
 }
 
-func TestReconcile_LetsDeletingServersGoWithTheControlPlane(t *testing.T) {
+func TestReconcile_RemovesHooksWhenTheControlPlaneIsDeleted(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
@@ -309,10 +309,10 @@ func TestReconcile_LetsDeletingServersGoWithTheControlPlane(t *testing.T) {
 	f.run(t, 2)
 	machines := f.listMachines(t)
 	require.Len(t, machines, 1)
-	assert.NotContains(t, machines[0].Annotations, controlplanev1.PreTerminateHookAnnotation, "nothing waits for etcd")
+	assert.NotContains(t, machines[0].Annotations, controlplanev1.PreTerminateHookAnnotation, "the deletion does not wait for etcd")
 }
 
-func TestOwnInfrastructureTemplate_MakesTheClusterAnOwner(t *testing.T) {
+func TestReconcile_AddsClusterAsOwnerOfInfrastructureTemplate(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 1)
@@ -324,8 +324,8 @@ func TestOwnInfrastructureTemplate_MakesTheClusterAnOwner(t *testing.T) {
 	assert.Equal(t, f.cluster.UID, template.GetOwnerReferences()[0].UID)
 }
 
-// A workload cluster that doesn't answer is normal.
-func TestReconcile_UnreachableWorkloadIsNoError(t *testing.T) {
+// An unreachable workload cluster is an expected state.
+func TestReconcile_UnreachableWorkloadClusterIsNotAnError(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
@@ -341,6 +341,6 @@ func TestReconcile_UnreachableWorkloadIsNoError(t *testing.T) {
 		assert.LessOrEqual(t, result.RequeueAfter, 20*time.Second)
 	}
 	f.run(t, 1)
-	assert.True(t, conditions.IsUnknown(f.controlPlane, controlplanev1.AvailableCondition), "once initialized, silence is not a no")
-	assert.True(t, ptr.Deref(f.controlPlane.Status.Initialization.ControlPlaneInitialized, false), "and never taken back")
+	assert.True(t, conditions.IsUnknown(f.controlPlane, controlplanev1.AvailableCondition), "an initialized cluster that is unreachable is Unknown, not False")
+	assert.True(t, ptr.Deref(f.controlPlane.Status.Initialization.ControlPlaneInitialized, false), "controlPlaneInitialized is never reset")
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// loseServersAndToken lets the cluster serve, then deletes its Machines and its token Secret. It returns the token.
+// loseServersAndToken records the cluster as initialized, then deletes its Machine and its token Secret. It returns the token.
 func (f *fixture) loseServersAndToken(t *testing.T) *token.Token {
 	t.Helper()
 	f.run(t, 2)
@@ -72,7 +72,7 @@ func TestCredentialsInput_HasTheTokenHashOfTheSnapshotBeingRestored(t *testing.T
 }
 
 // A backup with an unfinished restore can be applied between the cached and the uncached read.
-func TestCredentialsInput_ToleratesARestoreThatTheCacheLacks(t *testing.T) {
+func TestCredentialsInput_ToleratesRestoreMissingFromTheCache(t *testing.T) {
 	s, live := testScope(0), newRestoringCluster(t)
 	s.liveFacts = &initialization.Facts{Cluster: live.Cluster, ControlPlane: live.ControlPlane}
 	assert.Equal(t, initialization.Restoring, (&Reconciler{}).credentialsInput(s).Phase)

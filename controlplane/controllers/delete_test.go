@@ -21,17 +21,17 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-func TestReconcile_WarnsOnceThatADatastoreOutlivesItsToken(t *testing.T) {
+func TestReconcile_WarnsOnceWhenTokenOfSurvivingDataIsDeleted(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		datastore, bucket string
 		kind              corev1.SecretType
 		want              int
 	}{
-		"external datastore":                     {datastore: "postgres://db/k3s", kind: clusterv1.ClusterSecretType, want: 1},
-		"external datastore, Secret of the user": {datastore: "postgres://db/k3s", kind: corev1.SecretTypeOpaque},
-		"embedded etcd":                          {kind: clusterv1.ClusterSecretType},
-		"snapshots in a bucket":                  {bucket: "b", kind: clusterv1.ClusterSecretType, want: 1},
+		"external datastore":                       {datastore: "postgres://db/k3s", kind: clusterv1.ClusterSecretType, want: 1},
+		"external datastore, user-supplied Secret": {datastore: "postgres://db/k3s", kind: corev1.SecretTypeOpaque},
+		"embedded etcd":                            {kind: clusterv1.ClusterSecretType},
+		"snapshots in a bucket":                    {bucket: "b", kind: clusterv1.ClusterSecretType, want: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
@@ -61,15 +61,15 @@ func TestReconcile_WarnsOnceThatADatastoreOutlivesItsToken(t *testing.T) {
 func TestReconcile_DeletedControlPlaneWaitsForTheWorkersOfItsCluster(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		served          bool
-		serversLost     bool
-		clusterMadeAnew bool
-		gone            bool
+		served           bool
+		serversLost      bool
+		clusterRecreated bool
+		gone             bool
 	}{
-		"the Cluster names another control plane":                            {served: true},
-		"it does so after all servers were lost":                             {served: true, serversLost: true},
-		"the Cluster named another one before this one served":               {gone: true},
-		"another Cluster of the same name, which names a control plane, too": {served: true, clusterMadeAnew: true, gone: true},
+		"the Cluster references a different control plane":     {served: true},
+		"the reference changed after all servers were lost":    {served: true, serversLost: true},
+		"the reference changed before initialization":          {gone: true},
+		"the Cluster was recreated with a different reference": {served: true, clusterRecreated: true, gone: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx := context.Background()
@@ -80,7 +80,7 @@ func TestReconcile_DeletedControlPlaneWaitsForTheWorkersOfItsCluster(t *testing.
 			if tc.serversLost {
 				require.NoError(t, env.Client.DeleteAllOf(ctx, &clusterv1.Machine{}, client.InNamespace(f.cluster.Namespace)))
 			}
-			if tc.clusterMadeAnew {
+			if tc.clusterRecreated {
 				require.NoError(t, env.Client.Delete(ctx, f.cluster))
 				f.cluster.ObjectMeta = metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: f.cluster.Name}
 				env.Create(t, f.cluster)
@@ -100,8 +100,8 @@ func TestReconcile_DeletedControlPlaneWaitsForTheWorkersOfItsCluster(t *testing.
 	}
 }
 
-// Its end lets that control plane go, while there still is a Cluster.
-func TestLabelledToControlPlane_WakesTheOneThatAServerBelongsTo(t *testing.T) {
+// A deleted control plane waits for its Machines, so it must be reconciled even if the Cluster no longer references it.
+func TestLabelledToControlPlane_EnqueuesOwnerAndReferencedControlPlane(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 3)

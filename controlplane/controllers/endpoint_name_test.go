@@ -19,7 +19,7 @@ func TestDecide_ReplacesNoServerWhileCertificatesLackTheEndpoint(t *testing.T) {
 		p := decide(s)
 		assert.Nil(t, p.create)
 		assert.Nil(t, p.delete)
-		assert.Contains(t, joined(p), "add 10.0.0.1 to spec.kthreesConfigSpec.serverConfig.tlsSan")
+		assert.Contains(t, waitMessages(p), "add 10.0.0.1 to spec.kthreesConfigSpec.serverConfig.tlsSan")
 		c := s.credentialsReport().CertificatesCondition()
 		assert.Equal(t, metav1.ConditionFalse, c.Status)
 		assert.Equal(t, controlplanev1.EndpointNotInCertificatesReason, c.Reason)

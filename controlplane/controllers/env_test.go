@@ -40,7 +40,7 @@ func withContract(crd *apiextensionsv1.CustomResourceDefinition) *apiextensionsv
 	return crd
 }
 
-// fixture is a cluster without a workload, and a reconciler for its control plane.
+// fixture holds a Cluster, its control plane and a reconciler. There is no workload cluster.
 type fixture struct {
 	*Reconciler
 	counter      *envtest.Counter
@@ -48,7 +48,7 @@ type fixture struct {
 	controlPlane *controlplanev1.KThreesControlPlane
 }
 
-// newFixture creates a Cluster with provisioned infrastructure, an endpoint where nobody listens, a template and a
+// newFixture creates a Cluster with provisioned infrastructure and an unreachable endpoint, an infrastructure template and a
 // control plane.
 func newFixture(t *testing.T, change ...func(*controlplanev1.KThreesControlPlane)) *fixture {
 	t.Helper()
@@ -93,7 +93,7 @@ func newFixture(t *testing.T, change ...func(*controlplanev1.KThreesControlPlane
 	return f
 }
 
-// run runs the reconciler so many times and reads the control plane anew.
+// run reconciles the given number of times, then reads the control plane again.
 func (f *fixture) run(t *testing.T, times int) {
 	t.Helper()
 	for range times {
@@ -103,7 +103,7 @@ func (f *fixture) run(t *testing.T, times int) {
 	require.NoError(t, client.IgnoreNotFound(env.Client.Get(context.Background(), client.ObjectKeyFromObject(f.controlPlane), f.controlPlane)))
 }
 
-// machines lists the Machines of the control plane.
+// listMachines returns all Machines in the fixture's namespace.
 func (f *fixture) listMachines(t *testing.T) []clusterv1.Machine {
 	t.Helper()
 	list := &clusterv1.MachineList{}
@@ -111,7 +111,7 @@ func (f *fixture) listMachines(t *testing.T) []clusterv1.Machine {
 	return list.Items
 }
 
-// infraMachine reads the infrastructure machine of that name.
+// infraMachine returns the infrastructure machine with the given name.
 func (f *fixture) infraMachine(t *testing.T, name string) *unstructured.Unstructured {
 	t.Helper()
 	infra := &unstructured.Unstructured{}
@@ -121,7 +121,7 @@ func (f *fixture) infraMachine(t *testing.T, name string) *unstructured.Unstruct
 	return infra
 }
 
-// tokenValue is the cluster's token.
+// tokenValue returns the token from the cluster's token Secret.
 func (f *fixture) tokenValue(t *testing.T) string {
 	t.Helper()
 	secret := &corev1.Secret{}

@@ -17,7 +17,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// connected is a cluster cache of the test's API server.
+// connected is a cluster cache that uses the test's API server as the workload cluster.
 type connected struct{ clustercache.ClusterCache }
 
 func (connected) GetClient(context.Context, client.ObjectKey) (client.Client, error) {
@@ -32,7 +32,7 @@ func (connected) Watch(context.Context, client.ObjectKey, clustercache.Watcher) 
 
 var ghost = k3s.Member{Name: "ghost-64d24546", PeerURLs: []string{"https://10.0.0.9:2380"}}
 
-func TestDecide_RemovesAnOrphanMemberByAPlaceholderNode(t *testing.T) {
+func TestDecide_RemovesOrphanMemberThroughPlaceholderNode(t *testing.T) {
 	cases := []struct {
 		name              string
 		servers           int
@@ -42,43 +42,43 @@ func TestDecide_RemovesAnOrphanMemberByAPlaceholderNode(t *testing.T) {
 		waits             string
 	}{
 		{name: "neither Machine nor Node", servers: 3, placeholder: true},
-		{name: "its Machine is known by the record", servers: 3, change: func(s *scope) {
+		{name: "a Machine's annotation names the member", servers: 3, change: func(s *scope) {
 			s.Machines["m0"].Annotations[controlplanev1.EtcdMemberAnnotation] = ghost.Name
 		}},
-		{name: "it has a Node: a server that a restore forgot", servers: 3, change: func(s *scope) {
+		{name: "the member has a Node, but its Machine was not restored", servers: 3, change: func(s *scope) {
 			s.workload.Nodes["ghost"] = &corev1.Node{}
 			s.workload.Nodes["ghost"].Annotations = map[string]string{k3s.EtcdNodeNameAnnotation: ghost.Name}
 		}},
-		{name: "a learner: K3s evicts it", servers: 3, change: func(s *scope) { s.workload.Members[3].IsLearner = true }},
+		{name: "a learner, which K3s evicts itself", servers: 3, change: func(s *scope) { s.workload.Members[3].IsLearner = true }},
 		{name: "not started", servers: 3, change: func(s *scope) { s.workload.Members[3].Name = "" }},
-		{name: "a server without a Node yet may be it", servers: 3, change: func(s *scope) { neverJoined(s, "m2") }, waits: "m2 to be provisioned"},
-		{name: "a server whose Node doesn't name its member yet may be it", servers: 3, change: func(s *scope) {
+		{name: "the member may belong to a Machine without a Node", servers: 3, change: func(s *scope) { neverJoined(s, "m2") }, waits: "m2 to be provisioned"},
+		{name: "the member may belong to a Machine whose Node names no member yet", servers: 3, change: func(s *scope) {
 			s.workload.Nodes["m2"].Annotations = nil
 		}, waits: "may belong to Machine m2"},
-		{name: "a Node without a Machine may be it", servers: 3, change: func(s *scope) {
+		{name: "the member may belong to a Node without a Machine", servers: 3, change: func(s *scope) {
 			s.workload.Nodes["ghost"] = &corev1.Node{}
 		}, waits: "may belong to Node ghost"},
-		{name: "another change is under way", servers: 3, change: func(s *scope) { markDeleting(s, "m2") }, waits: ""},
-		{name: "a server is being deleted that etcd can't do without beside it", servers: 2, placeholder: true, change: func(s *scope) {
+		{name: "a Machine is being deleted", servers: 3, change: func(s *scope) { markDeleting(s, "m2") }, waits: ""},
+		{name: "the orphan blocks the removal of a deleting server", servers: 2, placeholder: true, change: func(s *scope) {
 			markDeleting(s, "m0")
 		}},
 		{name: "etcd would lose its quorum", servers: 2, change: func(s *scope) { kill(s, "m0") }, waits: "too few"},
 		{name: "unreachable", servers: 3, change: func(s *scope) { s.workload.NodesErr = errors.New("down") }},
-		{name: "K3s is at it", servers: 3, change: func(s *scope) { s.workload.Placeholder = workload.PlaceholderNode(&ghost) }},
-		{name: "K3s has removed it", servers: 3, deletePlaceholder: true, change: func(s *scope) {
+		{name: "removal in progress", servers: 3, change: func(s *scope) { s.workload.Placeholder = workload.PlaceholderNode(&ghost) }},
+		{name: "K3s has removed the member", servers: 3, deletePlaceholder: true, change: func(s *scope) {
 			s.workload.Members = s.workload.Members[:3]
 			s.workload.Placeholder = workload.PlaceholderNode(&ghost)
 			s.workload.Placeholder.Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: ghost.Name}
 		}},
-		{name: "K3s has removed it, which it has not recorded, or the cache missed that", servers: 3, deletePlaceholder: true, change: func(s *scope) {
+		{name: "the member is removed, but the Node does not show it", servers: 3, deletePlaceholder: true, change: func(s *scope) {
 			s.workload.Members = s.workload.Members[:3]
 			s.workload.Placeholder = workload.PlaceholderNode(&ghost)
 		}},
-		{name: "K3s says so but etcd doesn't yet", servers: 3, change: func(s *scope) {
+		{name: "the Node shows the removal, but etcd still lists the member", servers: 3, change: func(s *scope) {
 			s.workload.Placeholder = workload.PlaceholderNode(&ghost)
 			s.workload.Placeholder.Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: ghost.Name}
 		}},
-		{name: "K3s refused", servers: 3, deletePlaceholder: true, change: func(s *scope) {
+		{name: "K3s rejected the removal", servers: 3, deletePlaceholder: true, change: func(s *scope) {
 			s.workload.Placeholder = workload.PlaceholderNode(&ghost)
 			delete(s.workload.Placeholder.Annotations, k3s.EtcdRemoveAnnotation)
 		}},
@@ -93,14 +93,14 @@ func TestDecide_RemovesAnOrphanMemberByAPlaceholderNode(t *testing.T) {
 			p := decide(s)
 			assert.Equal(t, tc.placeholder, p.placeholder != nil)
 			assert.Equal(t, tc.deletePlaceholder, len(p.deleteNodes) == 1)
-			assert.Contains(t, joined(p), tc.waits)
+			assert.Contains(t, waitMessages(p), tc.waits)
 			assert.Nil(t, p.create)
 			assert.Nil(t, p.delete)
 		})
 	}
 }
 
-func TestAct_CreatesAPlaceholderOnlyForAMemberWithoutANode(t *testing.T) {
+func TestChangeMembers_CreatesPlaceholderOnlyForMemberWithoutNode(t *testing.T) {
 	env.Require(t)
 	ctx := context.Background()
 	s := testScope(3)
@@ -115,14 +115,14 @@ func TestAct_CreatesAPlaceholderOnlyForAMemberWithoutANode(t *testing.T) {
 	assert.Equal(t, "true", node.Annotations[k3s.EtcdRemoveAnnotation])
 	assert.Equal(t, "10.0.0.9", node.Annotations[k3s.EtcdNodeAddressAnnotation])
 	assert.Contains(t, node.Labels, k3s.EtcdLabel)
-	assert.True(t, k3s.IsControlPlaneNode(node), "or the cache, which holds the Nodes of servers, wouldn't have it")
+	assert.True(t, k3s.IsControlPlaneNode(node), "the cache holds only control plane Nodes")
 	s.credentials.Certificates, s.workload = nil, workload.Observation{}
 	r.readWorkload(ctx, s)
-	require.NoError(t, s.workload.NodesErr, "the Nodes are there without the CAs' Secrets, too")
+	require.NoError(t, s.workload.NodesErr, "Nodes can be read without the CA Secrets")
 	assert.True(t, s.workload.Ready)
 	require.NotNil(t, s.workload.Placeholder)
 	assert.Equal(t, node.Name, s.workload.Placeholder.Name)
-	assert.NotContains(t, s.workload.Nodes, node.Name, "it is no server")
+	assert.NotContains(t, s.workload.Nodes, node.Name, "the placeholder does not count as a server")
 
 	require.NoError(t, s.remote.DeleteNode(ctx, node))
 	assert.Error(t, env.Client.Get(ctx, client.ObjectKeyFromObject(node), node))
@@ -136,7 +136,7 @@ func TestAct_CreatesAPlaceholderOnlyForAMemberWithoutANode(t *testing.T) {
 		living.Status = status
 		require.NoError(t, env.Client.Status().Update(ctx, living))
 		require.NoError(t, r.changeMembers(ctx, s, &plan{placeholder: &ghost}))
-		assert.Errorf(t, env.Client.Get(ctx, client.ObjectKeyFromObject(node), node), "Node %s, which the cache doesn't know yet, has the member", living.Name)
+		assert.Errorf(t, env.Client.Get(ctx, client.ObjectKeyFromObject(node), node), "Node %s has the member, but is not cached yet", living.Name)
 		require.NoError(t, env.Client.Delete(ctx, living))
 	}
 }

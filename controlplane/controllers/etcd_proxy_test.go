@@ -36,10 +36,10 @@ func TestDeleteEtcdProxy_OnlyWithTheLastServerOfClusterAPIK3s(t *testing.T) {
 		released  string
 		want      bool
 	}{
-		"the last one is released":              {takenOver: []string{"m0"}, released: "m0", want: true},
-		"another one is left":                   {takenOver: []string{"m0", "m1"}, released: "m0"},
-		"a server of this operator is released": {takenOver: []string{"m0"}, released: "m1"},
-		"the cluster was not taken over":        {released: "m0"},
+		"the last taken-over server is released": {takenOver: []string{"m0"}, released: "m0", want: true},
+		"another taken-over server remains":      {takenOver: []string{"m0", "m1"}, released: "m0"},
+		"a server of this operator is released":  {takenOver: []string{"m0"}, released: "m1"},
+		"the cluster was not taken over":         {released: "m0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := testScope(3)

@@ -27,7 +27,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
+func TestDecide_HoldsDeletingServerUntilItsMemberIsRemoved(t *testing.T) {
 	const name = "m1"
 	cases := []struct {
 		name        string
@@ -38,41 +38,41 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 		placeholder bool
 		waits       string
 	}{
-		{name: "drained: K3s is asked to remove the member", servers: 3, remove: true},
+		{name: "drained: the member's removal is requested", servers: 3, remove: true},
 		{name: "still being drained", servers: 3, change: func(s *scope) { s.Machines[name].Status.Conditions[0].Reason = "DrainingNode" }},
 		{name: "another hook comes first", servers: 3, change: func(s *scope) {
 			s.Machines[name].Annotations[clusterv1.PreTerminateDeleteHookAnnotationPrefix+"/backup"] = ""
 		}},
-		{name: "K3s is at it", servers: 3, change: func(s *scope) {
+		{name: "removal in progress", servers: 3, change: func(s *scope) {
 			s.workload.Nodes[name].Annotations[k3s.EtcdRemoveAnnotation] = "true"
 		}, waits: removingMemberReason},
-		{name: "member gone, K3s has recorded it", servers: 3, change: func(s *scope) {
+		{name: "member removed, and K3s has recorded it", servers: 3, change: func(s *scope) {
 			removeMemberOf(s, name)
 			s.workload.Nodes[name].Annotations = map[string]string{k3s.EtcdRemovedNodeNameAnnotation: memberOf(name)}
 		}, release: true},
-		{name: "member gone, K3s has not recorded it, or the cache missed that", servers: 3, change: func(s *scope) {
+		{name: "member removed, but the Node does not show it", servers: 3, change: func(s *scope) {
 			removeMemberOf(s, name)
 			s.workload.Nodes[name].Annotations[k3s.EtcdRemoveAnnotation] = "true"
 		}, release: true},
-		{name: "member gone, K3s has recorded it, and was asked again", servers: 3, change: func(s *scope) {
+		{name: "member removed and recorded, then requested again", servers: 3, change: func(s *scope) {
 			removeMemberOf(s, name)
 			s.Machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
 			s.workload.Nodes[name].Annotations = map[string]string{
 				k3s.EtcdRemovedNodeNameAnnotation: memberOf(name), k3s.EtcdRemoveAnnotation: "true",
 			}
 		}, release: true},
-		{name: "another member's removal is recorded: rejoined", servers: 3, change: func(s *scope) {
+		{name: "the server rejoined after an earlier member was removed", servers: 3, change: func(s *scope) {
 			s.workload.Nodes[name].Annotations[k3s.EtcdRemovedNodeNameAnnotation] = name + "-00000000"
 		}, remove: true},
-		{name: "Node and member gone", servers: 3, change: func(s *scope) {
+		{name: "Node deleted, member removed", servers: 3, change: func(s *scope) {
 			removeMemberOf(s, name)
 			delete(s.workload.Nodes, name)
 		}, release: true},
-		{name: "Node gone, member there", servers: 3, change: func(s *scope) {
+		{name: "Node deleted, member still present", servers: 3, change: func(s *scope) {
 			s.Machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
 			delete(s.workload.Nodes, name)
 		}, placeholder: true},
-		{name: "Node gone, member there, K3s is at it", servers: 3, change: func(s *scope) {
+		{name: "Node deleted, removal in progress", servers: 3, change: func(s *scope) {
 			s.Machines[name].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(name)
 			delete(s.workload.Nodes, name)
 			s.workload.Placeholder = workload.PlaceholderNode(&s.workload.Members[1])
@@ -80,7 +80,7 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 		{name: "never joined", servers: 3, change: func(s *scope) {
 			neverJoined(s, name)
 		}, release: true},
-		{name: "a voter that Cluster API gave no nodeRef, for want of the right provider ID", servers: 3, change: func(s *scope) {
+		{name: "a voter without a nodeRef because its provider ID is wrong", servers: 3, change: func(s *scope) {
 			withoutNodeRef(s, name)
 		}, remove: true},
 		{name: "a voter that has no Node yet", servers: 3, change: func(s *scope) {
@@ -90,43 +90,43 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 			atAddress(s, neverJoined(s, name), memberOf(name))
 			s.Machines[name].Status.Addresses = nil
 		}, placeholder: true, waits: removingMemberReason},
-		{name: "a voter that has no Node yet, of a Machine whose address etcd doesn't have", servers: 3, change: func(s *scope) {
+		{name: "a voter that has no Node yet, of a Machine whose address is not in etcd", servers: 3, change: func(s *scope) {
 			atAddress(s, neverJoined(s, name), memberOf(name))
 			s.Machines[name].Status.Addresses[0].Address = "host-7"
 		}, placeholder: true, waits: removingMemberReason},
-		{name: "a Node that may be its own has one of two voters", servers: 2, change: func(s *scope) {
+		{name: "one of two voters has a Node that may belong to the Machine", servers: 2, change: func(s *scope) {
 			boot(neverJoined(s, name), time.Hour)
 			s.workload.Members = append(s.workload.Members, k3s.Member{Name: "host-7-1"})
 			s.workload.Nodes["host-7"] = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: "host-7-1"}}}
 		}, waits: "etcd member host-7-1, which may belong to the deleted Machine m1"},
-		{name: "one of two voters, which has no Node and another address", servers: 2, change: func(s *scope) {
+		{name: "one of two voters has no Node and a different address", servers: 2, change: func(s *scope) {
 			atAddress(s, boot(neverJoined(s, name), time.Minute), memberOf(name))
 			s.Machines[name].Status.Addresses[0].Address = "host-7"
 		}, placeholder: true, waits: removingMemberReason},
-		{name: "its machine boots, and may still join", servers: 2, change: func(s *scope) {
+		{name: "booting, and may still join", servers: 2, change: func(s *scope) {
 			boot(neverJoined(s, name), time.Minute)
 		}, waits: "Machine m1 may still join etcd"},
-		{name: "its machine boots, and is about to join", servers: 2, change: func(s *scope) {
+		{name: "booting, and about to join", servers: 2, change: func(s *scope) {
 			atAddress(s, boot(neverJoined(s, name), time.Minute), "")
 			s.workload.Members[1].IsLearner = true
 		}, waits: "Machine m1 may still join etcd"},
-		{name: "its machine has booted, and never joined", servers: 2, change: func(s *scope) {
+		{name: "boot timeout passed without joining", servers: 2, change: func(s *scope) {
 			boot(neverJoined(s, name), etcd.BootTimeout)
 		}, release: true},
-		{name: "it has no bootstrap data", servers: 2, change: func(s *scope) { withoutData(neverJoined(s, name)) }, release: true},
-		{name: "its bootstrap data is rendered, and Cluster API has not passed it on yet", servers: 2, change: func(s *scope) {
+		{name: "no bootstrap data", servers: 2, change: func(s *scope) { withoutData(neverJoined(s, name)) }, release: true},
+		{name: "bootstrap data is rendered, but not set on the Machine yet", servers: 2, change: func(s *scope) {
 			withoutData(neverJoined(s, name))
 			metav1.SetMetaDataAnnotation(&s.Configs[name].ObjectMeta, clusterv1.MachineCertificatesExpiryDateAnnotation,
 				s.now.Add(k3s.CertificateLifetime).Format(time.RFC3339))
 		}, waits: "Machine m1 may still join etcd"},
-		{name: "its machine boots beside a dead voter", servers: 3, change: func(s *scope) {
+		{name: "booting while another voter is dead", servers: 3, change: func(s *scope) {
 			boot(neverJoined(s, name), time.Minute)
 			setNode(s, "m0", corev1.NodeReady, corev1.ConditionUnknown)
 		}, release: true},
 		{name: "a member that has not started yet", servers: 3, change: func(s *scope) {
 			atAddress(s, neverJoined(s, name), "")
 		}, waits: etcd.MemberJoiningReason},
-		{name: "without a Node, and nobody can report whether it votes", servers: 3, change: func(s *scope) {
+		{name: "no Node, and the cluster is unreachable", servers: 3, change: func(s *scope) {
 			neverJoined(s, name)
 			s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
 			loseAPI(s)
@@ -141,19 +141,19 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 			markDeleting(s, "m0")
 			loseAPI(s)
 		}, waits: "may hold the cluster's data"},
-		{name: "the user says that the cluster is lost, but another server is wanted", servers: 2, change: func(s *scope) {
+		{name: "allow-init is set, but another Machine is not being deleted", servers: 2, change: func(s *scope) {
 			loseAPI(s)
 			setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 		}, waits: "down"},
 		{name: "a learner is joining", servers: 3, change: func(s *scope) { s.workload.Members[2].IsLearner = true }, waits: "learner"},
-		{name: "another server lost its Node, so nobody knows how it is", servers: 3, change: func(s *scope) {
+		{name: "another server's health is unknown because its Node was deleted", servers: 3, change: func(s *scope) {
 			s.Machines["m2"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("m2")
 			delete(s.workload.Nodes, "m2")
 		}, waits: "Restart K3s on Machine m2"},
 		{name: "quorum would be lost", servers: 3, change: func(s *scope) {
 			setNode(s, "m0", corev1.NodeReady, corev1.ConditionUnknown)
 		}, waits: "needs 2"},
-		{name: "of two, the other stays", servers: 2, remove: true},
+		{name: "one of two servers", servers: 2, remove: true},
 		{name: "external datastore", servers: 3, change: func(s *scope) {
 			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.ExtraConfig = map[string]jsonValue{"datastore-endpoint": {}}
 		}, release: true},
@@ -170,20 +170,20 @@ func TestDecide_HoldsADeletingServerUntilItsMemberIsGone(t *testing.T) {
 			assert.Equal(t, tc.release, len(p.release) == 1)
 			assert.Equal(t, tc.placeholder, p.placeholder != nil)
 			if tc.waits != "" {
-				assert.Contains(t, joined(p), tc.waits)
+				assert.Contains(t, waitMessages(p), tc.waits)
 				assert.NotZero(t, p.requeueAfter)
 			}
 		})
 	}
 }
 
-// atAddress gives a Machine an address, and etcd a member of that name there.
+// atAddress gives a Machine an address, and adds an etcd member with the given name at that address.
 func atAddress(s *scope, machine *clusterv1.Machine, member string) {
 	machine.Status.Addresses = clusterv1.MachineAddresses{{Type: clusterv1.MachineExternalIP, Address: "10.0.0.7"}}
 	s.workload.Members = append(s.workload.Members, k3s.Member{Name: member, PeerURLs: []string{"https://10.0.0.7:2380"}})
 }
 
-// boot makes a Machine one that got its bootstrap data so long ago. Its infrastructure will be ready when K3s runs.
+// boot marks a Machine as booting: its bootstrap data has been ready for the given duration, and its infrastructure is not ready.
 func boot(machine *clusterv1.Machine, since time.Duration) *clusterv1.Machine {
 	machine.Status.Conditions = append(machine.Status.Conditions,
 		metav1.Condition{Type: clusterv1.MachineBootstrapConfigReadyCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(testTime.Add(-since))},
@@ -202,11 +202,11 @@ func TestDecide_RemovesOneMemberAtATime(t *testing.T) {
 
 	s.workload.Nodes["m3"].Annotations[k3s.EtcdRemoveAnnotation] = "true"
 	p = decide(s)
-	assert.Nil(t, p.remove, "K3s is at the other one")
-	assert.Contains(t, joined(p), "K3s to remove etcd member "+memberOf("m3"))
+	assert.Nil(t, p.remove, "the removal of m3 is in progress")
+	assert.Contains(t, waitMessages(p), "K3s to remove etcd member "+memberOf("m3"))
 }
 
-func TestDecide_ADeadMemberLeavesBeforeAHealthyOneThatIsDeletedToo(t *testing.T) {
+func TestDecide_RemovesDeadMemberFirstWhenTwoMachinesAreDeleted(t *testing.T) {
 	s := testScope(3)
 	markDeleting(s, "m0")
 	kill(s, "m1")
@@ -214,11 +214,11 @@ func TestDecide_ADeadMemberLeavesBeforeAHealthyOneThatIsDeletedToo(t *testing.T)
 	p := decide(s)
 	require.NotNil(t, p.remove)
 	assert.Equal(t, "m1", p.remove.machine.Name)
-	assert.Contains(t, joined(p), etcd.QuorumReason+": Removing Machine m0")
+	assert.Contains(t, waitMessages(p), etcd.QuorumReason+": Removing Machine m0")
 }
 
-// etcd refuses to lose a healthy voter beside a dead one, and K3s would ask it for ever.
-func TestDecide_WithdrawsARemovalThatADeathMadeImpossible(t *testing.T) {
+// etcd rejects the removal of a healthy voter while another voter is dead, and K3s would retry forever.
+func TestDecide_WithdrawsRemovalWhenAnotherVoterDies(t *testing.T) {
 	s := testScope(3)
 	markDeleting(s, "m1")
 	s.workload.Nodes["m1"].Annotations[k3s.EtcdRemoveAnnotation] = "true"
@@ -226,7 +226,7 @@ func TestDecide_WithdrawsARemovalThatADeathMadeImpossible(t *testing.T) {
 	p := decide(s)
 	require.NotNil(t, p.withdraw)
 	assert.Equal(t, memberOf("m1"), p.withdraw.member)
-	require.NotNil(t, p.remediate, "the dead one goes first")
+	require.NotNil(t, p.remediate, "the dead server is remediated first")
 	assert.Equal(t, "m2", p.delete.Name)
 
 	delete(s.workload.Nodes["m1"].Annotations, k3s.EtcdRemoveAnnotation)
@@ -237,7 +237,7 @@ func TestDecide_WithdrawsARemovalThatADeathMadeImpossible(t *testing.T) {
 	assert.Equal(t, memberOf("m2"), p.remove.member)
 }
 
-func TestDecide_ALearnerDoesNotWaitForItself(t *testing.T) {
+func TestDecide_LearnerDoesNotBlockItsOwnRemoval(t *testing.T) {
 	s := testScope(3)
 	markDeleting(s, "m2")
 	s.workload.Members[2].IsLearner = true
@@ -248,22 +248,22 @@ func TestDecide_ALearnerDoesNotWaitForItself(t *testing.T) {
 	removeMemberOf(s, "m2")
 	atAddress(s, neverJoined(s, "m2"), "")
 	s.workload.Members[2].IsLearner = true
-	assert.Len(t, decide(s).release, 1, "one that never started has no name by which K3s could remove it")
+	assert.Len(t, decide(s).release, 1, "K3s cannot remove a learner that never started, because it has no name")
 }
 
-func TestDecide_AsksK3sAgainOnlyAfterAWhile(t *testing.T) {
+func TestDecide_RetriesMemberRemovalAfterBackoff(t *testing.T) {
 	s := testScope(3)
 	markDeleting(s, "m1")
 	s.retries = map[string]backoff.Retry{memberOf("m1"): {Next: testTime.Add(10 * time.Second)}}
 	p := decide(s)
 	assert.Nil(t, p.remove)
-	assert.Contains(t, joined(p), "K3s did not remove etcd member "+memberOf("m1")+". Retrying at 2026-12-01T12:00:10Z")
+	assert.Contains(t, waitMessages(p), "K3s did not remove etcd member "+memberOf("m1")+". Retrying at 2026-12-01T12:00:10Z")
 	s.now = s.now.Add(10 * time.Second)
 	assert.NotNil(t, decide(s).remove)
 }
 
-// The name on the Node may be that of a member which left etcd.
-func TestDecide_FindsAMemberOfAnotherNameAtItsAddress(t *testing.T) {
+// The Node's annotation may name a member that has left etcd.
+func TestDecide_FindsRenamedMemberByAddress(t *testing.T) {
 	s := testScope(3)
 	removeMemberOf(s, "m1")
 	atAddress(s, s.Machines["m1"], "m1-00000000")
@@ -276,7 +276,7 @@ func TestDecide_FindsAMemberOfAnotherNameAtItsAddress(t *testing.T) {
 	assert.Equal(t, "m1-00000000", p.remove.member)
 }
 
-func TestDecide_LetsAllServersGoWhenTheUserSaysThatTheClusterIsLost(t *testing.T) {
+func TestDecide_ReleasesAllServersOfLostClusterWhenInitIsAllowed(t *testing.T) {
 	s := testScope(3)
 	for name := range s.Machines {
 		markDeleting(s, name)
@@ -286,10 +286,10 @@ func TestDecide_LetsAllServersGoWhenTheUserSaysThatTheClusterIsLost(t *testing.T
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 	assert.Len(t, decide(s).release, 3)
 	s.workload.Ready = true
-	assert.Empty(t, decide(s).release, "it isn't: a server answers")
+	assert.Empty(t, decide(s).release, "the cluster is not lost while a server responds")
 }
 
-func TestAct_AsksForARemovalOnlyOnTheNodeAsItIs(t *testing.T) {
+func TestChangeMembers_RequestsNoRemovalOnStaleNode(t *testing.T) {
 	env.Require(t)
 	ctx := context.Background()
 	s := testScope(3)
@@ -302,23 +302,23 @@ func TestAct_AsksForARemovalOnlyOnTheNodeAsItIs(t *testing.T) {
 	env.Create(t, node)
 	t.Cleanup(func() { assert.NoError(t, env.Client.Delete(ctx, node)) })
 	outdated := node.DeepCopy()
-	ask := func(node *corev1.Node) error {
+	request := func(node *corev1.Node) error {
 		return r.changeMembers(ctx, s, &plan{remove: &removal{machine: s.Active().Oldest(), node: node, member: "asked-once-1"}})
 	}
-	require.NoError(t, ask(node))
+	require.NoError(t, request(node))
 	env.Refresh(t, node)
 	assert.Equal(t, "true", node.Annotations[k3s.EtcdRemoveAnnotation])
 
-	// K3s records the removal and takes the request off.
+	// K3s records the removal and deletes the request annotation.
 	delete(node.Annotations, k3s.EtcdRemoveAnnotation)
 	node.Annotations[k3s.EtcdRemovedNodeNameAnnotation] = "asked-once-1"
 	require.NoError(t, env.Client.Update(ctx, node))
-	assert.True(t, apierrors.IsConflict(ask(outdated)))
+	assert.True(t, apierrors.IsConflict(request(outdated)))
 	env.Refresh(t, node)
 	assert.NotContains(t, node.Annotations, k3s.EtcdRemoveAnnotation)
 }
 
-func TestReadEtcdLeaseHolder_AsksWhoRemovesMembersWhenOneHasToGo(t *testing.T) {
+func TestObserve_ReadsEtcdLeaseHolderOnlyBeforeARemoval(t *testing.T) {
 	env.Require(t)
 	ctx := context.Background()
 	lease := &coordinationv1.Lease{
@@ -352,7 +352,7 @@ func TestReadEtcdLeaseHolder_AsksWhoRemovesMembersWhenOneHasToGo(t *testing.T) {
 	}
 }
 
-func TestReadEtcdLeaseHolder_NeedsNoAnswer(t *testing.T) {
+func TestDecide_ScalesDownWithoutEtcdLeaseHolder(t *testing.T) {
 	env.Require(t)
 	s := testScope(3)
 	s.ControlPlane.Spec.Replicas = ptr.To[int32](1)

@@ -18,7 +18,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-func TestDecide_HasASnapshotBeforeARollout(t *testing.T) {
+func TestDecide_RequiresSnapshotBeforeRollout(t *testing.T) {
 	const before = "before-v1.37.1-k3s1-m0-1"
 	upgrade := func(s *scope) { s.ControlPlane.Spec.Version = "v1.37.1+k3s1" }
 	restart := func(s *scope) { s.ControlPlane.Spec.Rollout.After = metav1.NewTime(testTime.Add(-time.Second)) }
@@ -48,20 +48,20 @@ func TestDecide_HasASnapshotBeforeARollout(t *testing.T) {
 		name   string
 		change []func(*scope)
 		saves  bool
-		waits  string // empty: the rollout goes on
+		waits  string // Empty means that the rollout proceeds.
 	}{
-		{name: "another minor version", change: []func(*scope){upgrade}, saves: true, waits: "to be saved"},
-		{name: "without room for another server", change: []func(*scope){upgrade, func(s *scope) {
+		{name: "a different minor version", change: []func(*scope){upgrade}, saves: true, waits: "to be saved"},
+		{name: "maxSurge is 0", change: []func(*scope){upgrade, func(s *scope) {
 			s.ControlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(0))
 		}}, saves: true, waits: "to be saved"},
-		{name: "it is being saved", change: []func(*scope){upgrade, func(s *scope) { s.savingSnapshot = true }}, waits: "to be saved"},
-		{name: "it is there", change: []func(*scope){upgrade, snapshots(taken(before, onDisk, time.Minute))}},
-		{name: "it is old", change: []func(*scope){upgrade, snapshots(taken(before, onDisk, 2*time.Hour))}, saves: true, waits: "to be saved"},
-		{name: "it is one before another version", change: []func(*scope){upgrade, snapshots(taken("before-v1.37.1-k3s11-m0-1", onDisk, time.Minute))}, saves: true, waits: "to be saved"},
-		{name: "it isn't in the bucket", change: []func(*scope){upgrade, useBucket, snapshots(taken(before, onDisk, time.Minute))}, saves: true, waits: "to be saved"},
-		{name: "it is in the bucket", change: []func(*scope){upgrade, useBucket, snapshots(taken(before, inBucket, time.Minute))}},
-		{name: "it is of a deleted cluster with the same bucket", change: []func(*scope){upgrade, useBucket, func(s *scope) {
-			other := taken(before, inBucket, time.Minute)
+		{name: "the snapshot is being saved", change: []func(*scope){upgrade, func(s *scope) { s.savingSnapshot = true }}, waits: "to be saved"},
+		{name: "the snapshot exists", change: []func(*scope){upgrade, snapshots(snapshotAged(before, onDisk, time.Minute))}},
+		{name: "the snapshot is too old", change: []func(*scope){upgrade, snapshots(snapshotAged(before, onDisk, 2*time.Hour))}, saves: true, waits: "to be saved"},
+		{name: "the snapshot is for a different version", change: []func(*scope){upgrade, snapshots(snapshotAged("before-v1.37.1-k3s11-m0-1", onDisk, time.Minute))}, saves: true, waits: "to be saved"},
+		{name: "the snapshot is not in the bucket", change: []func(*scope){upgrade, useBucket, snapshots(snapshotAged(before, onDisk, time.Minute))}, saves: true, waits: "to be saved"},
+		{name: "the snapshot is in the bucket", change: []func(*scope){upgrade, useBucket, snapshots(snapshotAged(before, inBucket, time.Minute))}},
+		{name: "the snapshot is from a deleted cluster that used the same bucket", change: []func(*scope){upgrade, useBucket, func(s *scope) {
+			other := snapshotAged(before, inBucket, time.Minute)
 			other.TokenHash = "other"
 			s.snapshots = []snapshot.Snapshot{other}
 		}}, saves: true, waits: "to be saved"},
@@ -69,26 +69,26 @@ func TestDecide_HasASnapshotBeforeARollout(t *testing.T) {
 			name: "an unhealthy server that votes would be replaced", change: []func(*scope){upgrade, func(s *scope) { markUnhealthy(s, "m1") }},
 			saves: true, waits: "to be saved",
 		},
-		{name: "it failed", change: []func(*scope){upgrade, func(s *scope) {
+		{name: "saving the snapshot failed", change: []func(*scope){upgrade, func(s *scope) {
 			s.retries = map[string]backoff.Retry{saveSnapshotOperation: {Next: testTime.Add(time.Minute), Cause: "the disk is full"}}
 		}}, waits: "the disk is full"},
-		{name: "a recent scheduled snapshot", change: []func(*scope){upgrade, snapshots(taken(scheduled, onDisk, time.Minute))}, saves: true, waits: "to be saved"},
-		{name: "a failure and a recent scheduled snapshot", change: []func(*scope){upgrade, saveFailed, snapshots(taken(scheduled, onDisk, time.Minute))}},
-		{name: "a failure and an old scheduled snapshot", change: []func(*scope){upgrade, saveFailed, snapshots(taken(scheduled, onDisk, 2*time.Hour))}, waits: "timeout"},
+		{name: "a recent scheduled snapshot", change: []func(*scope){upgrade, snapshots(snapshotAged(scheduled, onDisk, time.Minute))}, saves: true, waits: "to be saved"},
+		{name: "a failure and a recent scheduled snapshot", change: []func(*scope){upgrade, saveFailed, snapshots(snapshotAged(scheduled, onDisk, time.Minute))}},
+		{name: "a failure and an old scheduled snapshot", change: []func(*scope){upgrade, saveFailed, snapshots(snapshotAged(scheduled, onDisk, 2*time.Hour))}, waits: "timeout"},
 		{
 			name: "a failure and a scheduled snapshot outside the bucket", waits: "timeout",
-			change: []func(*scope){upgrade, useBucket, saveFailed, snapshots(taken(scheduled, onDisk, time.Minute))},
+			change: []func(*scope){upgrade, useBucket, saveFailed, snapshots(snapshotAged(scheduled, onDisk, time.Minute))},
 		},
 		{name: "etcd changes within 1.33", change: []func(*scope){versions("v1.33.7+k3s3", "v1.33.13+k3s1")}, saves: true, waits: "to be saved"},
 		{name: "etcd may change within 1.33", change: []func(*scope){versions("v1.33.9+k3s1", "v1.33.11+k3s1")}, saves: true, waits: "to be saved"},
 		{name: "a patch release with etcd 3.5", change: []func(*scope){versions("v1.33.6+k3s1", "v1.33.8+k3s1")}},
 		{name: "a patch release with etcd 3.6", change: []func(*scope){versions("v1.33.13+k3s1", "v1.33.13+k3s2")}},
-		{name: "the user does without", change: []func(*scope){upgrade, policy(controlplanev1.SnapshotNever)}},
+		{name: "policy Never", change: []func(*scope){upgrade, policy(controlplanev1.SnapshotNever)}},
 		{name: "the upgrade has begun", change: []func(*scope){upgrade, func(s *scope) { s.Machines["m2"].Spec.Version = "v1.37.1+k3s1" }}},
 		{name: "external datastore", change: []func(*scope){upgrade, useDatabase}},
 		{name: "the same version", change: []func(*scope){restart}},
-		{name: "before every rollout", change: []func(*scope){restart, policy(controlplanev1.SnapshotAlways)}, saves: true, waits: "to be saved"},
-		{name: "every rollout, and this one has begun", change: []func(*scope){restart, policy(controlplanev1.SnapshotAlways), func(s *scope) {
+		{name: "policy Always", change: []func(*scope){restart, policy(controlplanev1.SnapshotAlways)}, saves: true, waits: "to be saved"},
+		{name: "policy Always, and the rollout has begun", change: []func(*scope){restart, policy(controlplanev1.SnapshotAlways), func(s *scope) {
 			conditions.Set(s.ControlPlane, metav1.Condition{
 				Type: controlplanev1.RollingOutCondition, Status: metav1.ConditionTrue, Reason: "RollingOut", LastTransitionTime: metav1.NewTime(testTime.Add(-time.Minute)),
 			})
@@ -107,19 +107,19 @@ func TestDecide_HasASnapshotBeforeARollout(t *testing.T) {
 			p := decide(s)
 			assert.Equal(t, tc.saves, p.snapshot != "", "saves a snapshot")
 			if tc.waits == "" {
-				require.True(t, p.create != nil || p.delete != nil, joined(p))
+				require.True(t, p.create != nil || p.delete != nil, waitMessages(p))
 				return
 			}
 			require.Nil(t, p.create)
 			require.Nil(t, p.delete)
 			require.Nil(t, p.remediate)
-			assert.Contains(t, joined(p), tc.waits)
+			assert.Contains(t, waitMessages(p), tc.waits)
 		})
 	}
 }
 
 // The planners' own checks are skipped here, so the gate alone must stop each kind of disruption.
-func TestAdmit_BlocksEveryKindOfDisruptionThatCostsTheQuorum(t *testing.T) {
+func TestAdmit_BlocksEveryDisruptionThatWouldLoseQuorum(t *testing.T) {
 	for name, of := range map[string]func(*scope) disruption{
 		"deletion": func(s *scope) disruption { return disruption{machineChange: machineChange{delete: s.Machines["m0"]}} },
 		"remediation": func(s *scope) disruption {

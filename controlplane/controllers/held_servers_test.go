@@ -22,9 +22,9 @@ func TestDecide_ReplacesHeldServersWithoutTheEndpoint(t *testing.T) {
 			p := decide(s)
 			assert.Empty(t, p.release)
 			assert.Nil(t, p.delete)
-			assert.Contains(t, joined(p), "may hold the cluster's data")
-			assert.NotContains(t, joined(p), controlplanev1.AllowInitAnnotation)
-			assert.NotContains(t, joined(p), "restore")
+			assert.Contains(t, waitMessages(p), "may hold the cluster's data")
+			assert.NotContains(t, waitMessages(p), controlplanev1.AllowInitAnnotation)
+			assert.NotContains(t, waitMessages(p), "restore")
 			return p
 		}
 		p := keepsData()
@@ -36,9 +36,9 @@ func TestDecide_ReplacesHeldServersWithoutTheEndpoint(t *testing.T) {
 		s.now = s.now.Add(2 * etcd.JoinTimeout)
 		p = keepsData()
 		assert.Nil(t, p.create, "one replacement at a time")
-		assert.Contains(t, joined(p), "If Machine new cannot join")
+		assert.Contains(t, waitMessages(p), "If Machine new cannot join")
 
-		// The user knows that the disks are destroyed.
+		// The user confirms that the disks are destroyed.
 		setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 		assert.Same(t, replacement, decide(s).delete)
 		markDeleting(s, "new")

@@ -19,7 +19,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-func TestState_SurvivesWhatABackupDrops(t *testing.T) {
+func TestState_DetectsInitializationFromAnyEvidence(t *testing.T) {
 	bare := func(s *scope) *clusterv1.Machine {
 		machine := addServer(s, "m0")
 		machine.Spec.Bootstrap.DataSecretName, machine.Spec.ProviderID = nil, ""
@@ -31,12 +31,12 @@ func TestState_SurvivesWhatABackupDrops(t *testing.T) {
 		change func(*scope)
 		want   bool
 	}{
-		{name: "nothing"},
-		{name: "a Machine without data", change: func(s *scope) { bare(s) }},
+		{name: "no evidence"},
+		{name: "a Machine without bootstrap data", change: func(s *scope) { bare(s) }},
 		{name: "annotation", change: func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		}, want: true},
-		{name: "broken annotation", change: func(s *scope) {
+		{name: "malformed annotation", change: func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, "?")
 		}, want: true},
 		{name: "status", change: func(s *scope) { s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true) }, want: true},
@@ -58,8 +58,8 @@ func TestState_SurvivesWhatABackupDrops(t *testing.T) {
 	}
 }
 
-// A restore or a move drops every status, and a MachineHealthCheck then finds servers that never got a Node.
-func TestDecide_KeepsEveryServerOfAClusterThatServedWhenNothingElseIsKnown(t *testing.T) {
+// A restore or a move drops every status, so a MachineHealthCheck then treats the servers as if they never had a Node.
+func TestDecide_KeepsAllServersOfUnreachableClusterAfterStatusLoss(t *testing.T) {
 	for _, servers := range []int{1, 3} {
 		s := testScope(servers)
 		loseStatus(s)
@@ -74,12 +74,12 @@ func TestDecide_KeepsEveryServerOfAClusterThatServedWhenNothingElseIsKnown(t *te
 
 		markDeleting(s, "m0")
 		p = decide(s)
-		assert.Empty(t, p.release, "the hook stays")
-		assert.Contains(t, joined(p), unreachableReason)
+		assert.Empty(t, p.release, "the hook is kept")
+		assert.Contains(t, waitMessages(p), unreachableReason)
 	}
 }
 
-func TestDecide_RecordsThatTheClusterServed(t *testing.T) {
+func TestDecide_RecordsThatTheClusterIsInitialized(t *testing.T) {
 	s := newFirstServer(1)
 	assert.Nil(t, decide(s).record)
 	s.workload = workload.Observation{Ready: true, NodesErr: errors.New("no connection yet")}
@@ -96,7 +96,7 @@ func TestReportInitialized_RestoresTheStatusWhenTheClusterIsReached(t *testing.T
 	s := testScope(3)
 	loseStatus(s)
 	r.reportInitialized(s, &plan{})
-	assert.False(t, s.initializedInStatus(), "a MachineHealthCheck would take the workers for ones that never came up")
+	assert.False(t, s.initializedInStatus(), "a MachineHealthCheck would treat the workers as if they had never started")
 	s.workload.Ready = true
 	r.reportInitialized(s, &plan{})
 	assert.True(t, s.initializedInStatus())
@@ -105,22 +105,22 @@ func TestReportInitialized_RestoresTheStatusWhenTheClusterIsReached(t *testing.T
 	useDatabase(s)
 	loseStatus(s)
 	r.reportInitialized(s, &plan{})
-	assert.True(t, s.initializedInStatus(), "the next server joins a cluster of which none answers")
+	assert.True(t, s.initializedInStatus(), "with an external datastore, a new server can join while no server responds")
 }
 
-// The spec of a first server may have a mistake with which it never comes up.
+// A mistake in the spec may prevent the first server from ever starting.
 func TestDecide_ReplacesTheFirstServerWhenTheSpecIsCorrected(t *testing.T) {
 	s := newFirstServer(3)
 	p := decide(s)
 	assert.Nil(t, p.delete)
 	require.Len(t, p.waiting, 1)
-	assert.Contains(t, joined(p), "first server, Machine m0")
+	assert.Contains(t, waitMessages(p), "first server, Machine m0")
 
 	s.ControlPlane.Spec.Version = "v1.35.1+k3s1"
 	p = decide(s)
 	require.NotNil(t, p.delete)
 	require.NotNil(t, p.record)
-	assert.True(t, p.record.Abandoned, "before it goes")
+	assert.True(t, p.record.Abandoned, "the server is recorded as abandoned before it is deleted")
 	setRecord(t, s, p.record)
 
 	markDeleting(s, "m0")
@@ -141,46 +141,46 @@ func setRecord(t *testing.T, s *scope, r *initialization.Record) {
 	setAnnotation(s, controlplanev1.InitializedAnnotation, value)
 }
 
-// Set in an outage and forgotten, the permission would destroy the cluster months later.
-func TestDecide_TakesBackThePermissionToInitializeAgain(t *testing.T) {
+// If the annotation were set during an outage and forgotten, it could destroy the cluster months later.
+func TestDecide_RemovesAllowInitAnnotationFromRunningCluster(t *testing.T) {
 	s := testScope(1)
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
-	assert.True(t, decide(s).endReinit, "the cluster lives")
+	assert.True(t, decide(s).endReinit, "the cluster is running")
 	s.workload.MembersErr = errors.New("down")
-	assert.False(t, decide(s).endReinit, "the last server has just died, and the cache doesn't know yet")
+	assert.False(t, decide(s).endReinit, "the last server has just died, and the cache is stale")
 	loseAPI(s)
 	assert.False(t, decide(s).endReinit)
 }
 
-func TestDecide_LeavesAClusterAloneThatAnswersWithoutMachines(t *testing.T) {
+func TestDecide_DoesNotInitializeWhileTheEndpointResponds(t *testing.T) {
 	s := testScope(0)
 	s.ControlPlane.Spec.Replicas = ptr.To[int32](1)
 	s.liveFacts = &initialization.Facts{Cluster: s.Cluster, ControlPlane: s.ControlPlane, EndpointAnswers: true}
 	setAnnotation(s, controlplanev1.AllowInitAnnotation, "true")
 	p := decide(s)
 	assert.Nil(t, p.create)
-	assert.Contains(t, joined(p), "A K3s server responds at the control plane endpoint 10.0.0.1:6443")
-	assert.NotZero(t, p.requeueAfter, "it may stop")
-	assert.True(t, s.state().Phase != initialization.NotStarted, "no key is made")
+	assert.Contains(t, waitMessages(p), "A K3s server responds at the control plane endpoint 10.0.0.1:6443")
+	assert.NotZero(t, p.requeueAfter, "the server may stop responding")
+	assert.True(t, s.state().Phase != initialization.NotStarted, "no key is generated")
 }
 
 func TestDecide_InitializesAClusterOnce(t *testing.T) {
-	t.Run("first Machine without evidence", func(t *testing.T) {
+	t.Run("a new cluster gets a first Machine", func(t *testing.T) {
 		s := testScope(0)
 		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		p := decide(s)
 		require.NotNil(t, p.create)
 		assert.True(t, p.create.First)
 	})
-	t.Run("no Machines but evidence", func(t *testing.T) {
+	t.Run("a record without Machines blocks initialization", func(t *testing.T) {
 		s := testScope(0)
 		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		p := decide(s)
 		assert.Nil(t, p.create)
-		assert.Contains(t, joined(p), controlplanev1.AllowInitAnnotation)
+		assert.Contains(t, waitMessages(p), controlplanev1.AllowInitAnnotation)
 	})
-	t.Run("no Machines, evidence, and a user's word", func(t *testing.T) {
+	t.Run("allow-init overrides a record without Machines", func(t *testing.T) {
 		s := testScope(0)
 		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
@@ -189,31 +189,31 @@ func TestDecide_InitializesAClusterOnce(t *testing.T) {
 		require.NotNil(t, p.create)
 		assert.True(t, p.create.First)
 	})
-	t.Run("no Machines, but the cluster lives on in its database", func(t *testing.T) {
+	t.Run("no Machines, but an external datastore has the data", func(t *testing.T) {
 		s := testScope(0)
 		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, "{}")
 		useDatabase(s)
-		assert.Nil(t, decide(s).create, "a server can't join before Cluster API calls the cluster initialized")
+		assert.Nil(t, decide(s).create, "a server cannot join until Cluster API reports the cluster as initialized")
 		conditions.Set(s.Cluster, metav1.Condition{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue, Reason: "Test"})
 		p := decide(s)
 		require.NotNil(t, p.create)
-		assert.False(t, p.create.First, "it joins")
+		assert.False(t, p.create.First, "the new server joins")
 	})
-	t.Run("the order goes to the first Machine only", func(t *testing.T) {
+	t.Run("the first Machine gets the init role", func(t *testing.T) {
 		s := testScope(0)
 		withoutData(addServer(s, "m0"))
 		p := decide(s)
 		require.NotNil(t, p.initialize)
 		assert.Equal(t, "m0", p.initialize.Name)
 	})
-	t.Run("no order when the evidence names another Machine", func(t *testing.T) {
+	t.Run("no init role when the record names a different Machine", func(t *testing.T) {
 		s := testScope(0)
 		withoutData(addServer(s, "m0"))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"other"}`)
 		assert.Nil(t, decide(s).initialize)
 	})
-	t.Run("the order is given again after a crash between evidence and order", func(t *testing.T) {
+	t.Run("the init role is assigned after a crash that followed the record", func(t *testing.T) {
 		s := testScope(0)
 		withoutData(addServer(s, "m0"))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
@@ -224,13 +224,13 @@ func TestDecide_InitializesAClusterOnce(t *testing.T) {
 		want   string
 	}{
 		"of two first Machines the older one initializes": {func(*scope) {}, "m1"},
-		"of two first Machines the one in the evidence initializes": {func(s *scope) {
+		"of two first Machines the recorded one initializes": {func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
 		}, "m0"},
-		"of two first Machines none initializes when one has data": {func(s *scope) {
+		"of two first Machines none initializes when one has bootstrap data": {func(s *scope) {
 			s.Machines["m0"].Spec.Bootstrap.DataSecretName = ptr.To("m0")
 		}, ""},
-		"of two first Machines none initializes while one is going": {func(s *scope) {
+		"of two first Machines none initializes while one is being deleted": {func(s *scope) {
 			s.Machines["m0"].DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
 		}, ""},
 	} {
@@ -249,18 +249,18 @@ func TestDecide_InitializesAClusterOnce(t *testing.T) {
 			require.Equal(t, tc.want, found.Name)
 		})
 	}
-	t.Run("never with data already made", func(t *testing.T) {
+	t.Run("no init role after the bootstrap data is rendered", func(t *testing.T) {
 		s := testScope(1)
 		assert.Nil(t, decide(s).initialize)
 	})
 }
 
-func TestDecide_InitializesAgainAfterTheFirstServerNeverCameUp(t *testing.T) {
+func TestDecide_InitializesAgainAfterTheFirstServerNeverStarted(t *testing.T) {
 	newLost := func() *scope {
 		s := testScope(0)
 		s.ControlPlane.Spec.Replicas = ptr.To(int32(3))
 		setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0","abandoned":true}`)
-		setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m0", time.Minute, 0))
+		setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, remediationRecord("m0", time.Minute, 0))
 		return s
 	}
 	s := newLost()
@@ -270,22 +270,22 @@ func TestDecide_InitializesAgainAfterTheFirstServerNeverCameUp(t *testing.T) {
 
 	machine := withoutData(addServer(s, "m1"))
 	p = decide(s)
-	require.NotNil(t, p.initialize, "the replacement gets the order")
+	require.NotNil(t, p.initialize, "the replacement gets the init role")
 	assert.Equal(t, "m1", p.initialize.Name)
 
-	machine.Annotations[controlplanev1.RemediationForAnnotation] = recordOf("m0", time.Minute, 0)
+	machine.Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("m0", time.Minute, 0)
 	delete(s.Configs, "m1")
-	assert.Nil(t, decide(s).initialize, "its KThreesConfig isn't seen yet")
+	assert.Nil(t, decide(s).initialize, "the KThreesConfig is not cached yet")
 
 	for name, change := range map[string]func(*scope){
-		"it wasn't given up, so it may be missing from a backup": func(s *scope) {
+		"the server was not abandoned, so it may be missing from a backup": func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m0"}`)
 		},
-		"it served once": func(s *scope) { s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true) },
-		"Cluster API saw it serve": func(s *scope) {
+		"the control plane's status is initialized": func(s *scope) { s.ControlPlane.Status.Initialization.ControlPlaneInitialized = ptr.To(true) },
+		"the Cluster's condition is initialized": func(s *scope) {
 			conditions.Set(s.Cluster, metav1.Condition{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: metav1.ConditionTrue, Reason: "Test"})
 		},
-		"the endpoint answers": func(s *scope) {
+		"the endpoint responds": func(s *scope) {
 			s.liveFacts = &initialization.Facts{Cluster: s.Cluster, ControlPlane: s.ControlPlane, EndpointAnswers: true}
 		},
 	} {

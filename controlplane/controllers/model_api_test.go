@@ -93,9 +93,9 @@ func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _
 	}
 	m.servers = append(m.servers, server)
 	if server.defect != "" {
-		m.tell("%s %s", server.name, server.defect)
+		m.logf("%s %s", server.name, server.defect)
 	}
-	m.did("creates Machine %s with version %s in failure domain %q", server.name, machine.Spec.Version, machine.Spec.FailureDomain)
+	m.recordWrite("creates Machine %s with version %s in failure domain %q", server.name, machine.Spec.Version, machine.Spec.FailureDomain)
 	return nil
 }
 
@@ -107,10 +107,10 @@ func (a *modelAPI) Patch(_ context.Context, object client.Object, _ client.Patch
 		a.m.writeAnnotations(o)
 	case *bootstrapv1.KThreesConfig:
 		a.m.server(o.Name).config = o.DeepCopy()
-		a.m.did("assigns the role %s to Machine %s", o.Annotations[bootstrapv1.BootstrapRoleAnnotation], o.Name)
+		a.m.recordWrite("assigns the role %s to Machine %s", o.Annotations[bootstrapv1.BootstrapRoleAnnotation], o.Name)
 	case *clusterv1.Machine:
 		// The scope shares its Machines with the model, so the change is already there.
-		a.m.did("removes the hook from Machine %s", o.Name)
+		a.m.recordWrite("removes the hook from Machine %s", o.Name)
 	default:
 		panic(fmt.Sprintf("the model cannot patch a %T", object))
 	}
@@ -124,7 +124,7 @@ func (a *modelAPI) writeSecret(secret *corev1.Secret) {
 		return
 	}
 	a.caWrites++
-	a.m.did("writes Secret %s", secret.Name)
+	a.m.recordWrite("writes Secret %s", secret.Name)
 }
 
 // modelDeleter deletes the Machines of a simulated cluster, and checks that the controller was allowed to.
@@ -144,6 +144,6 @@ func (d modelDeleter) Delete(_ context.Context, object client.Object, _ ...clien
 		m.checkDeletion(server)
 	}
 	m.startDeletion(server)
-	m.did("%s Machine %s", verb, server.name)
+	m.recordWrite("%s Machine %s", verb, server.name)
 	return object, nil
 }

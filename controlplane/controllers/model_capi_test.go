@@ -19,17 +19,17 @@ const (
 	nodeStartupTimeout   = 10 * time.Minute
 	nodeUnhealthyTimeout = 5 * time.Minute
 
-	// cloudInitTime passes between the start of a machine and that of K3s.
+	// cloudInitTime is the time from a machine's boot to the start of K3s.
 	cloudInitTime = 20 * time.Second
 )
 
-// connected reports whether the management cluster reaches the API of the workload cluster.
+// connected reports whether the management cluster can reach the API of the workload cluster.
 func (m *model) connected() bool {
 	return !m.now.Before(m.disconnectedUntil) && m.hasQuorum() &&
 		slices.ContainsFunc(m.servers, func(s *modelServer) bool { return m.runsAPIServer(s) && m.isBackend(s) })
 }
 
-// stepClusterAPI is what Cluster API does, with the bootstrap provider and the infrastructure provider.
+// stepClusterAPI simulates one step of Cluster API, the bootstrap provider and the infrastructure provider.
 func (m *model) stepClusterAPI() {
 	if m.initializedAt.IsZero() && ptr.Deref(m.controlPlane.Status.Initialization.ControlPlaneInitialized, false) {
 		m.initializedAt = m.now
@@ -46,7 +46,7 @@ func (m *model) stepClusterAPI() {
 		}
 	}
 	m.servers = slices.DeleteFunc(m.servers, func(s *modelServer) bool {
-		return s.machine == nil && s.node == nil && !s.isMember() && !m.original.knows(s)
+		return s.machine == nil && s.node == nil && !s.isMember() && !m.original.contains(s)
 	})
 	if m.initializedAt.IsZero() || m.connected() {
 		m.checkHealth()
@@ -63,7 +63,7 @@ func (m *model) setNodeRef(s *modelServer) {
 	}
 }
 
-// provision creates the infrastructure machine as soon as there is bootstrap data, be it for a Machine in deletion.
+// provision creates the infrastructure machine as soon as there is bootstrap data, even if the Machine is being deleted.
 func (m *model) provision(s *modelServer) {
 	if s.role == noRole {
 		if s.role = m.chooseRole(s); s.role == noRole {
@@ -91,24 +91,24 @@ func (m *model) provision(s *modelServer) {
 	}
 }
 
-// chooseRole decides as the bootstrap provider does; no role means that it waits.
+// chooseRole returns the role that the bootstrap provider would choose, or noRole if the provider would wait.
 func (m *model) chooseRole(s *modelServer) serverRole {
-	order := s.config.Annotations[bootstrapv1.BootstrapRoleAnnotation]
+	role := s.config.Annotations[bootstrapv1.BootstrapRoleAnnotation]
 	hasData := func(other *modelServer) bool {
 		return other != s && other.machine != nil && other.machine.Spec.Bootstrap.DataSecretName != nil
 	}
 	switch {
-	case order == bootstrapv1.RoleRestore:
+	case role == bootstrapv1.RoleRestore:
 		return restores
 	case !m.initializedAt.IsZero():
 		return joins
-	case order != bootstrapv1.RoleInit && order != bootstrapv1.RoleReinit || slices.ContainsFunc(m.servers, hasData):
+	case role != bootstrapv1.RoleInit && role != bootstrapv1.RoleReinit || slices.ContainsFunc(m.servers, hasData):
 		return noRole
 	}
 	return initializes
 }
 
-// startDeletion is kubectl delete machine, whoever does it.
+// startDeletion sets the Machine's deletion timestamp, for a deletion by the user or by the controller.
 func (m *model) startDeletion(s *modelServer) {
 	if s.isActive() {
 		s.machine.DeletionTimestamp = ptr.To(metav1.NewTime(m.now))
@@ -116,11 +116,11 @@ func (m *model) startDeletion(s *modelServer) {
 	}
 }
 
-// finishDeletion drains the Node and waits for the hook. Then the infrastructure machine, the Node and the Machine go.
+// finishDeletion drains the Node and waits for the hook. Then it deletes the infrastructure machine, the Node and the Machine.
 func (m *model) finishDeletion(s *modelServer) {
 	_, held := s.machine.Annotations[controlplanev1.PreTerminateHookAnnotation]
 	othersActive := slices.ContainsFunc(m.servers, (*modelServer).isActive)
-	// Cluster API doesn't drain the last servers of a control plane. To drain any other, it must reach the cluster.
+	// Cluster API does not drain the last servers of a control plane. Draining any other server requires a reachable cluster.
 	drained := func() bool {
 		return !s.machine.Status.NodeRef.IsDefined() || !othersActive || m.connected() && (s.node == nil || m.chance(6))
 	}
@@ -131,11 +131,11 @@ func (m *model) finishDeletion(s *modelServer) {
 			m.setCondition(s.machine, clusterv1.MachineDeletingCondition, metav1.ConditionTrue, clusterv1.MachineDeletingWaitingForPreTerminateHookReason)
 		}
 	case s.role != noRole && s.stopsAt.IsZero():
-		m.tell("the infrastructure machine of %s is deleted", s.name)
+		m.logf("the infrastructure machine of %s is deleted", s.name)
 		m.checkTermination(s)
 		s.stopsAt = m.now
 		if m.now.Sub(s.bootsAt.Add(-cloudInitTime)) > 2*modelStep {
-			// One that runs already goes on for a while.
+			// A server that has already started keeps running for a while.
 			s.stopsAt = m.now.Add(m.within(time.Minute))
 		}
 	case s.role != noRole && s.lostAt.IsZero():
@@ -145,24 +145,24 @@ func (m *model) finishDeletion(s *modelServer) {
 			s.node.deleting = true
 		}
 		s.machine = nil
-		m.tell("Machine %s is gone", s.name)
+		m.logf("Machine %s is gone", s.name)
 		m.controller.wake()
 	}
 }
 
-// stop ends a server whose infrastructure machine is being deleted.
+// stop shuts down a server whose infrastructure machine is being deleted.
 func (m *model) stop(s *modelServer) {
 	if m.now.Before(s.stopsAt) {
 		return
 	}
 	hadQuorum := m.hasQuorum()
 	s.lostAt = m.now
-	if _, running := m.voters(); hadQuorum && running > 0 && !m.hasQuorum() && !s.givenUp {
+	if _, running := m.voters(); hadQuorum && running > 0 && !m.hasQuorum() && !s.abandoned {
 		m.fail(lateJoiner)
 	}
 }
 
-// checkHealth is a MachineHealthCheck, or the user who deletes what it would find unhealthy.
+// checkHealth simulates a MachineHealthCheck or, if the cluster has none, a user who deletes unhealthy Machines.
 func (m *model) checkHealth() {
 	for _, s := range m.servers {
 		if !s.isActive() {
@@ -177,14 +177,14 @@ func (m *model) checkHealth() {
 				m.setCondition(s.machine, clusterv1.MachineOwnerRemediatedCondition, metav1.ConditionFalse, clusterv1.MachineOwnerRemediatedWaitingForRemediationReason)
 			}
 		case healthy == metav1.ConditionFalse && m.chance(100):
-			m.tell("the user deletes the unhealthy Machine %s", s.name)
+			m.logf("the user deletes the unhealthy Machine %s", s.name)
 			m.startDeletion(s)
 		}
 	}
 }
 
-// health is what a MachineHealthCheck finds; unknown while a timeout runs. Until the control plane is initialized, it
-// looks at no Node.
+// health returns the result of a MachineHealthCheck, which is Unknown until a timeout expires. Nodes are ignored until the
+// control plane is initialized.
 func (m *model) health(s *modelServer) metav1.ConditionStatus {
 	since, timeout := time.Time{}, nodeStartupTimeout
 	switch {
@@ -214,7 +214,7 @@ func (m *model) setCondition(object conditions.Setter, conditionType string, sta
 	}
 	conditions.Set(object, metav1.Condition{Type: conditionType, Status: status, Reason: reason, LastTransitionTime: metav1.NewTime(m.now)})
 	if named, ok := object.(metav1.Object); ok {
-		m.tell("%s of %s is %s: %s", conditionType, named.GetName(), status, reason)
+		m.logf("%s of %s is %s: %s", conditionType, named.GetName(), status, reason)
 	}
 	m.controller.wake()
 }

@@ -95,7 +95,7 @@ func (m *model) useRealCAs() {
 	}
 }
 
-// loseDataDuringRotation combines faults that would rarely meet by chance.
+// loseDataDuringRotation combines faults that would rarely coincide by chance.
 func (m *model) loseDataDuringRotation() {
 	m.requestRotation()
 	m.injecting = false
@@ -115,7 +115,7 @@ func (m *model) requestRotation() {
 	for _, fingerprint := range m.pki.inSecrets.fingerprints {
 		m.pki.retired[fingerprint] = true
 	}
-	m.tell("the user asks for new CAs at %s", after.Sub(testTime))
+	m.logf("the user asks for new CAs at %s", after.Sub(testTime))
 	m.controller.wake()
 }
 
@@ -132,7 +132,7 @@ func (m *model) reconcileCAs(r *Reconciler, s *scope) {
 		in.Verify = func(context.Context, *certs.Set) error { return errors.New("the keys are not recorded") }
 		set, err := certs.Reconcile(context.Background(), in)
 		if err != nil {
-			m.tell("pkg/certs returns: %v", err)
+			m.logf("pkg/certs returns: %v", err)
 			m.fail(unusableCAs)
 			return
 		}
@@ -151,12 +151,12 @@ func (w modelWorkload) ReplaceCAs(_ context.Context, uploaded k3s.Bootstrap) err
 	}
 	if m.connected() && cas.root == m.pki.stored.root && !m.chance(8) {
 		m.pki.stored = cas
-		m.did("uploads the CAs to %s", m.uid)
+		m.recordWrite("uploads the CAs to %s", m.uid)
 		if !m.chance(8) {
 			return nil
 		}
 	}
-	m.tell("the request with the CAs fails")
+	m.logf("the request with the CAs fails")
 	m.reached[rotationRetried] = true
 	return errNoConnection
 }
@@ -182,13 +182,13 @@ func (m *model) loadCAs(s *modelServer) {
 		s.cas = m.pki.stored
 	default:
 		s.cas = peer.cas
-		m.tell("%s gets the CAs from the disk of %s", s.name, peer.name)
+		m.logf("%s gets the CAs from the disk of %s", s.name, peer.name)
 	}
 }
 
 // endpoint returns the server to which the load balancer sends a request, or nil if none is up.
 func (m *model) endpoint() *modelServer {
-	up := slices.DeleteFunc(slices.Clone(m.servers), func(s *modelServer) bool { return !m.answers(s) || s.cas.root == "" })
+	up := slices.DeleteFunc(slices.Clone(m.servers), func(s *modelServer) bool { return !m.responds(s) || s.cas.root == "" })
 	if len(up) == 0 {
 		return nil
 	}
@@ -200,14 +200,14 @@ func (m *model) restoreCAs() {
 	if m.pki != nil && m.pki.stored != m.pki.initial && m.chance(2) {
 		m.pki.stored = m.pki.initial
 		m.reached[snapshotWithPreviousCAs] = true
-		m.tell("the snapshot has the initial CAs")
+		m.logf("the snapshot has the initial CAs")
 	}
 }
 
 // CACerts is GET /cacerts, which needs no etcd quorum.
 func (w modelWorkload) CACerts(context.Context) ([]byte, error) {
 	m := w.m
-	if m.now.Before(m.disconnectedUntil) || !slices.ContainsFunc(m.servers, m.answers) {
+	if m.now.Before(m.disconnectedUntil) || !slices.ContainsFunc(m.servers, m.responds) {
 		return nil, errNoConnection
 	}
 	if m.pki == nil {
@@ -236,7 +236,7 @@ func (m *model) checkEndOfRotation(next *initialization.Record) {
 	m.reached[rotationCompleted] = true
 	for _, s := range m.servers {
 		if s.isActive() && m.runsAPIServer(s) && s.cas != m.pki.inSecrets {
-			m.tell("%s uses previous CAs", s.name)
+			m.logf("%s uses previous CAs", s.name)
 			m.fail(rotationEndsEarly)
 		}
 	}

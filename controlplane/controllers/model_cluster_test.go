@@ -19,16 +19,16 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-// modelStep is how far the time of a model moves at once.
+// modelStep is the simulated time that passes in one step.
 const modelStep = 5 * time.Second
 
 // model is a simulated cluster: servers that run K3s, a management cluster that runs Cluster API and the control plane
 // controller, and the network between them. Everything random comes from the seed.
 type model struct {
-	random *rand.Rand
-	now    time.Time
-	story  []string
-	// broken is the first invariant that was broken.
+	random  *rand.Rand
+	now     time.Time
+	history []string
+	// broken is the first invariant that was violated; empty if none was.
 	broken string
 	// reached are the situations that have occurred in this cluster.
 	reached map[situation]bool
@@ -58,7 +58,7 @@ type model struct {
 	// pki is nil in a cluster whose CAs are never rotated.
 	pki *modelPKI
 
-	// The management cluster. Without a MachineHealthCheck the user looks after unhealthy Machines.
+	// The management cluster. Without a MachineHealthCheck, the user deletes unhealthy Machines.
 	cluster       *clusterv1.Cluster
 	controlPlane  *controlplanev1.KThreesControlPlane
 	initializedAt time.Time
@@ -70,28 +70,28 @@ type model struct {
 	parsedRecord initialization.Record
 	recordText   string
 
-	// What went wrong, and what users did about it.
+	// The injected faults, and the user's responses.
 	possibleFaults    []func(*model)
-	injecting         bool // the story marks its lines as faults
+	injecting         bool // New history lines are marked as faults.
 	faults            int
 	disconnectedUntil time.Time
-	unreliable        bool // some new servers never become healthy, and the operator is stopped in between
+	unreliable        bool // Some new servers never become healthy, and the operator stops at random.
 	upgrades, minor   int
 	brokenVersions    map[string]defect
-	permissions       int // to initialize the cluster again
-	restores          int // from a snapshot
+	reinits           int // How often the user allowed another initialization.
+	restores          int // How often a snapshot was restored.
 }
 
-// modelServer is one server with all its parts, which have the same name.
+// modelServer is one server: its Machine, KThreesConfig, host and Node, which all have the same name.
 type modelServer struct {
 	name    string
 	machine *clusterv1.Machine
 	config  *bootstrapv1.KThreesConfig
 
-	// The infrastructure machine exists from the time that it has a role until it is lost with its disk.
+	// The infrastructure machine exists from the assignment of a role until lostAt, when its disk is lost too.
 	role          serverRole
 	bootsAt       time.Time
-	stopsAt       time.Time // after its deletion
+	stopsAt       time.Time // When the server shuts down after its deletion.
 	lostAt        time.Time
 	defect        defect
 	kubeletBackAt time.Time
@@ -109,11 +109,11 @@ type modelServer struct {
 	node        *modelNode
 	// registered reports whether the kubelet has created its Node, which it does only once after a start.
 	registered bool
-	// givenUp reports whether the user deleted it during a restore while it voted, which no quorum holds back.
-	givenUp bool
+	// abandoned reports whether the user deleted this voter during a restore. Quorum checks do not block such a deletion.
+	abandoned bool
 }
 
-// serverRole is what the bootstrap data tells K3s to do.
+// serverRole is the way in which the bootstrap data starts K3s.
 type serverRole int
 
 const (
@@ -123,17 +123,17 @@ const (
 	restores
 )
 
-// defect is a reason why a new server never becomes a healthy one.
+// defect is a reason why a new server never becomes healthy.
 type defect string
 
 const (
 	neverJoins   defect = "never joins etcd"
-	neverStarts  defect = "joins etcd, but never starts there"
-	keepsFailing defect = "votes, but K3s fails again and again"
+	neverStarts  defect = "joins etcd, but its member never starts"
+	keepsFailing defect = "votes, but K3s keeps crashing"
 )
 
 func newModel(seed int) *model {
-	utilrand.Seed(int64(seed)) // for the names of servers
+	utilrand.Seed(int64(seed)) // Machine names are drawn from this generator.
 	s := testScope(0)
 	m := &model{
 		random:         rand.New(rand.NewPCG(uint64(seed), 0)), //nolint:gosec // repeatable
@@ -171,7 +171,7 @@ func (m *model) record() *initialization.Record {
 	return &m.parsedRecord
 }
 
-// step lets everybody do what is due.
+// step advances the clock, then runs K3s, Cluster API and the controller once.
 func (m *model) step() {
 	m.now = m.now.Add(modelStep)
 	m.stepK3s()
@@ -197,7 +197,7 @@ func (s *modelServer) address() string { return s.name + ".example" }
 // memberName changes with the disk, because K3s generates the suffix and stores it in the data directory.
 func (s *modelServer) memberName() string { return s.name + "-64d2454" + strconv.Itoa(s.disk) }
 
-// server is the one with that name; nil when it has no part left.
+// server returns the server with the given name, or nil if nothing is left of it.
 func (m *model) server(name string) *modelServer {
 	i := slices.IndexFunc(m.servers, func(s *modelServer) bool { return s.name == name })
 	if i < 0 {
@@ -208,20 +208,20 @@ func (m *model) server(name string) *modelServer {
 
 func (m *model) replicas() int { return int(ptr.Deref(m.controlPlane.Spec.Replicas, 1)) }
 
-// chance is true once in so many times.
+// chance returns true with probability 1/oneIn.
 func (m *model) chance(oneIn int) bool { return m.random.IntN(oneIn) == 0 }
 
-// within is a random time of whole seconds.
+// within returns a random duration of whole seconds that is shorter than longest.
 func (m *model) within(longest time.Duration) time.Duration {
 	return time.Duration(m.random.Int64N(int64(longest/time.Second))) * time.Second
 }
 
-// tell adds to the story, which ends when an invariant is broken.
-func (m *model) tell(format string, args ...any) {
+// logf adds a line to the history, unless an invariant has already been violated.
+func (m *model) logf(format string, args ...any) {
 	if m.injecting {
 		format += " (fault)"
 	}
 	if m.broken == "" {
-		m.story = append(m.story, fmt.Sprintf("%9s  ", m.now.Sub(testTime))+fmt.Sprintf(format, args...))
+		m.history = append(m.history, fmt.Sprintf("%9s  ", m.now.Sub(testTime))+fmt.Sprintf(format, args...))
 	}
 }

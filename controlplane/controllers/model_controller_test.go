@@ -23,8 +23,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// cacheOutlives is how long the cache of the workload cluster is used after the connection has broken.
-const cacheOutlives = 50 * time.Second
+// cacheLifetime is how long the workload cluster's cache stays in use after the connection is lost.
+const cacheLifetime = 50 * time.Second
 
 // modelController is the operator's process. It runs the real Reconciler against [modelAPI] and [modelWorkload].
 type modelController struct {
@@ -35,7 +35,7 @@ type modelController struct {
 	stoppedUntil time.Time
 	requeueAt    time.Time
 	plan         plan
-	// reportsLostData is true while the Available condition says that the endpoint serves a different cluster.
+	// reportsLostData is true while the Available condition reports that the endpoint serves a different cluster.
 	reportsLostData bool
 
 	// nodes, nodesSeen and connected are the state of the cluster cache.
@@ -118,7 +118,8 @@ var (
 	modelCredentials = credentials.Result{Certificates: &certs.Set{}, Token: &token.Token{Server: "secret"}}
 )
 
-// scope returns what [Reconciler.readScope] would read. The Machines are shared with the model, because copying them is slow.
+// scope returns the scope that [Reconciler.readScope] would read. The Machines are shared with the model, because copying them is
+// slow.
 func (m *model) scope(r *Reconciler) *scope {
 	controlPlane := *m.controlPlane
 	controlPlane.Annotations = m.storedAnnotations()
@@ -142,18 +143,18 @@ func (m *model) watchNodes() {
 	c := &m.controller
 	if m.connected() {
 		nodes := m.nodes()
-		if !slices.EqualFunc(nodes, c.nodes, sameButHeartbeats) {
+		if !slices.EqualFunc(nodes, c.nodes, equalIgnoringHeartbeats) {
 			c.wake()
 		}
 		c.nodes, c.nodesSeen = nodes, m.now
 	}
-	if connected := m.now.Sub(c.nodesSeen) <= cacheOutlives; connected != c.connected {
+	if connected := m.now.Sub(c.nodesSeen) <= cacheLifetime; connected != c.connected {
 		c.connected = connected
 		c.wake()
 	}
 }
 
-func sameButHeartbeats(a, b modelNode) bool {
+func equalIgnoringHeartbeats(a, b modelNode) bool {
 	a.kubeletSeen, a.ready.heartbeat, a.isVoter.heartbeat = b.kubeletSeen, b.ready.heartbeat, b.isVoter.heartbeat
 	return a == b
 }
@@ -167,16 +168,16 @@ func (m *model) restartOperator() {
 	case nil:
 	case stopped:
 		m.controller = modelController{awake: true, plan: m.controller.plan, stoppedUntil: m.now.Add(m.within(20 * time.Minute))}
-		m.tell("the operator is stopped until %s", m.controller.stoppedUntil.Sub(testTime))
+		m.logf("the operator is stopped until %s", m.controller.stoppedUntil.Sub(testTime))
 	default:
 		panic(reason)
 	}
 }
 
-// did records a write of the controller, which starts another reconcile. In an unreliable cluster, the control plane object may be
-// replaced or the operator may stop right after the write.
-func (m *model) did(format string, args ...any) {
-	m.tell("the control plane "+format, args...)
+// recordWrite logs a write by the controller, which triggers another reconcile. In an unreliable cluster, the control plane
+// object may be replaced or the operator may stop right after the write.
+func (m *model) recordWrite(format string, args ...any) {
+	m.logf("the control plane "+format, args...)
 	m.controller.wake()
 	if m.records.replacedOften && m.unreliable && m.chance(10) {
 		m.replaceObject()

@@ -10,7 +10,7 @@ func (m *model) useExternalDatastore() {
 	m.external = true
 	m.controlPlane.Spec.KThreesConfigSpec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
 	m.possibleFaults = append(m.possibleFaults, (*model).stopDatastore, (*model).loseServersOfDatastore)
-	m.tell("the cluster has an external datastore")
+	m.logf("the cluster has an external datastore")
 }
 
 // startOnDatastore starts a new server. With datastore-endpoint, K3s needs only the database and no other server. The first
@@ -31,14 +31,14 @@ func (m *model) startOnDatastore(s *modelServer) {
 		m.reached[datastoreOutlivedServers] = true
 	}
 	s.membership, s.memberSince = onDatastore, m.now
-	m.tell("%s starts on the datastore", s.name)
+	m.logf("%s starts on the datastore", s.name)
 }
 
 // finishNodeDeletions removes deleted Nodes. Without etcd, K3s has no member to remove first.
 func (m *model) finishNodeDeletions() {
 	for _, s := range m.servers {
 		if s.node != nil && s.node.deleting {
-			m.tell("Node %s is gone", s.name)
+			m.logf("Node %s is gone", s.name)
 			s.node = nil
 		}
 	}
@@ -46,7 +46,7 @@ func (m *model) finishNodeDeletions() {
 
 func (m *model) stopDatastore() {
 	m.datastoreDownUntil = m.now.Add(m.within(30 * time.Minute))
-	m.tell("the datastore is down until %s", m.datastoreDownUntil.Sub(testTime))
+	m.logf("the datastore is down until %s", m.datastoreDownUntil.Sub(testTime))
 }
 
 // loseServersOfDatastore destroys any number of servers. There is no quorum to keep.
@@ -54,13 +54,13 @@ func (m *model) loseServersOfDatastore() {
 	for _, s := range m.anyMachines() {
 		if s.role != noRole && s.lostAt.IsZero() {
 			s.lostAt = m.now
-			m.tell("%s is lost", s.name)
+			m.logf("%s is lost", s.name)
 		}
 	}
 }
 
-// deleteDeadServersOfDatastore is the user's repair when no server works: the control plane deletes nothing in a cluster
-// that it can't reach, and creates a server once the last Machine is gone.
+// deleteDeadServersOfDatastore simulates the user's repair when no server works. The control plane deletes nothing in an
+// unreachable cluster, and creates a server once the last Machine is deleted.
 func (m *model) deleteDeadServersOfDatastore() {
 	mayWork := func(s *modelServer) bool { return s.isActive() && s.defect == "" && s.lostAt.IsZero() }
 	if !m.external || !m.served || slices.ContainsFunc(m.servers, mayWork) {

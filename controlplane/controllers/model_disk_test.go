@@ -26,8 +26,8 @@ type originalServer struct {
 	node       *modelNode
 }
 
-// knows reports whether the original cluster has an etcd member or a Node of a server.
-func (o *originalCluster) knows(s *modelServer) bool {
+// contains reports whether the original cluster has an etcd member or a Node for a server.
+func (o *originalCluster) contains(s *modelServer) bool {
 	return o != nil && o.servers[s] != originalServer{}
 }
 
@@ -36,7 +36,7 @@ func (o *originalCluster) hasData(s *modelServer) bool {
 	return o != nil && s != o.first && o.servers[s].membership == voter && s.defect == "" && s.lostAt.IsZero()
 }
 
-// replaceDiskOfFirstServer is a power failure after which only the first server starts, with an empty disk. Its bootstrap
+// replaceDiskOfFirstServer simulates a power failure after which only the first server starts, with an empty disk. Its bootstrap
 // data still has cluster-init, so K3s creates an empty cluster with the same token and CAs at the same endpoint.
 func (m *model) replaceDiskOfFirstServer() {
 	i := slices.IndexFunc(m.servers, func(s *modelServer) bool { return s.role == initializes && m.runsAPIServer(s) })
@@ -58,7 +58,7 @@ func (m *model) replaceDiskOfFirstServer() {
 	m.placeholder, m.leaseHolder, m.leaseExpires = nil, nil, time.Time{}
 	first.disk++
 	first.restart(m.now.Add(time.Minute + m.within(5*time.Minute)))
-	m.tell("the power fails, and only %s starts again, with an empty disk", first.name)
+	m.logf("the power fails, and only %s starts again, with an empty disk", first.name)
 }
 
 // recoverFromEmptyCluster follows the advice in the condition Available. If other servers have the data, the user switches
@@ -69,18 +69,18 @@ func (m *model) recoverFromEmptyCluster() {
 	}
 	switch {
 	case slices.ContainsFunc(m.servers, m.original.hasData):
-		m.tell("the user switches off the empty cluster and starts the other servers")
+		m.logf("the user switches off the empty cluster and starts the other servers")
 		m.reached[originalClusterRecovered] = true
 		m.returnToOriginalCluster()
 	case m.uid != m.record().ClusterUID:
-		m.tell("the user accepts the empty cluster")
+		m.logf("the user accepts the empty cluster")
 		m.reached[emptyClusterAccepted] = true
 		m.controlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"
 		m.controller.wake()
 		for _, s := range m.servers {
 			if s.switchedOff && m.original.servers[s].membership != notYetMember {
-				// Its disk belongs to a different etcd cluster.
-				s.membership = formerMember
+				// This server's disk belongs to a different etcd cluster.
+				s.membership = removedFromEtcd
 			}
 		}
 	}
@@ -101,7 +101,7 @@ func (m *model) returnToOriginalCluster() {
 		}
 		s.membership, s.node = o.servers[s].membership, o.servers[s].node
 	}
-	// The original cluster knows the first server by the member name from its previous disk.
+	// The original cluster lists the first server under the member name from its previous disk.
 	o.first.disk--
 	m.uid, m.placeholder, m.leaseHolder, m.leaseExpires = o.uid, o.placeholder, nil, time.Time{}
 	if m.pki != nil {

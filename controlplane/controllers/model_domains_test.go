@@ -24,7 +24,7 @@ func (m *model) changeFailureDomains() {
 	for _, name := range names {
 		m.cluster.Status.FailureDomains = append(m.cluster.Status.FailureDomains, clusterv1.FailureDomain{Name: name, ControlPlane: ptr.To(true)})
 	}
-	m.tell("the failure domains of the control plane are %v", names)
+	m.logf("the failure domains of the control plane are %v", names)
 	m.controller.wake()
 }
 

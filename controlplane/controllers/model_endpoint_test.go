@@ -14,11 +14,11 @@ func (m *model) isBackend(s *modelServer) bool { return m.virtualIP || s.isActiv
 
 // reachesServer reports whether a joining server can connect to a server of the cluster.
 func (m *model) reachesServer(s *modelServer) bool {
-	return slices.ContainsFunc(m.servers, m.answers) ||
+	return slices.ContainsFunc(m.servers, m.responds) ||
 		m.now.Sub(s.bootsAt) < peersTriedFor && slices.ContainsFunc(s.peers, func(peer *modelServer) bool { return peer.hasDatastore() && m.runs(peer) })
 }
 
-// followAdviceOnHeldServers is a user who follows the condition ScalingDown and "Delete all servers" in docs/deletion.md.
+// followAdviceOnHeldServers simulates a user who follows the ScalingDown condition and "Delete all servers" in docs/deletion.md.
 func (m *model) followAdviceOnHeldServers() {
 	advises := m.controller.advises
 	if !m.serves() || m.isRestoring() || slices.ContainsFunc(m.servers, func(s *modelServer) bool {
@@ -31,12 +31,12 @@ func (m *model) followAdviceOnHeldServers() {
 		switch {
 		case s.membership == voter && broken && advises(serverOverdueReason, ""):
 			if m.removeMember(s.memberName()) == nil {
-				m.tell("the user removes the dead server %s from etcd", s.name)
+				m.logf("the user removes the dead server %s from etcd", s.name)
 				s.node = nil
 			}
 		case !s.isActive():
 		case advises(serverOverdueReason, s.name),
-			(broken || s.membership == formerMember) && advises(serverDownReason, s.name):
+			(broken || s.membership == removedFromEtcd) && advises(serverDownReason, s.name):
 			m.deleteByUser(s)
 		}
 	}

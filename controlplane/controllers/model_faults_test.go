@@ -15,8 +15,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// modelFaults are what goes wrong, and what users do, whatever else is going on. They never cost etcd its quorum for
-// good, since no operator could help then.
+// modelFaults are the failures and user actions that can occur at any time. None of them loses the etcd quorum permanently,
+// because no operator could recover from that.
 var modelFaults = []func(*model){
 	(*model).loseServer,
 	(*model).rebootServer,
@@ -29,7 +29,7 @@ var modelFaults = []func(*model){
 	(*model).scale,
 	(*model).upgrade,
 	(*model).breakSpec,
-	(*model).restore,
+	(*model).restoreManagementCluster,
 	(*model).replaceObject,
 }
 
@@ -40,20 +40,20 @@ var etcdFaults = []func(*model){
 	(*model).replaceDiskOfFirstServer,
 }
 
-// injectFault lets a random fault happen, if it can now.
+// injectFault injects a random fault. A fault that is impossible in the current state has no effect.
 func (m *model) injectFault() {
-	before := len(m.story)
+	before := len(m.history)
 	m.injecting = true
 	m.possibleFaults[m.random.IntN(len(m.possibleFaults))](m)
 	m.injecting = false
-	if len(m.story) > before {
+	if len(m.history) > before {
 		m.faults++
 	}
 }
 
-// endFaults lets everything recover but the servers that are lost, and the user correct the spec.
+// endFaults recovers everything except lost servers, and corrects the spec.
 func (m *model) endFaults() {
-	m.tell("the faults end")
+	m.logf("the faults end")
 	m.unreliable = false
 	m.disconnectedUntil, m.datastoreDownUntil = m.now, m.now
 	for _, s := range m.servers {
@@ -65,11 +65,11 @@ func (m *model) endFaults() {
 	}
 }
 
-// restartServersWithoutNode is how users get back a Node that they deleted.
+// restartServersWithoutNode simulates a user who restarts K3s to recreate a deleted Node.
 func (m *model) restartServersWithoutNode() {
 	for _, s := range m.servers {
 		if m.runs(s) && s.registered && s.node == nil {
-			m.tell("the user restarts K3s on %s, which has no Node", s.name)
+			m.logf("the user restarts K3s on %s, which has no Node", s.name)
 			s.restart(m.now)
 		}
 	}
@@ -94,10 +94,10 @@ func (m *model) anyServer() *modelServer {
 	return existing[m.random.IntN(len(existing))]
 }
 
-// canLose reports whether etcd keeps its quorum without a server. A cluster that never served may be lost.
+// canLose reports whether etcd keeps its quorum without a server. A cluster that was never initialized may lose any server.
 func (m *model) canLose(s *modelServer) bool {
 	if m.original != nil && s == m.original.first {
-		// It is, or is about to be, the only voter of the empty cluster.
+		// This server is, or is about to be, the only voter of the empty cluster.
 		return false
 	}
 	all, others := 0, 0
@@ -115,7 +115,7 @@ func (m *model) canLose(s *modelServer) bool {
 func (m *model) loseServer() {
 	if s := m.anyServer(); s != nil && m.canLose(s) {
 		s.lostAt = m.now
-		m.tell("%s is lost", s.name)
+		m.logf("%s is lost", s.name)
 	}
 }
 
@@ -134,7 +134,7 @@ func (m *model) rebootAllServers() {
 func (m *model) reboot(s *modelServer) {
 	if m.runs(s) {
 		s.restart(m.now.Add(20*time.Second + m.within(5*time.Minute)))
-		m.tell("%s reboots until %s", s.name, s.bootsAt.Sub(testTime))
+		m.logf("%s reboots until %s", s.name, s.bootsAt.Sub(testTime))
 	}
 }
 
@@ -143,17 +143,17 @@ func (m *model) stopKubelets() {
 	for _, s := range m.servers {
 		if m.chance(2) {
 			s.kubeletBackAt = until
-			m.tell("the kubelet of %s isn't ready until %s", s.name, until.Sub(testTime))
+			m.logf("the kubelet of %s isn't ready until %s", s.name, until.Sub(testTime))
 		}
 	}
 }
 
 func (m *model) disconnect() {
 	m.disconnectedUntil = m.now.Add(m.within(time.Hour))
-	m.tell("the management cluster has no connection until %s", m.disconnectedUntil.Sub(testTime))
+	m.logf("the management cluster has no connection until %s", m.disconnectedUntil.Sub(testTime))
 }
 
-// anyMachines are all Machines, or some.
+// anyMachines returns either all servers with an active Machine or a random subset.
 func (m *model) anyMachines() []*modelServer {
 	all := m.chance(4)
 	var chosen []*modelServer
@@ -172,32 +172,32 @@ func (m *model) deleteMachines() {
 }
 
 func (m *model) deleteByUser(s *modelServer) {
-	m.tell("the user deletes Machine %s", s.name)
-	s.givenUp = s.membership == voter && m.isRestoring()
+	m.logf("the user deletes Machine %s", s.name)
+	s.abandoned = s.membership == voter && m.isRestoring()
 	m.startDeletion(s)
 }
 
 func (m *model) markForRemediation() {
 	for _, s := range m.anyMachines() {
-		m.tell("the user marks Machine %s for remediation", s.name)
+		m.logf("the user marks Machine %s for remediation", s.name)
 		s.machine.Annotations[clusterv1.RemediateMachineAnnotation] = ""
 	}
 }
 
-// deleteNode deletes a Node, whose member K3s then removes. The user may take the finalizers off, but of one Node at a
-// time: without Nodes nobody knows which servers are healthy.
+// deleteNode deletes a Node, and K3s then removes its member. The user may remove the finalizers, but from only one Node at a
+// time, because the health of a server without a Node is unknown.
 func (m *model) deleteNode() {
 	s := m.anyServer()
 	if s == nil || s.node == nil || !m.serves() || !m.canLose(s) {
 		return
 	}
-	m.tell("the user deletes Node %s", s.name)
+	m.logf("the user deletes Node %s", s.name)
 	s.node.deleting = true
 	hasLostNode := func(other *modelServer) bool {
 		return other.hasDatastore() && other.registered && other.node == nil
 	}
 	if !slices.ContainsFunc(m.servers, hasLostNode) && m.chance(4) {
-		m.tell("the user takes the finalizers off Node %s", s.name)
+		m.logf("the user removes the finalizers from Node %s", s.name)
 		s.node = nil
 	}
 }
@@ -213,12 +213,12 @@ func (m *model) scale() {
 	}
 	m.controlPlane.Spec.Replicas = ptr.To(replicas)
 	m.controlPlane.Spec.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(surge))
-	m.tell("the user wants %d servers, with maxSurge %d", replicas, surge)
+	m.logf("the user wants %d servers, with maxSurge %d", replicas, surge)
 	m.controller.wake()
 }
 
-// upgrade asks for a newer patch release, or for the next minor version once all servers run the last one: the API takes none
-// before.
+// upgrade sets a newer patch release, or the next minor version if all servers run the current one. The API rejects a minor
+// upgrade before then.
 func (m *model) upgrade() {
 	m.upgrades++
 	behind := func(s *modelServer) bool {
@@ -228,26 +228,26 @@ func (m *model) upgrade() {
 		m.minor++
 	}
 	m.controlPlane.Spec.Version = fmt.Sprintf("v1.%d.%d+k3s1", 36+m.minor, 10+m.upgrades)
-	m.tell("the user wants version %s", m.controlPlane.Spec.Version)
+	m.logf("the user wants version %s", m.controlPlane.Spec.Version)
 	m.controller.wake()
 }
 
-// breakSpec stands for all mistakes with which new servers don't come up.
+// breakSpec simulates any mistake in the spec that prevents new servers from becoming healthy.
 func (m *model) breakSpec() {
 	m.upgrade()
 	broken := m.anyDefect()
 	m.brokenVersions[m.controlPlane.Spec.Version] = broken
-	m.tell("a server with that version %s", broken)
+	m.logf("a server with that version %s", broken)
 }
 
 func (m *model) anyDefect() defect {
 	return []defect{neverJoins, neverStarts, keepsFailing}[m.random.IntN(3)]
 }
 
-// restore is clusterctl move, or a restored backup: annotations, labels and specs come back, but no status and no
-// deletion that was going on.
-func (m *model) restore() {
-	m.tell("the management cluster is restored")
+// restoreManagementCluster simulates clusterctl move or a restored backup. Annotations, labels and specs are kept, but statuses
+// and deletion timestamps are lost.
+func (m *model) restoreManagementCluster() {
+	m.logf("the management cluster is restored")
 	m.controlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
 	m.cluster.Status.Conditions, m.initializedAt = nil, time.Time{}
 	for _, s := range m.servers {
@@ -259,7 +259,7 @@ func (m *model) restore() {
 	m.controller = modelController{awake: true}
 }
 
-// loseAllServers is a fire. The user asks for the data of a snapshot, if there can be one.
+// loseAllServers destroys every server of an initialized cluster. The user then requests a restore.
 func (m *model) loseAllServers() {
 	if !m.served || m.original != nil || !m.chance(2) {
 		return
@@ -269,27 +269,27 @@ func (m *model) loseAllServers() {
 			s.lostAt = m.now
 		}
 	}
-	m.tell("all servers are lost")
+	m.logf("all servers are lost")
 	m.restoreSnapshot()
 }
 
-// restoreSnapshot is a user who asks for a restore, whether the servers are lost or only can't be reached; but not while one
-// is under way that may succeed.
+// restoreSnapshot simulates a user who requests a restore, whether the servers are lost or only unreachable. It does nothing
+// while a restore that may still succeed is in progress.
 func (m *model) restoreSnapshot() {
-	underWay := func(s *modelServer) bool {
+	inProgress := func(s *modelServer) bool {
 		return s.role == restores && s.isActive() && s.lostAt.IsZero() && s.defect == ""
 	}
-	if !m.served || m.original != nil || slices.ContainsFunc(m.servers, underWay) {
+	if !m.served || m.original != nil || slices.ContainsFunc(m.servers, inProgress) {
 		return
 	}
 	m.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "/snapshot", RequestedAt: metav1.NewTime(m.now)}
-	m.tell("the user asks for a restore")
+	m.logf("the user requests a restore")
 	m.controller.wake()
 }
 
-// followHint is a user who reads what the control plane waits for. The first server of a cluster that never served, or that
-// is being restored, may be gone, and only the user can know that.
-func (m *model) followHint() {
+// followAdvice simulates a user who acts on the control plane's messages. Only the user can confirm that the first server of an
+// uninitialized or restoring cluster is lost.
+func (m *model) followAdvice() {
 	m.recoverFromEmptyCluster()
 	m.deleteDeadServersOfDatastore()
 	advises := m.controller.advises
@@ -298,25 +298,25 @@ func (m *model) followHint() {
 			m.deleteByUser(s)
 		}
 	}
-	if slices.ContainsFunc(m.servers, func(s *modelServer) bool { return s.givenUp }) && !m.hasQuorum() &&
+	if slices.ContainsFunc(m.servers, func(s *modelServer) bool { return s.abandoned }) && !m.hasQuorum() &&
 		advises(previousServersReason, "spec.restore.discardCurrentData") {
-		if i := slices.IndexFunc(m.servers, m.answers); i >= 0 {
-			m.tell("the user stops %s, which answers without the servers that were given up", m.servers[i].name)
+		if i := slices.IndexFunc(m.servers, m.responds); i >= 0 {
+			m.logf("the user stops %s, which still responds without the abandoned servers", m.servers[i].name)
 			m.servers[i].lostAt = m.now
 		}
 	}
 	for _, s := range m.servers {
 		if s.machine == nil && s.node != nil && !s.node.deleting && m.serves() &&
 			advises(etcd.OrphanReason, "Node "+s.name) && advises(etcd.OrphanReason, "etcd member "+s.memberName()) {
-			m.tell("the user deletes Node %s, which has no Machine", s.name)
+			m.logf("the user deletes Node %s, which has no Machine", s.name)
 			s.node.deleting = true
 		}
 	}
 	if m.served || m.anyServer() != nil || !advises(clusterLostReason, controlplanev1.AllowInitAnnotation) {
 		return
 	}
-	m.tell("the user allows the control plane to initialize the cluster again")
+	m.logf("the user allows the control plane to initialize the cluster again")
 	m.controlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"
-	m.permissions++
+	m.reinits++
 	m.controller.wake()
 }

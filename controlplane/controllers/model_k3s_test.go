@@ -11,29 +11,29 @@ import (
 )
 
 const (
-	promotionAfter = 10 * time.Second // for a learner that has caught up
-	evictionAfter  = 5 * time.Minute  // for one that makes no progress
-	kubeletAfter   = 20 * time.Second // from the first vote to the Node
-	kubeletSilence = 40 * time.Second // until the Node's state is unknown
-	voterHeartbeat = 5 * time.Minute  // of the condition EtcdIsVoter
-	etcdLeaseTime  = 45 * time.Second // of the server that removes members for all
+	promotionAfter = 10 * time.Second // until a learner that has caught up is promoted
+	evictionAfter  = 5 * time.Minute  // until a learner that makes no progress is evicted
+	kubeletAfter   = 20 * time.Second // from a member's promotion until its Node is created
+	kubeletSilence = 40 * time.Second // without a kubelet heartbeat until the Node is Unknown
+	voterHeartbeat = 5 * time.Minute  // between heartbeats of the EtcdIsVoter condition
+	etcdLeaseTime  = 45 * time.Second // until the Lease of the server that removes members expires
 )
 
-// membership is what a server is in etcd. One whose member was removed doesn't join again.
+// membership is a server's state in etcd. A server whose member was removed does not join again.
 type membership int
 
 const (
 	notYetMember membership = iota
 	learner
 	voter
-	formerMember
+	removedFromEtcd
 	// onDatastore is a server that has started on an external datastore. It has no etcd member.
 	onDatastore
 )
 
 func (s *modelServer) isMember() bool { return s.membership == learner || s.membership == voter }
 
-// modelNode is what matters of a Node. Its values can be copied and compared.
+// modelNode holds the relevant fields of a Node. Its values can be copied and compared.
 type modelNode struct {
 	name string
 	// placeholder reports whether the Node was created for an etcd member that has none.
@@ -55,7 +55,7 @@ type modelCondition struct {
 	since, heartbeat time.Time
 }
 
-// voters counts etcd's voters, and those that run.
+// voters returns the number of etcd voters, and how many of them are running.
 func (m *model) voters() (all, running int) {
 	for _, s := range m.servers {
 		if s.membership != voter {
@@ -92,7 +92,7 @@ func (s *modelServer) hasDatastore() bool {
 	return s.membership == voter || s.membership == onDatastore
 }
 
-// stepK3s is what the servers do.
+// stepK3s simulates one step of K3s on every server.
 func (m *model) stepK3s() {
 	for _, s := range m.servers {
 		switch {
@@ -124,7 +124,7 @@ func (m *model) stepK3s() {
 	m.removeMembers()
 }
 
-// startEtcd makes a new server a member. Etcd takes one learner at a time, and none while a voter is down.
+// startEtcd adds a new server to etcd. etcd accepts one learner at a time, and none while a voter is down.
 func (m *model) startEtcd(s *modelServer) {
 	closed := func(other *modelServer) bool {
 		return other.membership == learner || other.membership == voter && !m.runs(other)
@@ -136,7 +136,7 @@ func (m *model) startEtcd(s *modelServer) {
 			m.checkInitialization()
 		}
 		for _, other := range m.servers {
-			other.membership, other.node = formerMember, nil
+			other.membership, other.node = removedFromEtcd, nil
 		}
 		s.membership, s.memberSince = voter, m.now
 		m.initializeDatastore(s)
@@ -144,7 +144,7 @@ func (m *model) startEtcd(s *modelServer) {
 		m.startFromSnapshot(s)
 	case m.hasQuorum() && !slices.ContainsFunc(m.servers, closed) && m.reachesServer(s):
 		s.membership, s.memberSince = learner, m.now
-		m.tell("%s joins etcd", s.name)
+		m.logf("%s joins etcd", s.name)
 	}
 }
 
@@ -155,39 +155,39 @@ func (m *model) initializeDatastore(s *modelServer) {
 	if m.pki != nil {
 		m.pki.stored, m.pki.initial = s.bootstrapCAs, s.bootstrapCAs
 	}
-	m.tell("%s initializes %s", s.name, m.uid)
+	m.logf("%s initializes %s", s.name, m.uid)
 }
 
-// startFromSnapshot waits while another server answers. The Nodes of all servers are in the snapshot.
+// startFromSnapshot restores the snapshot, unless another server responds. The snapshot contains the Nodes of all servers.
 func (m *model) startFromSnapshot(s *modelServer) {
-	if slices.ContainsFunc(m.servers, m.answers) {
+	if slices.ContainsFunc(m.servers, m.responds) {
 		return
 	}
 	for _, other := range m.servers {
 		if other.membership != notYetMember {
-			other.membership = formerMember
+			other.membership = removedFromEtcd
 		}
 	}
 	s.membership, s.memberSince = voter, m.now
 	m.restores++
-	m.tell("%s starts from the snapshot", s.name)
+	m.logf("%s starts from the snapshot", s.name)
 	m.restoreCAs()
 }
 
-// answers reports whether a server answers at the endpoint, be it without its quorum.
-func (m *model) answers(s *modelServer) bool { return s.hasDatastore() && m.runs(s) && m.isBackend(s) }
+// responds reports whether a server responds at the endpoint, with or without quorum.
+func (m *model) responds(s *modelServer) bool { return s.hasDatastore() && m.runs(s) && m.isBackend(s) }
 
-// advanceLearner is the duty of etcd's leader.
+// advanceLearner promotes or evicts a learner, as K3s does on the etcd leader.
 func (m *model) advanceLearner(s *modelServer) {
 	age := m.now.Sub(s.memberSince)
 	switch {
 	case s.membership != learner:
 	case m.runs(s) && s.defect != neverStarts && age >= promotionAfter:
 		s.membership, s.memberSince = voter, m.now
-		m.tell("%s votes", s.name)
+		m.logf("%s votes", s.name)
 	case age > evictionAfter:
-		s.membership = formerMember
-		m.tell("K3s removes the learner %s, which makes no progress", s.name)
+		s.membership = removedFromEtcd
+		m.logf("K3s removes the learner %s, which makes no progress", s.name)
 	}
 }
 
@@ -199,7 +199,7 @@ func (m *model) registerNode(s *modelServer) {
 		s.node.member = s.memberName()
 	case s.node == nil && !s.registered && m.now.Sub(s.memberSince) >= kubeletAfter:
 		s.node, s.registered = &modelNode{name: s.name}, true
-		m.tell("Node %s is created", s.name)
+		m.logf("Node %s is created", s.name)
 	}
 }
 
@@ -238,7 +238,8 @@ func (c *modelCondition) set(status corev1.ConditionStatus, now time.Time) {
 	}
 }
 
-// removeMembers does what Nodes ask for. One server does it for all; when it is gone its Lease must run out first.
+// removeMembers processes the removal requests on Nodes. Only the Lease holder does this, so if it stops, its Lease must expire
+// first.
 func (m *model) removeMembers() {
 	if m.leaseHolder == nil || !m.runsAPIServer(m.leaseHolder) {
 		if m.now.Before(m.leaseExpires) {
@@ -248,18 +249,19 @@ func (m *model) removeMembers() {
 	}
 	m.leaseExpires = m.now.Add(etcdLeaseTime)
 	for _, s := range m.servers {
-		if s.node != nil && m.serveNode(s.node) {
-			m.tell("Node %s is gone", s.name)
+		if s.node != nil && m.processNode(s.node) {
+			m.logf("Node %s is gone", s.name)
 			s.node = nil
 		}
 	}
-	if m.placeholder != nil && m.serveNode(m.placeholder) {
+	if m.placeholder != nil && m.processNode(m.placeholder) {
 		m.placeholder = nil
 	}
 }
 
-// serveNode removes the member of a Node that asks for it or is being deleted. It reports whether the Node is gone.
-func (m *model) serveNode(node *modelNode) (gone bool) {
+// processNode removes the member of a Node that has a removal request or is being deleted. It reports whether the Node's deletion
+// is complete.
+func (m *model) processNode(node *modelNode) (gone bool) {
 	if !node.removeMember && !node.deleting || m.leaseHolder.membership != voter {
 		return false
 	}
@@ -269,7 +271,7 @@ func (m *model) serveNode(node *modelNode) (gone bool) {
 	err := m.removeMember(node.member)
 	switch {
 	case m.leaseHolder.membership != voter:
-		// A server that has removed itself can't write that down any more. The next one will.
+		// A server that has removed its own member cannot record the removal. The next Lease holder records it.
 		return false
 	case err == nil:
 		node.member, node.removedMember, node.removeMember = "", node.member, false
@@ -284,7 +286,7 @@ var (
 	errUnhealthyCluster = errors.New("unhealthy cluster")
 )
 
-// removeMember removes an etcd member unless too few of the others run. One that isn't there is no error.
+// removeMember removes an etcd member unless too few other voters are running. A missing member is not an error.
 func (m *model) removeMember(name string) error {
 	i := slices.IndexFunc(m.servers, func(s *modelServer) bool {
 		return s.isMember() && s.memberName() == name
@@ -301,8 +303,8 @@ func (m *model) removeMember(name string) error {
 	case m.runs(s) && running-1 <= (all-1)/2:
 		return errUnhealthyCluster
 	}
-	s.membership = formerMember
+	s.membership = removedFromEtcd
 	all, running = m.voters()
-	m.tell("K3s removes the member of %s; %d of %d voters run", s.name, running, all)
+	m.logf("K3s removes the member of %s; %d of %d voters run", s.name, running, all)
 	return nil
 }

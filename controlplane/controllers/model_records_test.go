@@ -8,7 +8,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// modelRecords tracks what the user does to the annotations of the control plane.
+// modelRecords tracks the user's changes to the annotations of the control plane.
 type modelRecords struct {
 	// exports are all sets of annotations that the user could have exported into a manifest.
 	exports []map[string]string
@@ -24,14 +24,15 @@ type modelRecords struct {
 	ended []initialization.Restore
 }
 
-// replaceObject is kubectl replace with the current spec. The manifest comes from Git and has no records, or was exported earlier.
+// replaceObject simulates kubectl replace with the current spec. The manifest comes from Git and has no records, or was exported
+// earlier.
 func (m *model) replaceObject() {
 	r := &m.records
 	r.replacedOften, r.manifest = true, map[string]string{}
 	m.controller.wake()
 	completed := slices.ContainsFunc(r.ended, func(restore initialization.Restore) bool { return restore.Result == initialization.RestoreCompleted })
 	if len(r.exports) == 0 || m.chance(2) {
-		m.tell("the user replaces the control plane with a manifest without annotations")
+		m.logf("the user replaces the control plane with a manifest without annotations")
 		if completed {
 			m.reached[replacedAfterRestore] = true
 		}
@@ -39,7 +40,7 @@ func (m *model) replaceObject() {
 	}
 	i := m.random.IntN(len(r.exports))
 	maps.Copy(r.manifest, r.exports[i])
-	m.tell("the user replaces the control plane with export %d of %d", i+1, len(r.exports))
+	m.logf("the user replaces the control plane with export %d of %d", i+1, len(r.exports))
 	exported := recordOrEmpty(controlPlaneWith(r.manifest))
 	if completed && (exported.Restore == nil || exported.Restores()) {
 		m.reached[revertedAfterRestore] = true
@@ -74,7 +75,7 @@ func (m *model) writeAnnotations(written *controlplanev1.KThreesControlPlane) {
 	m.checkRestoreNotRepeated(&next)
 	m.controlPlane.Annotations = maps.Clone(written.Annotations)
 	m.records.exports = append(m.records.exports, maps.Clone(written.Annotations))
-	m.did("records: first Machine %q, served %t, abandoned %t, cluster %q, previous CAs on %v, remediation %s",
+	m.recordWrite("records: first Machine %q, served %t, abandoned %t, cluster %q, previous CAs on %v, remediation %s",
 		next.Machine, next.Served, next.Abandoned, next.ClusterUID, next.FormerCAs, written.Annotations[controlplanev1.RemediationInProgressAnnotation])
 }
 

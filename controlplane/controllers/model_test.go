@@ -17,22 +17,22 @@ import (
 )
 
 const (
-	// settleWithin is how long it may take after the last fault until the cluster is as the spec wants it, and
-	// settledFor how long it must stay so.
+	// settleWithin is how long the cluster may take to match the spec after the last fault, and settledFor is how long it must then
+	// keep matching.
 	settleWithin = 3 * time.Hour
 	settledFor   = 15 * time.Minute
 
-	// noticedAfter is how long the control plane may take a lost server for a healthy one.
+	// noticedAfter is how long the control plane may still consider a lost server healthy.
 	noticedAfter = 2 * time.Minute
 )
 
-// What must never happen, whatever goes wrong.
+// The invariant violations, which no combination of faults may cause.
 const (
-	quorumLost    = "the control plane removes an etcd member that the quorum needs"
-	stillMember   = "a server is deleted that is still a member of etcd"
+	quorumLost    = "a server is deleted while it is still an etcd member"
+	stillMember   = "the quorum is lost with a server that joined after its Machine was deleted"
 	lateJoiner    = "a server that joined after its deletion takes the quorum with it"
 	tooFewVoters  = "the control plane deletes a healthy server while another one is missing"
-	secondCluster = "a second cluster is initialized"
+	secondCluster = "the cluster does not converge to the spec"
 	neverSettles  = "the cluster doesn't become what the spec wants"
 
 	restoreRepeated = "the control plane acts again on a restore request that has ended"
@@ -55,7 +55,7 @@ const (
 	emptyClusterWithDataElsewhere situation = "an empty cluster is reachable while other servers have the data"
 	remediationInEmptyCluster     situation = "a server with the data is due for remediation in an empty cluster"
 	deletionInEmptyCluster        situation = "a server with the data is being deleted in an empty cluster"
-	originalClusterRecovered      situation = "the user brings back the original cluster"
+	originalClusterRecovered      situation = "the user recovers the original cluster"
 	emptyClusterAccepted          situation = "the user accepts an empty cluster"
 	rotationCompleted             situation = "a CA rotation completes"
 	rotationRetried               situation = "a request with new CAs fails"
@@ -65,7 +65,7 @@ const (
 	placedAmongUnevenDomains      situation = "a server is placed while the failure domains are uneven"
 	removedAmongUnevenDomains     situation = "a healthy server is removed while the failure domains are uneven"
 	replacedAfterRestore          situation = "the control plane object is replaced after a completed restore"
-	revertedAfterRestore          situation = "annotations from before the end of a restore come back after it"
+	revertedAfterRestore          situation = "annotations from before a restore completed are applied again"
 )
 
 var situations = []situation{
@@ -87,25 +87,25 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 	// The heap is small and short-lived, so the default setting spends a fifth of the time on garbage collection.
 	defer debug.SetGCPercent(debug.SetGCPercent(800))
 
-	faults, permissions, restores := 0, 0, 0
+	faults, reinits, restores := 0, 0, 0
 	reached := map[situation]int{}
-	told := map[string]bool{"": seeds.runs > 1}
+	reported := map[string]bool{"": seeds.runs > 1}
 	for seed := seeds.first; seed < seeds.first+seeds.runs; seed++ {
 		m := simulate(seed)
-		faults, permissions, restores = faults+m.faults, permissions+m.permissions, restores+m.restores
+		faults, reinits, restores = faults+m.faults, reinits+m.reinits, restores+m.restores
 		for s := range m.reached {
 			reached[s]++
 		}
-		if !told[m.broken] {
-			told[m.broken] = true
+		if !reported[m.broken] {
+			reported[m.broken] = true
 			t.Log(m.report(seed))
 		}
 		if m.broken != "" {
-			t.Errorf("seed %d: %s; it waits: %s", seed, m.broken, strings.Join(m.controller.waitsFor(), "; "))
+			t.Errorf("seed %d: %s; blocked changes: %s", seed, m.broken, strings.Join(m.controller.waitsFor(), "; "))
 		}
 	}
 	totals.Print("simulated clusters", "%d from seed %d, with %d faults; users had to allow another initialization %d times; %d were restored from a snapshot",
-		seeds.runs, seeds.first, faults, permissions, restores)
+		seeds.runs, seeds.first, faults, reinits, restores)
 
 	// A shorter run may miss a rare situation by chance.
 	if seeds.runs >= defaultModelRuns {
@@ -116,10 +116,10 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 	}
 }
 
-// A failure can be investigated only if its seed repeats it. Keys are random, and so is the order of maps.
-func TestSimulate_RepeatsTheStoryOfASeed(t *testing.T) {
+// A failure can be investigated only if its seed reproduces it, although keys and map order are random.
+func TestSimulate_IsDeterministicForASeed(t *testing.T) {
 	for seed := range 40 {
-		require.Equal(t, simulate(seed).story, simulate(seed).story, "seed %d", seed)
+		require.Equal(t, simulate(seed).history, simulate(seed).history, "seed %d", seed)
 	}
 }
 
@@ -135,13 +135,13 @@ func simulate(seed int) *model {
 	return m
 }
 
-// report is the story of a cluster, with what the control plane waits for at its end.
+// report returns the history of a cluster, and the changes that are still blocked at its end.
 func (m *model) report(seed int) string {
 	return fmt.Sprintf("seed %d\n%s\n\nThe control plane waits:\n%s\n\nTo see this again:\nMODEL_SEED=%d go test ./controlplane/controllers/ -run Simulated -v",
-		seed, strings.Join(m.story, "\n"), strings.Join(m.controller.waitsFor(), "\n"), seed)
+		seed, strings.Join(m.history, "\n"), strings.Join(m.controller.waitsFor(), "\n"), seed)
 }
 
-// run starts a cluster and lets faults happen, to some clusters before they are complete.
+// run creates a cluster and injects faults, in some clusters before they have settled.
 func (m *model) run() {
 	m.scale()
 	switch m.random.IntN(8) {
@@ -171,7 +171,7 @@ func (m *model) pause(length time.Duration) {
 	}
 }
 
-// settle goes on until the cluster has been as the spec wants it for a while.
+// settle runs until the cluster has matched the spec for settledFor.
 func (m *model) settle() {
 	deadline, since := m.now.Add(settleWithin), m.now
 	for m.broken == "" && m.now.Sub(since) < settledFor {
@@ -181,7 +181,7 @@ func (m *model) settle() {
 		}
 		since = m.now
 		if m.chance(100) {
-			m.followHint()
+			m.followAdvice()
 		}
 		if m.now.After(deadline) {
 			m.fail(neverSettles)
@@ -189,8 +189,8 @@ func (m *model) settle() {
 	}
 }
 
-// isSettled reports whether there are as many servers as desired, and all are up to date and vote. Nodes of others may
-// be left: Cluster API doesn't delete those that it can't reach.
+// isSettled reports whether the desired number of servers exists, and all are up to date and vote. Nodes of deleted Machines may
+// remain, because Cluster API cannot delete them while the cluster is unreachable.
 func (m *model) isSettled() bool {
 	servers := 0
 	for _, s := range m.servers {
@@ -207,24 +207,24 @@ func (m *model) isSettled() bool {
 
 func (m *model) fail(reason string) {
 	if m.broken == "" {
-		m.tell("FAILED: %s", reason)
+		m.logf("FAILED: %s", reason)
 		m.broken = reason
 	}
 }
 
-// isKnownHealthy reports whether the control plane must know by now that a server works. With an external datastore, a
-// ready Node is the only evidence of that.
+// isKnownHealthy reports whether a server has worked for long enough that the control plane must have observed it. With an
+// external datastore, a ready Node is the only evidence.
 func (m *model) isKnownHealthy(s *modelServer) bool {
 	return m.served && s.node != nil && m.runsAPIServer(s) && m.now.Sub(s.bootsAt) > noticedAfter &&
 		(!m.external || s.node.ready.status == corev1.ConditionTrue && m.now.Sub(s.node.ready.since) > noticedAfter)
 }
 
-// seemsHealthy reports whether the control plane may still believe that a server votes.
+// seemsHealthy reports whether the control plane may still consider a server a healthy voter.
 func (m *model) seemsHealthy(s *modelServer) bool {
 	return s.hasDatastore() && s.defect == "" && (s.lostAt.IsZero() || m.now.Sub(s.lostAt) <= noticedAfter)
 }
 
-// checkDeletion is for a Machine that the control plane has chosen to delete.
+// checkDeletion checks the invariants when the control plane deletes a Machine.
 func (m *model) checkDeletion(chosen *modelServer) {
 	healthy := 0
 	for _, s := range m.servers {
@@ -246,7 +246,7 @@ func (m *model) checkDeletion(chosen *modelServer) {
 	}
 }
 
-// checkRemoval is for a server whose member the control plane has removed from etcd.
+// checkRemoval checks that etcd keeps its quorum when the control plane requests the removal of a server's member.
 func (m *model) checkRemoval(removed *modelServer) {
 	voters, healthy := 0, 0
 	for _, s := range m.servers {
@@ -263,7 +263,8 @@ func (m *model) checkRemoval(removed *modelServer) {
 	}
 }
 
-// checkTermination is for a server whose infrastructure machine goes. In a restore, users give former servers up by deleting them.
+// checkTermination checks the invariants when an infrastructure machine is deleted. During a restore, users may delete previous
+// servers that are still members.
 func (m *model) checkTermination(s *modelServer) {
 	if m.served && !m.isRestoring() && s.membership == voter && s.defect == "" {
 		m.fail(stillMember)
@@ -275,7 +276,8 @@ func (m *model) checkTermination(s *modelServer) {
 
 func (m *model) isRestoring() bool { return m.record().Restores() }
 
-// checkInitialization is for a server that initializes the cluster. What never served may be lost, if it is gone.
+// checkInitialization checks that a server does not initialize a second cluster. An earlier attempt is allowed only if the
+// controller never reached it and its servers are lost.
 func (m *model) checkInitialization() {
 	if m.served || slices.ContainsFunc(m.servers, func(s *modelServer) bool { return s.membership == voter && s.lostAt.IsZero() }) {
 		m.fail(secondCluster)

@@ -98,7 +98,7 @@ func (w modelWorkload) CreateNode(_ context.Context, node *corev1.Node) error {
 	}
 	w.m.placeholder = &modelNode{name: node.Name, placeholder: true}
 	w.m.placeholder.annotate(node)
-	w.m.did("creates a placeholder Node for member %s", w.m.placeholder.member)
+	w.m.recordWrite("creates a placeholder Node for member %s", w.m.placeholder.member)
 	return nil
 }
 
@@ -108,11 +108,11 @@ func (w modelWorkload) PatchNode(_ context.Context, _, after *corev1.Node) error
 	}
 	server := w.m.server(after.Name)
 	if server.node.annotate(after); !server.node.removeMember {
-		w.m.did("cancels the removal of the member of %s", server.name)
+		w.m.recordWrite("cancels the removal of the member of %s", server.name)
 		return nil
 	}
 	w.m.checkRemoval(server)
-	w.m.did("requests the removal of the member of %s", server.name)
+	w.m.recordWrite("requests the removal of the member of %s", server.name)
 	return nil
 }
 
@@ -140,7 +140,7 @@ func (w modelWorkload) SaveSnapshotWith(_ context.Context, name string, _ k3s.Sn
 	}
 	name = fmt.Sprintf("%s-s-%d", name, m.now.Unix())
 	m.snapshots = []snapshot.Snapshot{{Name: name, Location: "file:///" + name, Created: metav1.NewTime(m.now)}}
-	m.tell("K3s saves snapshot %s", name)
+	m.logf("K3s saves snapshot %s", name)
 	m.controller.wake()
 	return name, nil
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-func TestReconcile_TakesTheNetworkOfTheClusterOnce(t *testing.T) {
+func TestReconcile_InheritsClusterNetworkOnce(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	setPods := func(cidr string) {
@@ -57,7 +57,7 @@ func TestNetwork_ExistingClustersKeepTheirRanges(t *testing.T) {
 		want      clusternetwork.Network
 	}{
 		"new cluster":                       {want: current},
-		"first server was given up":         {record: &initialization.Record{Machine: "gone", Abandoned: true, Network: recorded}, want: current},
+		"first server was abandoned":        {record: &initialization.Record{Machine: "gone", Abandoned: true, Network: recorded}, want: current},
 		"taken over":                        {servers: 1},
 		"created by a release":              {servers: 1, record: &initialization.Record{Served: true}},
 		"created by a release, and lost":    {record: &initialization.Record{Served: true}},

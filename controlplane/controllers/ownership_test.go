@@ -18,7 +18,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// standalone is a server's Machine that the user made.
+// standalone returns a control plane Machine that a user created.
 func standalone(f *fixture, change ...func(*clusterv1.Machine)) *clusterv1.Machine {
 	return envtest.Machine(f.cluster, "standalone", append([]func(*clusterv1.Machine){func(m *clusterv1.Machine) {
 		m.Labels[clusterv1.MachineControlPlaneLabel] = ""
@@ -51,7 +51,7 @@ func TestReconcile_AdoptsAServerWithoutAController(t *testing.T) {
 			env.Create(t, machine)
 			f.run(t, 2)
 			machines := f.listMachines(t)
-			require.Len(t, machines, 1, "and no first server beside it")
+			require.Len(t, machines, 1, "no first server is created in addition")
 			assert.True(t, metav1.IsControlledBy(&machines[0], f.controlPlane))
 			assert.Equal(t, f.controlPlane.Name, machines[0].Labels[clusterv1.MachineControlPlaneNameLabel])
 			assert.Contains(t, machines[0].Annotations, controlplanev1.PreTerminateHookAnnotation)
@@ -63,16 +63,16 @@ func TestReconcile_AdoptsAServerWithoutAController(t *testing.T) {
 	}
 }
 
-func TestReconcile_KeepsItsHandsOffMachinesThatCannotBeItsOwn(t *testing.T) {
+func TestReconcile_LeavesUnadoptableMachinesUnchanged(t *testing.T) {
 	t.Parallel()
 	cases := []struct {
-		name   string
-		change func(*clusterv1.Machine)
-		reason string
-		says   string
+		name    string
+		change  func(*clusterv1.Machine)
+		reason  string
+		message string
 	}{
 		{
-			name: "another controller has it", reason: controlplanev1.ForeignMachinesReason, says: "is controlled by KubeadmControlPlane other",
+			name: "controlled by a KubeadmControlPlane", reason: controlplanev1.ForeignMachinesReason, message: "is controlled by KubeadmControlPlane other",
 			change: func(m *clusterv1.Machine) {
 				m.OwnerReferences = []metav1.OwnerReference{{
 					APIVersion: "controlplane.cluster.x-k8s.io/v1beta2", Kind: "KubeadmControlPlane", Name: "other", UID: "other", Controller: ptr.To(true),
@@ -80,7 +80,7 @@ func TestReconcile_KeepsItsHandsOffMachinesThatCannotBeItsOwn(t *testing.T) {
 			},
 		},
 		{
-			name: "another KThreesControlPlane has it", reason: controlplanev1.ForeignMachinesReason, says: "is controlled by KThreesControlPlane other",
+			name: "controlled by a different KThreesControlPlane", reason: controlplanev1.ForeignMachinesReason, message: "is controlled by KThreesControlPlane other",
 			change: func(m *clusterv1.Machine) {
 				m.OwnerReferences = []metav1.OwnerReference{{
 					APIVersion: controlplanev1.GroupVersion.String(), Kind: "KThreesControlPlane", Name: "other", UID: "other", Controller: ptr.To(true),
@@ -88,15 +88,15 @@ func TestReconcile_KeepsItsHandsOffMachinesThatCannotBeItsOwn(t *testing.T) {
 			},
 		},
 		{
-			name: "another bootstrap provider made its data", reason: controlplanev1.AdoptionFailedReason, says: "KubeadmConfig, not a KThreesConfig",
+			name: "uses a different bootstrap provider", reason: controlplanev1.AdoptionFailedReason, message: "KubeadmConfig, not a KThreesConfig",
 			change: func(m *clusterv1.Machine) { m.Spec.Bootstrap.ConfigRef.Kind = "KubeadmConfig" },
 		},
 		{
-			name: "two minors older", reason: controlplanev1.AdoptionFailedReason, says: "more than one minor version away",
+			name: "two minors older", reason: controlplanev1.AdoptionFailedReason, message: "more than one minor version away",
 			change: func(m *clusterv1.Machine) { m.Spec.Version = "v1.34.2+k3s1" },
 		},
 		{
-			name: "no version", reason: controlplanev1.AdoptionFailedReason, says: "spec.version",
+			name: "no version", reason: controlplanev1.AdoptionFailedReason, message: "spec.version",
 			change: func(m *clusterv1.Machine) { m.Spec.Version = "" },
 		},
 	}
@@ -108,11 +108,11 @@ func TestReconcile_KeepsItsHandsOffMachinesThatCannotBeItsOwn(t *testing.T) {
 			recorder := events.NewFakeRecorder(10)
 			f.Recorder = recorder
 			f.run(t, 3)
-			assert.Len(t, recorder.Events, 1, "it is told once")
+			assert.Len(t, recorder.Events, 1, "the event is emitted once")
 			condition := conditions.Get(f.controlPlane, controlplanev1.AvailableCondition)
 			require.NotNil(t, condition)
 			assert.Equal(t, tc.reason, condition.Reason)
-			assert.Contains(t, condition.Message, tc.says)
+			assert.Contains(t, condition.Message, tc.message)
 			machines := f.listMachines(t)
 			require.Len(t, machines, 1)
 			assert.Equal(t, machine.ResourceVersion, machines[0].ResourceVersion, "the Machine is left alone")
@@ -123,7 +123,7 @@ func TestReconcile_KeepsItsHandsOffMachinesThatCannotBeItsOwn(t *testing.T) {
 	}
 }
 
-func TestReconcile_TakesItsMachinesOverFromAnOlderLife(t *testing.T) {
+func TestReconcile_ReplacesStaleMachineOwnerReference(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.run(t, 2)
@@ -143,16 +143,16 @@ func TestReconcile_TakesItsMachinesOverFromAnOlderLife(t *testing.T) {
 	assert.Contains(t, machines[0].OwnerReferences, human)
 }
 
-func TestAdopt_AsksTheAPIServerWhetherTheControlPlaneStillIs(t *testing.T) {
+func TestAdopt_FailsIfTheControlPlaneWasDeletedOrReplaced(t *testing.T) {
 	t.Parallel()
 	cases := []struct {
 		name   string
 		change func(*testing.T, *fixture)
 	}{
-		{name: "it is being deleted", change: func(t *testing.T, f *fixture) {
+		{name: "being deleted", change: func(t *testing.T, f *fixture) {
 			require.NoError(t, env.Client.Delete(context.Background(), f.controlPlane.DeepCopy()))
 		}},
-		{name: "it was replaced", change: func(_ *testing.T, f *fixture) { f.controlPlane.UID = "older" }},
+		{name: "replaced", change: func(_ *testing.T, f *fixture) { f.controlPlane.UID = "older" }},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
@@ -167,7 +167,7 @@ func TestAdopt_AsksTheAPIServerWhetherTheControlPlaneStillIs(t *testing.T) {
 	}
 }
 
-func TestReconcile_ADeletingControlPlaneAdoptsNobody(t *testing.T) {
+func TestReconcile_DeletingControlPlaneAdoptsNoMachine(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	env.Create(t, standalone(f))

@@ -35,14 +35,14 @@ const (
 	recordedSnapshots = `[{"name":"snapshot","created":"2026-01-01T00:00:00Z","location":"s3://bucket/snapshot"}]`
 )
 
-// replaceAnnotations is kubectl replace with a manifest that has these annotations.
+// replaceAnnotations simulates kubectl replace with a manifest that has the given annotations.
 func (f *fixture) replaceAnnotations(t *testing.T, annotations map[string]string) {
 	t.Helper()
 	f.controlPlane.Annotations = maps.Clone(annotations)
 	require.NoError(t, env.Client.Update(t.Context(), f.controlPlane))
 }
 
-// annotate writes one annotation as an older operator does, which knows neither the revision nor the Secret.
+// annotate writes one annotation like an older operator, which updates neither the revision nor the records Secret.
 func (f *fixture) annotate(t *testing.T, key, value string) {
 	t.Helper()
 	metav1.SetMetaDataAnnotation(&f.controlPlane.ObjectMeta, key, value)
@@ -56,7 +56,8 @@ func (f *fixture) recordsSecret(t *testing.T) *corev1.Secret {
 	return secret
 }
 
-// restoredFixture has a completed restore whose request is still in the spec. It also returns the annotations from before.
+// restoredFixture returns a fixture with a completed restore whose request is still in the spec, and the annotations from before
+// the restore.
 func restoredFixture(t *testing.T) (f *fixture, exported map[string]string) {
 	t.Helper()
 	f = newFixture(t)

@@ -20,16 +20,16 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// fail runs the reconciler and reads the control plane anew.
-func (f *fixture) fail(t *testing.T) {
+// runExpectingError reconciles once, requires an error, and reads the control plane again.
+func (f *fixture) runExpectingError(t *testing.T) {
 	t.Helper()
 	_, err := f.Reconcile(context.Background(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)})
 	require.Error(t, err)
 	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKeyFromObject(f.controlPlane), f.controlPlane))
 }
 
-// An admission policy or a quota may refuse Machines.
-func TestReconcile_TriesARefusedMachineAgainOnlyAfterAWhile(t *testing.T) {
+// An admission policy or a quota may reject Machines.
+func TestReconcile_RetriesRejectedMachineAfterBackoff(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	refusal := apierrors.NewForbidden(schema.GroupResource{Resource: "machines"}, "m", assert.AnError)
@@ -48,7 +48,7 @@ func TestReconcile_TriesARefusedMachineAgainOnlyAfterAWhile(t *testing.T) {
 			return c.Apply(ctx, object, options...)
 		},
 	})
-	f.fail(t)
+	f.runExpectingError(t)
 	f.run(t, 5)
 	assert.Equal(t, 1, infraMachines)
 	message := conditions.GetMessage(f.controlPlane, controlplanev1.ScalingUpCondition)
@@ -56,7 +56,7 @@ func TestReconcile_TriesARefusedMachineAgainOnlyAfterAWhile(t *testing.T) {
 	assert.Contains(t, message, "Retrying at")
 }
 
-func TestReconcile_SaysThatTheTemplateCanNotBeRead(t *testing.T) {
+func TestReconcile_ReportsUnreadableTemplate(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	refusal := apierrors.NewForbidden(schema.GroupResource{Resource: "templates"}, "t1", assert.AnError)
@@ -68,8 +68,8 @@ func TestReconcile_SaysThatTheTemplateCanNotBeRead(t *testing.T) {
 			return c.Get(ctx, key, object, options...)
 		},
 	})
-	f.fail(t)
+	f.runExpectingError(t)
 	assert.Contains(t, conditions.GetMessage(f.controlPlane, controlplanev1.ScalingUpCondition), refusal.Status().Message)
-	assert.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.TokenAvailableCondition), "the rest goes on")
+	assert.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.TokenAvailableCondition), "the rest of the reconcile continues")
 	assert.Equal(t, clusterv1.NotRemediatingReason, conditions.GetReason(f.controlPlane, controlplanev1.RemediatingCondition))
 }

@@ -16,14 +16,14 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-const firstReleasesOrder = "bootstrap.cluster.x-k8s.io/k3s-order"
+const firstReleaseRoleAnnotation = "bootstrap.cluster.x-k8s.io/k3s-order"
 
 // recordAsFirstRelease sets the record that v0.1.0 wrote when it chose m0 as the first server, a minute after the control plane
 // was created.
-func recordAsFirstRelease(s *scope, anew bool) {
+func recordAsFirstRelease(s *scope, reinit bool) {
 	s.ControlPlane.CreationTimestamp = metav1.NewTime(testTime.Add(-time.Minute))
 	setAnnotation(s, controlplanev1.InitializedAnnotation,
-		fmt.Sprintf(`{"time":%q,"machine":"m0","anew":%t,"certificates":{},"token":"scrypt-15-8-1:c2FsdA:c3Vt"}`, testTime.Format(time.RFC3339), anew))
+		fmt.Sprintf(`{"time":%q,"machine":"m0","anew":%t,"certificates":{},"token":"scrypt-15-8-1:c2FsdA:c3Vt"}`, testTime.Format(time.RFC3339), reinit))
 }
 
 func TestDecide_ContinuesTheInitializationOfTheFirstRelease(t *testing.T) {
@@ -34,7 +34,7 @@ func TestDecide_ContinuesTheInitializationOfTheFirstRelease(t *testing.T) {
 	assert.NotNil(t, decide(s).initialize, "the role was not assigned yet")
 	assert.True(t, s.record.Reinit)
 
-	s.Configs["m0"].Annotations = map[string]string{firstReleasesOrder: "init-anew"}
+	s.Configs["m0"].Annotations = map[string]string{firstReleaseRoleAnnotation: "init-anew"}
 	p := decide(s)
 	assert.Nil(t, p.initialize)
 	assert.Nil(t, p.record)
@@ -48,13 +48,13 @@ func TestDecide_ContinuesTheFirstReleasesRemediationOfTheFirstServer(t *testing.
 	recordAsFirstRelease(s, false)
 	assert.Nil(t, decide(s).create, "without a remediation, the Machine may be missing from a backup")
 
-	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m0", time.Minute, 0))
+	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, remediationRecord("m0", time.Minute, 0))
 	p := decide(s)
 	require.NotNil(t, p.create)
 	assert.True(t, p.create.First)
 	require.NotNil(t, p.record)
 	setRecord(t, s, p.record)
-	assert.Nil(t, decide(s).record, "it is written once")
+	assert.Nil(t, decide(s).record, "the record is written once")
 
 	delete(s.ControlPlane.Annotations, controlplanev1.RemediationInProgressAnnotation)
 	s.parseRecord()
@@ -62,7 +62,7 @@ func TestDecide_ContinuesTheFirstReleasesRemediationOfTheFirstServer(t *testing.
 	assert.NotNil(t, decide(s).initialize)
 }
 
-// v0.1.0 did not record that a cluster served, and a restore drops the status.
+// v0.1.0 did not record that initialization had completed, and a restore drops the status.
 func TestDecide_KeepsTheOnlyServerInABackupOfTheFirstRelease(t *testing.T) {
 	s := testScope(1)
 	recordAsFirstRelease(s, false)
@@ -75,7 +75,7 @@ func TestDecide_KeepsTheOnlyServerInABackupOfTheFirstRelease(t *testing.T) {
 	assert.NotNil(t, p.refused)
 }
 
-func TestIsPlaceholderNode_KnowsTheLabelOfEveryRelease(t *testing.T) {
+func TestIsPlaceholderNode_RecognizesTheLabelOfEveryRelease(t *testing.T) {
 	node := workload.PlaceholderNode(&k3s.Member{Name: "gone"})
 	assert.True(t, legacy.IsPlaceholderNode(node))
 	delete(node.Labels, controlplanev1.PlaceholderNodeLabel)

@@ -17,7 +17,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 )
 
-// reportUnhealthy writes to a Machine what a MachineHealthCheck writes.
+// reportUnhealthy patches a Machine with the conditions that a MachineHealthCheck sets on an unhealthy Machine.
 func reportUnhealthy(t *testing.T, machine *clusterv1.Machine) {
 	t.Helper()
 	before := machine.DeepCopy()
@@ -27,7 +27,7 @@ func reportUnhealthy(t *testing.T, machine *clusterv1.Machine) {
 	require.NoError(t, env.Client.Status().Patch(context.Background(), machine, client.MergeFrom(before)))
 }
 
-func TestReconcile_ReplacesAFirstServerThatNeverComesUp(t *testing.T) {
+func TestReconcile_ReplacesFirstServerThatNeverStarts(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.Remediation.MaxRetry = ptr.To[int32](1)
@@ -52,9 +52,9 @@ func TestReconcile_ReplacesAFirstServerThatNeverComesUp(t *testing.T) {
 	assert.Equal(t, bootstrapv1.RoleReinit, config.Annotations[bootstrapv1.BootstrapRoleAnnotation])
 	assert.Equal(t, token, f.tokenValue(t), "no new token")
 	assert.Equal(t, first.Name, f.controlPlane.Status.LastRemediation.Machine)
-	assert.Nil(t, f.pendingRemediation(), "as many Machines as replicas")
+	assert.Nil(t, f.pendingRemediation(), "the remediation ends when the replacement exists")
 
-	// The record stays on the Machine while other metadata is applied; a second failure counts, a third is one too many.
+	// The remediation annotation survives metadata updates. The second failure counts as a retry, and the third exceeds maxRetry.
 	f.run(t, 2)
 	reportUnhealthy(t, &f.listMachines(t)[0])
 	f.run(t, 3)
@@ -71,5 +71,5 @@ func TestReconcile_ReplacesAFirstServerThatNeverComesUp(t *testing.T) {
 
 	f.counter.Reset()
 	f.run(t, 2)
-	assert.Empty(t, f.counter.Writes(), "and nothing is written while it stays so")
+	assert.Empty(t, f.counter.Writes(), "nothing is written while the remediation is blocked")
 }

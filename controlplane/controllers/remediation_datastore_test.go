@@ -8,15 +8,15 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-func TestDecide_RemediatesAWorkingServerOfADatastoreOnlyWhenNoneIsMissing(t *testing.T) {
+func TestDecide_ExternalDatastoreKeepsWorkingServerWhileAnotherIsDown(t *testing.T) {
 	for name, tc := range map[string]struct {
 		change func(*scope)
 		want   string
 	}{
 		"all others are ready":              {change: func(*scope) {}, want: "m0"},
-		"another one is dead":               {change: func(s *scope) { kill(s, "m1") }, want: "m1"},
+		"another server is dead":            {change: func(s *scope) { kill(s, "m1") }, want: "m1"},
 		"the last replacement never joined": {change: func(s *scope) { neverJoined(s, "m2"); markUnhealthy(s, "m2") }, want: "m2"},
-		"another one has just gone down":    {change: func(s *scope) { setNode(s, "m1", corev1.NodeReady, corev1.ConditionUnknown) }},
+		"another server has just gone down": {change: func(s *scope) { setNode(s, "m1", corev1.NodeReady, corev1.ConditionUnknown) }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := testScope(3)

@@ -23,7 +23,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// markUnhealthy does to a Machine what a MachineHealthCheck does.
+// markUnhealthy sets the conditions that a MachineHealthCheck sets on an unhealthy Machine.
 func markUnhealthy(s *scope, name string) *clusterv1.Machine {
 	machine := s.Machines[name]
 	for _, t := range []string{clusterv1.MachineHealthCheckSucceededCondition, clusterv1.MachineOwnerRemediatedCondition} {
@@ -32,14 +32,14 @@ func markUnhealthy(s *scope, name string) *clusterv1.Machine {
 	return machine
 }
 
-// kill makes a Machine one whose server died, and that was found unhealthy.
+// kill simulates a dead server whose Machine was marked unhealthy.
 func kill(s *scope, name string) *clusterv1.Machine {
 	setNode(s, name, corev1.NodeReady, corev1.ConditionUnknown)
 	setNode(s, name, k3s.EtcdIsVoterCondition, corev1.ConditionFalse)
 	return markUnhealthy(s, name)
 }
 
-// neverJoined makes a Machine one whose server never came up.
+// neverJoined simulates a server that never started: its Machine has no Node and no etcd member.
 func neverJoined(s *scope, name string) *clusterv1.Machine {
 	machine := s.Machines[name]
 	machine.Status.NodeRef, machine.Spec.ProviderID = clusterv1.MachineNodeReference{}, ""
@@ -48,7 +48,7 @@ func neverJoined(s *scope, name string) *clusterv1.Machine {
 	return machine
 }
 
-func recordOf(machine string, age time.Duration, retries int32) string {
+func remediationRecord(machine string, age time.Duration, retries int32) string {
 	value, err := json.Marshal(machines.Remediation{Machine: machine, Timestamp: metav1.NewTime(testTime.Add(-age)), RetryCount: retries})
 	if err != nil {
 		panic(err)
@@ -56,7 +56,7 @@ func recordOf(machine string, age time.Duration, retries int32) string {
 	return string(value)
 }
 
-func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing.T) {
+func TestDecide_RemediatesOnlyWhenSafe(t *testing.T) {
 	const deferred, cannot = controlplanev1.RemediationDeferredReason, controlplanev1.CannotBeRemediatedReason
 	cases := []struct {
 		name    string
@@ -74,22 +74,22 @@ func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing
 			s.Machines = s.Machines.Filter(func(m *clusterv1.Machine) bool { return m.Name != "m1" })
 			delete(s.workload.Nodes, "m1")
 			removeMemberOf(s, "m1")
-			setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m1", time.Minute, 0))
+			setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, remediationRecord("m1", time.Minute, 0))
 		}},
 		{name: "two of three: quorum is lost already", servers: 3, reason: cannot, message: "needs 2", change: func(s *scope) { kill(s, "m0"); kill(s, "m1") }},
 		{name: "a healthy server that the user marked", servers: 3, want: "m2", change: func(s *scope) {
 			markUnhealthy(s, "m2").Annotations[clusterv1.RemediateMachineAnnotation] = ""
 		}},
-		{name: "a dead one before a healthy one that the user marked", servers: 5, want: "m0", change: func(s *scope) {
+		{name: "a dead server before a healthy server that the user marked", servers: 5, want: "m0", change: func(s *scope) {
 			kill(s, "m0")
 			markUnhealthy(s, "m3").Annotations[clusterv1.RemediateMachineAnnotation] = ""
 		}},
-		{name: "the one without a Node before an unhealthy one", servers: 5, want: "m4", change: func(s *scope) {
+		{name: "a server without a Node before an unhealthy server", servers: 5, want: "m4", change: func(s *scope) {
 			kill(s, "m0")
 			neverJoined(s, "m4")
 			markUnhealthy(s, "m4")
 		}},
-		{name: "the one without a healthy member before a server that isn't ready", servers: 5, want: "m3", change: func(s *scope) {
+		{name: "a server with an unhealthy member before a server that is not ready", servers: 5, want: "m3", change: func(s *scope) {
 			setNode(s, "m1", corev1.NodeReady, corev1.ConditionFalse)
 			markUnhealthy(s, "m1")
 			kill(s, "m3")
@@ -110,20 +110,20 @@ func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing
 			useDatabase(s)
 			kill(s, "m0")
 		}},
-		{name: "another is being deleted", servers: 5, reason: deferred, message: "m0 to be deleted", change: func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") }},
-		{name: "another is being deleted, but can't go before the dead one", servers: 3, want: "m1", change: func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") }},
-		{name: "another is being provisioned", servers: 5, reason: deferred, message: "m4 to be provisioned", change: func(s *scope) {
+		{name: "another server is being deleted", servers: 5, reason: deferred, message: "m0 to be deleted", change: func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") }},
+		{name: "another server is being deleted, but the dead server blocks its removal", servers: 3, want: "m1", change: func(s *scope) { kill(s, "m1"); markDeleting(s, "m0") }},
+		{name: "another server is being provisioned", servers: 5, reason: deferred, message: "m4 to be provisioned", change: func(s *scope) {
 			markUnhealthy(s, "m1")
 			neverJoined(s, "m4")
 		}},
-		{name: "another is being provisioned, but etcd may let it in only without the dead one", servers: 5, want: "m1", change: func(s *scope) {
+		{name: "another server is being provisioned, but the dead server blocks its join", servers: 5, want: "m1", change: func(s *scope) {
 			kill(s, "m1")
 			neverJoined(s, "m4")
 		}},
 		{name: "unreachable", servers: 3, reason: deferred, message: "down", change: func(s *scope) { kill(s, "m1"); s.workload.NodesErr = errors.New("down") }},
 		{name: "etcd not readable", servers: 3, reason: deferred, message: "no leader", change: func(s *scope) { kill(s, "m1"); s.workload.MembersErr = errors.New("no leader") }},
-		{name: "judged before Cluster API found its Node, which is ready", servers: 3, reason: deferred, message: "compare their provider IDs", change: func(s *scope) {
-			// After a restore the cluster was out of reach for longer than the startup timeout.
+		{name: "marked unhealthy before Cluster API found its ready Node", servers: 3, reason: deferred, message: "compare their provider IDs", change: func(s *scope) {
+			// After a restore, the cluster was unreachable for longer than the startup timeout.
 			for name, machine := range s.Machines {
 				machine.Status.NodeRef = clusterv1.MachineNodeReference{}
 				markUnhealthy(s, name)
@@ -142,15 +142,15 @@ func TestDecide_ReplacesAnUnhealthyServerOnlyWhenTheClusterSurvivesIt(t *testing
 			kill(s, "m1")
 			s.Cluster.Spec.Topology.Version = "v1.37.0+k3s1"
 		}},
-		{name: "a voter that nothing could replace", servers: 3, reason: deferred, message: "does not exist", change: func(s *scope) {
+		{name: "a voter whose replacement cannot be created", servers: 3, reason: deferred, message: "does not exist", change: func(s *scope) {
 			markUnhealthy(s, "m1")
 			s.Template = nil
 		}},
-		{name: "a dead one that nothing could replace yet", servers: 3, want: "m1", change: func(s *scope) {
+		{name: "a dead server whose replacement cannot be created yet", servers: 3, want: "m1", change: func(s *scope) {
 			kill(s, "m1")
 			s.Template = nil
 		}},
-		{name: "the first server never came up", servers: 1, want: "m0", change: func(s *scope) {
+		{name: "the first server never started", servers: 1, want: "m0", change: func(s *scope) {
 			*s = *newFirstServer(1)
 			markUnhealthy(s, "m0")
 		}},
@@ -185,38 +185,38 @@ func TestDecide_CountsTheRetriesOfARemediation(t *testing.T) {
 		name   string
 		spec   controlplanev1.RemediationSpec
 		record string
-		// since is how long the Machine has been unhealthy; version is a new one in the spec.
+		// since is how long the Machine has been unhealthy. version, if set, replaces spec.version.
 		since   time.Duration
 		version string
 		noNode  bool
-		owed    string
+		pending string
 		count   int32
 		wait    time.Duration
 		reason  string
 	}{
 		{name: "first time"},
-		{name: "a replacement fails", record: recordOf("x", time.Minute, 0), count: 1},
-		{name: "and again", record: recordOf("x", time.Minute, 4), count: 5},
-		{name: "after the default healthy period it is a new failure", record: recordOf("x", time.Hour, 4)},
-		{name: "after the healthy period of the spec", record: recordOf("x", 10*time.Minute, 4), spec: controlplanev1.RemediationSpec{MinHealthyPeriodSeconds: ptr.To[int32](600)}},
-		{name: "it never got a Node, which took longer", record: recordOf("x", 2*time.Hour, 4), noNode: true, count: 5},
-		{name: "it was never healthy for so long", record: recordOf("x", 2*time.Hour, 4), since: 2*time.Hour - time.Minute, count: 5},
+		{name: "a replacement fails", record: remediationRecord("x", time.Minute, 0), count: 1},
+		{name: "a later replacement fails", record: remediationRecord("x", time.Minute, 4), count: 5},
+		{name: "a failure after the default healthy period is not a retry", record: remediationRecord("x", time.Hour, 4)},
+		{name: "a failure after minHealthyPeriodSeconds is not a retry", record: remediationRecord("x", 10*time.Minute, 4), spec: controlplanev1.RemediationSpec{MinHealthyPeriodSeconds: ptr.To[int32](600)}},
+		{name: "a replacement that never got a Node is always a retry", record: remediationRecord("x", 2*time.Hour, 4), noNode: true, count: 5},
+		{name: "a replacement that failed early is a retry, however late it is remediated", record: remediationRecord("x", 2*time.Hour, 4), since: 2*time.Hour - time.Minute, count: 5},
 		{
-			name: "nor does it get another try by waiting", record: recordOf("x", 2*time.Hour, 2), since: 2*time.Hour - time.Minute,
+			name: "waiting does not reset maxRetry", record: remediationRecord("x", 2*time.Hour, 2), since: 2*time.Hour - time.Minute,
 			spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2)}, reason: controlplanev1.CannotBeRemediatedReason,
 		},
 		{
-			name: "the user corrects the spec after the last try", record: recordOf("x", time.Minute, 2), version: "v1.36.4+k3s1",
+			name: "the user corrects the spec after the last retry", record: remediationRecord("x", time.Minute, 2), version: "v1.36.4+k3s1",
 			spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2), RetryPeriodSeconds: ptr.To[int32](600)},
 		},
-		{name: "within the retry period", record: recordOf("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: ptr.To[int32](90)}, wait: 30 * time.Second, reason: controlplanev1.RemediationDeferredReason},
-		{name: "after the retry period", record: recordOf("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: ptr.To[int32](60)}, count: 1},
-		{name: "as many as allowed", record: recordOf("x", time.Minute, 1), spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2)}, count: 2},
-		{name: "one more than allowed", record: recordOf("x", time.Minute, 2), spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2)}, reason: controlplanev1.CannotBeRemediatedReason},
-		{name: "no retry allowed: the first time isn't one", spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](0)}},
-		{name: "a record that the user broke", record: "{", count: 0},
-		{name: "the count of another remediation goes on", owed: recordOf("other", time.Minute, 3), count: 3},
-		{name: "cut short before the deletion: the same again", owed: recordOf("m1", time.Minute, 3), record: recordOf("x", 2*time.Minute, 0), count: 1},
+		{name: "within the retry period", record: remediationRecord("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: ptr.To[int32](90)}, wait: 30 * time.Second, reason: controlplanev1.RemediationDeferredReason},
+		{name: "after the retry period", record: remediationRecord("x", time.Minute, 0), spec: controlplanev1.RemediationSpec{RetryPeriodSeconds: ptr.To[int32](60)}, count: 1},
+		{name: "maxRetry reached", record: remediationRecord("x", time.Minute, 1), spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2)}, count: 2},
+		{name: "maxRetry exceeded", record: remediationRecord("x", time.Minute, 2), spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](2)}, reason: controlplanev1.CannotBeRemediatedReason},
+		{name: "maxRetry 0 allows the first remediation", spec: controlplanev1.RemediationSpec{MaxRetry: ptr.To[int32](0)}},
+		{name: "malformed annotation", record: "{", count: 0},
+		{name: "the count of a pending remediation is carried over", pending: remediationRecord("other", time.Minute, 3), count: 3},
+		{name: "a remediation interrupted before the deletion is not counted twice", pending: remediationRecord("m1", time.Minute, 3), record: remediationRecord("x", 2*time.Minute, 0), count: 1},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
@@ -235,14 +235,14 @@ func TestDecide_CountsTheRetriesOfARemediation(t *testing.T) {
 			if tc.record != "" {
 				machine.Annotations[controlplanev1.RemediationForAnnotation] = tc.record
 			}
-			if tc.owed != "" {
-				setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, tc.owed)
+			if tc.pending != "" {
+				setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, tc.pending)
 			}
 			p := decide(s)
 			if tc.reason != "" {
 				require.NotNil(t, p.refused)
 				assert.Equal(t, tc.reason, p.refused.Reason)
-				assert.Equal(t, tc.wait, p.requeueAfter, "the end of a wait can't be watched")
+				assert.Equal(t, tc.wait, p.requeueAfter, "no watch event marks the end of the retry period")
 				return
 			}
 			require.NotNil(t, p.remediate)
@@ -252,17 +252,17 @@ func TestDecide_CountsTheRetriesOfARemediation(t *testing.T) {
 	}
 }
 
-func TestDecide_ADeadMemberLeavesEtcdBeforeItsReplacementJoins(t *testing.T) {
+func TestDecide_RemovesDeadMemberBeforeCreatingItsReplacement(t *testing.T) {
 	for _, servers := range []int{3, 5} {
 		t.Run(fmt.Sprintf("of %d", servers), func(t *testing.T) {
 			s := testScope(servers)
 			kill(s, "m1")
 			require.NotNil(t, decide(s).remediate)
 
-			setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m1", time.Minute, 0))
+			setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, remediationRecord("m1", time.Minute, 0))
 			markDeleting(s, "m1")
 			p := decide(s)
-			require.NotNil(t, p.remove, "a majority of healthy voters can let the dead one go")
+			require.NotNil(t, p.remove, "a majority of healthy voters can remove the dead member")
 			assert.Equal(t, memberOf("m1"), p.remove.member)
 			assert.Nil(t, p.create)
 
@@ -272,7 +272,7 @@ func TestDecide_ADeadMemberLeavesEtcdBeforeItsReplacementJoins(t *testing.T) {
 			delete(s.workload.Nodes, "m1")
 			p = decide(s)
 			assert.NotNil(t, p.create)
-			assert.False(t, p.remediated, "the replacement is still owed")
+			assert.False(t, p.remediated, "the replacement does not exist yet")
 
 			addServer(s, fmt.Sprintf("m%d", servers))
 			p = decide(s)
@@ -282,8 +282,8 @@ func TestDecide_ADeadMemberLeavesEtcdBeforeItsReplacementJoins(t *testing.T) {
 	}
 }
 
-// Kubelets may be unready, or marked by the user, while etcd is healthy everywhere.
-func TestDecide_TakesNoHealthyVoterWhileAReplacementIsOwed(t *testing.T) {
+// Machines may be unhealthy because of their kubelets or a user's annotation, while all etcd members are healthy.
+func TestDecide_RemediatesNoHealthyVoterWhileAReplacementIsPending(t *testing.T) {
 	s := testScope(3)
 	for _, name := range []string{"m1", "m2"} {
 		setNode(s, name, corev1.NodeReady, corev1.ConditionFalse)
@@ -293,41 +293,41 @@ func TestDecide_TakesNoHealthyVoterWhileAReplacementIsOwed(t *testing.T) {
 	require.NotNil(t, p.remediate)
 	assert.Equal(t, "m1", p.delete.Name)
 
-	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m1", time.Minute, 0))
+	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, remediationRecord("m1", time.Minute, 0))
 	removeMemberOf(s, "m1")
 	delete(s.Machines, "m1")
 	delete(s.workload.Nodes, "m1")
 	p = decide(s)
 	assert.Nil(t, p.remediate)
 	assert.Contains(t, p.refused.Message, "to be replaced first")
-	assert.NotNil(t, p.create, "though another kubelet isn't ready")
+	assert.NotNil(t, p.create, "the replacement is created although another kubelet is not ready")
 }
 
-func TestDecide_ARefusedServerDoesNotBlockAnother(t *testing.T) {
+func TestDecide_BlockedRemediationDoesNotBlockAnother(t *testing.T) {
 	s := testScope(3)
 	kill(s, "m0")
 	markUnhealthy(s, "m2").Annotations[clusterv1.RemediateMachineAnnotation] = ""
 	p := decide(s)
-	require.NotNil(t, p.remediate, "the marked one has to stay for the quorum")
+	require.NotNil(t, p.remediate, "the quorum needs the server that the user marked")
 	assert.Equal(t, "m0", p.delete.Name)
 }
 
-func TestDecide_OwesAReplacementDuringARollout(t *testing.T) {
+func TestDecide_KeepsRemediationPendingUntilReplacedDuringRollout(t *testing.T) {
 	s := testScope(3)
 	s.ControlPlane.Spec.Version = "v1.36.4+k3s1"
-	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("m3", time.Minute, 1))
+	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, remediationRecord("m3", time.Minute, 1))
 	p := decide(s)
-	assert.NotNil(t, p.create, "one more than replicas")
-	assert.False(t, p.remediated, "its count of retries is for the next one")
+	assert.NotNil(t, p.create, "the rollout adds a surge Machine")
+	assert.False(t, p.remediated, "the retry count is kept for the next Machine")
 
-	addServer(s, "m4").Annotations[controlplanev1.RemediationForAnnotation] = recordOf("m3", time.Minute, 1)
+	addServer(s, "m4").Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("m3", time.Minute, 1)
 	assert.True(t, decide(s).remediated)
 }
 
 func TestRemediation_IsReported(t *testing.T) {
 	s := testScope(3)
-	s.Machines["m0"].Annotations[controlplanev1.RemediationForAnnotation] = recordOf("old", time.Hour, 0)
-	s.Machines["m2"].Annotations[controlplanev1.RemediationForAnnotation] = recordOf("newer", time.Minute, 2)
+	s.Machines["m0"].Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("old", time.Hour, 0)
+	s.Machines["m2"].Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("newer", time.Minute, 2)
 	machine := kill(s, "m1")
 
 	p := plan{refused: &blockedRemediation{machine, refusal.New(controlplanev1.RemediationDeferredReason, "wait for it")}}
@@ -348,16 +348,16 @@ func TestRemediation_IsReported(t *testing.T) {
 	v1beta1conditions.MarkFalse(machine, clusterv1.MachineOwnerRemediatedV1Beta1Condition, "Test", clusterv1.ConditionSeverityWarning, "")
 	reportRemediated(&plan{}, machine)
 	assert.Nil(t, conditions.Get(machine, clusterv1.MachineOwnerRemediatedCondition), "healthy again")
-	assert.Nil(t, v1beta1conditions.Get(machine, clusterv1.MachineOwnerRemediatedV1Beta1Condition), "for clients of the older API, too")
+	assert.Nil(t, v1beta1conditions.Get(machine, clusterv1.MachineOwnerRemediatedV1Beta1Condition), "the v1beta1 condition is removed too")
 	assert.Equal(t, metav1.ConditionFalse, remediatingCondition(s, &plan{}).Status)
 
-	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, recordOf("gone", time.Second, 0))
+	setAnnotation(s, controlplanev1.RemediationInProgressAnnotation, remediationRecord("gone", time.Second, 0))
 	assert.Equal(t, "* Waiting to create the replacement for Machine gone", remediatingCondition(s, &plan{}).Message)
 
 	conditions.Set(machine, metav1.Condition{Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionFalse, Reason: "Test"})
 	delete(s.ControlPlane.Annotations, controlplanev1.RemediationInProgressAnnotation)
 	c = remediatingCondition(s, &plan{})
-	assert.Equal(t, metav1.ConditionFalse, c.Status, "an external remediation isn't ours")
+	assert.Equal(t, metav1.ConditionFalse, c.Status, "an external remediation is not reported as in progress")
 	assert.Contains(t, c.Message, "m1 is unhealthy")
 
 	reportLastRemediation(s)
@@ -365,11 +365,11 @@ func TestRemediation_IsReported(t *testing.T) {
 	assert.Equal(t, ptr.To[int32](2), s.ControlPlane.Status.LastRemediation.RetryCount)
 }
 
-// A message that changed with each look would be written with each, and each write would be another look.
-func TestDecide_SaysTheSameWhileARetryWaits(t *testing.T) {
+// A message that changed on every reconcile would be written every time, and each write would trigger another reconcile.
+func TestDecide_KeepsMessageStableDuringRetryPeriod(t *testing.T) {
 	s := testScope(3)
 	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds = ptr.To[int32](600)
-	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = recordOf("x", time.Minute, 0)
+	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("x", time.Minute, 0)
 	before := decide(s).refused
 	require.NotNil(t, before)
 	s.now = s.now.Add(7 * time.Second)
@@ -378,15 +378,15 @@ func TestDecide_SaysTheSameWhileARetryWaits(t *testing.T) {
 	assert.Equal(t, before.Message, after.Message)
 }
 
-func TestDecide_LooksAgainAsSoonAsAnythingAsksForIt(t *testing.T) {
+func TestDecide_UsesTheShortestRequeue(t *testing.T) {
 	s := testScope(5)
 	markDeleting(s, "m0")
-	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = recordOf("x", time.Minute, 0)
+	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("x", time.Minute, 0)
 	p := decide(s)
 	require.NotNil(t, p.remove)
 	require.NotNil(t, p.refused, "one change at a time")
-	assert.Equal(t, fastPoll, p.requeueAfter, "the removal is still looked after")
+	assert.Equal(t, fastPoll, p.requeueAfter, "the removal is still polled")
 
 	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds = ptr.To[int32](600)
-	assert.Equal(t, fastPoll, decide(s).requeueAfter, "and isn't put off by a longer wait")
+	assert.Equal(t, fastPoll, decide(s).requeueAfter, "a longer retry period does not delay the poll")
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-// newDiscardingCluster has three running servers and a request to discard them that passes every check.
+// newDiscardingCluster returns a scope with three running servers and a request to discard them that passes every check.
 func newDiscardingCluster() *scope {
 	s := newLostCluster(3)
 	s.restore.endpointResponds, s.restore.bucket.Found = true, true
@@ -75,7 +75,7 @@ func TestDecide_VerifiesRestoreBeforeDeletingServers(t *testing.T) {
 			case tc.waits != "":
 				assert.Empty(t, p.discard)
 				assert.Nil(t, p.record)
-				assert.Contains(t, joined(p), tc.waits)
+				assert.Contains(t, waitMessages(p), tc.waits)
 			default:
 				assert.Len(t, p.discard, 3)
 			}
@@ -106,7 +106,7 @@ func TestDecide_RestoreOfLostClusterWaitsForItsSecrets(t *testing.T) {
 	s.restore.specProblem = errors.New("referenced Secret s3 does not exist")
 	p := decide(s)
 	assert.Nil(t, p.record)
-	assert.Contains(t, joined(p), "Secret s3 does not exist")
+	assert.Contains(t, waitMessages(p), "Secret s3 does not exist")
 }
 
 func TestDecide_RestoreReportsMissingBootstrapData(t *testing.T) {
@@ -114,5 +114,5 @@ func TestDecide_RestoreReportsMissingBootstrapData(t *testing.T) {
 	conditions.Set(s.Configs["mr"], metav1.Condition{
 		Type: bootstrapv1.DataSecretAvailableCondition, Status: metav1.ConditionFalse, Reason: bootstrapv1.WaitingForSecretReason, Message: "no Secret s3",
 	})
-	assert.Contains(t, joined(decide(s)), "Waiting for the bootstrap data of Machine mr: no Secret s3")
+	assert.Contains(t, waitMessages(decide(s)), "Waiting for the bootstrap data of Machine mr: no Secret s3")
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// newRestoringCluster has a new server mr that boots, beside three old ones.
+// newRestoringCluster returns a scope with three previous servers and the booting server mr, which restores the snapshot.
 func newRestoringCluster(t *testing.T) *scope {
 	t.Helper()
 	s := newLostCluster(3)
@@ -22,7 +22,7 @@ func newRestoringCluster(t *testing.T) *scope {
 	return s
 }
 
-func TestDecide_KeepsTheFormerServersWhenTheyComeBackFirst(t *testing.T) {
+func TestDecide_CancelsRestoreWhenPreviousServersRecoverFirst(t *testing.T) {
 	s := newRestoringCluster(t)
 	s.workload.PreviousServers = true
 	p := decide(s)
@@ -30,7 +30,7 @@ func TestDecide_KeepsTheFormerServersWhenTheyComeBackFirst(t *testing.T) {
 	assert.Equal(t, "mr", p.discard[0].Name)
 	setRecord(t, s, p.record)
 
-	// While it is being deleted nobody is asked.
+	// The workload cluster is not read while mr is being deleted.
 	s.workload.PreviousServers = false
 	markDeleting(s, "mr")
 	p = decide(s)
@@ -47,14 +47,14 @@ func TestDecide_KeepsTheFormerServersWhenTheyComeBackFirst(t *testing.T) {
 	assert.Nil(t, decide(s).create)
 }
 
-func TestDecide_ReplacesARestoredServerThatCannotCome(t *testing.T) {
+func TestDecide_ReplacesRestoringServerThatIsDeletedOrSuperseded(t *testing.T) {
 	for name, tc := range map[string]struct {
 		change   func(*scope)
 		snapshot string
 	}{
-		"deleted":          {func(s *scope) { markDeleting(s, "mr") }, "/snapshot-1"},
-		"another snapshot": {func(s *scope) { requestRestore(s, testTime.Add(time.Minute)) }, "/snapshot-1"},
-		"deleted, and its name was wrong": {
+		"deleted":         {func(s *scope) { markDeleting(s, "mr") }, "/snapshot-1"},
+		"a newer request": {func(s *scope) { requestRestore(s, testTime.Add(time.Minute)) }, "/snapshot-1"},
+		"deleted, and the snapshot name was corrected": {
 			func(s *scope) { markDeleting(s, "mr"); s.ControlPlane.Spec.Restore.Snapshot = "/snapshot-2" }, "/snapshot-2",
 		},
 	} {
@@ -70,32 +70,32 @@ func TestDecide_ReplacesARestoredServerThatCannotCome(t *testing.T) {
 			delete(s.Machines, "mr")
 			certificates := s.credentials.Certificates
 			s.credentials.Certificates = nil
-			assert.Nil(t, decide(s).record, "the CAs are on record with it")
+			assert.Nil(t, decide(s).record, "the record cannot be written without the CAs")
 			s.credentials.Certificates = certificates
 			p = decide(s)
 			require.NotNil(t, p.record)
-			assert.NotEqual(t, "mr", p.record.Machine, "its name isn't used again")
+			assert.NotEqual(t, "mr", p.record.Machine, "the Machine's name is not reused")
 			assert.False(t, p.record.Abandoned)
 			assert.Equal(t, tc.snapshot, p.record.Restore.Snapshot)
 		})
 	}
 }
 
-func TestDecide_GivesUpARestoreOnlyWhenTheUserDoes(t *testing.T) {
+func TestDecide_CancelsRestoreOnlyAtTheUsersRequest(t *testing.T) {
 	for name, tc := range map[string]struct {
 		change func(*scope)
 		ends   bool
 	}{
-		"the field is gone": {func(s *scope) { s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{} }, false},
-		"the field is gone, and a new cluster is allowed": {func(s *scope) {
+		"spec.restore is removed": {func(s *scope) { s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{} }, false},
+		"spec.restore is removed, and allow-init is set": {func(s *scope) {
 			s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
 			s.ControlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"
 		}, true},
-		"a former server answers, without a quorum, and nobody gives it up": {func(s *scope) {
+		"a previous server responds without quorum": {func(s *scope) {
 			s.restore.endpointResponds = true
 			requestRestore(s, testTime.Add(time.Minute))
 		}, false},
-		"a former server answers, without a quorum, and is given up": {func(s *scope) {
+		"a previous server responds without quorum, and discardCurrentData is set": {func(s *scope) {
 			s.restore.endpointResponds = true
 			requestRestore(s, testTime.Add(time.Minute))
 			s.ControlPlane.Spec.Restore.DiscardCurrentData = ptr.To(true)
@@ -120,8 +120,8 @@ func TestDecide_GivesUpARestoreOnlyWhenTheUserDoes(t *testing.T) {
 	}
 }
 
-// Where there are only so many hosts, the new server gets none before.
-func TestDecide_ReleasesAFormerServerThatTheUserDeletesDuringTheRestore(t *testing.T) {
+// With a fixed pool of hosts, the new server gets no host until a previous server is deleted.
+func TestDecide_ReleasesPreviousServerThatTheUserDeletesDuringRestore(t *testing.T) {
 	s := newRestoringCluster(t)
 	before, since := metav1.NewTime(testTime.Add(-time.Minute)), metav1.NewTime(testTime.Add(time.Minute))
 	s.Machines["m0"].DeletionTimestamp, s.Machines["m1"].DeletionTimestamp = &before, &since

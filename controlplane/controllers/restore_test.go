@@ -24,7 +24,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-// newLostCluster is a control plane whose servers have been silent for long, and whose data are asked for.
+// newLostCluster returns a scope whose servers have been unreachable for an hour, with a restore request.
 func newLostCluster(servers int) *scope {
 	s := testScope(servers)
 	for name, machine := range s.Machines {
@@ -45,8 +45,8 @@ func TestDecide_RestoresALostClusterToANewServer(t *testing.T) {
 	s := newLostCluster(3)
 	p := decide(s)
 	require.NotNil(t, p.record)
-	assert.Nil(t, p.create, "it is on record first, so that there is never a second one")
-	assert.Empty(t, p.discard, "the old disks may have the last data")
+	assert.Nil(t, p.create, "the server is recorded before it is created, so that it is never created twice")
+	assert.Empty(t, p.discard, "the previous disks may hold the latest data")
 	setRecord(t, s, p.record)
 	restored := p.record.Machine
 
@@ -62,21 +62,21 @@ func TestDecide_RestoresALostClusterToANewServer(t *testing.T) {
 	p = decide(s)
 	assert.Nil(t, p.create)
 	assert.Empty(t, p.discard)
-	assert.Contains(t, joined(p), "Machine "+restored+" to restore the cluster")
+	assert.Contains(t, waitMessages(p), "Machine "+restored+" to restore the cluster")
 	assert.Equal(t, initialization.Restoring, s.state().Phase)
-	assert.True(t, s.state().Phase != initialization.NotStarted, "no key is made")
+	assert.True(t, s.state().Phase != initialization.NotStarted, "no key is generated")
 
-	// It answers, and the Nodes of the old servers are back.
+	// The restored server responds, and the snapshot contains the Nodes of the previous servers.
 	s.workload = testScope(3).workload
 	addServer(s, restored)
 	s.workload.Members = s.workload.Members[3:]
 	p = decide(s)
-	assert.Empty(t, p.discard, "not before it is on record that the new one serves")
+	assert.Empty(t, p.discard, "nothing is discarded until the new server is recorded as initialized")
 	require.NotNil(t, p.record)
 	setRecord(t, s, p.record)
 	p = decide(s)
 	assert.Len(t, p.discard, 3)
-	assert.Nil(t, p.create, "nobody joins yet")
+	assert.Nil(t, p.create, "no server joins yet")
 
 	for _, name := range []string{"m0", "m1", "m2"} {
 		delete(s.Machines, name)
@@ -97,8 +97,8 @@ func TestDecide_RestoresALostClusterToANewServer(t *testing.T) {
 	assert.Empty(t, p.create.Snapshot)
 }
 
-// A load balancer may still lead to them.
-func TestDecide_ARestoreIsntOverWhileFormerServersAnswer(t *testing.T) {
+// A load balancer may still forward requests to the previous servers.
+func TestDecide_RestoreIsIncompleteWhilePreviousServersRespond(t *testing.T) {
 	s := testScope(3)
 	setRecord(t, s, &initialization.Record{Machine: "mr", Served: true, Restore: &initialization.Restore{RequestedAt: metav1.NewTime(testTime)}})
 	withoutData(addServer(s, "mr"))
@@ -106,10 +106,10 @@ func TestDecide_ARestoreIsntOverWhileFormerServersAnswer(t *testing.T) {
 	p := decide(s)
 	assert.Nil(t, p.record)
 	assert.Empty(t, p.discard)
-	assert.Contains(t, joined(p), "Machine mr to appear in the etcd member list")
+	assert.Contains(t, waitMessages(p), "Machine mr to appear in the etcd member list")
 }
 
-// It has no data of the old cluster.
+// A server that was still booting has no data from the previous cluster.
 func TestDecide_LetsAServerThatWasBootingJoinTheRestoredOne(t *testing.T) {
 	s := testScope(3)
 	setRecord(t, s, &initialization.Record{Machine: "m0", Served: true, Restore: &initialization.Restore{RequestedAt: metav1.NewTime(testTime)}})
@@ -123,8 +123,8 @@ func TestDecide_LetsAServerThatWasBootingJoinTheRestoredOne(t *testing.T) {
 	assert.Equal(t, "m2", p.discard[0].Name)
 }
 
-// It would initialize another cluster.
-func TestDecide_GivesUpAFirstServerBeforeARestore(t *testing.T) {
+// The first server would initialize a different cluster.
+func TestDecide_AbandonsFirstServerBeforeRestore(t *testing.T) {
 	s := newFirstServer(3)
 	requestRestore(s, testTime)
 	p := decide(s)
@@ -134,7 +134,7 @@ func TestDecide_GivesUpAFirstServerBeforeARestore(t *testing.T) {
 	assert.Nil(t, p.record.Restore)
 }
 
-func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
+func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 	discard := func(s *scope) {
 		s.ControlPlane.Spec.Restore.DiscardCurrentData = ptr.To(true)
 		s.ControlPlane.Spec.Restore.Snapshot = "snapshot-1"
@@ -148,13 +148,13 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 		refused string
 		waits   string
 	}{
-		"the servers answer": {
+		"the servers respond": {
 			change: func(s *scope) { s.restore.endpointResponds = true }, refused: "set spec.restore.discardCurrentData to true",
 		},
-		"they answer, and the user gives them up": {
+		"discard running servers": {
 			change: func(s *scope) { s.restore.endpointResponds = true; discard(s) }, discard: 3, waits: "the previous servers to be deleted",
 		},
-		"the user gives them up for a snapshot that nobody knows": {
+		"discard for an unknown snapshot": {
 			change: func(s *scope) {
 				s.restore.endpointResponds = true
 				discard(s)
@@ -162,7 +162,7 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 			},
 			refused: "clusterctl k3s snapshots c1 -n ns",
 		},
-		"the user gives them up for a file, which may be on one of them": {
+		"discard for a file that may be on a discarded server": {
 			change: func(s *scope) {
 				s.restore.endpointResponds = true
 				discard(s)
@@ -170,7 +170,7 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 			},
 			refused: "must be in a bucket",
 		},
-		"they answer, and the object is younger than that": {
+		"discard requested before the object was created": {
 			change: func(s *scope) {
 				s.restore.endpointResponds = true
 				discard(s)
@@ -178,7 +178,7 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 			},
 			refused: "older than this object",
 		},
-		"they answer, and the user gave them up yesterday": {
+		"discard requested yesterday": {
 			change: func(s *scope) {
 				s.restore.endpointResponds = true
 				discard(s)
@@ -186,7 +186,7 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 			},
 			refused: "than an hour",
 		},
-		"they answer, and are being deleted for hours": {
+		"discard has been in progress for hours": {
 			change: func(s *scope) {
 				s.restore.endpointResponds = true
 				discard(s)
@@ -197,16 +197,16 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 			},
 			discard: 3, waits: "the previous servers to be deleted",
 		},
-		"a server answers that has no Machine": {
+		"a server without a Machine responds": {
 			change: func(s *scope) { s.restore.endpointResponds = true; s.Machines = nil }, refused: "has no Machines",
 		},
-		"a server that the user gave up goes on answering after its Machine is gone": {
+		"a discarded server still responds after its Machine is deleted": {
 			change: func(s *scope) { s.restore.endpointResponds = true; discard(s); s.Machines = nil }, waits: "the previous servers to be deleted",
 		},
-		"the user gives them up without a token": {
+		"discard without a token": {
 			change: func(s *scope) { s.restore.endpointResponds = true; discard(s); s.credentials.Token = nil }, refused: controlplanev1.TokenAvailableCondition,
 		},
-		"the user gives them up in some hours": {
+		"discard requested for a future time": {
 			change: func(s *scope) {
 				s.restore.endpointResponds = true
 				discard(s)
@@ -214,10 +214,10 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 			},
 			refused: "in the future",
 		},
-		"they have just died": {
+		"the servers have just become unreachable": {
 			change: func(s *scope) { s.unreachableSince = testTime.Add(-time.Second) }, waits: "connections",
 		},
-		"there is a connection": {
+		"a connection is still open": {
 			change: func(s *scope) { s.restore.connected = true }, waits: "connections",
 		},
 		"the token is lost": {
@@ -225,7 +225,7 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 				s.credentials.Token, s.credentials.TokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "")
 			}, waits: tokenUnavailableReason,
 		},
-		"the request is of the future": {
+		"the request is in the future": {
 			change: func(s *scope) { requestRestore(s, testTime.Add(time.Hour)) }, waits: "in the future",
 		},
 	} {
@@ -235,10 +235,10 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 			p := decide(s)
 			assert.Nil(t, p.create)
 			assert.Len(t, p.discard, tc.discard)
-			assert.Contains(t, joined(p), tc.waits)
+			assert.Contains(t, waitMessages(p), tc.waits)
 			if tc.refused == "" && tc.discard > 0 {
 				require.NotNil(t, p.record)
-				assert.Equal(t, "snapshot-1", p.record.Verified.Snapshot, "it is recorded before the first deletion")
+				assert.Equal(t, "snapshot-1", p.record.Verified.Snapshot, "the snapshot is recorded before the first deletion")
 				assert.Nil(t, p.record.Restore)
 				return
 			}
@@ -252,7 +252,7 @@ func TestDecide_RestoresOnlyWhenItMay(t *testing.T) {
 			setRecord(t, s, p.record)
 			s.restore.endpointResponds = false
 			s.now = s.now.AddDate(0, 3, 0)
-			assert.Nil(t, decide(s).record, "a request that was refused isn't carried out months later")
+			assert.Nil(t, decide(s).record, "a rejected request is not carried out months later")
 		})
 	}
 }
@@ -267,30 +267,30 @@ func TestDecide_RestoresOnce(t *testing.T) {
 	s.ControlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
 	assert.Nil(t, decide(s).record)
 	requestRestore(s, testTime.Add(-time.Hour))
-	assert.Nil(t, decide(s).record, "Git went back to an older request")
+	assert.Nil(t, decide(s).record, "Git was reverted to an older request")
 	requestRestore(s, testTime.Add(time.Minute))
-	assert.NotNil(t, decide(s).record, "the user asks again")
+	assert.NotNil(t, decide(s).record, "a newer request starts another restore")
 }
 
-// The management cluster was lost, too: the Secrets were brought back, and the manifests come from Git.
-func TestDecide_BeginsWithTheSnapshotInsteadOfAnEmptyCluster(t *testing.T) {
+// The management cluster was lost too. The Secrets were restored, and the manifests come from Git.
+func TestDecide_RestoresSnapshotInsteadOfInitializingEmptyCluster(t *testing.T) {
 	s := testScope(0)
 	s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
 	requestRestore(s, testTime)
-	assert.True(t, s.state().Phase != initialization.NotStarted, "a key that is missing isn't made")
+	assert.True(t, s.state().Phase != initialization.NotStarted, "a missing key is not generated")
 	s.credentials.Token, s.credentials.TokenErr = nil, refusal.New(controlplanev1.TokenLostReason, "")
 	p := decide(s)
 	assert.Nil(t, p.create)
-	assert.Contains(t, joined(p), tokenUnavailableReason)
+	assert.Contains(t, waitMessages(p), tokenUnavailableReason)
 
 	s.credentials.TokenErr = refusal.New(controlplanev1.TokenUnverifiedReason, "")
 	p = decide(s)
-	require.NotNil(t, p.record, "whether the token is right shows the snapshot")
+	require.NotNil(t, p.record, "the restore itself verifies the token")
 	assert.Equal(t, "/snapshot-1", p.record.Restore.Snapshot)
 }
 
-// The record in the cache may be an older one, whose server was given up.
-func TestCreateMachine_MakesNoServerForARestoreThatIsOver(t *testing.T) {
+// The cached record may be stale and name a server that was abandoned.
+func TestCreateMachine_CreatesNoServerForStaleRestoreRecord(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	s, err := f.readScope(t.Context(), f.cluster, f.controlPlane)
@@ -322,15 +322,15 @@ func TestCreateMachine_MakesNoServerForARestoreThatIsOver(t *testing.T) {
 		"the same call creates the server once the API server has the record")
 }
 
-func TestReportRestore_SaysHowFarItIs(t *testing.T) {
+func TestReportRestore_ReportsProgress(t *testing.T) {
 	for name, tc := range map[string]struct {
 		restore *initialization.Restore
 		status  metav1.ConditionStatus
 		reason  string
 		message string
 	}{
-		"asked for": {nil, metav1.ConditionFalse, controlplanev1.RestoringReason, "Restoring snapshot /snapshot-1\n* it waits"},
-		"under way": {
+		"requested": {nil, metav1.ConditionFalse, controlplanev1.RestoringReason, "Restoring snapshot /snapshot-1\n* it waits"},
+		"in progress": {
 			&initialization.Restore{Snapshot: "a", RequestedAt: metav1.NewTime(testTime)},
 			metav1.ConditionFalse, controlplanev1.RestoringReason, "Restoring snapshot a\n* it waits",
 		},
@@ -357,8 +357,8 @@ func TestReportRestore_SaysHowFarItIs(t *testing.T) {
 
 			s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
 			r.reportRestore(s, &p)
-			underWay := tc.restore != nil && tc.restore.Result == ""
-			assert.Equal(t, underWay, conditions.Has(s.ControlPlane, controlplanev1.RestoredCondition), "what was begun is finished without the field")
+			inProgress := tc.restore != nil && tc.restore.Result == ""
+			assert.Equal(t, inProgress, conditions.Has(s.ControlPlane, controlplanev1.RestoredCondition), "a restore in progress continues after spec.restore is removed")
 		})
 	}
 }

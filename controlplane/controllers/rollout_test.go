@@ -18,14 +18,14 @@ import (
 
 type jsonValue = apiextensionsv1.JSON
 
-func TestOutdatedReasons_NameWhatDiffers(t *testing.T) {
+func TestOutdatedReasons_NameEachDifference(t *testing.T) {
 	cases := []struct {
 		name   string
 		change func(*scope)
 		want   string
 	}{
-		{name: "nothing"},
-		{name: "another build of the same version", change: func(s *scope) { s.ControlPlane.Spec.Version = "v1.36.3+k3s2" }, want: "v1.36.3+k3s2 required"},
+		{name: "up to date"},
+		{name: "a different build of the same version", change: func(s *scope) { s.ControlPlane.Spec.Version = "v1.36.3+k3s2" }, want: "v1.36.3+k3s2 required"},
 		{name: "configuration", change: func(s *scope) {
 			s.ControlPlane.Spec.KThreesConfigSpec.PreK3sCommands = []string{"true"}
 		}, want: "KThreesConfig"},
@@ -41,7 +41,7 @@ func TestOutdatedReasons_NameWhatDiffers(t *testing.T) {
 			s.ControlPlane.Spec.Rollout.After = metav1.NewTime(s.now.Add(-time.Minute))
 			s.Machines["m0"].CreationTimestamp = metav1.NewTime(s.now.Add(-time.Hour))
 		}, want: "spec.rollout.after"},
-		{name: "rollout.after is still to come", change: func(s *scope) {
+		{name: "rollout.after is in the future", change: func(s *scope) {
 			s.ControlPlane.Spec.Rollout.After = metav1.NewTime(s.now.Add(time.Minute))
 			s.Machines["m0"].CreationTimestamp = metav1.NewTime(s.now.Add(-time.Hour))
 		}},
@@ -57,13 +57,13 @@ func TestOutdatedReasons_NameWhatDiffers(t *testing.T) {
 			s.ControlPlane.Spec.Rollout.Before.CertificatesExpiryDays = 30
 			s.Machines["m0"].Status.CertificatesExpiryDate = metav1.NewTime(s.now.AddDate(0, 0, 31))
 		}},
-		{name: "it has the CAs of before a rotation", change: func(s *scope) {
+		{name: "the server has the previous CAs", change: func(s *scope) {
 			setAnnotation(s, controlplanev1.InitializedAnnotation, `{"served":true,"formerCAs":["m0"]}`)
 		}, want: "CAs were rotated"},
-		{name: "metadata is no reason", change: func(s *scope) {
+		{name: "metadata is ignored", change: func(s *scope) {
 			s.ControlPlane.Spec.MachineTemplate.ObjectMeta.Labels = map[string]string{"a": "b"}
 		}},
-		{name: "a missing KThreesConfig is no reason", change: func(s *scope) { delete(s.Configs, "m0") }},
+		{name: "a missing KThreesConfig is ignored", change: func(s *scope) { delete(s.Configs, "m0") }},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
@@ -82,8 +82,8 @@ func TestOutdatedReasons_NameWhatDiffers(t *testing.T) {
 	}
 }
 
-// What belongs to a running server and is deleted by somebody is no reason to touch the server.
-func TestDecide_KeepsAServerWhoseObjectsAreGone(t *testing.T) {
+// Deleting an object that belongs to a running server must not cause the server to be replaced.
+func TestDecide_KeepsServerWhoseObjectsWereDeleted(t *testing.T) {
 	for name, change := range map[string]func(*scope){
 		"the KThreesConfig":          func(s *scope) { delete(s.Configs, "m1") },
 		"the infrastructure machine": func(s *scope) { delete(s.InfraMachines, "m1") },
@@ -107,23 +107,23 @@ func TestDecide_KeepsAServerWhoseObjectsAreGone(t *testing.T) {
 				case replicas == 3:
 					assert.Nil(t, p.create)
 				case name == "the Node":
-					assert.Nil(t, p.create, "etcd takes no member beside one that nobody speaks for")
-					assert.Contains(t, joined(p), "m1")
+					assert.Nil(t, p.create, "no member is added while the health of another member is unknown")
+					assert.Contains(t, waitMessages(p), "m1")
 				default:
-					assert.NotNil(t, p.create, "the cluster grows all the same")
+					assert.NotNil(t, p.create, "the cluster still scales up")
 				}
 			})
 		}
 	}
 }
 
-func TestDecide_LooksAgainWhenAMachineBecomesDue(t *testing.T) {
+func TestDecide_RequeuesForTheNextScheduledRollout(t *testing.T) {
 	cases := []struct {
 		name   string
 		change func(*scope)
 		want   time.Duration
 	}{
-		{name: "nothing is asked for"},
+		{name: "no rollout is scheduled"},
 		{name: "rollout.after", want: time.Hour + time.Second, change: func(s *scope) {
 			s.ControlPlane.Spec.Rollout.After = metav1.NewTime(s.now.Add(time.Hour))
 		}},
@@ -133,7 +133,7 @@ func TestDecide_LooksAgainWhenAMachineBecomesDue(t *testing.T) {
 				machine.CreationTimestamp = metav1.NewTime(s.now)
 			}
 		}},
-		{name: "the first of several certificates", want: 24*time.Hour + time.Second, change: func(s *scope) {
+		{name: "the earliest certificate expiry", want: 24*time.Hour + time.Second, change: func(s *scope) {
 			s.ControlPlane.Spec.Rollout.Before.CertificatesExpiryDays = 30
 			s.Machines["m0"].Status.CertificatesExpiryDate = metav1.NewTime(s.now.AddDate(0, 0, 300))
 			s.Machines["m1"].Status.CertificatesExpiryDate = metav1.NewTime(s.now.AddDate(0, 0, 31))

@@ -19,7 +19,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-func TestDecide_AddsServersOneAtATimeWhenNothingSpeaksAgainstIt(t *testing.T) {
+func TestDecide_ScalesUpOnlyWhenPreflightChecksPass(t *testing.T) {
 	cases := []struct {
 		name    string
 		servers int
@@ -32,7 +32,7 @@ func TestDecide_AddsServersOneAtATimeWhenNothingSpeaksAgainstIt(t *testing.T) {
 		{name: "certificates missing", servers: 1, change: func(s *scope) { s.credentials.Certificates = nil }, waits: "certificate"},
 		{name: "infrastructure template missing", servers: 1, change: func(s *scope) { s.Template = nil }, waits: templateUnavailableReason},
 		{name: "topology about to upgrade", servers: 1, change: func(s *scope) { s.Cluster.Spec.Topology.Version = "v1.37.0+k3s1" }, waits: "v1.37.0+k3s1"},
-		{name: "a release on the way to the topology's version", servers: 1, create: true, change: func(s *scope) {
+		{name: "an intermediate release before the topology's version", servers: 1, create: true, change: func(s *scope) {
 			s.Cluster.Spec.Topology.Version = "v1.37.0+k3s1"
 			s.Machines["m0"].Status.NodeInfo.KubeletVersion = "v1.36.1+k3s1"
 			s.ControlPlane.Spec.Version = "v1.36.2+k3s1"
@@ -49,7 +49,7 @@ func TestDecide_AddsServersOneAtATimeWhenNothingSpeaksAgainstIt(t *testing.T) {
 		{name: "workload unreachable", servers: 1, change: func(s *scope) { s.workload.NodesErr = errors.New("down") }, waits: "down"},
 		{name: "Node not there yet", servers: 1, change: func(s *scope) { delete(s.workload.Nodes, "m0") }, waits: "m0 to have a Node"},
 		{name: "Node not ready", servers: 1, change: func(s *scope) { setNode(s, "m0", corev1.NodeReady, corev1.ConditionFalse) }, waits: "to become ready"},
-		{name: "Node not ready of a voter that is to be replaced when there are enough", servers: 2, create: true, change: func(s *scope) {
+		{name: "an unready voter that can be remediated only after scaling up", servers: 2, create: true, change: func(s *scope) {
 			setNode(s, "m1", corev1.NodeReady, corev1.ConditionFalse)
 			markUnhealthy(s, "m1")
 		}},
@@ -85,7 +85,7 @@ func TestDecide_AddsServersOneAtATimeWhenNothingSpeaksAgainstIt(t *testing.T) {
 			assert.Nil(t, p.delete)
 			if tc.waits != "" {
 				require.NotEmpty(t, p.waiting)
-				assert.Contains(t, joined(p), tc.waits)
+				assert.Contains(t, waitMessages(p), tc.waits)
 			}
 		})
 	}
@@ -99,47 +99,47 @@ func TestDecide_RemovesAServerOnlyWhenEtcdKeepsItsQuorum(t *testing.T) {
 		waits  string
 	}{
 		{name: "settled: the oldest", delete: "m0"},
-		{name: "a user's mark first", change: func(s *scope) {
+		{name: "the delete-machine annotation first", change: func(s *scope) {
 			s.Machines["m2"].Annotations[clusterv1.DeleteMachineAnnotation] = ""
 		}, delete: "m2"},
-		{name: "an outdated one first", change: func(s *scope) { s.Machines["m1"].Spec.Version = "v1.35.1+k3s1" }, delete: "m1"},
-		{name: "an unhealthy one first", change: func(s *scope) { setNode(s, "m2", k3s.EtcdIsVoterCondition, corev1.ConditionFalse) }, delete: "m2"},
+		{name: "an outdated server first", change: func(s *scope) { s.Machines["m1"].Spec.Version = "v1.35.1+k3s1" }, delete: "m1"},
+		{name: "an unhealthy server first", change: func(s *scope) { setNode(s, "m2", k3s.EtcdIsVoterCondition, corev1.ConditionFalse) }, delete: "m2"},
 		{name: "the fullest failure domain first", change: func(s *scope) {
 			s.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a", ControlPlane: ptr.To(true)}, {Name: "b", ControlPlane: ptr.To(true)}}
 			s.Machines["m0"].Spec.FailureDomain, s.Machines["m1"].Spec.FailureDomain, s.Machines["m2"].Spec.FailureDomain = "a", "b", "b"
 		}, delete: "m1"},
-		{name: "one in a failure domain that is gone first", change: func(s *scope) {
+		{name: "a server in a withdrawn failure domain first", change: func(s *scope) {
 			s.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a", ControlPlane: ptr.To(true)}, {Name: "b", ControlPlane: ptr.To(false)}}
 			s.Machines["m0"].Spec.FailureDomain, s.Machines["m1"].Spec.FailureDomain, s.Machines["m2"].Spec.FailureDomain = "a", "a", "b"
 		}, delete: "m2"},
-		{name: "an unhealthy one before the fullest failure domain", change: func(s *scope) {
+		{name: "an unhealthy server before the fullest failure domain", change: func(s *scope) {
 			s.Cluster.Status.FailureDomains = []clusterv1.FailureDomain{{Name: "a", ControlPlane: ptr.To(true)}, {Name: "b", ControlPlane: ptr.To(true)}}
 			s.Machines["m0"].Spec.FailureDomain, s.Machines["m1"].Spec.FailureDomain, s.Machines["m2"].Spec.FailureDomain = "a", "b", "b"
 			setNode(s, "m0", k3s.EtcdIsVoterCondition, corev1.ConditionFalse)
 		}, delete: "m0"},
-		{name: "with an external datastore, one that isn't ready first", change: func(s *scope) {
+		{name: "with an external datastore, an unready server first", change: func(s *scope) {
 			useDatabase(s)
 			setNode(s, "m1", corev1.NodeReady, corev1.ConditionUnknown)
 		}, delete: "m1"},
-		{name: "with an external datastore, the last that is ready stays", change: func(s *scope) {
+		{name: "with an external datastore, the last ready server is kept", change: func(s *scope) {
 			useDatabase(s)
 			setNode(s, "m1", corev1.NodeReady, corev1.ConditionFalse)
 			setNode(s, "m2", corev1.NodeReady, corev1.ConditionFalse)
 			s.Machines["m0"].Annotations[clusterv1.DeleteMachineAnnotation] = ""
 		}, waits: "no other server is ready"},
-		{name: "the one that removes the others last", change: func(s *scope) { s.workload.LeaseHolder = "M0" }, delete: "m1"},
-		{name: "also when its Node's name has a domain", change: func(s *scope) {
+		{name: "the etcd Lease holder last", change: func(s *scope) { s.workload.LeaseHolder = "M0" }, delete: "m1"},
+		{name: "the etcd Lease holder last, if its Node name has a domain", change: func(s *scope) {
 			s.workload.LeaseHolder = "m0"
 			node := s.workload.Nodes["m0"]
 			delete(s.workload.Nodes, "m0")
 			node.Name, s.Machines["m0"].Status.NodeRef.Name = "m0.example", "m0.example"
 			s.workload.Nodes["m0.example"] = node
 		}, delete: "m1"},
-		{name: "the one that removes the others before a healthy one when it is unhealthy", change: func(s *scope) {
+		{name: "an unhealthy etcd Lease holder before a healthy server", change: func(s *scope) {
 			s.workload.LeaseHolder = "m1"
 			setNode(s, "m1", k3s.EtcdIsVoterCondition, corev1.ConditionFalse)
 		}, delete: "m1"},
-		{name: "the one that removes the others when the user marked it", change: func(s *scope) {
+		{name: "an etcd Lease holder with the delete-machine annotation first", change: func(s *scope) {
 			s.workload.LeaseHolder = "m1"
 			s.Machines["m1"].Annotations[clusterv1.DeleteMachineAnnotation] = ""
 		}, delete: "m1"},
@@ -162,7 +162,7 @@ func TestDecide_RemovesAServerOnlyWhenEtcdKeepsItsQuorum(t *testing.T) {
 			assert.Nil(t, p.create)
 			if tc.delete == "" {
 				require.Nil(t, p.delete)
-				assert.Contains(t, joined(p), tc.waits)
+				assert.Contains(t, waitMessages(p), tc.waits)
 				return
 			}
 			require.NotNil(t, p.delete)
@@ -178,7 +178,7 @@ func TestDecide_DoesNothingWhenSettled(t *testing.T) {
 	}
 }
 
-func TestDecide_ReplacesTheOnlyServerBeforeItGoes(t *testing.T) {
+func TestDecide_ReplacesTheOnlyServerBeforeReleasingIt(t *testing.T) {
 	s := testScope(1)
 	markDeleting(s, "m0")
 	p := decide(s)
@@ -187,9 +187,9 @@ func TestDecide_ReplacesTheOnlyServerBeforeItGoes(t *testing.T) {
 	assert.Empty(t, p.release)
 
 	withoutNodeRef(s, "m0")
-	assert.NotNil(t, decide(s).create, "also when Cluster API never knew its Node")
+	assert.NotNil(t, decide(s).create, "a replacement is created even if the Machine has no nodeRef")
 	setNode(s, "m0", corev1.NodeReady, corev1.ConditionFalse)
-	assert.NotNil(t, decide(s).create, "also when its kubelet fails")
+	assert.NotNil(t, decide(s).create, "a replacement is created even if the kubelet is not ready")
 
 	addServer(s, "m1")
 	p = decide(s)
@@ -198,7 +198,7 @@ func TestDecide_ReplacesTheOnlyServerBeforeItGoes(t *testing.T) {
 	assert.Equal(t, memberOf("m0"), p.remove.member)
 }
 
-func joined(p plan) string {
+func waitMessages(p plan) string {
 	var text string
 	for _, h := range p.waiting {
 		text += h.reason + ": " + h.message + "\n"
@@ -206,7 +206,7 @@ func joined(p plan) string {
 	return text
 }
 
-func TestDecide_LooksAgainForAMissingTemplate(t *testing.T) {
+func TestDecide_RequeuesWhileTheTemplateIsMissing(t *testing.T) {
 	s := testScope(0)
 	s.ControlPlane.Spec.Replicas, s.Template = ptr.To(int32(1)), nil
 	p := decide(s)
@@ -215,11 +215,11 @@ func TestDecide_LooksAgainForAMissingTemplate(t *testing.T) {
 
 	s = testScope(3)
 	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds, s.Template = ptr.To[int32](600), nil
-	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = recordOf("x", time.Minute, 0)
-	assert.Equal(t, slowPoll, decide(s).requeueAfter, "whatever else waits longer")
+	kill(s, "m1").Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("x", time.Minute, 0)
+	assert.Equal(t, slowPoll, decide(s).requeueAfter, "a longer retry period does not delay the poll")
 }
 
-func TestDecide_LooksAgainWhenASecretAsksForIt(t *testing.T) {
+func TestDecide_RequeuesAfterCredentialErrors(t *testing.T) {
 	later := refusal.New(controlplanev1.TokenContestedReason, "taken")
 	later.RetryAfter = 10 * time.Minute
 	sooner := refusal.New(controlplanev1.CertificatesLostReason, "lost")
@@ -229,10 +229,10 @@ func TestDecide_LooksAgainWhenASecretAsksForIt(t *testing.T) {
 		tokenErr, certificates error
 		want                   time.Duration
 	}{
-		{name: "nothing"},
-		{name: "one", tokenErr: later, want: 10 * time.Minute},
-		{name: "the sooner of two", tokenErr: later, certificates: sooner, want: 30 * time.Second},
-		{name: "no word on when", tokenErr: refusal.New(controlplanev1.TokenInvalidReason, "empty"), want: slowPoll},
+		{name: "no error"},
+		{name: "one error", tokenErr: later, want: 10 * time.Minute},
+		{name: "the shorter of two delays", tokenErr: later, certificates: sooner, want: 30 * time.Second},
+		{name: "an error without RetryAfter", tokenErr: refusal.New(controlplanev1.TokenInvalidReason, "empty"), want: slowPoll},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
@@ -254,11 +254,11 @@ func TestDecide_SpreadsServersOverFailureDomains(t *testing.T) {
 		change  func(*scope)
 		want    []string
 	}{
-		{name: "none", servers: []string{""}, want: []string{""}},
+		{name: "no failure domains", servers: []string{""}, want: []string{""}},
 		{name: "the first server", domains: []clusterv1.FailureDomain{domain("a", false), domain("b", true)}, want: []string{"b"}},
-		{name: "the emptiest", domains: []clusterv1.FailureDomain{domain("a", true), domain("b", true), domain("c", true)}, servers: []string{"a", "c"}, want: []string{"b"}},
-		{name: "only for workers", domains: []clusterv1.FailureDomain{domain("a", true), domain("b", false)}, servers: []string{"a"}, want: []string{"a"}},
-		{name: "one that is gone", domains: []clusterv1.FailureDomain{domain("a", true)}, servers: []string{"gone"}, want: []string{"a"}},
+		{name: "the emptiest domain", domains: []clusterv1.FailureDomain{domain("a", true), domain("b", true), domain("c", true)}, servers: []string{"a", "c"}, want: []string{"b"}},
+		{name: "a worker-only domain is skipped", domains: []clusterv1.FailureDomain{domain("a", true), domain("b", false)}, servers: []string{"a"}, want: []string{"a"}},
+		{name: "a withdrawn domain is skipped", domains: []clusterv1.FailureDomain{domain("a", true)}, servers: []string{"gone"}, want: []string{"a"}},
 		{
 			name: "outdated servers don't count", domains: []clusterv1.FailureDomain{domain("a", true), domain("b", true)}, servers: []string{"a", "b", "b"},
 			change: func(s *scope) {
@@ -280,7 +280,7 @@ func TestDecide_SpreadsServersOverFailureDomains(t *testing.T) {
 				tc.change(s)
 			}
 			p := decide(s)
-			require.NotNil(t, p.create, joined(p))
+			require.NotNil(t, p.create, waitMessages(p))
 			assert.Contains(t, tc.want, p.create.FailureDomain)
 		})
 	}
@@ -294,50 +294,50 @@ func TestDecide_RollsOutWithinMaxSurge(t *testing.T) {
 		create, delete bool
 		wait           time.Duration
 	}{
-		{name: "one more first", servers: 3, surge: 1, create: true},
-		{name: "then the outdated one goes", servers: 4, surge: 1, delete: true},
-		{name: "one less first", servers: 3, surge: 0, delete: true},
-		{name: "then its replacement comes", servers: 2, surge: 0, create: true},
-		{name: "nothing while one is on its way", servers: 4, surge: 1, change: func(s *scope) { delete(s.workload.Nodes, "m3") }},
-		{name: "the outdated one stays until its replacement is up", servers: 4, surge: 1, change: func(s *scope) { neverJoined(s, "m3") }},
-		{name: "none goes while a replacement starts", servers: 3, surge: 0, change: func(s *scope) { neverJoined(s, "m2") }},
-		{name: "none goes while a server of the next version isn't ready", servers: 4, surge: 1, change: func(s *scope) {
+		{name: "maxSurge 1: create first", servers: 3, surge: 1, create: true},
+		{name: "maxSurge 1: then delete the outdated server", servers: 4, surge: 1, delete: true},
+		{name: "maxSurge 0: delete first", servers: 3, surge: 0, delete: true},
+		{name: "maxSurge 0: then create the replacement", servers: 2, surge: 0, create: true},
+		{name: "no change while the replacement has no Node", servers: 4, surge: 1, change: func(s *scope) { delete(s.workload.Nodes, "m3") }},
+		{name: "maxSurge 1: no deletion while a replacement starts", servers: 4, surge: 1, change: func(s *scope) { neverJoined(s, "m3") }},
+		{name: "maxSurge 0: no deletion while a replacement starts", servers: 3, surge: 0, change: func(s *scope) { neverJoined(s, "m2") }},
+		{name: "maxSurge 1: no deletion while an updated server is not ready", servers: 4, surge: 1, change: func(s *scope) {
 			setNode(s, "m3", corev1.NodeReady, corev1.ConditionFalse)
 		}},
-		{name: "nor with one less first", servers: 3, surge: 0, change: func(s *scope) { setNode(s, "m2", corev1.NodeReady, corev1.ConditionFalse) }},
-		{name: "none goes when no replacement can be made", servers: 3, surge: 0, change: func(s *scope) { s.Template = nil }},
-		{name: "a dead one goes, since etcd lets nobody join before that", servers: 4, surge: 1, delete: true, change: func(s *scope) {
+		{name: "maxSurge 0: no deletion while an updated server is not ready", servers: 3, surge: 0, change: func(s *scope) { setNode(s, "m2", corev1.NodeReady, corev1.ConditionFalse) }},
+		{name: "no deletion if no replacement can be created", servers: 3, surge: 0, change: func(s *scope) { s.Template = nil }},
+		{name: "a dead server is deleted, because it prevents the replacement from joining", servers: 4, surge: 1, delete: true, change: func(s *scope) {
 			neverJoined(s, "m3")
 			setNode(s, "m0", k3s.EtcdIsVoterCondition, corev1.ConditionFalse)
 		}},
-		{name: "one that reboots isn't dead", servers: 4, surge: 1, wait: 4 * time.Minute, change: func(s *scope) {
+		{name: "maxSurge 1: a rebooting server is not dead", servers: 4, surge: 1, wait: 4 * time.Minute, change: func(s *scope) {
 			neverJoined(s, "m3")
 			reboot(s, "m0", time.Minute)
 		}},
-		{name: "nor with one less first, while a replacement starts", servers: 3, surge: 0, wait: 4 * time.Minute, change: func(s *scope) {
+		{name: "maxSurge 0: a rebooting server is not dead", servers: 3, surge: 0, wait: 4 * time.Minute, change: func(s *scope) {
 			neverJoined(s, "m2")
 			reboot(s, "m0", time.Minute)
 		}},
-		{name: "a voter whose kubelet isn't ready isn't dead", servers: 4, surge: 1, change: func(s *scope) {
+		{name: "maxSurge 1: a voter with an unready kubelet is not dead", servers: 4, surge: 1, change: func(s *scope) {
 			neverJoined(s, "m3")
 			setNode(s, "m0", corev1.NodeReady, corev1.ConditionFalse)
 		}},
-		{name: "nor with one less first, while the replacement starts", servers: 3, surge: 0, change: func(s *scope) {
+		{name: "maxSurge 0: a voter with an unready kubelet is not dead", servers: 3, surge: 0, change: func(s *scope) {
 			neverJoined(s, "m2")
 			setNode(s, "m0", corev1.NodeReady, corev1.ConditionFalse)
 		}},
-		{name: "one whose Node is gone is dead", servers: 4, surge: 1, delete: true, change: func(s *scope) {
+		{name: "a server whose Node was deleted is dead", servers: 4, surge: 1, delete: true, change: func(s *scope) {
 			neverJoined(s, "m3")
 			delete(s.workload.Nodes, "m0")
 			s.Machines["m0"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("m0")
 		}},
-		{name: "none goes for a replacement that never came up", servers: 4, surge: 1, change: func(s *scope) {
+		{name: "no deletion for a replacement that never started", servers: 4, surge: 1, change: func(s *scope) {
 			neverJoined(s, "m3")
 			markUnhealthy(s, "m3")
 			s.ControlPlane.Spec.Remediation.MaxRetry = ptr.To[int32](0)
-			s.Machines["m3"].Annotations[controlplanev1.RemediationForAnnotation] = recordOf("x", time.Minute, 0)
+			s.Machines["m3"].Annotations[controlplanev1.RemediationForAnnotation] = remediationRecord("x", time.Minute, 0)
 		}},
-		{name: "nothing when all are up-to-date", servers: 3, surge: 1, change: func(s *scope) { s.Machines["m0"].Spec.Version = testVersion }},
+		{name: "no change when all servers are up to date", servers: 3, surge: 1, change: func(s *scope) { s.Machines["m0"].Spec.Version = testVersion }},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
@@ -349,19 +349,19 @@ func TestDecide_RollsOutWithinMaxSurge(t *testing.T) {
 				tc.change(s)
 			}
 			p := decide(s)
-			assert.Equal(t, tc.create, p.create != nil, joined(p))
-			assert.Equal(t, tc.delete, p.delete != nil, joined(p))
+			assert.Equal(t, tc.create, p.create != nil, waitMessages(p))
+			assert.Equal(t, tc.delete, p.delete != nil, waitMessages(p))
 			if tc.delete {
 				assert.Equal(t, "m0", p.delete.Name)
 			}
 			if tc.wait > 0 {
-				assert.Equal(t, tc.wait, p.requeueAfter, "when it counts as dead")
+				assert.Equal(t, tc.wait, p.requeueAfter, "the requeue is due when the server counts as dead")
 			}
 		})
 	}
 }
 
-// reboot takes a server down a while ago.
+// reboot simulates a server that has been down for the given duration.
 func reboot(s *scope, name string, ago time.Duration) {
 	setNode(s, name, k3s.EtcdIsVoterCondition, corev1.ConditionFalse)
 	setNode(s, name, corev1.NodeReady, corev1.ConditionUnknown)
@@ -370,23 +370,23 @@ func reboot(s *scope, name string, ago time.Duration) {
 	}
 }
 
-func TestDecide_TheServerThatNeverGotReadyGoesWhenTheSpecIsCorrected(t *testing.T) {
+func TestDecide_DeletesNeverReadyServerFirstWhenTheSpecIsCorrected(t *testing.T) {
 	s := testScope(4)
 	s.ControlPlane.Spec.Replicas = ptr.To[int32](3)
 	s.ControlPlane.Spec.Version = "v1.36.4+k3s1"
 	setNode(s, "m3", corev1.NodeReady, corev1.ConditionFalse)
 	p := decide(s)
-	require.NotNil(t, p.delete, joined(p))
-	assert.Equal(t, "m3", p.delete.Name, "all are outdated, but the others serve")
+	require.NotNil(t, p.delete, waitMessages(p))
+	assert.Equal(t, "m3", p.delete.Name, "all servers are outdated, but the others are ready")
 
 	setNode(s, "m3", corev1.NodeReady, corev1.ConditionTrue)
 	withoutNodeRef(s, "m3")
 	p = decide(s)
-	require.NotNil(t, p.delete, joined(p))
-	assert.Equal(t, "m3", p.delete.Name, "Cluster API will never know its Node")
+	require.NotNil(t, p.delete, waitMessages(p))
+	assert.Equal(t, "m3", p.delete.Name, "Cluster API can never match the Machine to its Node")
 }
 
-// withoutNodeRef makes a Machine one whose Node has the wrong provider ID.
+// withoutNodeRef gives a server's Node the wrong provider ID, so that its Machine has no nodeRef.
 func withoutNodeRef(s *scope, name string) {
 	removeMemberOf(s, name)
 	atAddress(s, s.Machines[name], memberOf(name))

@@ -118,8 +118,7 @@ func memberOf(machine string) string {
 	return machine + "-64d24546"
 }
 
-// loseStatus does to the objects of the management cluster what a restore or clusterctl move does, and the workload
-// cluster can't be reached.
+// loseStatus drops every status, as a restore or clusterctl move does, and makes the workload cluster unreachable.
 func loseStatus(s *scope) {
 	s.ControlPlane.Status, s.Cluster.Status.Conditions = controlplanev1.KThreesControlPlaneStatus{}, nil
 	for name, machine := range s.Machines {
@@ -129,7 +128,7 @@ func loseStatus(s *scope) {
 	s.workload = workload.Unreachable(errors.New("down"))
 }
 
-// newFirstServer is a scope of a control plane whose first server m0 has the order to initialize the cluster, and boots.
+// newFirstServer returns the scope of a control plane whose first server, m0, is booting to initialize the cluster.
 func newFirstServer(replicas int) *scope {
 	s := testScope(1)
 	s.ControlPlane.Spec.Replicas = ptr.To(int32(replicas)) //nolint:gosec // a handful
@@ -140,14 +139,14 @@ func newFirstServer(replicas int) *scope {
 	return s
 }
 
-// withoutData makes a Machine one that was just created.
+// withoutData resets a Machine to its state right after creation, without bootstrap data or a Node.
 func withoutData(machine *clusterv1.Machine) *clusterv1.Machine {
 	machine.Spec.Bootstrap.DataSecretName, machine.Spec.ProviderID = nil, ""
 	machine.Status.NodeRef = clusterv1.MachineNodeReference{}
 	return machine
 }
 
-// markDeleting makes a Machine one that was drained and waits for the hook.
+// markDeleting marks a Machine as deleted, drained and waiting for the pre-terminate hook.
 func markDeleting(s *scope, name string) *clusterv1.Machine {
 	machine := s.Machines[name]
 	machine.DeletionTimestamp = ptr.To(metav1.NewTime(testTime))
@@ -167,7 +166,7 @@ func setNode(s *scope, name string, conditionType corev1.NodeConditionType, stat
 	}
 }
 
-// removeMemberOf takes a server's member out of etcd.
+// removeMemberOf removes a server's etcd member.
 func removeMemberOf(s *scope, name string) {
 	var kept []k3s.Member
 	for _, m := range s.workload.Members {
@@ -178,13 +177,13 @@ func removeMemberOf(s *scope, name string) {
 	s.workload.Members = kept
 }
 
-// useDatabase makes the control plane one with a datastore outside of its servers.
+// useDatabase switches the control plane to an external datastore.
 func useDatabase(s *scope) {
 	s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.Datastore.Endpoint = "postgres://db/k3s"
 	s.workload.Members, s.workload.MembersErr = nil, errors.New("etcd disabled")
 }
 
-// loseAPI makes the workload cluster one that doesn't answer.
+// loseAPI makes the workload cluster unreachable.
 func loseAPI(s *scope) {
 	s.workload.Ready, s.workload.NodesErr, s.workload.MembersErr = false, errors.New("down"), errors.New("down")
 }

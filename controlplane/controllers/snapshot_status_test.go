@@ -16,7 +16,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-func TestSnapshotsCondition_TellsOfTheLastGoodOne(t *testing.T) {
+func TestSnapshotsCondition_ReportsTheLastUsableSnapshot(t *testing.T) {
 	const yes, no, unknown = metav1.ConditionTrue, metav1.ConditionFalse, metav1.ConditionUnknown
 	const inBucket = "s3://snapshots/"
 	snapshots := func(all ...snapshot.Snapshot) func(*scope) {
@@ -41,29 +41,29 @@ func TestSnapshotsCondition_TellsOfTheLastGoodOne(t *testing.T) {
 		message string
 	}{
 		{"a new cluster", []func(*scope){initialized(time.Hour)}, yes, controlplanev1.SnapshotPendingReason, "0 */12 * * *"},
-		{"there never was one", []func(*scope){initialized(48 * time.Hour)}, no, controlplanev1.SnapshotOverdueReason, "No snapshot is known"},
-		{"in the bucket", []func(*scope){useBucket, snapshots(taken("a", inBucket, time.Hour))}, yes, clusterv1.UpToDateReason, ""},
-		{"only on disks", []func(*scope){snapshots(taken("a", onDisk, time.Hour))}, yes, controlplanev1.SnapshotsOnServersReason, "etcdSnapshots.s3"},
-		{"too old", []func(*scope){snapshots(taken("a", onDisk, 25*time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "last known snapshot is a,"},
-		{"the bucket isn't reached any more", []func(*scope){useBucket, snapshots(taken("new", onDisk, time.Hour), taken("old", inBucket, 25*time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "old"},
-		{"the bucket was never reached", []func(*scope){useBucket, initialized(48 * time.Hour), snapshots(taken("new", onDisk, time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "No snapshot"},
-		{"the servers with the last ones were just replaced", []func(*scope){initialized(48 * time.Hour), func(s *scope) {
+		{"no snapshot was ever saved", []func(*scope){initialized(48 * time.Hour)}, no, controlplanev1.SnapshotOverdueReason, "No snapshot is known"},
+		{"in the bucket", []func(*scope){useBucket, snapshots(snapshotAged("a", inBucket, time.Hour))}, yes, clusterv1.UpToDateReason, ""},
+		{"only on disks", []func(*scope){snapshots(snapshotAged("a", onDisk, time.Hour))}, yes, controlplanev1.SnapshotsOnServersReason, "etcdSnapshots.s3"},
+		{"too old", []func(*scope){snapshots(snapshotAged("a", onDisk, 25*time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "last known snapshot is a,"},
+		{"uploads to the bucket have stopped", []func(*scope){useBucket, snapshots(snapshotAged("new", onDisk, time.Hour), snapshotAged("old", inBucket, 25*time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "old"},
+		{"no upload to the bucket ever succeeded", []func(*scope){useBucket, initialized(48 * time.Hour), snapshots(snapshotAged("new", onDisk, time.Hour))}, no, controlplanev1.SnapshotOverdueReason, "No snapshot"},
+		{"the servers with the latest snapshots were just replaced", []func(*scope){initialized(48 * time.Hour), func(s *scope) {
 			s.Machines["m2"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
 		}}, yes, controlplanev1.SnapshotPendingReason, "0 */12 * * *"},
-		{"a server was replaced, but the bucket was never reached", []func(*scope){useBucket, initialized(48 * time.Hour), func(s *scope) {
+		{"a server was replaced, but no upload ever succeeded", []func(*scope){useBucket, initialized(48 * time.Hour), func(s *scope) {
 			s.Machines["m2"].CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
 		}}, no, controlplanev1.SnapshotOverdueReason, "No snapshot"},
-		{"a bucket was named, and all servers were replaced for it", []func(*scope){useBucket, initialized(48 * time.Hour), func(s *scope) {
+		{"all servers were just replaced to configure a bucket", []func(*scope){useBucket, initialized(48 * time.Hour), func(s *scope) {
 			for _, machine := range s.Machines {
 				machine.CreationTimestamp = metav1.NewTime(testTime.Add(-time.Hour))
 			}
 		}}, yes, controlplanev1.SnapshotPendingReason, "0 */12 * * *"},
-		{"just restored from an old one", []func(*scope){useBucket, initialized(time.Hour), snapshots(taken("old", inBucket, 48*time.Hour))}, yes, clusterv1.UpToDateReason, ""},
-		{"a shorter schedule", []func(*scope){snapshots(taken("a", onDisk, 3*time.Hour)), func(s *scope) {
+		{"just restored from an old snapshot", []func(*scope){useBucket, initialized(time.Hour), snapshots(snapshotAged("old", inBucket, 48*time.Hour))}, yes, clusterv1.UpToDateReason, ""},
+		{"a shorter schedule", []func(*scope){snapshots(snapshotAged("a", onDisk, 3*time.Hour)), func(s *scope) {
 			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Schedule = "0 * * * *"
 		}}, no, controlplanev1.SnapshotOverdueReason, "0 * * * *"},
-		{"unreachable", []func(*scope){snapshots(taken("a", onDisk, 25*time.Hour)), func(s *scope) { s.workload.NodesErr = errors.New("down") }}, unknown, controlplanev1.ConnectionDownReason, "a, taken at"},
-		{"switched off", []func(*scope){func(s *scope) {
+		{"unreachable", []func(*scope){snapshots(snapshotAged("a", onDisk, 25*time.Hour)), func(s *scope) { s.workload.NodesErr = errors.New("down") }}, unknown, controlplanev1.ConnectionDownReason, "a, taken at"},
+		{"disabled", []func(*scope){func(s *scope) {
 			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.Disabled = ptr.To(true)
 		}}, yes, clusterv1.UpToDateReason, "no scheduled snapshots"},
 		{"external datastore", []func(*scope){useDatabase}, yes, clusterv1.UpToDateReason, "no scheduled snapshots"},
@@ -121,7 +121,7 @@ func TestSnapshotsCondition_ReportsUnusableSettingsAndBlocksNothing(t *testing.T
 func TestSnapshotsCondition_CountsOnlyTheBucketThatExtraConfigNames(t *testing.T) {
 	s := testScope(3)
 	setServerConfig(t, s, `extraConfig: {etcd-s3: true, etcd-s3-bucket: snapshots}`)
-	s.snapshots = []snapshot.Snapshot{taken("disk", onDisk, time.Hour)}
+	s.snapshots = []snapshot.Snapshot{snapshotAged("disk", onDisk, time.Hour)}
 	for _, machine := range s.Machines {
 		machine.CreationTimestamp = metav1.NewTime(testTime.Add(-48 * time.Hour))
 	}
@@ -144,7 +144,7 @@ func TestSnapshotsCondition_ReportsADifferentS3RetentionWithoutARollout(t *testi
 		t.Run(name, func(t *testing.T) {
 			s := testScope(3)
 			setServerConfig(t, s, `etcdSnapshots: {retention: 20, s3: {bucket: snapshots}}`)
-			s.snapshots = []snapshot.Snapshot{taken("a", "s3://snapshots/", time.Hour)}
+			s.snapshots = []snapshot.Snapshot{snapshotAged("a", "s3://snapshots/", time.Hour)}
 			s.ControlPlane.Spec.Version, s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Retention = tc.version, tc.spec
 			for name, machine := range s.Machines {
 				machine.Spec.Version, s.Configs[name].Spec.ServerConfig.EtcdSnapshots.S3.Retention = tc.version, tc.servers
@@ -157,3 +157,13 @@ func TestSnapshotsCondition_ReportsADifferentS3RetentionWithoutARollout(t *testi
 		})
 	}
 }
+
+// snapshotAged returns a snapshot of the given age in a location such as inBucket or onDisk.
+func snapshotAged(name, location string, age time.Duration) snapshot.Snapshot {
+	return snapshot.Snapshot{Name: name, Location: location + name, Created: metav1.NewTime(testTime.Add(-age))}
+}
+
+const (
+	inBucket = "s3://b/"
+	onDisk   = "file:///"
+)

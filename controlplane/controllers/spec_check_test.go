@@ -23,25 +23,25 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// Older API versions allow all of this. Nothing may come of it but a condition.
-func TestReconcile_LivesWithASpecThatItsAPIRefuses(t *testing.T) {
+// Older API versions accept these specs. The only effect must be a condition.
+func TestReconcile_ToleratesStoredSpecThatValidationRejects(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		change func(spec map[string]any)
-		reason string
-		says   string
+		change  func(spec map[string]any)
+		reason  string
+		message string
 	}{
-		"nothing wrong": {func(map[string]any) {}, controlplanev1.SpecValidReason, ""},
+		"valid": {func(map[string]any) {}, controlplanev1.SpecValidReason, ""},
 		"an even number of servers": {
 			func(spec map[string]any) { spec["replicas"] = 2 }, controlplanev1.ReplicasInvalidReason, "spec.replicas is 2",
 		},
 		"no servers": {
 			func(spec map[string]any) { spec["replicas"] = 0 }, controlplanev1.ReplicasInvalidReason, "spec.replicas is 0",
 		},
-		"less than no servers": {
+		"negative replicas": {
 			func(spec map[string]any) { spec["replicas"] = -1 }, controlplanev1.ReplicasInvalidReason, "spec.replicas is -1",
 		},
-		"a version that is no release": {
+		"a version that is not a K3s release": {
 			func(spec map[string]any) { spec["version"] = "v1.36.3" }, controlplanev1.SpecInvalidReason, "v1.36.3",
 		},
 		"a Go template for names": {func(spec map[string]any) {
@@ -50,7 +50,7 @@ func TestReconcile_LivesWithASpecThatItsAPIRefuses(t *testing.T) {
 		"a Go template that fails": {func(spec map[string]any) {
 			spec["machineNaming"] = map[string]any{"template": "CP-{{ .random }}", "validation": "Relaxed"}
 		}, controlplanev1.SpecInvalidReason, `spec.machineNaming.template is invalid: "CP-xxxxx" is not a host name`},
-		"a renewal before the certificates are issued": {func(spec map[string]any) {
+		"certificatesExpiryDays covers the whole lifetime": {func(spec map[string]any) {
 			spec["rollout"] = map[string]any{"before": map[string]any{"certificatesExpiryDays": 365, "validation": "Relaxed"}}
 		}, controlplanev1.SettingsIgnoredReason, "is 365, which would replace every new server at once, so 300 is used"},
 		"a large file": {func(spec map[string]any) {
@@ -66,23 +66,23 @@ func TestReconcile_LivesWithASpecThatItsAPIRefuses(t *testing.T) {
 			machines := f.listMachines(t)
 			require.Len(t, machines, 1)
 			assert.Zero(t, machines[0].DeletionTimestamp)
-			assert.True(t, metav1.IsControlledBy(&machines[0], f.controlPlane), "its metadata are written")
+			assert.True(t, metav1.IsControlledBy(&machines[0], f.controlPlane), "the Machine's metadata is written")
 			condition := conditions.Get(f.controlPlane, controlplanev1.SpecValidCondition)
-			require.NotNil(t, condition, "its status is written")
+			require.NotNil(t, condition, "the status is written")
 			assert.Equal(t, tc.reason, condition.Reason)
-			assert.Contains(t, condition.Message, tc.says)
+			assert.Contains(t, condition.Message, tc.message)
 			assert.Equal(t, f.controlPlane.Generation, f.controlPlane.Status.ObservedGeneration)
 
 			f.counter.Reset()
 			f.run(t, 1)
-			asked := slices.ContainsFunc(f.counter.Writes(), func(call envtest.Call) bool { return call.Verb == envtest.Create })
-			assert.Equal(t, tc.reason == controlplanev1.SpecInvalidReason, asked, "the API server is asked again only after a refusal")
-			assert.Equal(t, condition, conditions.Get(f.controlPlane, controlplanev1.SpecValidCondition), "each change would cause the next reconcile")
+			dryRun := slices.ContainsFunc(f.counter.Writes(), func(call envtest.Call) bool { return call.Verb == envtest.Create })
+			assert.Equal(t, tc.reason == controlplanev1.SpecInvalidReason, dryRun, "the dry run is repeated only after a rejection")
+			assert.Equal(t, condition, conditions.Get(f.controlPlane, controlplanev1.SpecValidCondition), "a changing condition would trigger another reconcile")
 		})
 	}
 }
 
-// changeSettings changes the settings of the servers.
+// changeSettings patches the control plane's serverConfig.
 func (f *fixture) changeSettings(t *testing.T, change func(*bootstrapv1.ServerConfig)) {
 	t.Helper()
 	before := f.controlPlane.DeepCopy()
@@ -110,10 +110,10 @@ func TestReconcile_ReplacesNoServerForASettingThatK3sIgnores(t *testing.T) {
 	f.changeSettings(t, func(c *bootstrapv1.ServerConfig) { c.ExtraConfig, c.DisableComponents = nil, []string{"traefik"} })
 	f.run(t, 1)
 	assert.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.SpecValidCondition))
-	assert.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.RollingOutCondition), "now K3s does something else")
+	assert.True(t, conditions.IsTrue(f.controlPlane, controlplanev1.RollingOutCondition), "a setting that K3s uses starts a rollout")
 }
 
-func TestReconcile_MakesNoMachineOfASpecThatCantBeRendered(t *testing.T) {
+func TestReconcile_CreatesNoMachineIfTheSpecCannotBeRendered(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.KThreesConfigSpec.ServerConfig.ExtraConfig = bootstrapv1.ExtraConfig{"--write-kubeconfig-mode": jsonValue{Raw: []byte(`"644"`)}}
@@ -131,7 +131,7 @@ func TestReconcile_MakesNoMachineOfASpecThatCantBeRendered(t *testing.T) {
 	assert.Len(t, f.listMachines(t), 1)
 }
 
-func TestReconcile_MakesNoMachineWithALabelThatIsNone(t *testing.T) {
+func TestReconcile_CreatesNoMachineWithAnInvalidLabel(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Spec.MachineTemplate.ObjectMeta.Labels = map[string]string{"team": "a b"}
@@ -141,11 +141,11 @@ func TestReconcile_MakesNoMachineWithALabelThatIsNone(t *testing.T) {
 	assert.Contains(t, conditions.GetMessage(f.controlPlane, controlplanev1.SpecValidCondition), `metadata.labels: Invalid value: "a b"`)
 }
 
-// Each new server would differ from the control plane, and be replaced by the next one.
-func TestReconcile_MakesNoMachineOfAConfigThatAPolicyChanges(t *testing.T) {
+// Every new server would differ from the control plane's spec, so the rollout would never end.
+func TestReconcile_CreatesNoMachineIfAPolicyMutatesTheConfig(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	changeConfigs(t, f.cluster.Namespace)
+	addMutatingPolicy(t, f.cluster.Namespace)
 	_, err := f.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)})
 	require.ErrorContains(t, err, "an admission policy modifies the spec")
 	f.run(t, 1)
@@ -153,11 +153,11 @@ func TestReconcile_MakesNoMachineOfAConfigThatAPolicyChanges(t *testing.T) {
 	assert.Contains(t, conditions.GetMessage(f.controlPlane, controlplanev1.ScalingUpCondition), "an admission policy")
 	configs := &bootstrapv1.KThreesConfigList{}
 	require.NoError(t, env.Client.List(t.Context(), configs, client.InNamespace(f.cluster.Namespace)))
-	assert.Empty(t, configs.Items, "nothing is left of it")
+	assert.Empty(t, configs.Items, "the mutated KThreesConfig is deleted")
 }
 
-// changeConfigs has the API server add a proxy to each new KThreesConfig of a namespace.
-func changeConfigs(t *testing.T, namespace string) {
+// addMutatingPolicy installs an admission policy that adds a proxy to each new KThreesConfig in a namespace.
+func addMutatingPolicy(t *testing.T, namespace string) {
 	t.Helper()
 	policy := &admissionv1.MutatingAdmissionPolicy{
 		ObjectMeta: metav1.ObjectMeta{Name: namespace},
@@ -192,7 +192,7 @@ func changeConfigs(t *testing.T, namespace string) {
 	}, time.Minute, 100*time.Millisecond, "the policy takes effect")
 }
 
-func TestDecide_ReplacesNoServerOfAnInvalidSpec(t *testing.T) {
+func TestDecide_ReplacesNoServerWhileTheSpecIsInvalid(t *testing.T) {
 	s := testScope(3)
 	s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
 	conditions.Set(s.ControlPlane, metav1.Condition{
@@ -200,10 +200,10 @@ func TestDecide_ReplacesNoServerOfAnInvalidSpec(t *testing.T) {
 	})
 	p := decide(s)
 	assert.Nil(t, p.create)
-	assert.Contains(t, joined(p), "SpecValid")
+	assert.Contains(t, waitMessages(p), "SpecValid")
 }
 
-func TestDecide_KeepsTheServersWhenNoneAreAskedFor(t *testing.T) {
+func TestDecide_KeepsServersWhenReplicasIsNotPositive(t *testing.T) {
 	for _, replicas := range []int32{0, -1} {
 		s := testScope(3)
 		*s.ControlPlane.Spec.Replicas = replicas
@@ -219,16 +219,16 @@ func TestDecide_KeepsTheServersWhenNoneAreAskedFor(t *testing.T) {
 	}
 }
 
-// The API refuses this in v1beta4, and takes it in the versions of cluster-api-k3s.
-func TestDecide_ReplacesNoServerByOneThatCouldNotJoin(t *testing.T) {
+// v1beta4 rejects these changes, but the API versions of cluster-api-k3s accept them.
+func TestDecide_ReplacesNoServerIfTheReplacementCannotJoin(t *testing.T) {
 	for name, tc := range map[string]struct {
-		change func(*scope)
-		says   string
+		change  func(*scope)
+		message string
 	}{
 		"an older version":  {func(s *scope) { s.ControlPlane.Spec.Version = "v1.35.9+k3s1" }, "or newer"},
 		"an older build":    {func(s *scope) { s.Machines["m2"].Status.NodeInfo.KubeletVersion = "v1.36.3+k3s9" }, "set spec.version to v1.36.3+k3s9 or newer"},
 		"a skipped version": {func(s *scope) { s.ControlPlane.Spec.Version = "v1.38.0+k3s1" }, "cannot skip a minor version"},
-		"another network": {func(s *scope) {
+		"a different network": {func(s *scope) {
 			s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.ClusterCidr = []string{"10.99.0.0/16"}
 		}, "serverConfig.clusterCidr"},
 		"a drop-in file": {func(s *scope) {
@@ -246,7 +246,7 @@ func TestDecide_ReplacesNoServerByOneThatCouldNotJoin(t *testing.T) {
 			tc.change(s)
 			p := decide(s)
 			assert.Nil(t, p.create)
-			assert.Contains(t, joined(p), tc.says)
+			assert.Contains(t, waitMessages(p), tc.message)
 
 			markUnhealthy(s, "m0")
 			assert.Nil(t, decide(s).remediate, "its replacement could not join")

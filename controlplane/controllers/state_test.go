@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-func TestClusterStates_StartAgainForARecreatedObject(t *testing.T) {
+func TestClusterStates_ResetForARecreatedObject(t *testing.T) {
 	s, states := testScope(0), &clusterStates{}
 	state := states.of(s.Cluster, s.ControlPlane)
 	assert.Same(t, state, states.of(s.Cluster, s.ControlPlane))

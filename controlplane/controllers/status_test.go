@@ -14,8 +14,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// The status has the versions that run, the lowest first.
-func TestReportVersions_ListsWhatRunsLowestFirst(t *testing.T) {
+func TestReportVersions_ListsRunningVersionsLowestFirst(t *testing.T) {
 	s := testScope(3)
 	s.Machines["m0"].Status.NodeInfo.KubeletVersion = "v1.36.3+k3s10"
 	s.Machines["m1"].Status.NodeInfo.KubeletVersion = "v1.36.3+k3s2"
@@ -30,12 +29,12 @@ func TestReportVersions_ListsWhatRunsLowestFirst(t *testing.T) {
 	s.Machines["m2"].Status.NodeInfo = nil
 	reportVersions(s)
 	assert.Equal(t, []clusterv1.StatusVersion{{Version: "v1.36.3+k3s2", Replicas: 1}, {Version: "v1.36.3+k3s10", Replicas: 2}},
-		s.ControlPlane.Status.Versions, "a version that never came up can be taken back")
+		s.ControlPlane.Status.Versions, "a version that never started can be rolled back")
 
 	s.workload.Members = append(s.workload.Members, k3s.Member{Name: memberOf("m2")})
 	s.Machines["m2"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("m2")
 	reportVersions(s)
-	assert.Len(t, s.ControlPlane.Status.Versions, 2, "also if only its etcd did")
+	assert.Len(t, s.ControlPlane.Status.Versions, 2, "a version is not listed if only its etcd member started")
 	s.ControlPlane.Spec.Version = "v1.36.3+k3s10"
 	assert.Empty(t, versionInOrder(s))
 	assert.Equal(t, []string{"v1.36.3+k3s10", "v1.36.3+k3s2", "v1.37.99+k3s1"}, s.etcd().MemberVersions())

@@ -22,17 +22,17 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// cluster-api-k3s leaves the label with the control plane's name empty. Its servers would count as workers otherwise, for
-// whose end the deletion waits.
-func TestSplitMachines_KnowsTheServersOfADeletedControlPlane(t *testing.T) {
+// cluster-api-k3s leaves the control plane name label empty. Its servers must not count as workers, because the deletion waits
+// for workers.
+func TestGroupList_RecognizesTheServersOfADeletedControlPlane(t *testing.T) {
 	for name, tc := range map[string]struct {
 		labels map[string]string
 		ours   bool
 	}{
-		"its name":       {map[string]string{clusterv1.MachineControlPlaneNameLabel: "cp"}, true},
-		"empty":          {map[string]string{clusterv1.MachineControlPlaneNameLabel: ""}, true},
-		"another's name": {map[string]string{clusterv1.MachineControlPlaneNameLabel: "other"}, false},
-		"none":           {nil, false},
+		"this control plane's name":        {map[string]string{clusterv1.MachineControlPlaneNameLabel: "cp"}, true},
+		"empty label":                      {map[string]string{clusterv1.MachineControlPlaneNameLabel: ""}, true},
+		"a different control plane's name": {map[string]string{clusterv1.MachineControlPlaneNameLabel: "other"}, false},
+		"no label":                         {nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := testScope(1)
@@ -50,12 +50,12 @@ func TestSplitMachines_KnowsTheServersOfADeletedControlPlane(t *testing.T) {
 	}
 }
 
-// hookedByClusterAPIK3s makes a Machine one that cluster-api-k3s was deleting.
+// hookedByClusterAPIK3s marks a Machine as deleted and held by the hook of cluster-api-k3s.
 func hookedByClusterAPIK3s(s *scope, name string) {
 	markDeleting(s, name).Annotations = map[string]string{"pre-terminate.delete.hook.machine.cluster.x-k8s.io": "k3s"}
 }
 
-func TestDecide_FinishesTheDeletionOfClusterAPIK3s(t *testing.T) {
+func TestDecide_FinishesDeletionStartedByClusterAPIK3s(t *testing.T) {
 	s := testScope(3)
 	hookedByClusterAPIK3s(s, "m1")
 	p := decide(s)
@@ -77,11 +77,11 @@ func TestDecide_KeepsTheQuorumWhenClusterAPIK3sWasDeletingAServer(t *testing.T) 
 	p := decide(s)
 	assert.Nil(t, p.remove)
 	assert.Empty(t, p.release)
-	assert.Contains(t, joined(p), etcd.QuorumReason+": Removing Machine m1")
+	assert.Contains(t, waitMessages(p), etcd.QuorumReason+": Removing Machine m1")
 }
 
 // On K3s 1.34 and newer cluster-api-k3s stops after it has added the first new server.
-func TestDecide_FinishesTheRolloutOfClusterAPIK3s(t *testing.T) {
+func TestDecide_FinishesRolloutStartedByClusterAPIK3s(t *testing.T) {
 	s := testScope(4)
 	*s.ControlPlane.Spec.Replicas = 3
 	for _, name := range []string{"m0", "m1", "m2"} {
@@ -90,7 +90,7 @@ func TestDecide_FinishesTheRolloutOfClusterAPIK3s(t *testing.T) {
 	p := decide(s)
 	assert.Nil(t, p.create)
 	if assert.NotNil(t, p.delete) {
-		assert.Equal(t, "m0", p.delete.Name, "the oldest of the old ones, and no other")
+		assert.Equal(t, "m0", p.delete.Name, "the oldest outdated server is deleted")
 	}
 	markDeleting(s, "m0")
 	p = decide(s)
@@ -98,8 +98,8 @@ func TestDecide_FinishesTheRolloutOfClusterAPIK3s(t *testing.T) {
 	assert.Nil(t, p.create)
 }
 
-// What is due is not the takeover's doing.
-func TestConditions_NameTheRolloutThatClusterAPIK3sLeftUndone(t *testing.T) {
+// The message must show that the takeover did not cause the rollout.
+func TestRollingOutCondition_ExplainsRolloutLeftByClusterAPIK3s(t *testing.T) {
 	s := testScope(1)
 	s.ControlPlane.Spec.Version = "v1.36.3+k3s2"
 	s.ControlPlane.Spec.KThreesConfigSpec.PreK3sCommands = []string{"true"}
@@ -109,12 +109,12 @@ func TestConditions_NameTheRolloutThatClusterAPIK3sLeftUndone(t *testing.T) {
 	assert.Contains(t, c.Message, "Machine m0: Version v1.36.3+k3s1, v1.36.3+k3s2 required, KThreesConfig is not up-to-date")
 }
 
-// cluster-api-k3s gave a Machine, its KThreesConfig and its infrastructure machine three names.
-func TestReconcile_KeepsAKThreesConfigThatIsNotNamedAsItsMachine(t *testing.T) {
+// cluster-api-k3s gave a Machine, its KThreesConfig and its infrastructure machine three different names.
+func TestReconcile_KeepsKThreesConfigNamedDifferentlyFromItsMachine(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	machine := standalone(f, func(m *clusterv1.Machine) { m.Spec.Bootstrap.ConfigRef.Name = "config" })
-	// Cluster API hasn't made the Machine its owner yet.
+	// Cluster API has not set the Machine as the KThreesConfig's owner yet.
 	config := envtest.Config(machine, func(c *bootstrapv1.KThreesConfig) {
 		c.Name, c.OwnerReferences = "config", []metav1.OwnerReference{f.ownerReference()}
 	})
@@ -122,11 +122,11 @@ func TestReconcile_KeepsAKThreesConfigThatIsNotNamedAsItsMachine(t *testing.T) {
 	f.run(t, 3)
 	env.Refresh(t, config)
 	assert.Zero(t, config.DeletionTimestamp)
-	assert.Equal(t, f.controlPlane.Name, config.Labels[clusterv1.MachineControlPlaneNameLabel], "it is the control plane's")
+	assert.Equal(t, f.controlPlane.Name, config.Labels[clusterv1.MachineControlPlaneNameLabel], "the KThreesConfig is labelled for the control plane")
 }
 
-// Up to v0.4 cluster-api-k3s applied these metadata under the name that newer versions apply the spec under. What it owns stays
-// when another leaves it out.
+// Up to v0.4, cluster-api-k3s applied metadata with the field manager that newer versions use for the spec. Fields that this
+// manager owns remain when a different manager omits them.
 func TestReconcile_RemovesTheMetadataThatClusterAPIK3sApplied(t *testing.T) {
 	t.Parallel()
 	for name, applied := range map[string]map[string][]string{

@@ -51,7 +51,7 @@ func TestPlanRestore_WaitsForTheConfiguredGracePeriod(t *testing.T) {
 	s.unreachableSince = s.now.Add(-10*time.Minute + time.Second)
 	p := decide(s)
 	assert.Nil(t, p.record)
-	assert.Contains(t, joined(p), "must be unreachable for 10m0s")
+	assert.Contains(t, waitMessages(p), "must be unreachable for 10m0s")
 
 	s.now = s.now.Add(time.Second)
 	assert.NotNil(t, decide(s).record, "the first step of the restore")

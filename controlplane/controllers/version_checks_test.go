@@ -10,16 +10,16 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-func TestDecide_RefusesAVersionWhoseEtcdTheClusterIsNotReadyFor(t *testing.T) {
+func TestDecide_BlocksUpgradeThatIsUnsafeForEtcd(t *testing.T) {
 	for _, tc := range []struct {
 		name, from, to, waits string
 		change                func(*scope)
 	}{
-		{name: "etcd wasn't repaired", from: "v1.33.6+k3s1", waits: "set spec.version to v1.33.7+k3s3 first"},
+		{name: "from a release without the etcd fix", from: "v1.33.6+k3s1", waits: "set spec.version to v1.33.7+k3s3 first"},
 		{name: "etcd changes within 1.33", from: "v1.33.6+k3s1", to: "v1.33.13+k3s1", waits: "set spec.version to v1.33.7+k3s3 first"},
 		{name: "the intermediate release", from: "v1.33.6+k3s1", to: "v1.33.7+k3s3"},
-		{name: "etcd was repaired", from: "v1.33.7+k3s3"},
-		{name: "a server has crossed already", from: "v1.33.6+k3s1", change: func(s *scope) {
+		{name: "from a release with the etcd fix", from: "v1.33.7+k3s3"},
+		{name: "a server is already upgraded", from: "v1.33.6+k3s1", change: func(s *scope) {
 			s.Machines["m1"].Status.NodeInfo.KubeletVersion = "v1.34.3+k3s1"
 		}},
 		{name: "external datastore", from: "v1.33.6+k3s1", change: useDatabase},
@@ -35,11 +35,11 @@ func TestDecide_RefusesAVersionWhoseEtcdTheClusterIsNotReadyFor(t *testing.T) {
 			}
 			p := decide(s)
 			if tc.waits == "" {
-				require.NotNil(t, p.create, joined(p))
+				require.NotNil(t, p.create, waitMessages(p))
 				return
 			}
 			require.Nil(t, p.create)
-			assert.Contains(t, joined(p), tc.waits)
+			assert.Contains(t, waitMessages(p), tc.waits)
 		})
 	}
 }

@@ -22,8 +22,8 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// startManager runs the reconciler in a manager until the test ends. Changes of the control plane itself don't start a
-// reconcile, so that a test sees what other objects do.
+// startManager runs the reconciler in a manager until the test ends. Changes to the control plane itself trigger no reconcile, so
+// that a test can check the watches on other objects.
 func (f *fixture) startManager(t *testing.T) {
 	t.Helper()
 	mgr, err := ctrl.NewManager(env.Config, ctrl.Options{
@@ -35,7 +35,7 @@ func (f *fixture) startManager(t *testing.T) {
 	ctx, stop := context.WithCancel(context.Background())
 	f.Client, f.APIReader = mgr.GetClient(), mgr.GetAPIReader()
 	f.WatchFilterValue = "another"
-	// Until controller-runtime 0.25 the other queue may hang when it ends (its issue 3538).
+	// Before controller-runtime 0.25, the priority queue may hang on shutdown (controller-runtime issue 3538).
 	require.NoError(t, f.SetupWithManager(ctx, mgr, controller.Options{SkipNameValidation: ptr.To(true), UsePriorityQueue: ptr.To(false)}))
 	f.WatchFilterValue = ""
 	done := make(chan error, 1)
@@ -46,7 +46,7 @@ func (f *fixture) startManager(t *testing.T) {
 	})
 }
 
-func TestManager_DeletedControlPlaneGoesAfterTheLastMachinePool(t *testing.T) {
+func TestManager_FinishesDeletionAfterTheLastMachinePool(t *testing.T) {
 	const soon = 30 * time.Second
 	ctx, f := context.Background(), newFixture(t)
 	pool := &clusterv1.MachinePool{
