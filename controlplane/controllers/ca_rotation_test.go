@@ -200,6 +200,6 @@ func TestCertificatesCondition_ReportsMissingRootCA(t *testing.T) {
 	s.credentials.Certificates, err = certs.Reconcile(context.Background(), in)
 	require.NoError(t, err)
 	require.Nil(t, decide(s).record, "the root CA remains recorded")
-	require.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Secret c1-root is missing")
+	require.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Secret c1-root with the root CA is missing")
 	require.Equal(t, metav1.ConditionTrue, s.credentialsReport().CertificatesCondition().Status)
 }

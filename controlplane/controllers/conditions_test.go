@@ -77,7 +77,7 @@ func TestComputeConditions_ReflectTheClusterState(t *testing.T) {
 		}, want: map[string]metav1.ConditionStatus{available: no, controlplanev1.CertificatesAvailableCondition: no}, message: "c1-cca is gone"},
 		{name: "orphan member", change: func(s *scope) {
 			s.workload.Members = append(s.workload.Members, k3s.Member{Name: "ghost-1"})
-		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "ghost-1 has no Machine. Restore the Machine, or delete the Node"},
+		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "ghost-1 has no Machine. Restore the Machine from a backup to keep this server. To remove the server instead, delete its Node"},
 		{name: "only orphans, after a restore of the management cluster", change: func(s *scope) {
 			for _, machine := range s.Machines {
 				machine.Status.NodeRef = clusterv1.MachineNodeReference{}

@@ -98,7 +98,7 @@ func TestDecide_HoldsDeletingServerUntilItsMemberIsRemoved(t *testing.T) {
 			boot(neverJoined(s, name), time.Hour)
 			s.workload.Members = append(s.workload.Members, k3s.Member{Name: "host-7-1"})
 			s.workload.Nodes["host-7"] = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{k3s.EtcdNodeNameAnnotation: "host-7-1"}}}
-		}, waits: "etcd member host-7-1, which may belong to the deleted Machine m1"},
+		}, waits: "etcd member host-7-1. This may be the server of Machine m1"},
 		{name: "one of two voters has no Node and a different address", servers: 2, change: func(s *scope) {
 			atAddress(s, boot(neverJoined(s, name), time.Minute), memberOf(name))
 			s.Machines[name].Status.Addresses[0].Address = "host-7"

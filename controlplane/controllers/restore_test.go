@@ -168,7 +168,7 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 				discard(s)
 				s.ControlPlane.Spec.Restore.Snapshot = "/var/lib/rancher/k3s/server/db/snapshots/snapshot-1"
 			},
-			refused: "must be in a bucket",
+			refused: "Choose a snapshot in the S3 bucket",
 		},
 		"discard requested before the object was created": {
 			change: func(s *scope) {
@@ -184,7 +184,7 @@ func TestDecide_RestoresOnlyWhenPreconditionsHold(t *testing.T) {
 				discard(s)
 				s.ControlPlane.Spec.Restore.RequestedAt = metav1.NewTime(testTime.AddDate(0, 0, -1))
 			},
-			refused: "than an hour",
+			refused: "over an hour old",
 		},
 		"discard has been in progress for hours": {
 			change: func(s *scope) {

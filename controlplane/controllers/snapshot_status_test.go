@@ -135,7 +135,7 @@ func TestSnapshotsCondition_ReportsADifferentS3RetentionWithoutARollout(t *testi
 		advice        string
 	}{
 		"the default is 5":                 {version: "v1.34.3+k3s1", advice: "Set spec.kthreesConfigSpec.serverConfig.etcdSnapshots.s3.retention"},
-		"the servers predate the setting":  {version: "v1.34.3+k3s1", spec: 20, advice: "Run clusterctl k3s rollout restart c1 -n ns"},
+		"the servers predate the setting":  {version: "v1.34.3+k3s1", spec: 20, advice: "To replace it, run clusterctl k3s rollout restart c1 -n ns"},
 		"the servers have the setting":     {version: "v1.34.3+k3s1", servers: 20, spec: 20},
 		"the default follows retention":    {version: "v1.34.9+k3s1", spec: 20},
 		"a release that lacks the setting": {version: "v1.33.3+k3s1"},

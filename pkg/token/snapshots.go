@@ -41,7 +41,7 @@ func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current 
 	if err == nil && !clustersecret.IsMarked(secret) {
 		err = refusal.New(controlplanev1.ForeignSecretReason,
 			"Secret %s lacks the label %s, so the operator does not store tokens in it. Add the label to let the operator use the Secret; "+
-				"its existing tokens will be kept. Do not delete the Secret, because it may hold the only copy of a token that a snapshot needs", name, controlplanev1.ManagedLabel)
+				"its existing tokens will be kept. Keep the Secret, because it may hold the only copy of a token that a snapshot needs", name, controlplanev1.ManagedLabel)
 	}
 	if err != nil {
 		return err

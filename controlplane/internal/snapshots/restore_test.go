@@ -37,7 +37,7 @@ func TestRestoreChecks_PassOnlyForASnapshotThatANewServerCanRead(t *testing.T) {
 		"a file of a newer version":      {requested: "/srv/newer", resolved: "/srv/newer", reason: IncompatibleReason, fact: "set spec.version to v1.37.0+k3s1"},
 		"a previous token": {
 			requested: "old", resolved: "old",
-			reason: WrongTokenReason, fact: "copy key " + oldHash + " of Secret c1-snapshot-tokens to key value of Secret c1-token",
+			reason: WrongTokenReason, fact: "copy data." + oldHash + " of Secret c1-snapshot-tokens to data.value of Secret c1-token",
 		},
 		"an ignored token hash": {
 			requested: "old", resolved: "old", change: func(c *Catalog) { c.ControlPlane.Spec.Restore.IgnoreTokenHash = new(true) },
