@@ -281,7 +281,8 @@ type AgentConfig struct {
 	NodeIPs []string `json:"nodeIPs,omitempty"`
 
 	// nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). On a server, the first address
-	// is the default for advertiseAddress. The addresses appear in the Node's status only if the K3s cloud controller is enabled.
+	// is advertised unless advertiseAddress is set. The addresses appear in the Node's status only if the K3s cloud controller
+	// is enabled.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1

@@ -3475,7 +3475,8 @@ spec:
                               nodeExternalIPs:
                                 description: |-
                                   nodeExternalIPs lists the Node's external IP addresses, one per IP family (node-external-ip). On a server, the first address
-                                  is the default for advertiseAddress. The addresses appear in the Node's status only if the K3s cloud controller is enabled.
+                                  is advertised unless advertiseAddress is set. The addresses appear in the Node's status only if the K3s cloud controller
+                                  is enabled.
                                 items:
                                   maxLength: 253
                                   type: string

@@ -46,8 +46,8 @@ type Input struct {
 	// Secret or a CA Secret was lost.
 	TokenCopies func(ctx context.Context) ([]token.Token, error)
 
-	// OldestWorker returns the creation time of the cluster's oldest worker, or zero if there are no workers. It is used to
-	// reject a CA rotation after which old workers could no longer connect.
+	// OldestWorker returns the creation time of the cluster's oldest worker, or zero if there are no workers. A CA rotation calls
+	// it before moving the client CA to a new root CA, because that would invalidate the certificates of old workers.
 	OldestWorker func(ctx context.Context) (time.Time, error)
 }
 

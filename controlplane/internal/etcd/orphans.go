@@ -123,7 +123,7 @@ func (v *View) Problems() []string {
 		}
 		if v.MemberOf(machine) != nil {
 			advice = "Restore the Machine from a backup to keep this server. To remove the server instead, delete its Node, " +
-				"wait for K3s to remove its etcd member, and then shut it down"
+				"wait for K3s to remove its etcd member, and then shut down the server"
 		}
 	}
 	for _, orphan := range v.Orphans() {

@@ -101,8 +101,8 @@ func (w *Writer) applyMetadata(ctx context.Context, current client.Object) error
 func metadataOwner(object client.Object) string {
 	for _, entry := range object.GetManagedFields() {
 		// cluster-api-k3s up to v0.4 applied labels and annotations as fieldManager. Keep using that manager, because no other
-		// manager can remove them. The exception is an object whose spec fieldManager also owns: applying only the metadata would
-		// delete that spec.
+		// manager can remove them. Do not use it if it also owns the spec, because applying only the metadata would delete the
+		// spec.
 		if entry.Manager == fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil &&
 			!bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:spec"`)) {
 			return fieldManager

@@ -97,7 +97,7 @@ var boundedFunctions = template.FuncMap{
 
 func bounded(value string) (string, error) {
 	if len(value) > maxNameValueLength {
-		return "", fmt.Errorf("a template function returned more than %d bytes", maxNameValueLength)
+		return "", fmt.Errorf("the function's output is longer than %d bytes", maxNameValueLength)
 	}
 	return value, nil
 }

@@ -38,8 +38,8 @@ func TestCheckNaming_RejectsTemplatesThatFailOrAreUnbounded(t *testing.T) {
 		"CP":                  "is not a host name",
 		"{{ with 1 }}{{- range 9 }}{{end}}{{end}}":               "are not supported",
 		`{{ block "a" . }}a{{ end }}`:                            "are not supported",
-		`{{ $a := printf "%4000d" 1 }}{{ $a = print $a $a }}`:    "more than 4096 bytes",
-		`{{ $a := printf "%4000d" 1 }}{{ $a = urlquery $a $a }}`: "more than 4096 bytes",
+		`{{ $a := printf "%4000d" 1 }}{{ $a = print $a $a }}`:    "longer than 4096 bytes",
+		`{{ $a := printf "%4000d" 1 }}{{ $a = urlquery $a $a }}`: "longer than 4096 bytes",
 	} {
 		t.Run(template, func(t *testing.T) {
 			g := newDesired(0).Group

@@ -112,7 +112,7 @@ func (w *Writer) DryRunConfig(ctx context.Context, network clusternetwork.Networ
 	return w.Client.Create(ctx, config, client.DryRunAll, client.FieldOwner(fieldManager))
 }
 
-// AssignRole annotates a Machine's KThreesConfig with its bootstrap role: init, join or restore. The bootstrap provider does not
+// AssignRole annotates a Machine's KThreesConfig with its bootstrap role, such as init or join. The bootstrap provider does not
 // generate bootstrap data until the role is set.
 func (w *Writer) AssignRole(ctx context.Context, machine *clusterv1.Machine, role string) error {
 	before := w.Configs[machine.Name]
@@ -189,8 +189,8 @@ func (d *Desired) sharesNodeWithRestoredServer(machine *clusterv1.Machine) bool 
 	if member == nil {
 		return false
 	}
-	// The restored server's Node may not exist yet, so take its name from the etcd member name, which is <node name>-<8 hex
-	// digits>.
+	// The restored server's Node may not exist yet, so take the Node name from the etcd member name.
+	// Member names have the form <node name>-<8 hex digits>.
 	end := strings.LastIndex(member.Name, "-")
 	return end > 0 && member.Name[:end] == machine.Status.NodeRef.Name
 }

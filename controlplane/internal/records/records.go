@@ -75,7 +75,7 @@ func sameRecords(annotations map[string]string, stored Data) bool {
 // Merge returns a copy of the control plane's annotations, with stale values replaced by those from the backup Secret.
 //
 // The annotations are stale if the Secret has a higher revision number, as happens after kubectl replace. Otherwise the
-// annotations are kept, even if the Secret has different values.
+// annotations are normally kept, even if the Secret has different values.
 func Merge(annotations map[string]string, stored Data) map[string]string {
 	merged := make(map[string]string, len(annotations))
 	maps.Copy(merged, annotations)
