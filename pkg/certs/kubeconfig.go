@@ -37,8 +37,9 @@ type KubeconfigInput struct {
 	// Certificates are the cluster's CAs. The kubeconfig trusts the server CA, and the client CA signs its certificate.
 	Certificates *Set
 
-	// HasEndpointName reports whether the servers' certificates include the endpoint's host. It is called when the endpoint has
-	// changed, or when the kubeconfig of an initialized cluster is recreated. An error means that no server is reachable.
+	// HasEndpointName reports whether the servers' serving certificates are valid for the host of the control plane endpoint. It
+	// returns an error if no server is reachable. It is called when the endpoint has changed, or when the kubeconfig of an
+	// initialized cluster is recreated.
 	HasEndpointName func(ctx context.Context) (bool, error)
 }
 
@@ -93,8 +94,8 @@ func (k *kubeconfig) name() string { return KubeconfigSecretName(k.Cluster.Name)
 func (k *kubeconfig) create(ctx context.Context) error {
 	serverName := ""
 	if k.Keeper.Initialized {
-		// Create the kubeconfig even if no server is reachable, so that the cluster always has one. In that case, tls-server-name
-		// will stay unset until the endpoint changes.
+		// Ignore the error for unreachable servers, so that the cluster always gets a kubeconfig. That kubeconfig has no
+		// tls-server-name, and the servers are not probed again until the endpoint changes.
 		serverName, _ = k.serverName(ctx)
 	}
 	value, err := k.generate(serverName)
@@ -119,6 +120,7 @@ func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
 	}
 	if why == endpointChanged {
 		var err error
+		// If no server is reachable at the new endpoint, keep the kubeconfig with the old endpoint, which may still work.
 		if serverName, err = k.serverName(ctx); err != nil {
 			return err
 		}
@@ -139,9 +141,8 @@ func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
 	return nil
 }
 
-// serverName returns the tls-server-name for the current endpoint, or "" if the servers' certificates include the endpoint's
-// host. It returns an error while no server is reachable there, so that the kubeconfig keeps the previous endpoint, which may
-// still work.
+// serverName returns the tls-server-name to set in the kubeconfig, or "" if the servers' certificates are already valid for the
+// endpoint's host. It returns an error if no server is reachable at the endpoint.
 func (k *kubeconfig) serverName(ctx context.Context) (string, error) {
 	has, err := k.HasEndpointName(ctx)
 	if err != nil {
@@ -183,12 +184,12 @@ func (k *kubeconfig) outdated(config *clientcmdapi.Config) string {
 	case certificate.CheckSignatureFrom(clientCA) != nil:
 		return "the client CA changed"
 	case !k.Now.Before(halfway):
-		return "its certificate has passed half of its lifetime"
+		return "its client certificate has passed half of its lifetime"
 	case !slices.Contains(certificate.Subject.Organization, adminOrganization):
-		return "its certificate is not in the group system:masters"
+		return "its client certificate does not include the group system:masters"
 	}
 	if _, err := (KeyPair{Cert: user.ClientCertificateData, Key: user.ClientKeyData}).TLS(); err != nil {
-		return "its key does not match its certificate"
+		return "its client key does not match its client certificate"
 	}
 	return ""
 }

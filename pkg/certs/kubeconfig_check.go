@@ -52,7 +52,7 @@ func checkSuppliedKubeconfig(secret *corev1.Secret) error {
 	if _, err := clientcmd.Load(secret.Data[kubeconfigKey]); err != nil {
 		return refusal.New(controlplanev1.ForeignSecretReason,
 			"Secret %s has no valid kubeconfig in key %s, and was not created by this operator. Write a valid kubeconfig into that key. "+
-				"To have the operator generate one instead, move the data to a Secret with a different name and delete this Secret. "+
+				"Alternatively, back up the Secret and delete it, so that the operator generates a kubeconfig. "+
 				"To manage the Secret yourself, recreate it with a type other than %s",
 			secret.Name, kubeconfigKey, clusterv1.ClusterSecretType)
 	}

@@ -118,7 +118,7 @@ func foreignSecretError(secret *corev1.Secret) error {
 		owner = controller.Kind + " " + controller.Name
 	}
 	return refusal.New(controlplanev1.ForeignSecretReason,
-		"Secret %s is needed for one of this cluster's certificate authorities, but it holds unrelated data (keys %s) and belongs to %s. "+
+		"The name of Secret %s is reserved for a certificate authority of this cluster, but the Secret holds unrelated data (keys %s) and belongs to %s. "+
 			"The operator will not overwrite it. Use a different name for the Cluster or for the other application's Secret",
 		secret.Name, strings.Join(slices.Sorted(maps.Keys(secret.Data)), ", "), owner)
 }

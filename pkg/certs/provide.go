@@ -44,7 +44,7 @@ func (r *reconciler) generate(ctx context.Context, secrets map[Purpose]*corev1.S
 	return nil
 }
 
-// newPair generates a CA under its root, or the service account key.
+// newPair generates the key pair that profile describes: either a CA signed by its root CA, or the service account key.
 func (r *reconciler) newPair(rootSecret *corev1.Secret, profile profile) (KeyPair, error) {
 	if profile.purpose == ServiceAccount {
 		return newServiceAccount()
@@ -82,7 +82,8 @@ func (r *reconciler) create(ctx context.Context, secrets map[Purpose]*corev1.Sec
 func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Secret, missing []Purpose) error {
 	pairs, err := r.Recover(ctx)
 	if err != nil {
-		// The error is only logged: its text can vary, and each change of a condition message causes a status write.
+		// Log the error instead of adding it to the condition message. Its text can vary, and each new message causes a status
+		// write.
 		ctrl.LoggerFrom(ctx).Info("Could not read the missing certificate authorities from a server", "cause", err.Error())
 	}
 	if err := r.correctEtcdCA(ctx, secrets, pairs[EtcdCA]); err != nil {
@@ -116,8 +117,8 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 	}
 	return refusal.New(controlplanev1.CertificatesLostReason,
 		"Could not restore the missing %s from a server.%s No new keys are generated, because the cluster depends on the existing keys. "+
-			"The operator keeps trying, but needs a reachable server, and cannot read keys from a cluster with an external datastore. "+
-			"Restore each Secret from a backup. Without a backup, create it with type cluster.x-k8s.io/secret, and copy %s and %s from %s. See docs/disaster-recovery.md",
+			"The operator will retry, but that can succeed only if a server is reachable and the cluster does not use an external datastore. "+
+			"Otherwise, restore each Secret from a backup. Without a backup, create the Secret with type cluster.x-k8s.io/secret, and set its %s and %s to the content of %s. See docs/disaster-recovery.md",
 		r.names(lost), strings.Join(rejections, ""), certKey, keyKey, serverFiles(lost)).RetryIn(recoveryRetry)
 }
 

@@ -9,7 +9,7 @@ package certs
 type Purpose string
 
 const (
-	// Root signs the server CA. Its Secret also holds the roots of the other CAs.
+	// Root is the root CA that signs the server CA. The same Secret also holds the root CAs that sign the other CAs.
 	Root Purpose = "root"
 
 	// ServerCA signs the serving certificates of the API server and the supervisor.
@@ -43,21 +43,23 @@ func SecretNames(cluster string) []string {
 	return names
 }
 
-// profile holds the names that K3s uses for a key pair.
+// profile describes how K3s names a key pair in certificates, on disk and in its bootstrap data.
 type profile struct {
 	purpose Purpose
 
 	// commonName is the prefix of the CA's common name. As in K3s, the creation time is appended.
 	commonName string
 
-	// cert and key are files in K3s' data directory.
+	// cert and key are the paths of the certificate and private key files, relative to the K3s data directory.
 	cert, key string
 
-	// bootstrap is the certificate's entry in [k3s.Bootstrap]. The private key's entry has the suffix "Key".
+	// bootstrap is the name of the certificate's entry in [k3s.Bootstrap]. The private key's entry has the same name followed by
+	// "Key".
 	bootstrap string
 }
 
-// rootProfile describes the server CA's root, which has no files on a server.
+// rootProfile describes the root CA that signs the server CA. It has no file paths, because it is not stored in separate files on
+// the servers.
 var rootProfile = profile{purpose: Root, commonName: "k3s-root-ca"}
 
 // profiles lists the key pairs that K3s needs, in the order in which they are generated.
@@ -73,5 +75,5 @@ var profiles = []profile{
 // requiredPurposes lists the key pairs that every cluster needs.
 var requiredPurposes = []Purpose{ServerCA, ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA, ServiceAccount}
 
-// allPurposes adds the optional root to requiredPurposes. The root comes first because it signs the CAs.
+// allPurposes lists the optional root CA and all required key pairs. The root CA comes first because it signs the other CAs.
 var allPurposes = append([]Purpose{Root}, requiredPurposes...)

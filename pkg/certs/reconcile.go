@@ -33,31 +33,34 @@ type Input struct {
 	// Keeper reads and writes the CA Secrets.
 	clustersecret.Keeper
 
-	// Fingerprints identifies the keys that the cluster is known to use, as saved from an earlier [Set.Fingerprints] call. It is
-	// empty if none were saved, for example in a cluster adopted from cluster-api-k3s.
+	// Fingerprints holds the saved result of an earlier [Set.Fingerprints] call, which identifies the keys that the servers use.
+	// It is empty if nothing was saved, for example in a cluster adopted from cluster-api-k3s.
 	//
-	// A key that is recovered from a server must match its fingerprint. If the key in a Secret does not match, it is used only
-	// after a server has verified it. The same applies if the server CA's hash differs from the [CAHashKey] entry.
+	// A key that is recovered from a server is rejected if it does not match its fingerprint. A key in a Secret that does not
+	// match is used only after a server confirms it. A server CA whose hash differs from the [CAHashKey] entry must also be
+	// confirmed.
 	Fingerprints map[string]string
 
-	// Recover reads the key pairs from a running server, whose identity it must verify. It is called only if a Secret is
-	// missing. The ServiceAccount pair may lack its public key. An error is logged, and the Secrets are reported as lost.
+	// Recover reads the key pairs from a running server when a CA Secret is missing. It must verify the server's identity, and
+	// may omit the service account public key. If it returns an error, [Reconcile] logs the error and reports the missing Secrets
+	// as lost.
 	Recover func(ctx context.Context) (map[Purpose]KeyPair, error)
 
 	// RotateBefore requests a rotation of the CAs that were created before this time. If it is zero, no CA is rotated.
 	RotateBefore time.Time
 
-	// OldestWorker returns the creation time of the cluster's oldest worker, or zero if there are no workers. A nil function also
-	// means that there are no workers. It is called only before a rotation gives the client CA its own root CA, because that
-	// could lock out old workers; see [Set.ReplaceWorkersBefore].
+	// OldestWorker returns the creation time of the cluster's oldest worker, or zero if there are no workers. If the function is
+	// nil, the cluster is assumed to have no workers.
+	//
+	// It is called before a rotation moves the client CA to its own root CA, because the certificates of old workers may not be
+	// trusted afterwards; see [Set.ReplaceWorkersBefore].
 	OldestWorker func(ctx context.Context) (time.Time, error)
 
-	// FormerInUse is true if some servers may still use the CAs that the last rotation replaced.
+	// FormerInUse is true if some servers may still use the old CAs from before the last CA rotation.
 	FormerInUse bool
 
-	// Unverifiable is true if the cluster is about to be restored from a snapshot, and only the Secrets are left to say which
-	// keys it uses. The keys in the Secrets are then used without verification, unless a server responds and reports different
-	// keys.
+	// Unverifiable is true if the cluster is about to be restored from a snapshot, so that there may be no server to verify the
+	// keys. The keys in the Secrets are then used without verification, unless a server responds and reports different keys.
 	Unverifiable bool
 
 	// Verify is called only if an initialized cluster has keys that do not match Fingerprints. [Verifications] can cache its
@@ -69,8 +72,8 @@ type Input struct {
 // Secrets' owner references and labels. It overwrites an existing CA only during a rotation, or to replace an unused etcd CA that
 // cluster-api-k3s generated. If nothing has changed, Reconcile reads only from the cache and writes nothing.
 //
-// If the CAs are not usable, Reconcile returns a [*refusal.Error] that says why. It returns both the CAs and such an error if a
-// different controller keeps claiming a Secret, or if a requested rotation is not possible.
+// If the CAs are not usable, Reconcile returns a [*refusal.Error] that says why. Two problems leave the CAs usable, and are
+// returned together with them: an ownership conflict on a Secret, and a requested rotation that is not possible.
 func Reconcile(ctx context.Context, in Input) (*Set, error) {
 	r := reconciler{in}
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
@@ -90,7 +93,8 @@ func Reconcile(ctx context.Context, in Input) (*Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Validate the Secrets again, because a patch that was retried after a conflict may have read different data.
+	// Validate the Secrets again. If a metadata patch conflicted, ensureMetadata read that Secret again, and its data may have
+	// changed.
 	set, err := r.check(secrets)
 	if err != nil {
 		return nil, err
@@ -147,8 +151,9 @@ func (r *reconciler) createMissing(ctx context.Context, secrets map[Purpose]*cor
 		r.names(slices.Sorted(maps.Keys(secrets))), r.names(missing))
 }
 
-// canGenerate reports whether the missing CAs may be generated. That is the case if no CA Secret exists, or if this operator was
-// interrupted while generating them. Resuming is safe, because the root Secret exists and no server has used the keys yet.
+// canGenerate reports whether the missing CAs may be generated. That is true if no CA Secret exists, or if the existing Secrets
+// are from an interrupted attempt by this operator. Such an attempt can be resumed safely, because it stored the root CAs first
+// and no server has used the keys yet.
 func (r *reconciler) canGenerate(secrets map[Purpose]*corev1.Secret) bool {
 	for _, secret := range secrets {
 		if !clustersecret.IsMarked(secret) {
@@ -158,8 +163,8 @@ func (r *reconciler) canGenerate(secrets map[Purpose]*corev1.Secret) bool {
 	return len(secrets) == 0 || secrets[Root] != nil
 }
 
-// ensureMetadata updates the metadata of all CA Secrets. If a different controller keeps claiming a Secret, ensureMetadata
-// continues with the remaining Secrets and returns that error in contested.
+// ensureMetadata updates the labels and owner references of all CA Secrets. An ownership conflict with a different controller
+// does not stop it. Such a conflict is returned as the first result, and any other error as the second.
 func (r *reconciler) ensureMetadata(ctx context.Context, secrets map[Purpose]*corev1.Secret) (contested, err error) {
 	for _, purpose := range slices.Sorted(maps.Keys(secrets)) {
 		kept, err := r.Keeper.EnsureMetadata(ctx, secrets[purpose])
@@ -174,7 +179,7 @@ func (r *reconciler) ensureMetadata(ctx context.Context, secrets map[Purpose]*co
 
 func (r *reconciler) name(purpose Purpose) string { return purpose.SecretName(r.Cluster.Name) }
 
-// names returns "Secret a" or "Secrets a, b", for messages.
+// names formats the Secret names of the given key pairs for a message, for example "Secrets prod-ca, prod-etcd".
 func (r *reconciler) names(purposes []Purpose) string {
 	names := make([]string, len(purposes))
 	for i, purpose := range purposes {
@@ -186,7 +191,7 @@ func (r *reconciler) names(purposes []Purpose) string {
 	return "Secrets " + strings.Join(names, ", ")
 }
 
-// serverFiles lists, for a message, the files on a server that hold the key pairs for purposes.
+// serverFiles returns a message fragment that lists the files in which a server stores the given key pairs.
 func serverFiles(purposes []Purpose) string {
 	var files []string
 	for _, profile := range profiles {

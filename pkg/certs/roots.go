@@ -12,16 +12,16 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Each CA is signed by its own root CA. K3s trusts a CA's whole bundle, including the root, and etcd authorizes every certificate
-// that it trusts. With one root for all CAs, any client certificate would therefore have access to etcd.
+// Each of the five CAs is signed by its own root CA. K3s trusts a CA's whole bundle, including the root CA, and etcd authorizes
+// every certificate that it trusts. If one root CA signed all CAs, every client certificate would have access to etcd.
 //
-// One Secret holds all five roots, so they are created, backed up and restored together. The server CA's root is in tls.crt and
-// tls.key. The other roots are in <purpose>.crt and <purpose>.key.
+// The Secret <cluster>-root holds all five root CAs, so they are created, backed up and restored together. The server CA's root
+// is in tls.crt and tls.key. The other roots are in <purpose>.crt and <purpose>.key.
 //
-// Earlier releases signed all five CAs with the root in tls.crt. The next rotation gives each CA its own root: except for the
-// server CA, each old CA is reissued as a self-signed root, which signs the new CA. The old CA's name and key are then in both
-// the old and the new bundle. As a result, old and new servers accept each other's certificates, and K3s accepts the new CA
-// without --force.
+// Earlier releases signed all five CAs with the root CA in tls.crt. In such a cluster, the next rotation leaves that root CA to
+// the server CA alone. Each other CA is reissued as a self-signed root CA, which then signs the replacement CA. The old CA's
+// subject and key are thus in both the old and the new bundle, so old and new servers accept each other's certificates, and K3s
+// accepts the new CA without --force.
 
 // clientAuthorities lists the CAs whose bundles are used to authenticate clients.
 var clientAuthorities = []Purpose{ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA}
@@ -29,7 +29,7 @@ var clientAuthorities = []Purpose{ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA}
 func rootCertKey(purpose Purpose) string { return string(purpose) + ".crt" }
 func rootKeyKey(purpose Purpose) string  { return string(purpose) + ".key" }
 
-// rootsIn returns the root CA of each CA in clientAuthorities, from the root Secret's data. The roots are not validated.
+// rootsIn extracts the root CAs from the data of the root CA Secret, except the server CA's root. It does not validate them.
 func rootsIn(data map[string][]byte) map[Purpose]KeyPair {
 	roots := map[Purpose]KeyPair{}
 	for _, purpose := range clientAuthorities {
@@ -69,11 +69,12 @@ func newRoots(secrets map[Purpose]*corev1.Secret, now time.Time) (map[Purpose]Ke
 	return roots, nil
 }
 
-// ensureRoots creates the root Secret of a new cluster, or adds the roots that a Secret from an earlier release lacks.
+// ensureRoots creates the root CA Secret of a new cluster. If the Secret already exists, for example from an earlier release,
+// ensureRoots adds the missing root CAs to it.
 func (r *reconciler) ensureRoots(ctx context.Context, secrets map[Purpose]*corev1.Secret) (created bool, err error) {
 	roots, err := newRoots(secrets, r.Now)
 	if err != nil {
-		return false, fmt.Errorf("generating the roots for Secret %s: %w", r.name(Root), err)
+		return false, fmt.Errorf("generating the root CAs for Secret %s: %w", r.name(Root), err)
 	}
 	if secrets[Root] != nil {
 		if len(roots) > 0 {
@@ -83,7 +84,7 @@ func (r *reconciler) ensureRoots(ctx context.Context, secrets map[Purpose]*corev
 	}
 	serverRoot, err := newCA(rootProfile.commonName, r.Now, KeyPair{})
 	if err != nil {
-		return false, fmt.Errorf("generating the roots for Secret %s: %w", r.name(Root), err)
+		return false, fmt.Errorf("generating the root CAs for Secret %s: %w", r.name(Root), err)
 	}
 	if created, err = r.createManaged(ctx, secrets, Root, withRoots(serverRoot.data(), roots)); err != nil || created {
 		return created, err
@@ -92,7 +93,7 @@ func (r *reconciler) ensureRoots(ctx context.Context, secrets map[Purpose]*corev
 	return r.ensureRoots(ctx, secrets)
 }
 
-// rootOf returns the root CA that signs the CA for purpose in a new cluster. It reads that root from the root Secret.
+// rootOf reads from the root CA Secret the root CA that must sign the given CA of a new cluster.
 func (r *reconciler) rootOf(secret *corev1.Secret, purpose Purpose) (KeyPair, error) {
 	if purpose == ServerCA {
 		return fromSecret(Root, secret, r.Now)
@@ -104,15 +105,15 @@ func (r *reconciler) rootOf(secret *corev1.Secret, purpose Purpose) (KeyPair, er
 	return root, nil
 }
 
-// ownRoot returns the root CA that signs only the CA for purpose. It returns false if the root Secret lacks that root, or if the
-// CA is signed by the server CA's root, as in clusters created by earlier releases.
+// ownRoot returns the dedicated root CA of the given CA. It returns false if the root CA Secret does not contain such a root CA,
+// for example because an earlier release signed all CAs with the server CA's root.
 func (s *Set) ownRoot(purpose Purpose) (KeyPair, bool) {
 	ca, root := s.pairs[purpose], s.roots[purpose]
 	if purpose == ServerCA {
 		root = s.pairs[Root]
 	}
-	// A rotation can reissue the old CA as the root of the new CA. If it was interrupted before it stored the new CA, the CA and
-	// the root have the same key.
+	// Also accept a root CA that has the same key as the CA. This happens if a rotation reissued the CA as a root CA, and was
+	// interrupted before it stored the replacement CA.
 	return root, signedBy(ca, root) || sameKey(ca, root)
 }
 
@@ -129,7 +130,8 @@ func issued(issuer, certificate *x509.Certificate) bool {
 	return bytes.Equal(certificate.RawIssuer, issuer.RawSubject) && certificate.CheckSignatureFrom(issuer) == nil
 }
 
-// asRoot reissues a CA as a self-signed root CA with the same name and key. The new certificate expires when previousRoot does.
+// asRoot reissues a CA as a self-signed root CA with the same subject and private key. The new certificate has the same expiry
+// time as previousRoot.
 func asRoot(ca, previousRoot KeyPair) (KeyPair, error) {
 	certificate, err := parseCertificate(ca.Cert)
 	if err != nil {
@@ -151,9 +153,8 @@ func asRoot(ca, previousRoot KeyPair) (KeyPair, error) {
 	return KeyPair{Cert: certificatePEM(der), Key: ca.Key}, nil
 }
 
-// issuers returns, for each CA that is due for rotation, the root CA that must sign its replacement. If a CA gets its own root in
-// this rotation, issuers first stores that root in the root Secret. It returns nil if that write conflicts with a concurrent
-// change.
+// issuers returns, for each CA that is due for rotation, the root CA that must sign its replacement. Any root CA that it creates
+// is first saved in the root CA Secret. It returns nil without an error if that write fails with a conflict.
 func (r *reconciler) issuers(ctx context.Context, rootSecret *corev1.Secret, set *Set, due []profile) (map[Purpose]KeyPair, error) {
 	issuers, added := map[Purpose]KeyPair{}, map[Purpose]KeyPair{}
 	for _, profile := range due {
@@ -167,7 +168,7 @@ func (r *reconciler) issuers(ctx context.Context, rootSecret *corev1.Secret, set
 			}
 			if separate {
 				if root, err = asRoot(set.pairs[purpose], root); err != nil {
-					return nil, fmt.Errorf("generating a root for Secret %s: %w", r.name(purpose), err)
+					return nil, fmt.Errorf("generating a root CA for the CA in Secret %s: %w", r.name(purpose), err)
 				}
 				added[purpose] = root
 			}
@@ -182,8 +183,9 @@ func (r *reconciler) issuers(ctx context.Context, rootSecret *corev1.Secret, set
 	return issuers, nil
 }
 
-// maySeparate reports whether a rotation may give a CA its own root CA, in place of the single root that earlier releases used
-// for all CAs. It returns false if the operator must not change the root Secret, or if the change could lock out a worker.
+// maySeparate reports whether a rotation may give a CA its own root CA, instead of the single root CA that earlier releases used
+// for all CAs. It returns false if the operator does not manage the root CA Secret, or if a worker's certificate might no longer
+// be trusted afterwards.
 func (r *reconciler) maySeparate(ctx context.Context, set *Set, purpose Purpose) (bool, error) {
 	limit := set.ReplaceWorkersBefore()
 	if !set.managedRoot || purpose != ClientCA || limit.IsZero() || r.OldestWorker == nil {
@@ -193,15 +195,17 @@ func (r *reconciler) maySeparate(ctx context.Context, set *Set, purpose Purpose)
 	return err == nil && (oldest.IsZero() || oldest.After(limit)), err
 }
 
-// RotationSeparates reports whether a rotation by the operator can give each CA its own root CA, in a cluster where one root
-// signed all CAs. It is false if the user supplied the CAs, or if the root Secret is missing or lacks the managed label.
+// RotationSeparates reports whether a CA rotation can give each CA its own root CA, in a cluster whose CAs are all signed by one
+// root CA. That requires the Secret <cluster>-root to exist and to have [controlplanev1.ManagedLabel], so the result is false for
+// user-supplied CAs.
 func (s *Set) RotationSeparates() bool { return s.managedRoot }
 
-// ReplaceWorkersBefore returns when the client CA was last rotated, if that CA is still signed by the same root as the server CA.
-// Otherwise, or if the client CA was never rotated, it returns zero.
+// ReplaceWorkersBefore returns a cutoff time: workers that were created earlier must be replaced before a rotation can give the
+// client CA its own root CA. Their certificates may be from a replaced client CA, which is trusted only because one root CA signs
+// both the client CA and the server CA.
 //
-// A worker created before that time may have a certificate that is trusted only through the common root. A rotation therefore
-// does not give the client CA its own root until all such workers are replaced.
+// The cutoff is the time of the client CA's last rotation. It is zero if the client CA was never rotated, or already has its own
+// root CA.
 func (s *Set) ReplaceWorkersBefore() time.Time {
 	created := s.afterServerRoot(s.pairs[ClientCA])
 	if created.IsZero() || !signedBy(s.pairs[ClientCA], s.pairs[Root]) {
@@ -210,11 +214,11 @@ func (s *Set) ReplaceWorkersBefore() time.Time {
 	return created.Add(backdating)
 }
 
-// CompatibleSince returns the time before which the cluster used CAs that do not trust the current CAs, or zero if it never did.
-// A snapshot taken before that time cannot be restored.
+// CompatibleSince returns the earliest snapshot time that can be restored with the current CAs, or zero if there is no limit. An
+// older snapshot contains CAs that do not trust the current CAs.
 //
-// This affects only clusters whose CAs were rotated while one root signed them all, and later got their own roots. The result is
-// the time of the last rotation under the single root.
+// A limit exists only if the CAs were rotated while one root CA signed them all, and a later rotation gave each CA its own root
+// CA. The limit is the time of the last rotation under the single root CA.
 func (s *Set) CompatibleSince() time.Time {
 	var since time.Time
 	for _, root := range s.roots {
@@ -225,8 +229,8 @@ func (s *Set) CompatibleSince() time.Time {
 	return since
 }
 
-// afterServerRoot returns the certificate's NotBefore time if the certificate is newer than the server CA's root, which means
-// that a rotation created it. Otherwise it returns zero.
+// afterServerRoot returns the NotBefore time of a certificate that a CA rotation created, and zero for any other certificate. A
+// certificate is attributed to a rotation if it is newer than the root CA that signs the server CA.
 func (s *Set) afterServerRoot(pair KeyPair) time.Time {
 	root, rootErr := parseCertificate(s.pairs[Root].Cert)
 	certificate, err := parseCertificate(pair.Cert)

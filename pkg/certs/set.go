@@ -17,7 +17,7 @@ type Set struct {
 	// previousBundles holds the certificate bundles of the CAs that a rotation replaced.
 	previousBundles map[Purpose][]byte
 
-	// roots holds the roots of the CAs that authenticate clients; see [rootsIn].
+	// roots holds the root CA of each CA except the server CA, whose root is in pairs.
 	roots map[Purpose]KeyPair
 
 	// managedRoot is true if the root Secret exists and the operator may change its data.
@@ -67,9 +67,9 @@ func (s *Set) TrustedServerCAs() []byte {
 	return trustedCAs(s.pairs[ServerCA], ownRoot)
 }
 
-// trustedCAs returns the certificates with which to verify the servers. If the root CA belongs to this cluster alone, that is the
-// server CA's whole chain, so that both the old and the new server CA are trusted during a rotation. Otherwise it is only the
-// server CA, because the root may also have signed other clusters' CAs.
+// trustedCAs returns the CA certificates that a client should trust when it connects to the servers. If ownRoot is true, the root
+// CA is used only by this cluster, and the result includes it so that both the old and the new server CA are trusted during a
+// rotation. Otherwise the root CA is omitted, because it may also have signed other clusters' CAs.
 func trustedCAs(serverCA KeyPair, ownRoot bool) []byte {
 	if ownRoot {
 		return serverCA.Cert
@@ -84,8 +84,7 @@ func trustedCAs(serverCA KeyPair, ownRoot bool) []byte {
 // Fingerprints returns the [Fingerprint] of each key pair, keyed by purpose.
 func (s *Set) Fingerprints() map[string]string { return maps.Clone(s.fingerprints) }
 
-// CAHashKey is the key of an extra entry in [Input.Fingerprints]. That entry holds the [Set.CAHash] of the server CA that the
-// servers use.
+// CAHashKey is the map key in [Input.Fingerprints] for the hash of the server CA that the servers use; see [Set.CAHash].
 const CAHashKey = "ca-hash"
 
 // CAHash returns the hash with which a joining machine verifies the server CA, or "" if the set has no server CA. The hash covers

@@ -8,11 +8,11 @@ import (
 	"k8s.io/client-go/util/cert"
 )
 
-// SharedTrust returns the CAs that are not isolated: their bundle also accepts client certificates that were issued by a
-// different CA of the cluster. During a rotation, the previous bundles are checked as well.
+// SharedTrust returns the CAs whose trust bundle also accepts client certificates from a different CA of the cluster, for example
+// because one root CA signed both CAs. During a rotation, the bundles of the replaced CAs are also checked.
 //
-// The server CA is never in the result. Its bundle verifies only servers, and workers cannot get a serving certificate from any
-// other CA.
+// The server CA is never returned. Its bundle is used only to verify serving certificates, and workers cannot get a serving
+// certificate from any other CA.
 func (s *Set) SharedTrust() []Purpose {
 	chains := map[Purpose][]*x509.Certificate{}
 	for purpose, pair := range s.pairs {
@@ -32,7 +32,8 @@ func (s *Set) SharedTrust() []Purpose {
 	return shared
 }
 
-// trustsAny reports whether any anchor has the same key as a certificate in chain, or issued that certificate.
+// trustsAny reports whether any certificate in chain is trusted by one of the trust anchors. A certificate is trusted if an
+// anchor issued it or has the same public key.
 func trustsAny(anchors, chain []*x509.Certificate) bool {
 	for _, anchor := range anchors {
 		for _, certificate := range chain {

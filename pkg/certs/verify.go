@@ -15,8 +15,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// VerifyFunc checks with a running server that the cluster uses the keys in set. Implement it with [Set.VerifyWith], which
-// reports a mismatch with a distinct error. Any other error means that no server could check the keys.
+// VerifyFunc checks with a running server that the cluster uses the given keys. Implementations should return the error from
+// [Set.VerifyWith], because only that error can signal a key mismatch. Any other error means that no server could check the keys.
 type VerifyFunc func(ctx context.Context, set *Set) error
 
 // mismatchError reports that a running server uses different keys than the Secrets.
@@ -25,9 +25,9 @@ type mismatchError struct {
 	Purposes []Purpose
 }
 
-// Error lists the purposes of the key pairs that differ.
+// Error returns a message that lists the mismatched key pairs.
 func (e *mismatchError) Error() string {
-	return fmt.Sprintf("the servers use different keys for %v", e.Purposes)
+	return fmt.Sprintf("the servers use different keys than the Secrets for these key pairs: %v", e.Purposes)
 }
 
 // VerifyWith checks that the servers use the keys in the set, and returns the errors described for [VerifyFunc]. The client must
@@ -58,8 +58,8 @@ func (s *Set) VerifyWith(ctx context.Context, servers *k3s.Supervisor) error {
 	return err
 }
 
-// compareCAHash returns a [*mismatchError] if the servers report a different CA hash than the set has. With such a mismatch, new
-// Machines would fail to join.
+// compareCAHash returns a [*mismatchError] if the hash of the server CA in the Set differs from the hash that the servers report.
+// New Machines verify the servers with this hash, so they would fail to join.
 func (s *Set) compareCAHash(ctx context.Context, servers *k3s.Supervisor) error {
 	hash, err := servers.CAHash(ctx)
 	if err == nil && hash != s.CAHash() {
@@ -68,8 +68,8 @@ func (s *Set) compareCAHash(ctx context.Context, servers *k3s.Supervisor) error 
 	return err
 }
 
-// compare returns a [*mismatchError] if a server's private keys differ from the set's. It skips the root, whose key no server
-// has.
+// compare returns a [*mismatchError] if a server's private keys differ from the private keys in the Set. The root CA is not
+// compared, because servers never get its private key.
 func (s *Set) compare(onServer map[Purpose]KeyPair) error {
 	var mismatched []Purpose
 	for _, purpose := range requiredPurposes {
@@ -92,9 +92,9 @@ func sameKey(a, b KeyPair) bool {
 	return err == nil && samePublicKey(one.Public(), other)
 }
 
-// verify checks changed keys with a running server. The keys of an initialized cluster can differ from their saved fingerprints
-// after a manual rotation, a mistaken edit, or the restore of an old backup. It returns a [*refusal.Error] until a server
-// confirms that it uses those keys.
+// verify returns a [*refusal.Error] if the keys in the Secrets differ from their saved fingerprints, until a running server
+// confirms that it uses those keys. The keys can differ after a manual CA rotation, a mistaken edit, or the restore of an old
+// backup.
 func (r *reconciler) verify(ctx context.Context, set *Set) error {
 	changed := r.changed(set)
 	if len(changed) == 0 {
@@ -108,14 +108,14 @@ func (r *reconciler) verify(ctx context.Context, set *Set) error {
 	case errors.As(err, &mismatch):
 		return refusal.New(controlplanev1.CertificatesMismatchReason,
 			"The servers use different keys or certificates than those in %s, so the kubeconfig is not renewed and new Machines cannot join. "+
-				"Check that the control plane endpoint leads to this cluster. Then save a copy of each Secret, and set %s and %s to the exact bytes of %s. "+
+				"Check that the control plane endpoint points to this cluster's servers. If it does, back up each Secret, then set its %s and %s to the exact content of %s. "+
 				"Do not delete a Secret: with an external datastore, or without a reachable server, the operator cannot restore it. See docs/certificates.md",
 			r.names(mismatch.Purposes), certKey, keyKey, serverFiles(mismatch.Purposes)).RetryIn(recoveryRetry)
 	}
 	if r.Unverifiable {
 		return nil
 	}
-	// The error is only logged: its text can vary, and each change of a condition message causes a status write.
+	// Log the error instead of adding it to the condition message. Its text can vary, and each new message causes a status write.
 	ctrl.LoggerFrom(ctx).Info("Could not verify the certificate authorities with a server", "cause", err.Error())
 	return refusal.New(controlplanev1.CertificatesUnverifiedReason,
 		"Waiting for a reachable server to verify the keys in %s, which do not match the keys recorded for this cluster. "+
@@ -124,8 +124,8 @@ func (r *reconciler) verify(ctx context.Context, set *Set) error {
 		r.names(changed)).RetryIn(recoveryRetry)
 }
 
-// changed returns the purposes whose key does not match its saved fingerprint. A key that the operator's own rotation generated
-// does not count as changed. The server CA also counts as changed if its CA hash differs from the saved hash.
+// changed returns the key pairs that do not match their saved fingerprints, except for CAs that the operator generated in a
+// rotation. It also returns the server CA if its certificate hash differs from the saved hash.
 func (r *reconciler) changed(set *Set) []Purpose {
 	if !r.Initialized {
 		return nil

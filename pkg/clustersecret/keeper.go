@@ -31,7 +31,8 @@ const (
 	// conflictAttempts limits how often a metadata patch is attempted when it conflicts with other writers.
 	conflictAttempts = 5
 
-	// takeoverInterval is how long the Keeper waits after taking a Secret from a different controller before it does so again.
+	// takeoverInterval is the minimum time between two replacements of the same Secret's controller reference, if a different
+	// controller keeps setting that reference.
 	takeoverInterval = 10 * time.Minute
 
 	// leftoverRetry is the requeue delay while waiting for a deleted cluster's Secret to be garbage collected. The Secret watch
@@ -51,7 +52,7 @@ var defaultTakeovers Takeovers
 
 // Keeper manages the Secrets of one control plane. Set either Owner or ControlPlane. Annotations and Takeovers are optional.
 type Keeper struct {
-	// Client reads from the cache and writes.
+	// Client is used for cached reads and for writes.
 	Client client.Client
 
 	// APIReader bypasses the cache. It is used to confirm that a Secret does not exist, because the cache may be stale.
@@ -66,14 +67,14 @@ type Keeper struct {
 	// Owner becomes the controller of the Secrets.
 	Owner Owner
 
-	// ControlPlane is used as the owner if Owner.Object is nil.
+	// ControlPlane becomes the controller of the Secrets if the Owner field is not set.
 	ControlPlane *controlplanev1.KThreesControlPlane
 
 	// Now is the time of the reconcile.
 	Now time.Time
 
-	// Initialized is true if servers may be using the cluster's keys. If it is false, the Keeper does not adopt Secrets that are
-	// left over from a deleted cluster with the same name.
+	// Initialized is true if servers may already be using the cluster's keys. If it is false, the cluster is new, so the Keeper
+	// does not adopt Secrets that are left over from a deleted cluster with the same name.
 	Initialized bool
 
 	// Annotations are set on the Secrets. An empty value removes the annotation.
@@ -112,8 +113,9 @@ func (k *Keeper) Get(ctx context.Context, name string) (*corev1.Secret, error) {
 	return Read(ctx, k.key(name), k.Client, k.APIReader)
 }
 
-// MayGenerate returns nil if new keys may be generated: an uncached read shows that the cluster is not paused, is not being
-// deleted, and was never initialized. The caller must check that the Secret does not exist.
+// MayGenerate returns an error if it is not safe to generate new keys, because the cluster is paused, is being deleted, or is
+// already initialized. It reads from the API server, not from the cache. The caller must also check that the Secret for the new
+// keys does not exist.
 func (k *Keeper) MayGenerate(ctx context.Context) error {
 	owner := k.EffectiveOwner()
 	live, err := owner.ReadState(ctx, k.APIReader, client.ObjectKeyFromObject(k.Cluster))
@@ -132,7 +134,7 @@ func (k *Keeper) MayGenerate(ctx context.Context) error {
 	case annotations.IsPaused(live.Cluster, live.Object):
 		why = "it is paused"
 	case live.Initialization.Phase != initialization.NotStarted:
-		why = "it was initialized before (" + live.Initialization.Reason + ")"
+		why = "it was already initialized (" + live.Initialization.Reason + ")"
 	}
 	if why != "" {
 		return fmt.Errorf("cannot generate keys for Cluster %s: %s", k.Cluster.Name, why)
@@ -163,22 +165,23 @@ func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte
 // Check returns a [*refusal.Error] with reason ForeignSecret if a Secret belongs to a different cluster, including a deleted
 // cluster with the same name.
 func (k *Keeper) Check(secret *corev1.Secret) error {
-	// Compare the controller's kind and UID, but not its name: with a ClusterClass, a recreated cluster gets a different control
-	// plane name.
+	// Detect a Secret that is left over from a deleted cluster by its controller's kind and UID. The controller's name is not
+	// compared, because with a ClusterClass a recreated cluster gets a different control plane name.
 	owner, controller := k.EffectiveOwner(), metav1.GetControllerOf(secret)
 	if !k.Initialized && IsMarked(secret) && controller != nil && (isK3sControlPlane(*controller) || groupKind(*controller) == owner.Kind.GroupKind()) &&
 		controller.UID != owner.Object.GetUID() {
 		message := fmt.Sprintf("Waiting for the garbage collector to delete Secret %s, which belonged to a deleted cluster with the same name", secret.Name)
 		if !owner.Matches(*controller) {
 			message = fmt.Sprintf("Secret %s belongs to %s %s, which is not the control plane of this Cluster. "+
-				"If you still need that control plane, refer to it in the Cluster's spec.controlPlaneRef, or give the new Cluster a different name. "+
-				"If you delete that control plane, back up its Secrets first, because they are deleted with it", secret.Name, controller.Kind, controller.Name)
+				"Either reference the Secret's owner in the Cluster's spec.controlPlaneRef, or give this Cluster a different name. "+
+				"If you delete the owner instead, back up its Secrets first, because they will be deleted with it", secret.Name, controller.Kind, controller.Name)
 		}
 		return refusal.New(controlplanev1.ForeignSecretReason, "%s", message).RetryIn(leftoverRetry)
 	}
 	if other := secret.Labels[clusterv1.ClusterNameLabel]; other != "" && other != k.Cluster.Name {
 		return refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s is labeled for cluster %s and may hold the only copy of a key. If it belongs to this cluster, correct the label %s. "+
+			"Secret %s is labeled for a different cluster, %s. Do not delete the Secret, because it may hold the only copy of a key. "+
+				"If it belongs to this cluster, correct the label %s. "+
 				"Otherwise give this Cluster a different name", secret.Name, other, clusterv1.ClusterNameLabel)
 	}
 	return nil
@@ -193,9 +196,9 @@ func (k *Keeper) EnsureMetadata(ctx context.Context, secret *corev1.Secret) (*co
 	return k.patchWithRetry(ctx, secret, false)
 }
 
-// Adopt patches a Secret's metadata as [Keeper.EnsureMetadata] does, and also adds [controlplanev1.ManagedLabel]. Use it when
-// this operator takes over renewing the data of a Secret that cluster-api-k3s created. The owner reference alone cannot mark such
-// a Secret, because it does not survive a restore from a backup.
+// Adopt patches a Secret's labels, annotations and owner references, and adds [controlplanev1.ManagedLabel]. Use it for a Secret
+// that cluster-api-k3s created and whose data this operator will renew from now on. The label records that responsibility,
+// because owner references do not survive a restore from a backup.
 func (k *Keeper) Adopt(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	return k.patchWithRetry(ctx, secret, true)
 }
@@ -243,9 +246,10 @@ func (k *Keeper) patchMetadata(ctx context.Context, secret *corev1.Secret, mark 
 	return wanted, nil
 }
 
-// setMetadata sets the desired metadata on a Secret, in memory. It adds the managed label if mark is true. Every Secret gets the
-// labels that the cache and clusterctl move select by, but only a Secret for which [Owned] is true gets an owner reference.
+// setMetadata sets the desired labels, annotations and owner references on a Secret, without writing it. If mark is true, it also
+// adds [controlplanev1.ManagedLabel].
 func (k *Keeper) setMetadata(secret *corev1.Secret, mark bool) referencePlan {
+	// Even a user-supplied Secret gets the move and cluster name labels, because clusterctl move and the cache select by them.
 	labels := map[string]string{clusterctlv1.ClusterctlMoveLabel: ""}
 	if mark {
 		labels[controlplanev1.ManagedLabel] = ""
@@ -268,8 +272,9 @@ func (k *Keeper) setMetadata(secret *corev1.Secret, mark bool) referencePlan {
 	return owners
 }
 
-// Owned reports whether a control plane may own a Secret, which requires the Cluster API Secret type or the managed label. Any
-// other Secret belongs to the user and is not deleted with the cluster.
+// Owned reports whether a Secret should have an owner reference to the control plane. That is true if the Secret has the type
+// cluster.x-k8s.io/secret or [controlplanev1.ManagedLabel]. Any other Secret belongs to the user and is not deleted with the
+// cluster.
 func Owned(secret *corev1.Secret) bool {
 	return secret.Type == clusterv1.ClusterSecretType || IsMarked(secret)
 }

@@ -254,7 +254,7 @@ func TestMayGenerate(t *testing.T) {
 		"a new cluster": {func(*testing.T, *fixture) {}, ""},
 		"evidence": {func(t *testing.T, f *fixture) {
 			f.annotate(t, controlplanev1.InitializedAnnotation, "{}")
-		}, "initialized before"},
+		}, "already initialized"},
 		"evidence that the user set aside": {func(t *testing.T, f *fixture) {
 			f.annotate(t, controlplanev1.InitializedAnnotation, "{}")
 			f.annotate(t, controlplanev1.AllowInitAnnotation, "true")
@@ -266,7 +266,7 @@ func TestMayGenerate(t *testing.T) {
 			f.Cluster.Status.Initialization.ControlPlaneInitialized = ptr.To(true)
 			require.NoError(t, env.Client.Status().Update(context.Background(), f.Cluster))
 			f.Cluster.Status = clusterv1.ClusterStatus{}
-		}, "initialized before"},
+		}, "already initialized"},
 		"another control plane of that name": {func(_ *testing.T, f *fixture) { f.ControlPlane.UID = "dead" }, "recreated"},
 		"being deleted": {func(t *testing.T, f *fixture) {
 			f.ControlPlane.Finalizers = []string{controlplanev1.Finalizer}

@@ -29,16 +29,17 @@ type Owner struct {
 	ReadState func(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (OwnerState, error)
 }
 
-// OwnerState is the live state from which [Keeper.MayGenerate] decides whether keys may be generated.
+// OwnerState is the state of a cluster and its control plane, as read from the API server. [Keeper.MayGenerate] uses it to decide
+// whether keys may be generated.
 type OwnerState struct {
-	// Cluster is the live Cluster.
+	// Cluster is the Cluster as read from the API server.
 	Cluster *clusterv1.Cluster
 
 	// Object is the live control plane object with the owner's name.
 	Object client.Object
 
-	// Initialization is the cluster's initialization state. The phase NotStarted allows new keys to be generated, so it must
-	// never be reported while a server uses the cluster's keys.
+	// Initialization is the cluster's initialization state. It must not be NotStarted while any server uses the cluster's keys,
+	// because NotStarted allows new keys to be generated.
 	Initialization initialization.State
 }
 
@@ -87,7 +88,8 @@ func (o Owner) Controls(secret *corev1.Secret) bool {
 // which changes when the owner is restored from a backup.
 func (o Owner) Matches(ref metav1.OwnerReference) bool { return sameName(ref, o.Reference()) }
 
-// isK3sControlPlane reports whether a reference is to any control plane kind of this provider. Other providers share the API group.
+// isK3sControlPlane reports whether an owner reference points to a KThrees control plane. It checks the kind as well as the API
+// group, because other providers use the same group.
 func isK3sControlPlane(ref metav1.OwnerReference) bool {
 	return groupKind(ref).Group == controlplanev1.GroupVersion.Group && strings.HasPrefix(ref.Kind, "KThrees")
 }

@@ -14,20 +14,20 @@ import (
 
 // referencePlan describes the change to a Secret's owner references.
 type referencePlan struct {
-	// wanted is the resulting list of owner references.
+	// wanted lists the owner references that the Secret should have.
 	wanted []metav1.OwnerReference
 
-	// replaced lists the previous controller references, which the reference to the control plane replaces.
+	// replaced lists the controller references that are removed to make the control plane the Secret's controller.
 	replaced []metav1.OwnerReference
 
-	// takesOver is true if a replaced reference points to a different controller. It is false if the reference only had a stale
-	// UID for the same control plane.
+	// takesOver is true if the control plane replaces a different object as the Secret's controller. Updating a stale UID in a
+	// reference to the same control plane does not count.
 	takesOver bool
 }
 
-// planReferences computes a Secret's owner references so that the control plane, given as ours, is the only controller. It
-// removes other controller references, stale references to the control plane, and references to any KThreesConfig. The remaining
-// references keep their order.
+// planReferences computes the owner references that make the control plane a Secret's only controller. It removes other
+// controller references, stale references to the control plane, and references to any KThreesConfig. The remaining references
+// keep their order.
 func planReferences(current []metav1.OwnerReference, ours metav1.OwnerReference) referencePlan {
 	var plan referencePlan
 	present := func(uid types.UID) bool {

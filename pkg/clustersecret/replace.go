@@ -29,8 +29,9 @@ func HoldsOlderProvidersData(secret *corev1.Secret) bool {
 		})
 }
 
-// Replace overwrites a Secret's data and adds the managed label. Use it only for data that this operator wrote, or for a wrong
-// key: cluster-api-k3s generates a new key when a Secret is lost, although the servers still use the old key.
+// Replace overwrites a Secret's data and adds [controlplanev1.ManagedLabel]. Use it only on data that this operator wrote, or on
+// a wrong key or token from cluster-api-k3s. That provider fills a lost Secret with a newly generated value, which the servers do
+// not use.
 func (k *Keeper) Replace(ctx context.Context, secret *corev1.Secret, data map[string][]byte) (*corev1.Secret, error) {
 	replaced := secret.DeepCopy()
 	replaced.Data = data

@@ -37,7 +37,7 @@ type ContestedError struct {
 	// Secret is the Secret's name.
 	Secret string
 
-	// By is the kind and name of the other controller.
+	// By is the kind and name of the controller that keeps setting its own controller reference on the Secret.
 	By string
 
 	// RetryAfter is the time until the Keeper will try again to replace the Secret's controller reference.
@@ -82,13 +82,12 @@ type Keeper struct {
 	Now func() time.Time
 }
 
-// wrapped returns the equivalent [clustersecret.Keeper]. Its Now field is left unset; Keep and Inherit, which need the time, set
-// it.
+// wrapped converts k to a [clustersecret.Keeper]. Callers that need the current time must set Now on the result.
 func (k *Keeper) wrapped() *clustersecret.Keeper {
 	return &clustersecret.Keeper{
 		Client: k.Client, APIReader: k.APIReader, Recorder: k.Recorder, Cluster: k.Cluster,
 		ControlPlane: (*controlplanev1.KThreesControlPlane)(k.ControlPlane),
-		// v0.1.0 adopted a Secret whose owner reference has a stale UID. Setting Initialized preserves that behavior.
+		// v0.1.0 adopted Secrets whose owner reference had a stale UID. clustersecret.Keeper does so only if Initialized is true.
 		Initialized: true,
 	}
 }
@@ -124,23 +123,24 @@ func (k *Keeper) Create(ctx context.Context, name string, data map[string][]byte
 func (k *Keeper) Check(secret *corev1.Secret) error { return k.wrapped().Check(secret) }
 
 // Keep updates a Secret's labels and owner references; see [clustersecret.Keeper.EnsureMetadata]. If a different controller keeps
-// claiming the Secret, Keep returns the Secret together with a [*ContestedError].
+// making itself the Secret's controller, Keep returns both the Secret and a [*ContestedError].
 func (k *Keeper) Keep(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	keeper := k.wrapped()
 	keeper.Now = k.Now()
 	return asContested(keeper.EnsureMetadata(ctx, secret))
 }
 
-// Inherit updates a Secret's labels and owner references, and adds the managed label; see [clustersecret.Keeper.Adopt]. If a
-// different controller keeps claiming the Secret, Inherit returns the Secret together with a [*ContestedError].
+// Inherit updates a Secret's labels and owner references, and adds [controlplanev1.ManagedLabel]; see
+// [clustersecret.Keeper.Adopt]. If a different controller keeps making itself the Secret's controller, Inherit returns both the
+// Secret and a [*ContestedError].
 func (k *Keeper) Inherit(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	keeper := k.wrapped()
 	keeper.Now = k.Now()
 	return asContested(keeper.Adopt(ctx, secret))
 }
 
-// asContested converts err to a [*ContestedError] if it comes with a Secret. The clustersecret package returns both only when a
-// different controller keeps claiming the Secret.
+// asContested converts err to a [*ContestedError] if both secret and err are non-nil. The clustersecret package returns that
+// combination only when a different controller keeps making itself the Secret's controller.
 func asContested(secret *corev1.Secret, err error) (*corev1.Secret, error) {
 	refused := refusal.In(err)
 	if secret == nil || refused == nil {
@@ -159,7 +159,8 @@ func IsMarked(secret *corev1.Secret) bool { return clustersecret.IsMarked(secret
 // Owned reports whether a control plane may own a Secret, which requires the Cluster API Secret type or the managed label.
 func Owned(secret *corev1.Secret) bool { return clustersecret.Owned(secret) }
 
-// Reference returns a controller reference to the control plane. The reference uses the current API version, not v1beta3.
+// Reference returns a controller reference to the control plane. The reference has the current API version, although the argument
+// is a v1beta3 object.
 func Reference(controlPlane *v1beta3.KThreesControlPlane) metav1.OwnerReference {
 	return clustersecret.Reference((*controlplanev1.KThreesControlPlane)(controlPlane))
 }

@@ -6,17 +6,16 @@ import (
 	"time"
 )
 
-// Compare reports which of two JSON-encoded initialization records of one cluster is newer. The result is positive if a is newer,
-// negative if b is newer, and 0 if the order cannot be determined. An empty or invalid record is older than any valid record.
-//
-// The order is derived from steps that are never undone. By priority, these are: a restore request was accepted or rejected, the
-// restore finished, the first server was chosen, and the control plane first responded.
+// Compare reports which of two JSON-encoded [Record] values of one cluster is newer. The result is positive if a is newer,
+// negative if b is newer, and 0 if the order cannot be determined. An empty or invalid value is older than any valid value.
 func Compare(a, b string) int {
 	var x, y Record
 	xReadable, yReadable := json.Unmarshal([]byte(a), &x) == nil, json.Unmarshal([]byte(b), &y) == nil
 	if !xReadable || !yReadable {
 		return compareBool(xReadable, yReadable)
 	}
+	// Compare by steps that are never undone, in order of priority: a restore request was accepted or rejected, the restore
+	// finished, the first server was chosen, and the API server first responded.
 	return cmp.Or(
 		x.restoreDecidedAt().Compare(y.restoreDecidedAt()),
 		compareBool(!x.Restores(), !y.Restores()),

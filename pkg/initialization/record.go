@@ -26,47 +26,45 @@ type Record struct {
 	// lost.
 	Served bool `json:"served,omitempty"`
 
-	// Abandoned is true if the operator decided to replace the first server's Machine before the control plane ever responded.
-	// After that Machine is deleted, a new Machine may initialize the cluster.
+	// Abandoned is true if the operator decided to replace the first control plane Machine because its API server never
+	// responded. After that Machine is deleted, a new Machine may initialize the cluster.
 	Abandoned bool `json:"abandoned,omitempty"`
 
-	// Reinit is true if this initialization replaces an earlier cluster that lost all of its servers.
+	// Reinit is true if the cluster is being initialized again, with no data, after it lost all of its servers.
 	Reinit bool `json:"reinit,omitempty"`
 
 	// ClusterUID is the UID of the workload cluster's kube-system Namespace. If the Namespace later has a different UID, the
 	// cluster has lost its data.
 	ClusterUID types.UID `json:"clusterUID,omitempty"`
 
-	// Network is a copy of the Cluster's spec.clusterNetwork from when the first server was created. Servers use this copy, so
-	// later changes to the Cluster do not affect them. It is empty if the cluster was created by a release that ignored
-	// spec.clusterNetwork.
+	// Network is a copy of the Cluster's spec.clusterNetwork, taken when the first server was created. Servers are configured
+	// from this copy, so later changes to the Cluster do not affect them. It is empty if the cluster was created by a release
+	// that ignored spec.clusterNetwork.
 	Network controlplanev1.InheritedNetwork `json:"network,omitzero"`
 
-	// Certificates identifies the CAs that the servers use. It maps each CA's purpose, such as "etcd", to its public key
-	// fingerprint. One extra entry holds the CA hash with which joining machines verify the servers.
+	// Certificates identifies the CAs that the servers use. It maps each CA, such as "etcd", to the fingerprint of its public
+	// key. The extra entry "ca-hash" holds the server CA hash, which joining machines use to verify the servers.
 	Certificates map[string]string `json:"certificates,omitempty"`
 
-	// FormerCAs lists the names of the Machines that started before the last CA rotation. These Machines still use the previous
+	// FormerCAs lists the names of the Machines that were created before the last CA rotation. These Machines still use the old
 	// CAs and must be replaced.
 	FormerCAs []string `json:"formerCAs,omitempty"`
 
 	// Restore is the last snapshot restore request that was accepted or refused, or nil if there was none.
 	Restore *Restore `json:"restore,omitempty"`
 
-	// Verified is a restore request that passed validation and is waiting for the running servers to be deleted, or nil. It is
-	// saved before any server is deleted, because the remaining servers may then be unable to list the snapshot for another
-	// validation.
+	// Verified is a validated restore request that is waiting for the running servers to be deleted, or nil. It is saved so that
+	// the request is not validated again: once a server is deleted, the remaining servers may be unable to list the snapshot.
 	Verified *Restore `json:"verified,omitempty"`
 }
 
 var errInvalidRecord = errors.New("annotation " + controlplanev1.InitializedAnnotation + " is not a valid initialization record")
 
-// GaveUp reports whether the operator has decided to replace the first server and has begun to delete its Machine. Pass nil if
-// the Machine no longer exists. If the result is true, a late response from that server does not count as initialization.
-//
-// The decision alone is not enough: if the operator stopped before deleting the Machine, that Machine can still initialize the
-// cluster.
+// GaveUp reports whether the first control plane Machine is being replaced because it never responded. If so, a late response
+// from that Machine does not mark the cluster as initialized. Pass the Machine, or nil if it no longer exists.
 func (r *Record) GaveUp(machine *clusterv1.Machine) bool {
+	// The Machine's deletion must have started. If the operator set Abandoned but stopped before deleting the Machine, that
+	// Machine can still initialize the cluster.
 	return r.Abandoned && !r.Served && (machine == nil || !machine.DeletionTimestamp.IsZero())
 }
 

@@ -6,9 +6,9 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
-// Restore records the progress of a snapshot restore. It is saved before the server that restores the snapshot is created, which
-// prevents a second such server. It is kept afterwards, so that clusterctl move, a restored backup or a reapplied manifest does
-// not repeat the snapshot restore.
+// Restore records the progress of an etcd snapshot restore. It is saved before the restoring Machine is created, so that only one
+// such Machine is ever created. It is kept after the restore, so that the same spec.restore request is not run again after
+// clusterctl move, a restore from a backup, or a reapplied manifest.
 type Restore struct {
 	// RequestedAt is a copy of spec.restore.requestedAt. DecidedAt is when the operator accepted or rejected the request.
 	RequestedAt metav1.Time `json:"requestedAt"`
@@ -24,11 +24,11 @@ type Restore struct {
 	Message string `json:"message,omitempty"`
 }
 
-// RestoreResult is how a restore ended.
+// RestoreResult is the outcome of a snapshot restore request.
 type RestoreResult string
 
 const (
-	// RestoreCompleted means that the cluster has the snapshot's data and that the previous servers were removed.
+	// RestoreCompleted means that the snapshot was restored, and that the servers from before the restore were removed.
 	RestoreCompleted RestoreResult = "Completed"
 
 	// RestoreRefused means that the request was refused and the cluster was not changed.
@@ -36,17 +36,16 @@ const (
 )
 
 // Settles reports whether the restore request with the given requestedAt time was already handled. That is true for the request
-// in r, and for older requests, which can reappear when a manifest is reverted.
-//
-// The exception is a request dated after r.DecidedAt, which is always new unless it is the request in r. Without this exception,
-// one request dated in the future would block all requests until that date.
+// that r records, and for older requests, which can reappear when a manifest is reverted.
 func (r *Restore) Settles(requestedAt metav1.Time) bool {
+	// An older request still counts as new if it is dated after DecidedAt. Otherwise, one request with a date in the future would
+	// block all requests until that date.
 	return requestedAt.Equal(&r.RequestedAt) ||
 		requestedAt.Before(&r.RequestedAt) && (r.DecidedAt.IsZero() || !requestedAt.After(r.DecidedAt.Time))
 }
 
-// Restores reports whether a snapshot restore is in progress. A restore ends only when the restored server has responded and the
-// previous servers have been removed.
+// Restores reports whether a snapshot restore is in progress. A restore ends only when the restored server has responded and all
+// servers from before the restore have been removed.
 func (r *Record) Restores() bool {
 	return r.Restore != nil && r.Restore.Result == ""
 }

@@ -23,16 +23,16 @@ const (
 	// cluster.
 	NotStarted Phase = "NotStarted"
 
-	// Starting means that a Machine was chosen to initialize the cluster and has not responded yet. Replacing that Machine loses
-	// no data.
+	// Starting means that a Machine was chosen to initialize the cluster, but its API server has not responded yet. The cluster
+	// has no data yet, so that Machine can be replaced safely.
 	Starting Phase = "Starting"
 
 	// Restoring means that a Machine was chosen to restore the cluster from a snapshot, and its server has not responded yet. The
 	// previous control plane Machines are kept until that server responds.
 	Restoring Phase = "Restoring"
 
-	// Served means that the control plane has responded at least once. Missing keys are never regenerated, and every server may
-	// hold data.
+	// Served means that the cluster is initialized: its API server has responded at least once. In this phase, lost keys are
+	// never regenerated, and every server is assumed to hold cluster data.
 	Served Phase = "Served"
 
 	// Lost means that the cluster was initialized, but no control plane Machine with bootstrap data exists. Only the user can
@@ -44,7 +44,7 @@ const (
 type State struct {
 	Phase
 
-	// Machine is the name of the Machine that initializes or restores the cluster while the phase is Starting or
+	// Machine is the name of the Machine that initializes or restores the cluster. It is set only in the phases Starting and
 	// Restoring.
 	Machine string
 
@@ -83,7 +83,7 @@ func Parse(controlPlane *controlplanev1.KThreesControlPlane) Parsed {
 	return Parsed{Record: record, Err: err}
 }
 
-// State returns the cluster's initialization state. The receiver must be the result of [Parse] for facts.ControlPlane.
+// State returns the cluster's initialization state. It must be called on the result of Parse(facts.ControlPlane).
 func (p Parsed) State(facts Facts) State {
 	record := p.Record
 	if p.Err != nil {
@@ -152,8 +152,8 @@ func (p Parsed) initializationEvidence(facts Facts) string {
 		return "spec.restore requests a snapshot restore"
 	}
 	for _, machine := range facts.Machines.SortedByCreationTimestamp() {
-		// Bootstrap data shows that the cluster was initialized, because Machines get it only afterwards. The exception is the
-		// first server, which gets it beforehand.
+		// A Machine with bootstrap data shows that the cluster is initialized, because joining Machines get that data only after
+		// initialization. This does not hold for the first server, which needs its bootstrap data to initialize the cluster.
 		first := record != nil && record.Machine == machine.Name
 		if first && record.GaveUp(machine) {
 			continue

@@ -43,7 +43,7 @@ func (e *Error) RetryIn(after time.Duration) *Error {
 	return e
 }
 
-// In returns the Error in err's tree, or nil.
+// In returns the first [*Error] that err is or wraps, or nil if there is none.
 func In(err error) *Error {
 	refusal, _ := errors.AsType[*Error](err)
 	return refusal

@@ -35,7 +35,8 @@ func ReadSettings(ctx context.Context, reader client.Reader, controlPlane *contr
 	return k3s.SnapshotSettingsOf(spec, credentials), nil
 }
 
-// Bucket returns the S3 bucket from [ReadSettings], or nil if the spec configures no bucket.
+// Bucket returns the S3 bucket for a control plane's snapshots, including its credentials, or nil if the spec configures no
+// bucket.
 func Bucket(ctx context.Context, reader client.Reader, controlPlane *controlplanev1.KThreesControlPlane) (*k3s.SnapshotBucket, error) {
 	settings, err := ReadSettings(ctx, reader, controlPlane)
 	return settings.Bucket, err

@@ -71,8 +71,8 @@ func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot)
 				inBucket, onDisk = other, s
 			}
 			s = inBucket
-			// Prefer the local copy's token hash. For the S3 copy, K3s records the hash of the token that it was started with,
-			// which is wrong if the token has been rotated since.
+			// Take the token hash from the local snapshot if it has one. For the S3 snapshot, K3s records the hash of the token
+			// that the K3s process started with, which is outdated after a token rotation.
 			s.TokenHash = cmp.Or(onDisk.TokenHash, inBucket.TokenHash)
 		}
 		found[s.Name] = s
@@ -87,7 +87,7 @@ func (f *file) snapshot() (Snapshot, bool) {
 		Name: f.Spec.SnapshotName, Created: f.Status.CreationTime, Size: f.Status.Size.Value(), Node: f.Spec.NodeName,
 		Location: f.Spec.Location, TokenHash: f.Annotations[k3s.SnapshotTokenHashAnnotation],
 	}
-	// Skip entries with very long fields, because the snapshot list is stored in an annotation of limited size.
+	// Treat a snapshot with very long fields as unusable, because snapshots are listed in an annotation, which has a size limit.
 	const maxLength = 4096
 	return s, f.Status.ReadyToUse && (s.TokenHash != "" || !s.InBucket()) && len(s.Name)+len(s.Location)+len(s.Node)+len(s.TokenHash) <= maxLength
 }

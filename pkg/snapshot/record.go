@@ -30,7 +30,8 @@ type Snapshot struct {
 	// Node is the name of the server that took the snapshot, or empty if K3s does not report it.
 	Node string `json:"node,omitempty"`
 
-	// Location is the snapshot's URL: s3://bucket/folder/name, or file:///path/name on the disk of Node.
+	// Location is the snapshot's URL: s3://bucket/folder/name for a snapshot in S3, or file:///path/name for a snapshot on the
+	// disk of the server that took it.
 	Location string `json:"location"`
 
 	// Version is the K3s version that took the snapshot, or empty if unknown. K3s cannot restore a snapshot from a newer
@@ -59,8 +60,8 @@ func Find(snapshots []Snapshot, name string) *Snapshot {
 	return &snapshots[i]
 }
 
-// maxRecorded is the maximum number of S3 snapshots in the snapshots annotation. The same limit applies separately to local
-// snapshots. With three servers, nine snapshots cover three points in time.
+// maxRecorded limits the control plane's snapshots annotation to nine S3 snapshots and nine local snapshots. Each server takes
+// its own snapshots, so with three servers the annotation covers three points in time.
 const maxRecorded = 9
 
 // RecordOf returns the snapshots that are recorded in the control plane's annotation, newest first. It omits S3 snapshots outside

@@ -55,7 +55,8 @@ func Refusal(cluster *clusterv1.Cluster, user string) *refusal.Error {
 	return refusal.New(controlplanev1.TokenDriftedReason,
 		"The servers at %s reject the %s token in Secret %s, so new Machines cannot join. "+
 			"Save a copy of the Secret, then set its key %s to the content of /var/lib/rancher/k3s/server/%s on a server. "+
-			"If you just rotated the token, the servers reject it until they restart: on one server at a time, "+
+			"If the Secret holds a newly rotated token, leave it unchanged, because the servers will accept the token after a restart. "+
+			"In that case, on one server at a time, "+
 			"update %s in /etc/rancher/k3s/config.yaml and restart K3s. See docs/join-token.md",
 		k3s.EndpointOf(cluster), tokenKind(user), SecretName(cluster.Name), key, name, name).RetryIn(retryInterval)
 }

@@ -12,11 +12,11 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// restore recreates a lost token. It first tries the copies in the management cluster, and uses a copy that the servers accept.
-// Otherwise it reads the token from a running server, which is not possible with an external datastore.
+// restore writes a lost join token back to the token Secret. It first tries the copies in the management cluster, and uses a copy
+// that the servers accept. Otherwise it reads the token from a running server, which is not possible with an external datastore.
 //
-// The rejected argument is nil if the token Secret is missing. Otherwise it is a Secret that cluster-api-k3s recreated with a
-// wrong token, and restore overwrites its data.
+// To overwrite a token Secret that cluster-api-k3s recreated with a wrong token, pass that Secret. Pass nil if the Secret is
+// missing.
 func (r *reconciler) restore(ctx context.Context, rejected *corev1.Secret) (*corev1.Secret, error) {
 	copies, err := r.Copies(ctx)
 	if err != nil {
@@ -48,7 +48,7 @@ func (r *reconciler) restore(ctx context.Context, rejected *corev1.Secret) (*cor
 	if unreachable {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"Secret %s is missing. A copy of the join token exists, but no server is reachable to verify it. "+
-				"The copy is restored when a server accepts it, or when a snapshot restore starts. %s", r.name(), r.manualRecovery()).RetryIn(retryInterval)
+				"The Secret will be recreated from that copy when a server accepts it, or when a snapshot restore starts. %s", r.name(), r.manualRecovery()).RetryIn(retryInterval)
 	}
 	return nil, refusal.New(controlplanev1.TokenLostReason,
 		"Secret %s is missing, and the join token could not be recovered from Secret %s, bootstrap data or a server. "+

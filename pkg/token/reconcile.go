@@ -36,8 +36,8 @@ type Input struct {
 	// token as verified.
 	ServerCA certs.KeyPair
 
-	// Unverifiable skips the check with the servers, because the cluster is being restored from a snapshot and has no running
-	// server. The restore itself fails if the token is wrong.
+	// Unverifiable is true if no server can check the token, because the cluster is being restored from a snapshot. The token is
+	// then used without a check. If it is wrong, the snapshot restore will fail.
 	Unverifiable bool
 
 	// CheckToken verifies a token with the servers. It is not called before the cluster is initialized.
@@ -46,8 +46,8 @@ type Input struct {
 	// Checks caches successful checks across reconciles.
 	Checks *Checks
 
-	// Copies returns the stored copies of the token, the most likely first; see [Kept.Candidates]. It is called only if the
-	// token of an initialized cluster is lost, or was replaced by cluster-api-k3s.
+	// Copies returns the backup copies of the token, starting with the copy that is most likely to be current; see
+	// [Kept.Candidates]. It is called only if the token of an initialized cluster is lost, or was replaced by cluster-api-k3s.
 	Copies func(ctx context.Context) ([]Token, error)
 
 	// Recover reads the token from a running server, or returns nil without an error if no server provides the token. It is
@@ -62,8 +62,8 @@ type Input struct {
 // Reconcile marks a verified token with an annotation on the Secret. [Lookup] requires that annotation, so Machines never get a
 // token that the servers have rejected.
 //
-// If the token is not usable, Reconcile returns a [*refusal.Error] that says why. If a different controller keeps claiming the
-// Secret, it returns both the token and an error with reason TokenContested.
+// If the token is not usable, Reconcile returns a [*refusal.Error] that says why. An ownership conflict on the Secret leaves the
+// token usable, so Reconcile then returns both the token and an error with reason TokenContested.
 func Reconcile(ctx context.Context, in Input) (*Token, error) {
 	r := &reconciler{in}
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
@@ -100,7 +100,8 @@ func (r *reconciler) reconcileExisting(ctx context.Context, secret *corev1.Secre
 		if err := candidate.checkCA(secret, r.ServerCA, r.Cluster.Name); err != nil {
 			return nil, err
 		}
-		// Use the first interpretation of the token, unless the servers reject it and accept a later one.
+		// A Secret with a byte order mark yields several candidate tokens. Use the first candidate, unless the servers reject it
+		// and accept a later candidate.
 		if signed, refused := r.verify(ctx, candidate.token(), secret); i == 0 || refused == nil {
 			chosen, signature, unverified = candidate, signed, refused
 		}
@@ -134,9 +135,8 @@ func (r *reconciler) reconcileExisting(ctx context.Context, secret *corev1.Secre
 	return chosen.token(), err
 }
 
-// interpretations returns the possible tokens in the Secret, in the order in which to check them with the servers. A token that
-// the cluster is known to use comes first. If none is known, a new cluster prefers the normalized value. An initialized cluster
-// prefers the literal value, because an earlier release may have given that value to the servers.
+// interpretations returns the candidate tokens in the Secret, in the order in which to check them with the servers. There are
+// several candidates only if a value starts with a byte order mark. A candidate that the cluster is known to use comes first.
 func (r *reconciler) interpretations(ctx context.Context, secret *corev1.Secret) ([]interpretation, error) {
 	interpretations, err := parseSecret(secret)
 	if err != nil {
@@ -149,13 +149,15 @@ func (r *reconciler) interpretations(ctx context.Context, secret *corev1.Secret)
 	case first >= 0:
 		interpretations[0], interpretations[first] = interpretations[first], interpretations[0]
 	case !r.Initialized:
+		// A new cluster tries the token without the byte order mark first. An initialized cluster tries the token with the mark
+		// first, because an earlier release may have configured the servers with it.
 		slices.Reverse(interpretations)
 	}
 	return interpretations, nil
 }
 
-// annotate sets the desired values of the token Secret's annotations, which [Lookup] checks. While the server CA is unavailable,
-// the CA hash annotations are left unchanged.
+// annotate sets the annotations that the next write will apply to the token Secret. [Lookup] uses them to check that the token
+// was verified. If the server CA is unavailable, the annotations that hold CA hashes are left unchanged.
 func (r *reconciler) annotate(signature string, matchedCAHashes ...string) {
 	r.Annotations = map[string]string{controlplanev1.TokenVerifiedAnnotation: signature}
 	if hash := caHash(r.ServerCA); hash != "" {
@@ -164,8 +166,8 @@ func (r *reconciler) annotate(signature string, matchedCAHashes ...string) {
 	}
 }
 
-// verify returns the new value of the Secret's signature annotation. It also returns an error while Machines must not use the
-// token.
+// verify checks the token with the servers, and returns the value to set for [controlplanev1.TokenVerifiedAnnotation]. If
+// Machines must not use the token, it returns an error in addition to that value.
 func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Secret) (string, *refusal.Error) {
 	signature, current := token.Signature(r.ServerCA), secret.Annotations[controlplanev1.TokenVerifiedAnnotation]
 	if signature == "" {
@@ -194,7 +196,8 @@ func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Se
 	return current, unverified
 }
 
-// verifiedByFirstRelease reports whether v0.1.0 verified the token. KThreesControlPlane was that release's only control plane kind.
+// verifiedByFirstRelease reports whether v0.1.0 of this operator verified the token. It returns false if the owner is not a
+// KThreesControlPlane, because v0.1.0 supported no other kind.
 func (r *reconciler) verifiedByFirstRelease(secret *corev1.Secret, token *Token) bool {
 	controlPlane, ok := r.EffectiveOwner().Object.(*controlplanev1.KThreesControlPlane)
 	return ok && legacy.TokenWasVerified(controlPlane, secret, token.Server)

@@ -9,11 +9,12 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// copyKey is the key of the server token in a server's bootstrap data Secret. The agent token is under agentKey.
+// copyKey is the Secret key that holds a backup of the server token in a server's bootstrap data Secret.
 const copyKey = "token"
 
-// Copy returns the Secret data that backs up the token in a server's bootstrap data Secret. The backup is needed if the token
-// Secret is lost and no server can provide the token, because the client CA is also lost or the datastore is external.
+// Copy returns the entries to add to a server's bootstrap data Secret as a backup of the token. The backup is needed if the token
+// Secret is lost and the token cannot be read from a server. That happens with an external datastore, or if the client CA is also
+// lost.
 func (t Token) Copy() map[string][]byte { return t.data(copyKey) }
 
 // FromCopy returns the token that is backed up in a server's bootstrap data Secret. Server is empty if the Secret has no token.
@@ -29,8 +30,8 @@ func FromCopy(data map[string][]byte) Token {
 	return Token{Server: server, Agent: agent}
 }
 
-// FromPasswdFile returns the token in a K3s server's password file, which is the entry PasswdFile of [k3s.Bootstrap]. Agent is
-// empty if agents use the server token. Errors never quote the file.
+// FromPasswdFile parses the join token from a K3s server's password file (the PasswdFile entry in [k3s.Bootstrap]). The token's
+// Agent field is empty if agents use the server token. Errors never include the file's content.
 func FromPasswdFile(content []byte) (*Token, error) {
 	reader := csv.NewReader(bytes.NewReader(content))
 	reader.FieldsPerRecord = -1

@@ -19,8 +19,8 @@ import (
 
 var errAgentToken = errors.New("the value is an agent token (K10<CA hash>::node:<password>), which belongs in key " + agentKey)
 
-// interpretation is one way to parse the token Secret. There are several only if a value starts with a byte order mark, which
-// earlier releases treated as part of the token; see [tokentext.Parse].
+// interpretation is one candidate for the tokens in the token Secret. A value that starts with a byte order mark has several
+// candidates, because earlier releases treated the mark as part of the token; see [tokentext.Parse].
 type interpretation struct {
 	server, agent tokentext.Reading
 }
@@ -29,7 +29,8 @@ func (r interpretation) token() *Token {
 	return &Token{Server: r.server.Password, Agent: r.agent.Password}
 }
 
-// parseSecret returns the interpretations of a token Secret: the literal value first, the fully normalized value last.
+// parseSecret returns the candidate tokens in a token Secret. There are several only if a value starts with a byte order mark.
+// The first candidate then keeps the mark, and the last candidate omits it.
 func parseSecret(secret *corev1.Secret) ([]interpretation, error) {
 	servers, err := tokentext.Parse(secret.Data[serverKey])
 	if err == nil && servers[0].User == k3s.NodeUser {
@@ -38,8 +39,8 @@ func parseSecret(secret *corev1.Secret) ([]interpretation, error) {
 	if err != nil {
 		return nil, invalidToken(secret.Name, serverKey, err)
 	}
-	// Do not check the user name in the agent token. It can be the server user, because K3s links the file agent-token to the
-	// server token in a cluster that has no agent token.
+	// The agent token may contain any user name, including "server": in a cluster without an agent token, K3s makes the file
+	// agent-token a link to the server token, and users may copy that file.
 	agents := []tokentext.Reading{{}}
 	if value, found := secret.Data[agentKey]; found {
 		if agents, err = tokentext.Parse(value); err != nil {
@@ -57,7 +58,7 @@ func parseSecret(secret *corev1.Secret) ([]interpretation, error) {
 
 func invalidToken(secret, key string, err error) error {
 	return refusal.New(controlplanev1.TokenInvalidReason,
-		"Secret %s, key %s is invalid: %v. Set the key to the cluster's token. If the cluster has servers, "+
+		"Secret %s, key %s is invalid: %v. Store the cluster's join token under that key. If the cluster already has servers, "+
 			"copy the token from /var/lib/rancher/k3s/server/%s on any server", secret, key, err, fileOf(key))
 }
 
@@ -69,7 +70,8 @@ func fileOf(key string) string {
 	return "token"
 }
 
-// signedIndex returns the index of the interpretation that [Reconcile] has verified and signed with serverCA, or -1.
+// signedIndex returns the index of the candidate token whose signature matches the Secret's
+// [controlplanev1.TokenVerifiedAnnotation], or -1 if there is no match.
 func signedIndex(interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair) int {
 	return slices.IndexFunc(interpretations, func(r interpretation) bool {
 		signature := r.token().Signature(serverCA)
@@ -77,9 +79,9 @@ func signedIndex(interpretations []interpretation, secret *corev1.Secret, server
 	})
 }
 
-// recordedIndex returns the index of the interpretation that the cluster is known to use, or -1. It looks at the Secret's
-// signature annotation first. That signature is invalid after a CA rotation and missing from a recreated Secret, so the cluster's
-// token history is the fallback.
+// recordedIndex returns the index of the candidate token that the cluster is known to use, or -1. It first checks the signature
+// in the Secret's [controlplanev1.TokenVerifiedAnnotation]. It falls back to the Secret <cluster>-snapshot-tokens, because a CA
+// rotation invalidates the signature and a recreated Secret has none.
 func recordedIndex(ctx context.Context, interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair, cluster client.ObjectKey, reader client.Reader) (int, error) {
 	if len(interpretations) == 1 {
 		return 0, nil
@@ -99,8 +101,9 @@ func (r interpretation) caHashes() []string {
 	return slices.Compact(slices.DeleteFunc([]string{r.server.CAHash, r.agent.CAHash}, func(hash string) bool { return hash == "" }))
 }
 
-// checkCA returns a [*refusal.Error] if a token contains a CA hash that does not match the server CA. A hash that matched earlier
-// is still accepted, so that a CA rotation does not invalidate the token. Nothing is checked if serverCA is empty.
+// checkCA returns a [*refusal.Error] if a token contains a CA hash that does not match the server CA. A hash that matched a
+// previous server CA is still accepted, so that a CA rotation does not invalidate the token. Nothing is checked if serverCA is
+// empty.
 func (r interpretation) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, cluster string) error {
 	current, matched := caHash(serverCA), strings.Split(secret.Annotations[controlplanev1.TokenMatchedCAHashesAnnotation], ",")
 	for i, hash := range []string{r.server.CAHash, r.agent.CAHash} {
@@ -109,8 +112,8 @@ func (r interpretation) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, c
 		}
 		return refusal.New(controlplanev1.TokenInvalidReason,
 			"Secret %s, key %s: the CA hash in the token (K10<CA hash>::<user>:<password>) does not match the server CA in Secret %s. "+
-				"The token may be from a different cluster or from before a CA rotation. If so, copy the token from a server of this cluster. "+
-				"If the operator generated CAs because yours were missing, supply the CAs that match the token. To use the token with the current CAs, keep only its <password> part",
+				"If the cluster has servers, copy the current token from a server into the Secret. "+
+				"For a new cluster, either supply the CAs that match the token, or keep only the token's <password> part to use it with the current CAs",
 			secret.Name, []string{serverKey, agentKey}[i], certs.ServerCA.SecretName(cluster))
 	}
 	return nil

@@ -74,11 +74,12 @@ func withCurrent(stored map[string][]byte, current *Token) map[string][]byte {
 
 // Kept is a cluster's token history, as stored in the Secret <cluster>-snapshot-tokens.
 type Kept struct {
-	// ByHash holds the tokens, keyed by the [k3s.TokenHash] of the server token. Agent is empty in entries that earlier releases
-	// wrote.
+	// ByHash maps the [k3s.TokenHash] of each server token to the Token. Earlier releases stored only server tokens, so their
+	// entries have no agent token.
 	ByHash map[string]Token
 
-	// Current is the hash of the most recently stored token. It is empty if an earlier release wrote the Secret.
+	// Current is the hash of the most recently stored server token. It is empty if the token history was last written by an
+	// earlier release.
 	Current string
 }
 
@@ -98,9 +99,8 @@ func ReadKept(ctx context.Context, cluster client.ObjectKey, readers ...client.R
 	return kept, nil
 }
 
-// Candidates returns the possible values of a lost token, the most likely first. The order is: the newest token in the history,
-// the given copies from bootstrap data Secrets, then the older tokens in the history. If an older entry has no agent token, the
-// newest agent token is filled in, because the workers use that token.
+// Candidates returns the tokens to try when the token Secret is lost, the most likely first: the newest token in the history,
+// then the given copies from bootstrap data Secrets, then the older tokens in the history.
 func (k Kept) Candidates(copies []Token) []Token {
 	var candidates []Token
 	current, known := k.ByHash[k.Current]
@@ -110,6 +110,7 @@ func (k Kept) Candidates(copies []Token) []Token {
 	candidates = append(candidates, copies...)
 	for _, hash := range slices.Sorted(maps.Keys(k.ByHash)) {
 		if previous := k.ByHash[hash]; hash != k.Current {
+			// If this entry has no agent token, use the newest agent token, because the workers join with it.
 			previous.Agent = cmp.Or(previous.Agent, current.Agent)
 			candidates = append(candidates, previous)
 		}
@@ -117,7 +118,7 @@ func (k Kept) Candidates(copies []Token) []Token {
 	return candidates
 }
 
-// ForSnapshots returns a cluster's token history, keyed like [Kept.ByHash].
+// ForSnapshots returns every token that a cluster has used, keyed by the [k3s.TokenHash] of the server token.
 func ForSnapshots(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (map[string]Token, error) {
 	kept, err := ReadKept(ctx, cluster, reader)
 	return kept.ByHash, err

@@ -78,7 +78,7 @@ func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey,
 		return nil, err
 	}
 	signed := signedIndex(interpretations, secret, serverCA)
-	// Earlier releases did not set the CA hash annotation, so it may be empty.
+	// Accept a missing CA hash annotation, because earlier releases did not set it.
 	if hash := secret.Annotations[controlplanev1.TokenCAHashAnnotation]; signed < 0 || hash != "" && hash != caHash(serverCA) {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"Waiting for the control plane to verify the token in Secret %s. If this persists, see the control plane's TokenAvailable condition",
@@ -90,8 +90,8 @@ func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey,
 	return interpretations[signed].token(), nil
 }
 
-// Stored is like [Lookup], but also returns an unverified token. Use the result only for requests to the servers, never in
-// bootstrap data.
+// Stored returns the token in a cluster's token Secret. Unlike [Lookup], it does not require the token to be verified, so use the
+// result only for requests to the servers, never in bootstrap data.
 func Stored(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (*Token, error) {
 	secret, interpretations, err := read(ctx, reader, cluster)
 	if err != nil {
@@ -135,7 +135,8 @@ func (t Token) Signature(serverCA certs.KeyPair) string {
 	return hex.EncodeToString(mac.Sum(nil))
 }
 
-// caHash returns the server CA hash that a full-form token contains, or "" if serverCA has no certificate.
+// caHash returns the hash of the server CA, as it appears in a token of the form K10<CA hash>::<user>:<password>. It returns ""
+// if serverCA has no certificate.
 func caHash(serverCA certs.KeyPair) string {
 	hash, _ := k3s.CAHash(serverCA.Cert)
 	return hash
