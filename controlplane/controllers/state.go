@@ -34,7 +34,9 @@ type clusterState struct {
 	takeovers      clustersecret.Takeovers
 	retries        backoff.Retries
 	savingSnapshot atomic.Bool
-	background     sync.WaitGroup
+
+	// background tracks the goroutine that saves a snapshot, so that the simulation can wait for it.
+	background sync.WaitGroup
 
 	// recordsRevision is the revision number of this process's latest backup of the control plane's annotations to a Secret.
 	recordsRevision int64
