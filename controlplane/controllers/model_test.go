@@ -28,12 +28,12 @@ const (
 
 // The invariant violations, which no combination of faults may cause.
 const (
-	quorumLost    = "a server is deleted while it is still an etcd member"
-	stillMember   = "the quorum is lost with a server that joined after its Machine was deleted"
-	lateJoiner    = "a server that joined after its deletion takes the quorum with it"
+	quorumLost    = "the control plane removes an etcd member that the quorum needs"
+	stillMember   = "a server is deleted while it is still an etcd member"
+	lateJoiner    = "the quorum is lost with a server that joined after its Machine was deleted"
 	tooFewVoters  = "the control plane deletes a healthy server while another one is missing"
-	secondCluster = "the cluster does not converge to the spec"
-	neverSettles  = "the cluster doesn't become what the spec wants"
+	secondCluster = "a second cluster is initialized"
+	neverSettles  = "the cluster does not converge to the spec"
 
 	restoreRepeated = "the control plane acts again on a restore request that has ended"
 
