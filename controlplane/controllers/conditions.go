@@ -133,7 +133,8 @@ func scalingDownCondition(s *scope, p *plan) metav1.Condition {
 	return condition(controlplanev1.ScalingDownCondition, metav1.ConditionTrue, clusterv1.ScalingDownReason, p.withWaits(message, scaleDown, removeMember))
 }
 
-// withWaits appends a bullet to the message for each failed preflight check that blocks one of the given operations.
+// withWaits returns a condition message with the reasons for waiting appended as bullets. Each reason is a failed preflight check
+// that blocks one of the given changes, such as scaleUp.
 func (p *plan) withWaits(message string, changes ...change) string {
 	for _, blocked := range p.waiting {
 		if slices.Contains(changes, blocked.change) {
@@ -178,7 +179,8 @@ func availableCondition(s *scope) metav1.Condition {
 		return condition(available, metav1.ConditionFalse, controlplanev1.NotInitializedReason, notInitializedMessage(s))
 	}
 	if view.NodesErr != nil && s.onlyHeldServers() {
-		// Report False rather than Unknown, because a change to Unknown would be delayed by the remote conditions grace period.
+		// The cluster is known to be unavailable, so set Available to False at once. With Unknown, [scope.setCondition] would
+		// keep the previous status, possibly True, until the remote conditions grace period ends.
 		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason,
 			"All servers are being deleted, and the endpoint is unreachable. See the ScalingDown condition")
 	}

@@ -47,8 +47,9 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 	if s.record.Restores() {
 		in.SnapshotTokenHash = s.catalog().Resolve(s.record.Restore.Snapshot).TokenHash
 	}
-	// If only the Secrets remain of a cluster, a restore request makes the operator trust the CAs in them without verification.
-	// Ignore a request that long predates the KThreesControlPlane, because it was probably left in a manifest by accident.
+	// A cluster may have lost everything except its Secrets. A restore request then makes the operator use the CA Secrets without
+	// verifying them. Only a deliberate request may have that effect. So ignore a request that is much older than the
+	// KThreesControlPlane: it was probably left in a manifest by accident.
 	if requested := s.requestedRestore(); requested != nil && s.ControlPlane.CreationTimestamp.Sub(requested.RequestedAt.Time) <= discardPeriod {
 		in.OnlySecretsLeft = len(s.Machines) == 0 && len(s.record.Certificates) == 0
 	}
@@ -92,7 +93,8 @@ func (s *scope) credentialsReport() *credentials.Report {
 	return report
 }
 
-// withPreviousCAs returns the Machines that were started before the current CAs were uploaded to K3s.
+// withPreviousCAs returns the Machines that a CA rotation still has to replace. Their servers use the previous CAs, because they
+// were started before the rotation stored the new CAs in K3s's datastore.
 func (s *scope) withPreviousCAs() collections.Machines {
 	return s.Machines.Filter(func(machine *clusterv1.Machine) bool { return slices.Contains(s.record.FormerCAs, machine.Name) })
 }
@@ -116,8 +118,9 @@ func planCARotation(s *scope, p *plan) {
 			p.planCAUpload(s, s.draftRecord())
 		}
 	case rotating && initialization.ReinitAllowed(s.ControlPlane) && membersKnown(s) == nil && !servesRecordedCluster(s):
-		// The cluster was re-initialized during a CA rotation, and the user has accepted that with the k3s-allow-init annotation.
-		// The new cluster started with the old CAs from its first server's bootstrap data, so upload the new CAs again.
+		// A new, empty cluster replaced the original one during a CA rotation. The user has set the k3s-allow-init annotation to
+		// keep the new cluster. Its first server took the old CAs from its bootstrap data, and the earlier upload of the new CAs
+		// was lost with the original datastore. So repeat the upload.
 		record := s.draftRecord()
 		record.ClusterUID = s.workload.ClusterUID
 		p.planCAUpload(s, record)

@@ -98,13 +98,14 @@ func planInitRole(s *scope, p *plan) {
 }
 
 // firstMachine returns the Machine that may initialize the cluster, or nil if any Machine has bootstrap data or is being deleted.
-// If a leader change produced two Machines, it prefers the one named in the initialization record annotation, then the oldest.
 func (s *scope) firstMachine() *clusterv1.Machine {
 	for _, machine := range s.Machines {
 		if machine.Spec.Bootstrap.DataSecretName != nil || machine.Status.NodeRef.IsDefined() || !machine.DeletionTimestamp.IsZero() {
 			return nil
 		}
 	}
+	// There can be two Machines if the operator's leader changed and both leaders created one. Prefer the Machine that the
+	// initialization record annotation already names.
 	if machine := s.Machines[s.record.Machine]; machine != nil {
 		return machine
 	}
@@ -159,16 +160,17 @@ func planBootingServer(s *scope, p *plan) {
 // planRecord plans to save newly observed facts in the initialization record annotation, such as the cluster's UID, its CAs, and
 // whether it is initialized. It leaves the annotation alone if the plan already updates it.
 func planRecord(s *scope, p *plan) {
-	// Confirm that a server is running with the etcd member list, which is not cached. Cached Nodes remain readable for almost a
-	// minute after the last server has stopped.
+	// Cached Nodes remain readable for almost a minute after the last server has stopped. The etcd member list is not cached, so
+	// reading it successfully proves that a server is running.
 	running := s.workload.Ready && membersKnown(s) == nil
 	p.endReinit = initialization.ReinitAllowed(s.ControlPlane) && (running || p.initialize != nil)
 	if p.record != nil {
 		return
 	}
 	state, record := s.state(), s.draftRecord()
-	// Release v0.1.0 did not store the Abandoned field, so its value is inferred from the remediation annotation. Persist the
-	// value now, before that annotation is removed.
+	// The record's Abandoned field says that the operator gave up on a first server that never started. Release v0.1.0 did not
+	// store that field. It is inferred to be true if the remediation annotation names the first server. Save the inferred value
+	// now, before that annotation is removed.
 	changed := legacy.RecordOf(s.ControlPlane).Abandoned
 	switch first := s.Machines[state.Machine]; {
 	case first != nil && !record.Abandoned && (!first.DeletionTimestamp.IsZero() || p.delete == first):

@@ -18,8 +18,9 @@ type plan struct {
 	// Set the machineChange, remove, placeholder and snapshot fields only through [plan.admit], which protects the etcd quorum.
 	machineChange
 
-	// These fields identify the etcd member to remove. K3s removes members through a Node annotation, so the remove field is used
-	// if the member has a Node, and the placeholder field if a temporary Node must be created for it.
+	// K3s removes an etcd member when the member's Node gets an annotation. The field "remove" holds a member to remove, together
+	// with its Machine and Node. The field "placeholder" holds a member to remove that has no Node. The operator creates a
+	// temporary placeholder Node to carry the annotation for that member.
 	remove      *removal
 	placeholder *k3s.Member
 

@@ -38,8 +38,9 @@ func impossible(format string, args ...any) *refusal.Error {
 func planRemediation(s *scope, p *plan) (exclusive bool) {
 	unhealthy := s.Unhealthy().Filter(collections.ActiveMachines)
 	if len(unhealthy) == 0 {
-		// During a rollout, the surge Machine can bring the count up to spec.replicas before the unhealthy Machine is replaced.
-		// The replica count therefore shows that a remediation is complete only if no Machine is outdated.
+		// A remediation is complete when its replacement Machine exists, or when no Machine is missing. Do not rely on the number
+		// of Machines during a rollout. The rollout's surge Machine can raise that number to spec.replicas although the unhealthy
+		// Machine has not been replaced yet.
 		pending := s.PendingRemediation()
 		p.remediated = pending != nil && (s.HasReplacement(pending) || !s.LacksServer() && len(s.outdated()) == 0)
 		return false
@@ -105,8 +106,9 @@ func mayRemediate(s *scope, machine *clusterv1.Machine, record machines.Remediat
 	return mayLoseServer(s, machine)
 }
 
-// mayLoseServer returns an error if an initialized cluster cannot safely do without the given unhealthy Machine now. The etcd
-// quorum is checked separately, by [plan.admit].
+// mayLoseServer returns an error if it is unsafe to delete an unhealthy Machine of an initialized cluster now. For example, the
+// Machine is the only server, the cluster is unreachable, or a different Machine is being deleted. It leaves the etcd quorum
+// check to [plan.admit].
 func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	view := s.etcd()
 	timedOut := conditions.GetReason(machine, clusterv1.MachineHealthCheckSucceededCondition) == clusterv1.MachineHealthCheckNodeStartupTimeoutReason
@@ -123,8 +125,9 @@ func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	}
 	checks := []check{noOtherRemoval, apiReachable, membersKnown, clusterUIDKnown, dataKept}
 	if view.External || view.IsHealthyVoter(machine) {
-		// Delete a server that may still work only if its replacement can be created. A server with a dead etcd member is exempt,
-		// because etcd rejects new members until the dead one is removed.
+		// This server is possibly still working, so delete it only if its replacement can be created. These checks are skipped
+		// for a server with a dead etcd member. That server must be deleted first in any case, because etcd rejects new members
+		// until the dead member is removed.
 		checks = append(checks, noServerStarting, noServerMissing, tokenAvailable, certificatesAvailable, endpointInCertificates, templateExists, noRecentCreateFailure)
 	}
 	if view.External && view.IsHealthy(machine) {
@@ -139,8 +142,10 @@ func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 	return nil
 }
 
-// noOtherRemoval returns an error while a Machine is being deleted. To avoid a deadlock, it ignores deleted Machines that etcd
-// still needs for quorum: they cannot go away until an unhealthy member has been removed.
+// noOtherRemoval returns an error while a Machine is being deleted.
+//
+// It ignores a Machine whose deletion is blocked because etcd needs its member for quorum. That deletion cannot finish until the
+// unhealthy member is removed. If the remediation waited for it, each would wait for the other forever.
 func noOtherRemoval(s *scope) *refusal.Error {
 	view := s.etcd()
 	return waitingForDeletion(s.Deleting().Filter(func(m *clusterv1.Machine) bool { return !etcd.WaitsForHook(m) || view.CanRemove(m) == nil }))
@@ -165,8 +170,10 @@ func noServerMissing(s *scope) *refusal.Error {
 	return refusal.New(replacementFirstReason, "Waiting for a missing or failed server to be replaced first")
 }
 
-// enoughServersReady returns an error while fewer than spec.replicas servers are healthy. It delays the remediation of a working
-// server in a cluster with an external datastore. Without it, every working server could be replaced by one that never starts.
+// enoughServersReady returns an error while fewer than spec.replicas servers are healthy.
+//
+// The check applies with an external datastore, when a Machine is marked for remediation although its Node is ready. Without the
+// check, remediation could replace all working servers with servers that never start.
 func enoughServersReady(s *scope) *refusal.Error {
 	if len(s.Active().Filter(s.etcd().IsHealthy)) >= s.Replicas() {
 		return nil

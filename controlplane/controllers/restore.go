@@ -147,9 +147,10 @@ func (p *plan) rejectRestore(s *scope, record *initialization.Record) {
 	p.record = record
 }
 
-// abandon plans to delete a server that was created to initialize or restore the cluster but never accepted requests. It notes
-// the failed attempt in the initialization record annotation, so that the next attempt uses a new Machine name.
+// abandon plans to delete a server that failed to initialize or restore the cluster. The server must never have accepted
+// requests.
 func (p *plan) abandon(server *clusterv1.Machine, record *initialization.Record) {
+	// Mark the attempt as failed in the initialization record annotation, so that the next attempt uses a new Machine name.
 	if !record.Abandoned {
 		record.Abandoned = true
 		p.record = record
@@ -202,8 +203,9 @@ func planRestoredServer(s *scope, p *plan) {
 		if s.now.Sub(record.Time.Time) > etcd.JoinTimeout {
 			p.waitFor(restoreSnapshot,
 				refusal.New(serverOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),
-				refusal.New(previousServersReason, "The restored server will not start while a different server responds at %s. Stop that server, or "+
-					"discard it by setting spec.restore.discardCurrentData and a new spec.restore.requestedAt", k3s.EndpointOf(s.Cluster)))
+				refusal.New(previousServersReason, "The restored server will not start while a different server responds at %s. "+
+					"Stop that server yourself, or let the operator delete the previous servers and their data: "+
+					"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time", k3s.EndpointOf(s.Cluster)))
 		}
 	}
 }

@@ -91,7 +91,8 @@ func previousServersGone(s *scope) *refusal.Error {
 	if !s.restore.connected && s.now.Sub(s.unreachableSince) >= s.grace.restore {
 		return nil
 	}
-	return refusal.New(previousServersReason, "Waiting for connections to the previous servers to close: the servers must be unreachable for %s", s.grace.restore)
+	return refusal.New(previousServersReason, "Waiting for the restore grace period to end. The servers that the restore "+
+		"replaces must be unreachable for %s, so that all connections to them have closed", s.grace.restore)
 }
 
 // tokenExists fails if the cluster has no join token. Unlike tokenAvailable, it passes if the token exists but could not be
@@ -103,8 +104,10 @@ func tokenExists(s *scope) *refusal.Error {
 	return tokenAvailable(s)
 }
 
-// tokenOpensSnapshot returns an error if the snapshot to restore was encrypted with a token other than the cluster's. The check
-// is repeated once the restore has started, because an unverified token is not loaded before then.
+// tokenOpensSnapshot returns an error if the snapshot to restore was encrypted with a token other than the cluster's.
+//
+// The check passes while the token is unavailable, which includes a token that no server could verify. The operator accepts such
+// a token only once the restore has started, so the check must run again at that point.
 func tokenOpensSnapshot(s *scope) *refusal.Error {
 	if s.requestedRestore() == nil && s.record.Restore != nil {
 		return s.catalog().CheckToken(s.record.Restore.Snapshot)
@@ -112,7 +115,8 @@ func tokenOpensSnapshot(s *scope) *refusal.Error {
 	return s.catalog().CheckToken(s.ControlPlane.Spec.Restore.Snapshot)
 }
 
-// specRenders fails if bootstrap data for the restored server cannot be rendered from the spec, or if that could not be checked.
+// specRenders checks that bootstrap data can be rendered from the spec, before a restore creates its server. It also fails if a
+// possibly transient error prevented the validation of the spec or the lookup of the snapshot.
 func specRenders(s *scope) *refusal.Error {
 	switch invalid := specAccepted(s); {
 	case invalid != nil:

@@ -38,9 +38,10 @@ func topologyVersionSettled(s *scope) *refusal.Error {
 	if want == "" || want == version {
 		return nil
 	}
-	// Allow spec.version to be an intermediate version that etcd requires before the topology's version. The user has to set it
-	// directly on the control plane, because Cluster API rejects lowering the topology's version. The topology controller does
-	// not overwrite it until all servers run it.
+	// An upgrade to the topology's version can be unsafe for etcd unless the servers first run an intermediate K3s version. Allow
+	// that intermediate version in spec.version. The user has to edit the control plane directly, because Cluster API rejects
+	// lowering the topology's version. The topology controller leaves spec.version alone until all servers run the intermediate
+	// version.
 	if _, through := k3s.UpgradeThrough(s.etcd().MemberVersions(), want); s.embeddedEtcd() && through != "" &&
 		k3s.SameMinor(version, through) && k3s.Compare(version, through) >= 0 {
 		return nil
@@ -60,7 +61,8 @@ func upgradePathSafe(s *scope) *refusal.Error {
 		from, wanted, through)
 }
 
-// versionInOrder fails for a downgrade or a skipped minor version. The CRD rejects both, except in cluster-api-k3s's API versions.
+// versionInOrder fails if spec.version would downgrade a server or skip a minor K3s version. The check is needed because CRD
+// validation does not reject these changes if they are made through an older API version from cluster-api-k3s.
 func versionInOrder(s *scope) *refusal.Error {
 	view, wanted := s.etcd(), s.ControlPlane.Spec.Version
 	for _, name := range machines.Names(s.Machines) {

@@ -37,7 +37,8 @@ func planReplicas(s *scope, p *plan) {
 func planScaleDown(s *scope, p *plan, outdated collections.Machines, checks []check) {
 	view := s.etcd()
 	machine := s.NextToDelete(view, outdated)
-	// planDelete checks the etcd quorum again. Checking it here lets the user see all failed checks at once.
+	// The call to planDelete below enforces the etcd quorum. The next line checks the quorum too, so that the user sees a quorum
+	// problem together with all other failed checks.
 	failures := append(failed(s, checks...), othersReady(s, machine, outdated), cmp.Or(mayRequestRemoval(s, machine), view.CanRemove(machine)))
 	if p.waitFor(scaleDown, failures...) || !p.planDelete(s, machine) {
 		_, deadIn := view.IsDead(machine)
@@ -45,14 +46,13 @@ func planScaleDown(s *scope, p *plan, outdated collections.Machines, checks []ch
 	}
 }
 
-// othersReady returns an error if the remaining servers are not ready for the given Machine to be deleted. They must all be
-// provisioned. During a rollout the up-to-date ones must also be ready, so that a broken spec cannot replace every working
-// server.
-//
-// Deleting a dead server requires only one other ready server, because etcd rejects new members until the dead one is removed.
+// othersReady returns an error if the given Machine must not be deleted yet because of the state of the other servers. Normally,
+// all other servers must be provisioned and at least one must be ready.
 func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Machines) *refusal.Error {
 	view := s.etcd()
 	if dead, _ := view.IsDead(machine); dead {
+		// Do not wait for new servers to be provisioned. They cannot join, because etcd rejects new members until the dead member
+		// is removed.
 		return anotherServerReady(s, machine)
 	}
 	for _, name := range machines.Names(s.Active()) {
@@ -61,19 +61,20 @@ func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Mach
 		case !other.Status.NodeRef.IsDefined():
 			return waitingForProvisioning(name)
 		case outdated.Has(machine) && !outdated.Has(other) && !view.NodeReady(other):
+			// A rollout waits for every up-to-date server, so that a broken spec cannot replace all working servers.
 			return refusal.New(serverNotReadyReason, "Waiting for the Node of the up-to-date Machine %s to become ready", name)
 		}
 	}
 	return anotherServerReady(s, machine)
 }
 
-// A server is called "held" if its Machine is deleted but the pre-terminate hook keeps it running. Many load balancers stop
-// forwarding to such a server at once. If all servers are held, the cluster can therefore be unreachable although its data is
-// intact. The control plane then creates one replacement, which joins through the IP address of a held server and becomes the
-// load balancer's new backend.
+// A server is called "held" if its Machine is being deleted but the pre-terminate hook keeps the server running. Many load
+// balancers stop forwarding to such a server at once. If all servers are held, the cluster can therefore be unreachable although
+// its data is intact. The control plane then creates one replacement, which joins through the IP address of a held server and
+// becomes the load balancer's new backend.
 
-// mayReplaceHeldServers lists the checks that must pass before a server is added to an unreachable cluster whose servers are all
-// being deleted. It omits the etcd health checks, which need a connection. That is safe because etcd rejects unsafe joins.
+// mayReplaceHeldServers lists the checks that must pass before [planReplacementOfHeldServers] creates a server. The cluster is
+// unreachable at that point, so the list omits the etcd health checks. That is safe because etcd itself rejects unsafe joins.
 var mayReplaceHeldServers = []check{
 	tokenAvailable, certificatesAvailable, endpointKnown, templateExists, specValid, noRecentCreateFailure, upgradePathSafe,
 	topologyVersionSettled,
@@ -84,8 +85,8 @@ func (s *scope) hasJoined(machine *clusterv1.Machine) bool {
 	return machine.Status.NodeRef.IsDefined() || machine.Annotations[controlplanev1.EtcdMemberAnnotation] != "" || machine.Name == s.record.Machine
 }
 
-// unreachableHeld returns the deleted Machines that the pre-terminate hook keeps running because they may hold the etcd data of
-// an unreachable cluster. It returns nil if the cluster is reachable.
+// unreachableHeld returns the held Machines of an unreachable cluster, or nil if the cluster is reachable. A held Machine is
+// being deleted, but its pre-terminate hook keeps the server running. Such a server may have the cluster's etcd data.
 func (s *scope) unreachableHeld() collections.Machines {
 	if s.workload.NodesErr == nil && s.workload.MembersErr == nil || !s.embeddedEtcd() || !s.initialized() {
 		return nil
@@ -93,20 +94,22 @@ func (s *scope) unreachableHeld() collections.Machines {
 	return s.Deleting().Filter(etcd.HasHook, s.hasJoined)
 }
 
-// onlyHeldServers reports whether the cluster is unreachable and every server that has joined it is being deleted, with at least
-// one still kept running by the pre-terminate hook.
+// onlyHeldServers reports whether an unreachable cluster has only held servers left. A server is held if its Machine is being
+// deleted but the pre-terminate hook keeps the server running. Machines that have not joined the cluster are ignored.
 func (s *scope) onlyHeldServers() bool {
 	return len(s.unreachableHeld()) > 0 && len(s.Active().Filter(s.hasJoined)) == 0
 }
 
-// planReplacementOfHeldServers creates one new server while all existing servers are being deleted, and waits for it to join. It
-// never deletes the new server on a timeout, because that server may already be an etcd voter.
+// planReplacementOfHeldServers recovers a cluster that is unreachable because all its Machines are being deleted. The
+// pre-terminate hook keeps ("holds") the old servers running. The function plans one new server, which joins them and makes the
+// cluster reachable again.
 func planReplacementOfHeldServers(s *scope, p *plan) {
 	p.requeue(slowPoll)
 	switch replacement := s.Active().Oldest(); {
 	case initialization.ReinitAllowed(s.ControlPlane):
-		// The user has set the k3s-allow-init annotation to give up the data and start a new cluster. The old servers keep their
-		// pre-terminate hooks until every Machine is being deleted, so delete the replacement Machine too.
+		// The user has set the k3s-allow-init annotation to give up the data and start a new cluster. [mayRelease] allows the old
+		// servers to shut down only when every Machine is being deleted. So if an earlier reconcile has created a new server to
+		// replace them, delete its Machine too.
 		if replacement != nil {
 			p.planDelete(s, replacement)
 		}
@@ -115,6 +118,7 @@ func planReplacementOfHeldServers(s *scope, p *plan) {
 	default:
 		p.waitFor(removeMember, refusal.New(serverNotReadyReason, "Waiting for Machine %s to join etcd and become reachable at the endpoint", replacement.Name))
 		if s.now.Sub(replacement.CreationTimestamp.Time) > etcd.JoinTimeout {
+			// Do not delete the new server automatically, because it may already be an etcd voter.
 			p.waitFor(removeMember, refusal.New(serverOverdueReason, "If Machine %s cannot join, correct the cause and delete that Machine to get a new one. "+
 				`The causes are listed under "Delete all servers" in docs/deletion.md`, replacement.Name))
 		}

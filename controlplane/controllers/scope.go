@@ -76,8 +76,9 @@ type scope struct {
 // initialization record annotation.
 func (r *Reconciler) newScope(group machines.Group) *scope {
 	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.of(group.Cluster, group.ControlPlane)}
-	// Read the savingSnapshot flag before the retries. The snapshot goroutine stores its outcome in the retries and then clears
-	// the flag, so the opposite order could miss the outcome.
+	// Keep the next two lines in this order. The goroutine that saves a snapshot first stores its outcome in s.memory.retries,
+	// and then clears s.memory.savingSnapshot. In the opposite order, this reconcile could see the flag cleared but miss the
+	// outcome.
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
 	s.retries = s.memory.retries.All(s.now)
 	s.parseRecord()

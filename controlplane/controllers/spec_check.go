@@ -34,8 +34,9 @@ func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 		case apierrors.IsInvalid(err):
 			rejected = err
 		case err == nil, apierrors.IsForbidden(err), apierrors.IsBadRequest(err), apierrors.IsAlreadyExists(err):
-			// These errors do not make the spec invalid. A quota or a policy may have changed by the time a Machine is created;
-			// if not, the creation will report the error.
+			// The dry run succeeded, or failed for a reason that does not make the spec invalid, such as a quota or an admission
+			// policy. That obstacle may be gone by the time a Machine is created. If it is not, the creation will report the
+			// error.
 		default:
 			return fmt.Errorf("validating the KThreesConfig of KThreesControlPlane %s with a dry run: %w", s.ControlPlane.Name, err)
 		}
@@ -81,7 +82,8 @@ func specValidCondition(s *scope, rejected error) metav1.Condition {
 // maxSpecProblems is the maximum number of problems that the SpecValid condition lists, to limit the size of its message.
 const maxSpecProblems = 20
 
-// readDropIns reads the K3s drop-in files that the spec and the existing servers take from Secrets.
+// readDropIns loads the K3s config drop-in files whose content is stored in Secrets (files[].contentFrom). It covers the files in
+// the control plane's spec and in the KThreesConfigs of the existing Machines.
 func (r *Reconciler) readDropIns(ctx context.Context, s *scope) (err error) {
 	specs := []*bootstrapv1.KThreesConfigSpec{&s.ControlPlane.Spec.KThreesConfigSpec}
 	for _, config := range s.Configs {

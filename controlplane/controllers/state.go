@@ -20,7 +20,8 @@ const (
 	uploadCAsOperation     = "CertificateAuthorities/"
 	saveSnapshotOperation  = "Snapshot/"
 
-	// failedSnapshotOperation has an entry in [clusterState.retries] only if the last attempt to save a snapshot failed.
+	// failedSnapshotOperation is the key under which [clusterState.retries] stores the error of the last attempt to save a
+	// snapshot. A successful attempt deletes the entry.
 	failedSnapshotOperation = "Snapshot/failed"
 )
 
@@ -48,7 +49,8 @@ type clusterState struct {
 	// KThreesConfigs and infrastructure machines. Each is the earliest time at which the action may run again.
 	nextRecordsWarning, nextCleanup time.Time
 
-	// waiting lists the checks that failed in the previous reconcile, so that they are not reported again.
+	// waiting lists the changes that preflight checks blocked in the previous reconcile. [Reconciler.reportWaits] uses the list
+	// to avoid repeating an event or a log line.
 	waiting []blockedChange
 }
 

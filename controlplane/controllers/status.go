@@ -51,8 +51,8 @@ func (r *Reconciler) event(s *scope, eventType, reason, action, format string, a
 	r.Recorder.Eventf(s.ControlPlane, nil, eventType, reason, action, format, args...)
 }
 
-// setCondition sets a condition on the control plane or a Machine. During the grace period of an unreachable cluster, it does not
-// replace a known status with Unknown.
+// setCondition sets a condition on the control plane or a Machine. When the workload cluster becomes unreachable, a True or False
+// status does not change to Unknown at once. The change is delayed by the remote conditions grace period.
 func (s *scope) setCondition(object conditions.Setter, c metav1.Condition) {
 	if last := conditions.Get(object, c.Type); c.Status == metav1.ConditionUnknown && s.inGracePeriod() && last != nil &&
 		last.Status != metav1.ConditionUnknown && last.Reason != controlplanev1.NotInitializedReason {
@@ -157,9 +157,11 @@ func reportLastRemediation(s *scope) {
 // reportInitialized sets status.initialization.controlPlaneInitialized once the initialization is recorded, and never clears it.
 func (r *Reconciler) reportInitialized(s *scope, p *plan) {
 	recorded := s.record.Served || p.record != nil && p.record.Served
-	// After clusterctl move, wait until the cluster is reachable, because setting controlPlaneInitialized starts the
-	// MachineHealthCheck timeouts. A new server cannot join until the field is set, so do not wait if the cluster may need one to
-	// become reachable: with an external datastore, or when all servers are being deleted.
+	// clusterctl move clears the status, so the field must be set again. Setting it starts the MachineHealthCheck timeouts, so
+	// normally wait until the cluster is reachable.
+	//
+	// There are two exceptions: the cluster has an external datastore, or all its servers are being deleted. Such a cluster may
+	// stay unreachable until a new server joins, and no server can join before the field is set.
 	due := s.workload.Ready || !s.embeddedEtcd() || s.onlyHeldServers()
 	if recorded && due && !s.initializedInStatus() {
 		s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true)
@@ -216,8 +218,8 @@ func (r *Reconciler) reportCredentials(s *scope) {
 	}
 }
 
-// reportWaits records a warning event for preflight checks that have newly failed. Failures are only logged while they are
-// expected, such as while a server is starting or being deleted.
+// reportWaits records a warning event for preflight checks that have newly failed. Some failures are expected, for example while
+// a server is starting or being deleted. An expected failure gets a log line instead of an event.
 func (r *Reconciler) reportWaits(ctx context.Context, s *scope, p *plan) {
 	var warnings []string
 	for _, blocked := range p.waiting {

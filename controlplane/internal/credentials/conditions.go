@@ -147,7 +147,8 @@ func (r *Report) separationAdvice() string {
 	case !r.Certificates.RotationSeparates():
 		return `To isolate the CAs from each other, follow "Separate CAs that share a root" in docs/certificates.md`
 	case !limit.IsZero():
-		return fmt.Sprintf("To isolate the CAs from each other, replace the workers that were created before %s, then %s", text.Time(limit), rotate)
+		return fmt.Sprintf("A CA rotation cannot isolate the CAs yet, because the certificates of old workers might no longer "+
+			"be trusted. First replace the workers that were created before %s. Then %s", text.Time(limit), rotate)
 	}
 	return "To isolate the CAs from each other, " + rotate
 }

@@ -32,8 +32,9 @@ type Input struct {
 	// RotateCAsAfter requests a rotation of the CAs that were created before this time. Zero requests none.
 	RotateCAsAfter time.Time
 
-	// OnlySecretsLeft is true if a restore is requested for a cluster that has no Machines and no recorded CA fingerprints. There
-	// is then nothing to verify the CA Secrets against.
+	// OnlySecretsLeft is true if only the cluster's Secrets have survived and the user has requested a snapshot restore. The
+	// cluster has no Machines, and Record has no CA fingerprints. The CA Secrets are then used without verification, because
+	// there is nothing to compare them with.
 	OnlySecretsLeft bool
 
 	// SnapshotTokenHash is the token hash of the snapshot that is being restored, or empty if it is unknown.
@@ -46,8 +47,10 @@ type Input struct {
 	// Secret or a CA Secret was lost.
 	TokenCopies func(ctx context.Context) ([]token.Token, error)
 
-	// OldestWorker returns the creation time of the cluster's oldest worker, or zero if there are no workers. A CA rotation calls
-	// it before moving the client CA to a new root CA, because that would invalidate the certificates of old workers.
+	// OldestWorker returns the creation time of the cluster's oldest worker, or zero if there are no workers.
+	//
+	// A CA rotation can give the client CA its own root CA, but the certificates of old workers might then no longer be trusted.
+	// The rotation therefore skips that step if the oldest worker predates [certs.Set.ReplaceWorkersBefore].
 	OldestWorker func(ctx context.Context) (time.Time, error)
 }
 

@@ -114,15 +114,17 @@ func (v *View) IsStarting(machine *clusterv1.Machine) bool {
 	return v.Now.Sub(node.CreationTimestamp.Time) < readyTimeout
 }
 
-// RunningVersion returns the kubelet version of a Machine, or its spec.version if the Node has not reported one. It returns "" if
-// the Machine never had a Node. This lets the user revert an upgrade to a version that fails to start.
+// RunningVersion returns the K3s version that a Machine's server runs, or "" if the Machine never had a Node.
 func (v *View) RunningVersion(machine *clusterv1.Machine) string {
 	if info := machine.Status.NodeInfo; info != nil && info.KubeletVersion != "" {
 		return info.KubeletVersion
 	}
 	if machine.Status.NodeRef.IsDefined() || v.NodeOf(machine) != nil {
+		// The Machine has a Node, but the kubelet version is not known yet.
 		return machine.Spec.Version
 	}
+	// Do not fall back to spec.version, because this server may have failed to start with it. If that version counted as running,
+	// reverting the failed upgrade would be rejected as a downgrade.
 	return ""
 }
 

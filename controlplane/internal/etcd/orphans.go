@@ -14,8 +14,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// Orphans returns the etcd members and server Nodes that have no Machine, as "etcd member a" and "Node b". It omits the
-// leftover Nodes of servers that are no longer in etcd.
+// Orphans returns the etcd members and server Nodes that have no Machine. Each entry has the form "etcd member <name>" or
+// "Node <name>". A Node does not count as an orphan if its server has already left etcd.
 func (v *View) Orphans() []string {
 	members, nodes := map[*k3s.Member]bool{}, map[*corev1.Node]bool{}
 	for _, machine := range v.Machines {
@@ -86,8 +86,10 @@ func (v *View) ServerWithoutMemberName() string {
 	return ""
 }
 
-// RemovalEnded reports whether K3s has finished handling the etcd member removal that a placeholder Node requests. It is true if
-// the member was removed, or if K3s rejected the request by deleting the removal annotation from the Node.
+// RemovalEnded reports whether K3s has either removed an etcd member or rejected the request to remove it.
+//
+// K3s accepts such a request only as an annotation on a Node. The placeholder argument is the temporary Node that the operator
+// created to carry the annotation for a member without a Node. K3s rejects the request by deleting the annotation.
 func (v *View) RemovalEnded(placeholder *corev1.Node) bool {
 	removed := placeholder.Annotations[k3s.EtcdRemovedNodeNameAnnotation]
 	rejected := removed == "" && placeholder.Annotations[k3s.EtcdRemoveAnnotation] != "true"
@@ -115,8 +117,9 @@ func (v *View) StaleNodes() []*corev1.Node {
 // servers that are still starting.
 func (v *View) Problems() []string {
 	var problems []string
-	advice := "Restore the Machine from a newer backup of the management cluster. Do not delete the Node: K3s would remove its etcd member, " +
-		"and no Machine has an etcd member that could keep the cluster running"
+	advice := "Restore the Machine from a newer backup of the management cluster. Do not delete the Node: " +
+		"K3s would then remove this server from etcd. The existing Machines could not keep the cluster running, " +
+		"because none of them is an etcd member"
 	for _, machine := range v.sorted() {
 		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue && !v.IsStarting(machine) {
 			problems = append(problems, "Machine "+machine.Name+": "+message)

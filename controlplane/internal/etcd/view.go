@@ -92,13 +92,14 @@ func (v *View) MemberOf(machine *clusterv1.Machine) *k3s.Member {
 	return member
 }
 
-// PresumedMemberOf returns the etcd member of a Machine, or nil. If the Machine has bootstrap data but was never matched to a
-// Node or a member, it assumes that a voter without a Machine belongs to it. This guess is needed because some infrastructure
-// providers do not report the address that etcd uses.
+// PresumedMemberOf is like [View.MemberOf], but guesses the etcd member if none matches the Machine. The guess is needed because
+// some infrastructure providers do not report the address that etcd uses.
 func (v *View) PresumedMemberOf(machine *clusterv1.Machine) *k3s.Member {
 	if member := v.MemberOf(machine); member != nil {
 		return member
 	}
+	// A Machine that has bootstrap data, but was never matched to a Node or a member, may have joined etcd unnoticed. If a voter
+	// has neither a Machine nor a Node, assume that this voter is the Machine's member.
 	if machine.Spec.Bootstrap.DataSecretName != nil && !machine.Status.NodeRef.IsDefined() && v.MemberNameOf(machine) == "" {
 		return v.OrphanedVoter()
 	}

@@ -35,8 +35,11 @@ const (
 	GuessedManager = "before-first-apply"
 )
 
-// Sync updates the fields that change without a rollout on all Machines and the objects that they reference: metadata, deletion
-// timeouts, readiness gates, taints, and the owner reference that a backup omits.
+// Sync updates all Machines in place, without a rollout. It applies their labels, annotations, deletion timeouts, readiness gates
+// and taints. Their KThreesConfigs and infrastructure machines get the labels and annotations too.
+//
+// Sync also sets each Machine's owner reference to the control plane, which is missing after the Machine is restored from a
+// backup.
 func (w *Writer) Sync(ctx context.Context) error {
 	for _, name := range Names(w.Machines) {
 		if err := w.syncMachine(ctx, w.Machines[name]); err != nil {
@@ -54,7 +57,7 @@ func (w *Writer) syncMachine(ctx context.Context, machine *clusterv1.Machine) er
 	if machineNeedsApply(machine, desired) {
 		err := w.applyMachine(ctx, desired)
 		if apierrors.IsConflict(err) && !machine.DeletionTimestamp.IsZero() {
-			// The UID precondition failed, so the Machine no longer exists.
+			// The deletion has finished since the Machine was read. The apply failed because no Machine has its UID any more.
 			return nil
 		}
 		if err != nil {
@@ -100,9 +103,9 @@ func (w *Writer) applyMetadata(ctx context.Context, current client.Object) error
 // metadataOwner returns the field manager to use when applying an object's labels and annotations, normally metadataManager.
 func metadataOwner(object client.Object) string {
 	for _, entry := range object.GetManagedFields() {
-		// cluster-api-k3s up to v0.4 applied labels and annotations as fieldManager. Keep using that manager, because no other
-		// manager can remove them. Do not use it if it also owns the spec, because applying only the metadata would delete the
-		// spec.
+		// cluster-api-k3s up to v0.4 applied labels and annotations with the field manager capi-kthreescontrolplane. Only that
+		// field manager can remove them, so keep using it for such an object. The exception is an object whose spec is owned by
+		// the same field manager: applying only the metadata would then delete the spec.
 		if entry.Manager == fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil &&
 			!bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:spec"`)) {
 			return fieldManager
@@ -120,7 +123,8 @@ func (w *Writer) annotateExpiry(ctx context.Context, machine *clusterv1.Machine,
 	// K3s issues its certificates just before it registers the Node, so the Node's creation time gives their expiry date.
 	expiry := node.CreationTimestamp.Add(k3s.CertificateLifetime)
 	if expiry.Before(w.Etcd.Now) {
-		// K3s must have renewed the certificates during a restart, so their real expiry date is unknown.
+		// The original certificates have expired, so K3s has presumably renewed them during a restart. The expiry date of the
+		// renewed certificates is unknown.
 		return nil
 	}
 	patch := client.MergeFrom(config.DeepCopy())
@@ -161,8 +165,9 @@ func machineNeedsApply(current, desired *clusterv1.Machine) bool {
 		!equality.Semantic.DeepEqual(current.Spec.Taints, desired.Spec.Taints)
 }
 
-// metadataApplied reports whether an object has the given labels and annotations, and the manager owns no others. It reads the
-// managed fields, so no state has to be kept between reconciles.
+// metadataApplied reports whether a server-side apply of the given labels and annotations is unnecessary. The object must already
+// have them, and the given field manager must own no other labels or annotations. Ownership is read from the object's managed
+// fields, so no state has to be kept between reconciles.
 func metadataApplied(current client.Object, manager string, labels, annotations map[string]string) bool {
 	var applied struct {
 		Metadata struct {

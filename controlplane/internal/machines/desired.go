@@ -37,8 +37,8 @@ type Creation struct {
 	// Snapshot is the name or path of the etcd snapshot that the new server will restore. It is empty for all other servers.
 	Snapshot string
 
-	// First is true if the server will initialize the cluster. Its KThreesConfig gets the init bootstrap role later, after the
-	// Machine's name has been saved in the initialization record annotation.
+	// First is true if the server will initialize the cluster. Its KThreesConfig is then created without a bootstrap role. The
+	// controller assigns the init role later, after it has recorded which Machine initializes the cluster.
 	First bool
 
 	FailureDomain string
@@ -74,9 +74,11 @@ func (d *Desired) Machine(machine *clusterv1.Machine) *clusterv1.Machine {
 	}
 	desired.Spec.Taints = template.Spec.Taints
 	if len(template.Spec.Taints) > 0 && !feature.Gates.Enabled(feature.MachineTaintPropagation) {
-		// Cluster API's webhook rejects new taints while the feature gate is disabled, so leave the Machine's taints unchanged.
-		// Clearing them would be unsafe: if the gate was disabled by mistake, workloads could be scheduled on the servers of
-		// every cluster.
+		// While the MachineTaintPropagation feature gate is disabled, Cluster API's webhook rejects new taints. So keep the
+		// taints that the Machine already has.
+		//
+		// Do not remove them either. The gate affects all clusters, so disabling it by mistake would then allow workloads to be
+		// scheduled on the servers of every cluster.
 		desired.Spec.Taints = machine.Spec.Taints
 	}
 	return desired
@@ -124,8 +126,9 @@ func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 	}
 	member := d.Etcd.MemberNameOf(machine)
 	if d.Record.Restores() && machine.Name != d.Record.Machine {
-		// During a restore, keep the member name that is already on an old Machine. The restored server may have reused its
-		// address, and a lookup would then return the wrong member.
+		// This Machine predates the restore, so keep its etcd member annotation unchanged. MemberNameOf can match by IP address,
+		// and the restored server may have reused this Machine's address. MemberNameOf would then return the restored server's
+		// member.
 		member = machine.Annotations[controlplanev1.EtcdMemberAnnotation]
 	}
 	if member != "" {

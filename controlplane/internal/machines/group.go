@@ -47,7 +47,8 @@ type Group struct {
 	InfraErr error
 }
 
-// Read reads a control plane's Group from the cache.
+// Read fetches a control plane's Machines, their KThreesConfigs and infrastructure machines, and the infrastructure template. It
+// reads from cache, and uses apiReader only if a cached read of an infrastructure object times out.
 func Read(ctx context.Context, cache, apiReader client.Reader, cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane) (Group, error) {
 	g := Group{
 		Cluster: cluster, ControlPlane: controlPlane,
@@ -160,15 +161,16 @@ func (g *Group) MaxSurge() int {
 // Names returns the sorted names of Machines. Iterating in this order keeps messages stable between reconciles.
 func Names(machines collections.Machines) []string { return slices.Sorted(maps.Keys(machines)) }
 
-// BootStart returns when a Machine's server began to boot, or zero if it has no bootstrap data. This is the time when the
-// bootstrap data or the infrastructure became ready, whichever is later. The infrastructure is ignored until it is ready, because
-// some providers report it as ready only once K3s runs.
+// BootStart estimates when a Machine's server began to boot. It returns zero if the Machine has no bootstrap data.
 func (g *Group) BootStart(machine *clusterv1.Machine) time.Time {
-	// Bootstrap data counts as soon as the KThreesConfig has it, because Cluster API will pass it on even to a deleted Machine.
+	// The server can boot once the KThreesConfig has bootstrap data, even if the Machine does not reference the data yet.
+	// Deleting the Machine does not prevent that: Cluster API also copies the reference to a Machine that is being deleted.
 	start := renderedAt(g.Configs[machine.Name])
 	if start.IsZero() && machine.Spec.Bootstrap.DataSecretName == nil {
 		return start
 	}
+	// Booting needs both bootstrap data and infrastructure, so take the later of the times when they became ready. If the
+	// infrastructure is not ready, the server may be booting anyway: some providers report readiness only once K3s runs.
 	for _, step := range []string{clusterv1.MachineBootstrapConfigReadyCondition, clusterv1.MachineInfrastructureReadyCondition} {
 		if c := conditions.Get(machine, step); c != nil && c.Status == metav1.ConditionTrue && c.LastTransitionTime.After(start) {
 			start = c.LastTransitionTime.Time

@@ -27,11 +27,12 @@ const (
 )
 
 // NewName generates a Machine name from spec.machineNaming.template. If the template fails, it uses the default name pattern.
-// This happens only if the failure depends on the random suffix, because [Group.CheckNaming] rejects other broken templates.
 func (g *Group) NewName() string {
 	random := utilrand.String(randomLength)
 	name, err := g.renderName(random)
 	if err != nil {
+		// [Group.CheckNaming] rejects broken templates, but tries only one value of .random. A template that branches on .random
+		// can pass that check and still fail here.
 		return truncateName(g.ControlPlane.Name+"-"+random, random)
 	}
 	return name

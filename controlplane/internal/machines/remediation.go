@@ -83,8 +83,8 @@ func (g *Group) Unhealthy() collections.Machines {
 func (g *Group) NextRemediation(machine *clusterv1.Machine, outdated bool, now time.Time) (Remediation, time.Duration) {
 	record := Remediation{Machine: machine.Name, Timestamp: metav1.NewTime(now.UTC().Truncate(time.Second))}
 	if pending := g.PendingRemediation(); pending != nil && pending.Machine != machine.Name {
-		// The control plane stores only one pending remediation. Keep the retry count of the remediation that is about to be
-		// overwritten.
+		// The control plane's annotation holds only one remediation, so the new record will overwrite the pending remediation of
+		// a different Machine. Copy that remediation's retry count into the new record, so that the count is not lost.
 		record.RetryCount = pending.RetryCount
 	}
 	last, spec := RemediationFor(machine), g.ControlPlane.Spec.Remediation

@@ -19,14 +19,16 @@ import (
 
 // kind describes one control plane annotation that is backed up in a Secret. An empty value is the same as a missing annotation.
 type kind struct {
-	// annotation is the name of the control plane annotation. key is where the backup Secret stores its value.
+	// annotation is the name of the annotation on the KThreesControlPlane. key is the data key under which the backup Secret
+	// stores a copy of the annotation's value.
 	annotation, key string
 
-	// compare optionally orders two values of the annotation. It returns a positive number if a is newer than b, a negative
-	// number if a is older, and zero if it cannot tell. A nonzero result overrides the revision numbers.
+	// compare tells [Merge] which of two values is newer: the annotation's value or its copy in the Secret. It returns a positive
+	// number if a is newer than b, a negative number if a is older, and zero if the order is unknown. If compare is nil or
+	// returns zero, Merge decides by the revision numbers of the control plane and the Secret.
 	//
-	// Set compare if an old value could cause data loss. The revision numbers do not detect every old value, because kubectl
-	// apply can revert one annotation and leave the revision unchanged.
+	// Revision numbers can miss an outdated value, because kubectl apply can revert an annotation without reverting the control
+	// plane's revision number. So set compare if acting on an outdated value could lose data.
 	compare func(a, b string) int
 }
 
@@ -74,13 +76,15 @@ func sameRecords(annotations map[string]string, stored Data) bool {
 
 // Merge returns a copy of the control plane's annotations, with stale values replaced by those from the backup Secret.
 //
-// The annotations are stale if the Secret has a higher revision number, as happens after kubectl replace. Otherwise the
-// annotations are normally kept, even if the Secret has different values.
+// The Secret's values win if the Secret has the higher revision number, as happens after kubectl replace. Otherwise the
+// annotations win. The exception is a record whose own content shows which value is newer (see [kind.compare]): there, the newer
+// value always wins.
 func Merge(annotations map[string]string, stored Data) map[string]string {
 	merged := make(map[string]string, len(annotations))
 	maps.Copy(merged, annotations)
-	// The annotations can be newer than the Secret for several reasons: writing the Secret failed, the Secret was deleted or
-	// restored from an old backup, or a user or an older operator changed the annotations.
+	// A difference alone does not make the control plane's annotations stale, because the backup Secret can be the outdated copy.
+	// Writing the Secret may have failed, or the Secret may have been deleted or restored from an old backup. A user or an older
+	// release of the operator may also have changed the annotations without updating the Secret.
 	replaced := stored.revision() > revisionOf(annotations)
 	for _, k := range kinds {
 		value, useStored := string(stored[k.key]), replaced
@@ -100,8 +104,10 @@ func Merge(annotations map[string]string, stored Data) map[string]string {
 	return merged
 }
 
-// Stamp prepares the control plane's annotations for saving. It sets the revision annotation, which it increases if a backed-up
-// value has changed, and returns the new data for the backup Secret.
+// Stamp returns the new data for the Secret that backs up the control plane's annotations. stored is the Secret's current data.
+//
+// Stamp writes the same revision number to the returned data and to the annotations map. It increases the number if a record in
+// the annotations differs from its stored copy. [Merge] later compares the two numbers to find the newer copy.
 func Stamp(annotations map[string]string, stored Data, now time.Time) Data {
 	revision := max(revisionOf(annotations), stored.revision())
 	if !sameRecords(annotations, stored) {

@@ -17,12 +17,16 @@ import (
 // Store reads and writes a control plane's state annotations and the Secret that backs them up. Use a new Store for each
 // reconcile, and call Load before Save.
 type Store struct {
-	// Keeper reads and writes the backup Secret. Do not compute Keeper.Initialized from that Secret's content: a Secret left over
-	// from a deleted cluster would make the new cluster look initialized, and would then be adopted.
+	// Keeper reads and writes the Secret that backs up the annotations.
+	//
+	// Do not compute Keeper.Initialized from that Secret's content. The Secret may be left over from a deleted cluster with the
+	// same name, and would make the new cluster look initialized. If Initialized is true, the Keeper adopts leftover Secrets, so
+	// the new cluster would inherit the deleted cluster's state.
 	Keeper clustersecret.Keeper
 
-	// Written points to the revision number that was last written to the backup Secret. A cached Secret with a lower revision is
-	// stale. The caller must keep the value between reconciles.
+	// Written is where the Store remembers the revision number of its last write to the backup Secret. The number increases
+	// whenever the Secret's data changes, so a cached Secret with a lower number is stale. The caller must pass the same variable
+	// in every reconcile.
 	Written *int64
 
 	// annotations holds the control plane's annotations as stored in the API server, without the in-memory repairs made by Load.
@@ -60,15 +64,17 @@ func (s *Store) Foreign() *refusal.Error { return s.foreign }
 func (s *Store) read(ctx context.Context) (*corev1.Secret, error) {
 	key := client.ObjectKey{Namespace: s.Keeper.Cluster.Namespace, Name: s.name()}
 	cached, err := clustersecret.Read(ctx, key, s.Keeper.Client)
-	// A cached Secret that matches the annotations can still be stale, because the annotations may have been reverted to the same
-	// old values. So also compare its revision with the one that was last written.
+	// The cached Secret is normally up to date if it matches the control plane's annotations. But both can be outdated: the cache
+	// may lag, and kubectl replace may have reverted the annotations. To detect that, also require the cached Secret to have at
+	// least the revision number that this process last wrote.
 	if err == nil && Agree(s.annotations, cached.Data) && Data(cached.Data).revision() >= *s.Written {
 		return cached, nil
 	}
 	live, err := clustersecret.Read(ctx, key, s.Keeper.APIReader)
 	if err == nil {
-		// Remember the Secret's revision even if it is lower than the last one written, as happens when the Secret is restored
-		// from a backup.
+		// The API server has the current revision number, so remember it. It can be lower than the number that this process last
+		// wrote, if the Secret was restored from a backup. Keeping the higher number would make the cached Secret look stale in
+		// every reconcile.
 		*s.Written = Data(live.Data).revision()
 	}
 	return live, err
@@ -91,8 +97,8 @@ func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 	if s.foreign != nil {
 		if s.foreign.RetryAfter > 0 && !maps.Equal(annotations, s.annotations) {
 			// The backup Secret is left over from a deleted cluster with the same name. Save nothing until it is garbage
-			// collected. Otherwise the new cluster would be marked as initialized, and an initialized cluster would adopt the
-			// leftover Secret.
+			// collected. Saving the initialization record would mark this cluster as initialized. The Keeper would then adopt the
+			// leftover Secret, with the deleted cluster's state.
 			return fmt.Errorf("saving the records: %s", s.foreign.Message)
 		}
 		return s.annotate(ctx, annotations)
@@ -109,7 +115,8 @@ func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 		return err
 	}
 	if !maps.EqualFunc(data, stored, bytes.Equal) {
-		// Remember the revision before writing the Secret, because a write that returns an error may still have succeeded.
+		// Remember the new revision number before writing the Secret, because a write that returns an error may still have
+		// succeeded. [Store.read] needs the number to recognize that the cached Secret predates this write.
 		*s.Written = data.revision()
 		if err := s.write(ctx, data); err != nil {
 			return err

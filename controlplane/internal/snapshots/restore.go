@@ -60,8 +60,9 @@ func (c *Catalog) find(name string) snapshot.Snapshot {
 	if name == controlplanev1.LatestSnapshot {
 		name = cmp.Or(c.Verified(), name)
 	} else {
-		// Also search the control plane's snapshots annotation. Unlike c.Known, it includes snapshots that were encrypted with an
-		// unknown token. The user can request those by name, but "latest" never selects them.
+		// The candidates so far omit snapshots that were encrypted with a token that this cluster is not known to have used.
+		// "latest" must never select such a snapshot, but the user may request one by name. So also search the control plane's
+		// snapshots annotation, which includes them.
 		recorded, _ := snapshot.RecordOf(c.ControlPlane)
 		candidates = slices.Concat(candidates, recorded)
 	}
@@ -83,6 +84,7 @@ func (c *Catalog) CheckRequest() *refusal.Error {
 		return refusal.New(UnavailableReason, "spec.restore.requestedAt is in the future. Set it to the current time")
 	case wanted.Name == "":
 		return refusal.New(UnavailableReason, `Cannot resolve "latest": no snapshot in a bucket is known. `+
+			"The operator considers only the S3 snapshots that this cluster's servers have reported. "+
 			"Set spec.restore.snapshot to the name of a snapshot, or to the path of a file on the new server")
 	case !path.IsAbs(wanted.Name) && !c.HasBucket():
 		return refusal.New(UnavailableReason, "No bucket is configured. Set spec.kthreesConfigSpec.serverConfig.etcdSnapshots.s3 to the bucket that has the snapshot")

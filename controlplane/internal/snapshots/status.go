@@ -43,7 +43,8 @@ func (c *Catalog) Condition(view *etcd.View, isOutdated collections.Func, notIni
 		return condition(metav1.ConditionUnknown, controlplanev1.ConnectionDownReason, "The servers are unreachable. "+known)
 	case isOverdue(settings.Schedule, c.expectedSince(last), c.Now):
 		return condition(metav1.ConditionFalse, controlplanev1.SnapshotOverdueReason,
-			fmt.Sprintf("At least two snapshots of the schedule %q are missing. %s. Check the K3s logs on the servers", settings.Schedule, known))
+			fmt.Sprintf("No new snapshot has appeared for at least two runs of the schedule %q. %s. Check the K3s logs on the servers",
+				settings.Schedule, known))
 	case retention != "":
 		return condition(metav1.ConditionTrue, controlplanev1.SnapshotRetentionDiffersReason, retention)
 	case last == nil:
@@ -65,19 +66,20 @@ func (c *Catalog) last() *snapshot.Snapshot {
 
 // expectedSince returns the time from which to count missed scheduled snapshots. This is normally the time of the last snapshot.
 func (c *Catalog) expectedSince(last *snapshot.Snapshot) time.Time {
-	// Never count from before the cluster was initialized or restored. The bucket can hold older snapshots, from before the
-	// restore or from a deleted cluster.
+	// Scheduled snapshots cannot have been missed before the cluster was initialized or restored, so never return an earlier
+	// time. The last snapshot can be older than that, if the bucket holds snapshots from before the restore or from a deleted
+	// cluster.
 	times := []time.Time{c.Record.Time.Time}
 	switch {
 	case last != nil:
 		times = append(times, last.Created.Time)
 	case len(c.Machines) > 0 && c.HasBucket():
-		// No snapshot is in the bucket yet. Count from the creation of the oldest Machine, because earlier Machines may not have
-		// had the bucket configured.
+		// No snapshot is in the bucket yet. Expect snapshots only since the oldest existing Machine was created. Machines that
+		// have since been deleted may not have had the bucket configured.
 		times = append(times, c.Machines.Oldest().CreationTimestamp.Time)
 	case len(c.Machines) > 0:
-		// No snapshot is known. Count from the creation of the newest Machine, because earlier snapshots may have been lost with
-		// the disk of the server that it replaced.
+		// No snapshot is known, and snapshots are stored only on the servers' disks. Expect snapshots only since the newest
+		// Machine was created. That Machine may have replaced a server, whose snapshots were lost with its disk.
 		times = append(times, c.Machines.Newest().CreationTimestamp.Time)
 	}
 	return slices.MaxFunc(times, time.Time.Compare)
@@ -95,8 +97,11 @@ func isOverdue(schedule string, since, now time.Time) bool {
 }
 
 // retentionDifference returns a warning if the servers keep a different number of S3 snapshots than the spec requests, and ""
-// otherwise. The warning asks the user to start a rollout, because setting s3.retention to the same value as retention does not
-// count as a spec change.
+// otherwise.
+//
+// If s3.retention is unset, the spec requests the number in etcdSnapshots.retention, but older K3s versions keep 5. The fix is to
+// set s3.retention to the requested number. The operator treats that value as equal to an unset field and starts no rollout, so
+// the warning asks the user to start one.
 func (c *Catalog) retentionDifference(isOutdated collections.Func) string {
 	if !c.HasBucket() {
 		return ""

@@ -64,8 +64,8 @@ type Observation struct {
 	// PreviousServers is true during a restore if the control plane endpoint still routes to a server from before the restore.
 	PreviousServers bool
 
-	// PreviousCAs is true if the server at the control plane endpoint does not use the CA in Query.ServerCA yet. CAsErr is set if
-	// the server's CA could not be read.
+	// PreviousCAs is true if the server at the control plane endpoint still uses the CAs from before a CA rotation. That is
+	// detected by comparing the server's CA with Query.ServerCA. CAsErr is set if the server's CA could not be read.
 	PreviousCAs bool
 	CAsErr      error
 

@@ -128,9 +128,9 @@ func (r *Remote) EtcdLeaseHolder(ctx context.Context) (string, error) {
 	return ptr.Deref(lease.Spec.HolderIdentity, ""), err
 }
 
-// Snapshots implements [Cluster]. It reads from the API server, because watching snapshots would take a third of the operator's
-// memory per cluster. The Node watch still triggers a reconcile when the snapshot list changes, because K3s then updates an
-// annotation on the server's Node.
+// Snapshots implements [Cluster]. It reads from the API server instead of a cache. A watch on snapshots would account for a third
+// of the memory that the operator needs for each cluster. The Node watch still triggers a reconcile when the snapshot list
+// changes, because K3s then updates an annotation on the server's Node.
 func (r *Remote) Snapshots(ctx context.Context, controlPlane *controlplanev1.KThreesControlPlane) (listed []snapshot.Snapshot, err error) {
 	err = r.uncached(ctx, func(c client.Client) error {
 		listed, err = snapshot.ListOf(ctx, c, controlPlane)
