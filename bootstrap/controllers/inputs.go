@@ -63,8 +63,8 @@ func (r *Reconciler) secretGetter(ctx context.Context, config *bootstrapv1.KThre
 		if apierrors.IsNotFound(err) {
 			r.unlabelled.await(key, "", client.ObjectKeyFromObject(config))
 		} else if err == nil && secret.Labels[clusterv1.ClusterNameLabel] == "" {
-			// Also watch a Secret that exists. The user may need to fix its content, and a MachinePool's bootstrap data must
-			// reflect every change to it.
+			// The Secret exists, but the manager does not watch it, because it lacks the cluster name label. Watch it here: the
+			// user may need to fix its content, and a MachinePool's bootstrap data must reflect every change to the Secret.
 			r.unlabelled.await(key, secret.ResourceVersion, client.ObjectKeyFromObject(config))
 		}
 		return secret, err

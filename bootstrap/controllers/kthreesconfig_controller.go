@@ -258,8 +258,8 @@ func (r *Reconciler) takeInitLock(ctx context.Context, s *scope) error {
 // releaseInitLock releases the init lock once the control plane is initialized. Each attempt costs an API request, so the lock is
 // released only once per KThreesConfig.
 func (r *Reconciler) releaseInitLock(ctx context.Context, s *scope) error {
-	// Servers without a role annotation also release the init lock. The cluster-api-k3s provider created those servers, and
-	// may not have released the lock.
+	// Release the lock when reconciling any server that does not have the join role. This includes servers with no role
+	// annotation: the cluster-api-k3s provider created those servers, and may have left the lock in place.
 	if !s.owner.controlPlane || legacy.BootstrapRole(s.config) == bootstrapv1.RoleJoin ||
 		!conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition) {
 		return nil

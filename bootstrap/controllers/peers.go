@@ -10,10 +10,11 @@ import (
 	"sigs.k8s.io/cluster-api/util/collections"
 )
 
-// readPeers returns the IP addresses of the cluster's other servers. Internal addresses come first, and older Machines come before
-// newer ones. Machines that are being deleted are included, because a new server may need to copy the etcd data from them. A
-// pre-terminate hook keeps them running until then.
+// readPeers returns the IP addresses of the cluster's other servers. Internal addresses come first, and older Machines come
+// before newer ones.
 func (r *Reconciler) readPeers(ctx context.Context, s *scope) ([]netip.Addr, error) {
+	// Include Machines that are being deleted, because a new server may need to copy the etcd data from them. A pre-terminate
+	// hook keeps each of those Machines running until its etcd member is removed.
 	servers, err := collections.GetFilteredMachinesForCluster(ctx, r.Client, s.cluster, collections.ControlPlaneMachines(s.cluster.Name))
 	if err != nil {
 		return nil, fmt.Errorf("listing the servers of Cluster %s: %w", s.cluster.Name, err)

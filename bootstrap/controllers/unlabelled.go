@@ -25,8 +25,9 @@ const (
 	// watchRetry is how long to wait before requeuing the affected KThreesConfigs when a Secret watch fails.
 	watchRetry = 10 * time.Second
 
-	// changeDelay is how long to wait before requeuing the affected KThreesConfigs when a Secret changes. A new watch can report
-	// a stale resourceVersion, which is mistaken for a change. Without the delay, that would cause a busy loop.
+	// changeDelay is how long to wait before requeuing the affected KThreesConfigs when a Secret changes. The delay prevents a
+	// busy loop: a new watch can report a stale resourceVersion, which looks like a change and triggers a reconcile. That
+	// reconcile starts a new watch, which can report the stale resourceVersion again.
 	changeDelay = time.Second
 )
 

@@ -41,8 +41,9 @@ func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
 	return reflect.DeepEqual(first, second)
 }
 
-// server is the configuration of a server that joins the cluster, normalized for comparing two specs. The server that initializes
-// the cluster needs no separate comparison, because it uses no additional spec fields.
+// server holds the normalized configuration that [Equal] compares for each spec. It describes a server that joins the cluster.
+// That also covers the server that initializes the cluster, because a joining server uses every spec field that the initializing
+// server uses.
 type server struct {
 	plan    bootdata.Plan
 	secrets []bootstrapv1.SecretFileSource
@@ -54,12 +55,14 @@ type server struct {
 	// content is compared through the settings field, so that YAML formatting does not count as a difference.
 	settingsFiles map[string]bootdata.File
 
-	// These fields determine how the bootstrap data is encoded. A change to compression makes two specs differ, because
-	// uncompressed data may exceed the cloud's user data limit and keep a machine from starting.
+	// These fields determine how the bootstrap data is encoded.
 	ignition         bool
 	additionalConfig string
 	cloudConfig      bootstrapv1.CloudConfigSpec
-	compression      bootstrapv1.Compression
+
+	// compression is compared by [Equal], so changing it triggers a rollout. A machine that was created without compression may
+	// be unable to start, because its bootstrap data may exceed the cloud's user data limit.
+	compression bootstrapv1.Compression
 }
 
 // joiningServer builds a joining server's configuration from the spec alone, without reading the Cluster or any Secrets.

@@ -61,8 +61,9 @@ const (
 	// YAML string. The cluster-api-k3s provider rendered commands this way.
 	QuotedTemplate
 
-	// BlockTemplate means that the content is a Jinja template whose whitespace is handled as if it were inside a YAML literal
-	// block. The cluster-api-k3s provider rendered files this way.
+	// BlockTemplate means that the content is a Jinja template, rendered as if it were inside an indented YAML literal block. For
+	// example, the line after a {% ... %} statement can gain the block's indentation. The cluster-api-k3s provider rendered files
+	// this way.
 	BlockTemplate
 )
 

@@ -24,8 +24,8 @@ func (m Machine) joinFiles() []File {
 	return []File{SecretFile(Dir+"/join.sh", []byte(strings.Replace(joinScript, "PEERS", strings.Join(urls, " "), 1)))}
 }
 
-// peerURL returns the K3s supervisor URL of another server. It assumes that all servers listen on the same port, as a load
-// balancer would.
+// peerURL returns the K3s supervisor URL of another server. It assumes that all servers listen on the same port. A load balancer
+// in front of the servers would make the same assumption.
 func (m Machine) peerURL(peer netip.Addr) string {
 	return "https://" + net.JoinHostPort(peer.String(), m.Config.Effective("https-listen-port"))
 }

@@ -13,11 +13,12 @@ var restoreSource []byte
 
 var restoreScript = compact(restoreSource)
 
-// restoreFiles returns the script and the systemd drop-in that restore the etcd snapshot before K3s starts. The restore runs only
-// once, because the script is in [Dir], which is emptied as soon as K3s is running.
+// restoreFiles returns the script and the systemd drop-in that restore the etcd snapshot before K3s first starts.
 func (m Machine) restoreFiles() []File {
 	const at = Dir + "/restore.sh"
 	arguments := []string{at, m.Config.DataDir(), quoted(m.Snapshot), m.Endpoint.URL()}
+	// Restore only once. The script is in Dir, which is emptied as soon as K3s is running. On later starts, the drop-in finds no
+	// script and skips the restore.
 	run := "test ! -e " + at + " || exec sh " + strings.Join(arguments, " ")
 	// Backdate the K3s passwd file before each start, because K3s refuses to start if that file is newer than the datastore.
 	// After a restore, K3s rewrites the file on every start if the agent token differs from the token in the snapshot.

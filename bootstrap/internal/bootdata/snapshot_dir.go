@@ -1,7 +1,7 @@
 package bootdata
 
-// snapshotDirFiles returns a command that creates a custom etcd snapshot directory, because K3s only creates the default one. The
-// command runs after the user's preK3sCommands, which may mount a volume at that path. If it fails, the bootstrap continues.
+// snapshotDirFiles returns a script that creates the directory set in etcd-snapshot-dir, and a file that holds the directory's
+// path. It returns nil if etcd-snapshot-dir is not set. K3s creates its default snapshot directory, but not a custom directory.
 func (m Machine) snapshotDirFiles() []File {
 	dir := m.Config.Effective("etcd-snapshot-dir")
 	if dir == "" {
@@ -13,6 +13,8 @@ func (m Machine) snapshotDirFiles() []File {
 	name.Rendered, name.Template = true, SettingTemplate
 	// Change to <data-dir>/server first, because K3s resolves a relative etcd-snapshot-dir against that directory.
 	server := m.Config.DataDir() + "/server"
+	// End with "|| true", so that the bootstrap continues if the directory cannot be created.
 	command := "(mkdir -p -m 700 " + server + " && cd " + server + ` && mkdir -p -m 700 -- "$(cat ` + name.Path + `)") || true` + "\n"
+	// The script runs after the user's preK3sCommands, which may mount a volume at the snapshot directory's path.
 	return []File{name, SecretFile(Dir+"/preK3sCommands/snapshot-dir", []byte(command))}
 }

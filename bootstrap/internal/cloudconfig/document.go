@@ -27,8 +27,9 @@ type document struct {
 	// plain is true if the files in write_files must not be compressed.
 	plain bool
 
-	// packInline is true if files that contain text from the spec may be compressed. Files with a known placeholder, such as
-	// PROVIDER_ID, stay uncompressed so that the infrastructure provider can replace the placeholder.
+	// packInline allows the compression of files that contain text written by the user in the KThreesConfig spec. Even if
+	// packInline is true, such a file stays uncompressed if it contains a known placeholder, such as PROVIDER_ID. The
+	// infrastructure provider could not replace a placeholder in compressed content.
 	packInline bool
 }
 

@@ -118,8 +118,10 @@ func (n *notices) checkConvertedEarlier() {
 	if !converted || n.spec.Compatibility != "" {
 		return
 	}
-	const message = "will not work as it did with cluster-api-k3s, because the compatibility field is not set. If the manifest " +
-		"was written for cluster-api-k3s, set compatibility to ClusterAPIK3s. Otherwise, set it to None"
+	// n.add puts the field's path, such as preK3sCommands[0], in front of the message.
+	const message = "may rely on cluster-api-k3s behavior (such as Jinja statements, added final newlines or one script " +
+		"for all commands), but the compatibility field is not set. " +
+		"If the manifest was written for cluster-api-k3s, set compatibility to ClusterAPIK3s. Otherwise, set it to None"
 	for _, f := range slices.Concat(n.files, commands) {
 		if statement.MatchString(f.value) {
 			n.add(f.path, message)

@@ -16,8 +16,9 @@ var settingPlaceholder = regexp.MustCompile(`\[\[\[.*?\]\]\]|[A-Z0-9_]*[A-Z]_[A-
 const bracedPlaceholder = `\{\{ *\.?[A-Z][A-Za-z0-9_.]* *\}\}`
 
 // providerExpressions lists the Jinja expressions that the CloudStack and Nutanix providers replace with host or failure domain
-// names. Those providers search for the exact text, so these expressions must be written without default filters or escaping.
-// Each map key is the output of [withMissingDefaults], and its value is the text to write instead.
+// names. This package normally adds default filters and escaping to an expression, but those providers search for the exact
+// original text. The map is used to restore that text: each key is an expression with default filters added, and its value is the
+// original tag.
 var providerExpressions = map[string]string{
 	withMissingDefaults("ds.meta_data.hostname"):      "{{ ds.meta_data.hostname }}",
 	withMissingDefaults("ds.meta_data.failuredomain"): "{{ ds.meta_data.failuredomain }}",

@@ -19,8 +19,8 @@ var readsInstanceData = regexp.MustCompile(`\{[{%](?:.*[^\w.$])?` + jinja.Roots 
 type templates struct {
 	parser jinja.Parser
 
-	// everySetting is true if any K3s setting that contains a Jinja tag is parsed as a template. If it is false, a setting is
-	// parsed only if it references cloud-init instance data.
+	// everySetting selects which K3s settings are parsed as templates. If it is true, all settings that contain a Jinja tag are
+	// parsed. If it is false, only the settings that reference cloud-init instance data are parsed.
 	everySetting bool
 }
 

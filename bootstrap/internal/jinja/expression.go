@@ -18,18 +18,28 @@ const Roots = `(?:ds|v1|sys_info|merged_cfg|merged_system_cfg|features|availabil
 
 var root = regexp.MustCompile(`^` + Roots + `$`)
 
-// These lists define the filters, tests, functions, keywords and operators that the parser accepts. They are Jinja 3.1 built-ins;
-// cloud-init adds no filters or tests of its own.
+// These lists hold the Jinja 3.1 built-ins that the parser accepts. cloud-init adds no filters or tests of its own.
 var (
+	// filters lists the names of Jinja filters, such as lower in {{ name|lower }}.
 	filters = strings.Fields(`abs attr batch capitalize center count d default dictsort e escape filesizeformat first float
 		forceescape format groupby indent int items join last length list lower map max min pprint random reject rejectattr replace
 		reverse round safe select selectattr slice sort string striptags sum title tojson trim truncate unique upper urlencode urlize
 		wordcount wordwrap xmlattr`)
+
+	// tests lists the names of Jinja tests, such as defined in {% if name is defined %}.
 	tests = strings.Fields(`boolean callable defined divisibleby eq equalto escaped even false filter float ge greaterthan gt in
 		integer iterable le lessthan lower lt mapping ne none number odd sameas sequence string test true undefined upper`)
+
+	// functions lists the global Jinja functions that a template may call, such as range in range(3).
 	functions = strings.Fields(`range dict namespace cycler joiner`)
+
+	// constants lists Jinja's boolean and null literals.
 	constants = strings.Fields(`true True false False none None`)
-	keywords  = strings.Fields(`and or not in is if else`)
+
+	// keywords lists the words of Jinja's expression syntax. The parser rejects them as variable names in an expression.
+	keywords = strings.Fields(`and or not in is if else`)
+
+	// operators lists Jinja's binary operators.
 	operators = strings.Fields(`+ - * / // % ** ~ == != < <= > >= in and or`)
 )
 

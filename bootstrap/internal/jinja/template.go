@@ -38,12 +38,13 @@ type Template struct {
 type Layout int
 
 const (
-	// Quoted is the layout of a template inside a double-quoted YAML string. Newlines and tabs are escaped in such a string, so
-	// delimiters such as {%- strip only spaces.
+	// Quoted means that the template was embedded in a double-quoted YAML string. There, newlines and tabs were written as \n and
+	// \t, which Jinja does not treat as whitespace. The delimiters {%- and -%} therefore strip only spaces.
 	Quoted Layout = iota
 
-	// Block is the layout of a template inside an indented YAML literal block. Jinja removes the newline after a statement, so
-	// the YAML indentation of the next line ends up in the output.
+	// Block means that the template was embedded in a YAML literal block, with every line indented. Jinja removes the newline
+	// after a statement, which joins the next line to the statement's line. The next line's indentation is then no longer at the
+	// start of a line, so YAML keeps it as part of the content.
 	Block
 )
 
@@ -170,9 +171,10 @@ func (s *scanner) tag() bool {
 		part.Source, assigned = c.statement()
 	} else {
 		part = Part{Expression, c.expression()}
-		// Accept an unknown variable only if the expression handles undefined values, for example with a default filter. A
-		// default filter does not protect a subtraction: {{ v1.local-hostname|default(1) }} means v1.local minus hostname, and
-		// would fail.
+		// Accept an unknown variable only if the expression handles undefined values, for example with a default filter, and
+		// contains no subtraction. Jinja reads a hyphen in a name as a minus sign, so {{ v1.local-hostname|default(1) }}
+		// subtracts hostname from v1.local. The filter applies only to hostname, so rendering would fail on the undefined
+		// v1.local.
 		c.require(c.guarded && !c.subtracts || !slices.ContainsFunc(c.variables, s.unknown))
 		if c.indents && s.layout == Block {
 			// The cluster-api-k3s provider embedded files in an indented YAML block, so users applied the indent filter to
@@ -196,7 +198,8 @@ func (s *scanner) unknown(variable string) bool {
 	return !root.MatchString(variable) && !slices.Contains(s.assigned, variable)
 }
 
-// stripped returns the set of whitespace characters that the Jinja delimiters {%- and -%} remove in the scanner's layout.
+// stripped returns the whitespace characters that the Jinja delimiters {%- and -%} remove. In a YAML literal block, they remove
+// all whitespace. In a double-quoted YAML string, they remove only spaces, because newlines and tabs are escaped there.
 func (s *scanner) stripped() string {
 	if s.layout == Block {
 		return whitespace
@@ -204,7 +207,8 @@ func (s *scanner) stripped() string {
 	return " "
 }
 
-// before removes trailing whitespace from the pending text if the next Jinja tag starts with a minus sign, as in {%-.
+// before handles a Jinja tag that opens with a minus sign, such as {%-. It trims the trailing whitespace from s.pending, the
+// literal text that precedes the tag. It does nothing for other tags.
 func (s *scanner) before() {
 	if s.text[s.at+2] == '-' {
 		s.pending = []byte(strings.TrimRight(string(s.pending), s.stripped()))
@@ -220,8 +224,9 @@ func (s *scanner) consume(length int, trims bool) {
 	rest, control := s.text[s.at:], s.text[s.at-3]
 	switch {
 	case s.layout == Block && rest == "\n":
-		// Only a newline follows the Jinja tag, and the file must end with exactly one. If the tag is alone on its line, the
-		// previous line already provides that newline, so skip this one.
+		// The tag is followed only by the template's final newline, and the output must end with exactly one newline. Drop the
+		// final newline if the tag is a statement or comment alone on its line, because the output already ends with the previous
+		// line's newline. A tag that opens with a minus sign has stripped that line's newline, so keep the final newline then.
 		if trims && start > 0 && s.text[start-1] == '\n' && s.text[start+2] != '-' {
 			s.at++
 		}
@@ -229,9 +234,11 @@ func (s *scanner) consume(length int, trims bool) {
 		s.at += len(rest) - len(strings.TrimLeft(rest, s.stripped()))
 	case s.layout == Block && trims && control != '+' && strings.HasPrefix(rest, "\n"):
 		s.at++
-		// In a YAML block, removing the newline after a Jinja tag leaves the next line's indentation in the output, so add it
-		// here. The exception is a template that starts with a tag: YAML then treats the extra spaces as the block's own
-		// indentation.
+		// Add the YAML block's indentation to the output. With the newline after the tag removed, the next line's indentation is
+		// no longer at the start of a line, so YAML would keep it as content.
+		//
+		// Add nothing if the template's first line is only a statement or comment. The extra spaces would then be at the start of
+		// the block's first line. YAML detects a block's indentation from that line, so it would strip them.
 		if !s.startsWithTag() {
 			s.pending = append(s.pending, blockIndent...)
 		}
