@@ -125,8 +125,8 @@ func sign(template *x509.Certificate, now time.Time, issuer KeyPair) (KeyPair, e
 	}
 	template.NotBefore = now.Add(-backdating)
 	if !template.IsCA {
-		// Backdate leaf certificates by more than CAs, because they are issued more often. A server whose clock is behind would
-		// otherwise reject each new certificate as not yet valid.
+		// Backdate a leaf certificate by a full hour. A server whose clock is behind rejects a new certificate as not yet valid.
+		// CAs are rarely issued, but leaf certificates are issued often, so such a server would reject them repeatedly.
 		template.NotBefore = now.Add(-time.Hour)
 	}
 	parent, signer := template, crypto.Signer(key)

@@ -50,8 +50,10 @@ const endpointRetry = 30 * time.Second
 func KubeconfigSecretName(cluster string) string { return cluster + "-kubeconfig" }
 
 // ReconcileKubeconfig manages the Secret <cluster>-kubeconfig that the Cluster API contract requires. It creates the Secret once
-// the Cluster has an endpoint, and renews the kubeconfig after half a year or when the endpoint or a CA changes. It never
-// changes a user-supplied kubeconfig, and leaves that Secret's metadata alone too unless it has the Cluster API type.
+// the Cluster has an endpoint. It renews the kubeconfig after half a year, or when the endpoint or a CA changes.
+//
+// A user-supplied kubeconfig is never changed. The metadata of a user-supplied Secret is updated only if the Secret's type is
+// cluster.x-k8s.io/secret.
 //
 // A [*refusal.Error] explains why the kubeconfig cannot be used or renewed.
 func ReconcileKubeconfig(ctx context.Context, in KubeconfigInput) error {

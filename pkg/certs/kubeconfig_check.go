@@ -51,9 +51,9 @@ func checkKubeconfig(secret *corev1.Secret) error {
 func checkSuppliedKubeconfig(secret *corev1.Secret) error {
 	if _, err := clientcmd.Load(secret.Data[kubeconfigKey]); err != nil {
 		return refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s has no valid kubeconfig in key %s, and was not created by this operator. Write a valid kubeconfig into that key. "+
-				"Alternatively, back up the Secret and delete it, so that the operator generates a kubeconfig. "+
-				"To manage the Secret yourself, recreate it with a type other than %s",
+			"Secret %s has no valid kubeconfig in data.%s. The operator did not create this Secret and will not overwrite its data. "+
+				"Either store a valid kubeconfig there, or back up and delete the Secret so that the operator generates a kubeconfig. "+
+				"To manage the Secret yourself and skip this check, recreate it with a type other than %s",
 			secret.Name, kubeconfigKey, clusterv1.ClusterSecretType)
 	}
 	return checkKubeconfig(secret)

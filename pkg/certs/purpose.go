@@ -9,7 +9,8 @@ package certs
 type Purpose string
 
 const (
-	// Root is the root CA that signs the server CA. The same Secret also holds the root CAs that sign the other CAs.
+	// Root identifies the root CA that signs the server CA. Its Secret, <cluster>-root, also stores four more root CAs: one for
+	// each of ClientCA, EtcdCA, EtcdPeerCA and RequestHeaderCA.
 	Root Purpose = "root"
 
 	// ServerCA signs the serving certificates of the API server and the supervisor.

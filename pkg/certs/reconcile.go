@@ -33,12 +33,12 @@ type Input struct {
 	// Keeper reads and writes the CA Secrets.
 	clustersecret.Keeper
 
-	// Fingerprints holds the saved result of an earlier [Set.Fingerprints] call, which identifies the keys that the servers use.
-	// It is empty if nothing was saved, for example in a cluster adopted from cluster-api-k3s.
+	// Fingerprints identifies the key pairs that the servers use. It is the saved result of an earlier [Set.Fingerprints] call,
+	// plus the server CA's hash under [CAHashKey]. It is empty if nothing was saved, for example in a cluster adopted from
+	// cluster-api-k3s.
 	//
-	// A key that is recovered from a server is rejected if it does not match its fingerprint. A key in a Secret that does not
-	// match is used only after a server confirms it. A server CA whose hash differs from the [CAHashKey] entry must also be
-	// confirmed.
+	// If a Secret does not match its saved fingerprint or hash, its key pair is used only after Verify has found that a running
+	// server has the same pair. A key pair from Recover is rejected if it does not match its saved fingerprint.
 	Fingerprints map[string]string
 
 	// Recover reads the key pairs from a running server when a CA Secret is missing. It must verify the server's identity, and
@@ -151,15 +151,16 @@ func (r *reconciler) createMissing(ctx context.Context, secrets map[Purpose]*cor
 		r.names(slices.Sorted(maps.Keys(secrets))), r.names(missing))
 }
 
-// canGenerate reports whether the missing CAs may be generated. That is true if no CA Secret exists, or if the existing Secrets
-// are from an interrupted attempt by this operator. Such an attempt can be resumed safely, because it stored the root CAs first
-// and no server has used the keys yet.
+// canGenerate reports whether the missing CAs of a new cluster may be generated. That is true if no CA Secret exists yet, or if
+// the operator was interrupted while it was creating the CA Secrets.
 func (r *reconciler) canGenerate(secrets map[Purpose]*corev1.Secret) bool {
 	for _, secret := range secrets {
 		if !clustersecret.IsMarked(secret) {
 			return false
 		}
 	}
+	// The operator creates the root CA Secret first, so that Secret exists after an interruption. Generating the remaining CAs is
+	// safe, because no server has used the keys yet.
 	return len(secrets) == 0 || secrets[Root] != nil
 }
 
@@ -191,7 +192,8 @@ func (r *reconciler) names(purposes []Purpose) string {
 	return "Secrets " + strings.Join(names, ", ")
 }
 
-// serverFiles returns a message fragment that lists the files in which a server stores the given key pairs.
+// serverFiles lists the files in which a server stores the given key pairs. The result completes a sentence such as "set its
+// tls.crt and tls.key to the content of ...".
 func serverFiles(purposes []Purpose) string {
 	var files []string
 	for _, profile := range profiles {

@@ -18,10 +18,14 @@ import (
 // The Secret <cluster>-root holds all five root CAs, so they are created, backed up and restored together. The server CA's root
 // is in tls.crt and tls.key. The other roots are in <purpose>.crt and <purpose>.key.
 //
-// Earlier releases signed all five CAs with the root CA in tls.crt. In such a cluster, the next rotation leaves that root CA to
-// the server CA alone. Each other CA is reissued as a self-signed root CA, which then signs the replacement CA. The old CA's
-// subject and key are thus in both the old and the new bundle, so old and new servers accept each other's certificates, and K3s
-// accepts the new CA without --force.
+// Earlier releases signed all five CAs with one shared root CA, stored in tls.crt. In such a cluster, the next rotation separates
+// the CAs. The server CA stays under the shared root. Each of the other four CAs is rotated in two steps:
+//   - The old CA is reissued as a self-signed root CA, with the same subject and key.
+//   - That root CA signs the new CA.
+//
+// The old bundle contains the old CA, and the new bundle contains the root CA made from it. Because those two certificates have
+// the same subject and key, old and new servers accept each other's certificates. For the same reason, K3s accepts the new CA
+// without --force.
 
 // clientAuthorities lists the CAs whose bundles are used to authenticate clients.
 var clientAuthorities = []Purpose{ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA}
@@ -105,15 +109,15 @@ func (r *reconciler) rootOf(secret *corev1.Secret, purpose Purpose) (KeyPair, er
 	return root, nil
 }
 
-// ownRoot returns the dedicated root CA of the given CA. It returns false if the root CA Secret does not contain such a root CA,
-// for example because an earlier release signed all CAs with the server CA's root.
+// ownRoot returns the root CA that signs only the CA for purpose. It returns false if <cluster>-root stores no such root, for
+// example because the CA is still under the shared root of an earlier release.
 func (s *Set) ownRoot(purpose Purpose) (KeyPair, bool) {
 	ca, root := s.pairs[purpose], s.roots[purpose]
 	if purpose == ServerCA {
 		root = s.pairs[Root]
 	}
-	// Also accept a root CA that has the same key as the CA. This happens if a rotation reissued the CA as a root CA, and was
-	// interrupted before it stored the replacement CA.
+	// sameKey covers an interrupted rotation: the output of asRoot was already stored as root, but ca was not replaced yet. The
+	// root then has the key of ca, but did not sign ca.
 	return root, signedBy(ca, root) || sameKey(ca, root)
 }
 
@@ -130,8 +134,8 @@ func issued(issuer, certificate *x509.Certificate) bool {
 	return bytes.Equal(certificate.RawIssuer, issuer.RawSubject) && certificate.CheckSignatureFrom(issuer) == nil
 }
 
-// asRoot reissues a CA as a self-signed root CA with the same subject and private key. The new certificate has the same expiry
-// time as previousRoot.
+// asRoot reissues ca as a self-signed root CA with the same subject and private key. previousRoot is the shared root that signed
+// ca. The result expires at the same time as previousRoot.
 func asRoot(ca, previousRoot KeyPair) (KeyPair, error) {
 	certificate, err := parseCertificate(ca.Cert)
 	if err != nil {
@@ -183,9 +187,9 @@ func (r *reconciler) issuers(ctx context.Context, rootSecret *corev1.Secret, set
 	return issuers, nil
 }
 
-// maySeparate reports whether a rotation may give a CA its own root CA, instead of the single root CA that earlier releases used
-// for all CAs. It returns false if the operator does not manage the root CA Secret, or if a worker's certificate might no longer
-// be trusted afterwards.
+// maySeparate reports whether a rotation may move the CA for purpose from the shared root to a root of its own. That requires the
+// operator to manage the Secret <cluster>-root. The client CA also stays under the shared root while an old worker depends on
+// that root; see [Set.ReplaceWorkersBefore].
 func (r *reconciler) maySeparate(ctx context.Context, set *Set, purpose Purpose) (bool, error) {
 	limit := set.ReplaceWorkersBefore()
 	if !set.managedRoot || purpose != ClientCA || limit.IsZero() || r.OldestWorker == nil {
@@ -195,17 +199,17 @@ func (r *reconciler) maySeparate(ctx context.Context, set *Set, purpose Purpose)
 	return err == nil && (oldest.IsZero() || oldest.After(limit)), err
 }
 
-// RotationSeparates reports whether a CA rotation can give each CA its own root CA, in a cluster whose CAs are all signed by one
-// root CA. That requires the Secret <cluster>-root to exist and to have [controlplanev1.ManagedLabel], so the result is false for
-// user-supplied CAs.
+// RotationSeparates reports whether a rotation can separate CAs that share a root, by giving each CA a root of its own. The
+// operator must write the new roots to the Secret <cluster>-root, so that Secret must exist and have
+// [controlplanev1.ManagedLabel]. The result is therefore false for user-supplied CAs.
 func (s *Set) RotationSeparates() bool { return s.managedRoot }
 
-// ReplaceWorkersBefore returns a cutoff time: workers that were created earlier must be replaced before a rotation can give the
-// client CA its own root CA. Their certificates may be from a replaced client CA, which is trusted only because one root CA signs
-// both the client CA and the server CA.
+// ReplaceWorkersBefore returns when the client CA was last rotated under a root that it shares with the server CA. It returns
+// zero if the client CA was never rotated, or already has its own root.
 //
-// The cutoff is the time of the client CA's last rotation. It is zero if the client CA was never rotated, or already has its own
-// root CA.
+// A worker that was created before that time may still have a certificate from the previous client CA. The servers trust that
+// certificate only through the shared root. Such workers must therefore be replaced before a rotation moves the client CA to its
+// own root.
 func (s *Set) ReplaceWorkersBefore() time.Time {
 	created := s.afterServerRoot(s.pairs[ClientCA])
 	if created.IsZero() || !signedBy(s.pairs[ClientCA], s.pairs[Root]) {
@@ -214,14 +218,18 @@ func (s *Set) ReplaceWorkersBefore() time.Time {
 	return created.Add(backdating)
 }
 
-// CompatibleSince returns the earliest snapshot time that can be restored with the current CAs, or zero if there is no limit. An
-// older snapshot contains CAs that do not trust the current CAs.
+// CompatibleSince returns the time before which snapshots cannot be restored with the current CAs, or zero if there is no such
+// limit. A limit exists only if two rotations happened in this order:
+//   - The first rotation replaced the CAs while they all shared one root. The limit is the time of the last such rotation.
+//   - A later rotation gave each CA its own root.
 //
-// A limit exists only if the CAs were rotated while one root CA signed them all, and a later rotation gave each CA its own root
-// CA. The limit is the time of the last rotation under the single root CA.
+// A snapshot from before the limit contains older CAs, whose only link to their successors was the shared root. Servers with
+// those CAs would reject certificates from the current CAs.
 func (s *Set) CompatibleSince() time.Time {
 	var since time.Time
 	for _, root := range s.roots {
+		// A root from asRoot keeps the NotBefore of the CA from which it was made, so start shows when a rotation created that
+		// CA.
 		if start := s.afterServerRoot(root); start.After(since) {
 			since = start
 		}
@@ -229,8 +237,9 @@ func (s *Set) CompatibleSince() time.Time {
 	return since
 }
 
-// afterServerRoot returns the NotBefore time of a certificate that a CA rotation created, and zero for any other certificate. A
-// certificate is attributed to a rotation if it is newer than the root CA that signs the server CA.
+// afterServerRoot returns the NotBefore time of pair's certificate if that time is after the NotBefore of the server CA's root.
+// Otherwise it returns zero. A cluster's original CAs are generated together with that root, so a later time means that a
+// rotation created the certificate.
 func (s *Set) afterServerRoot(pair KeyPair) time.Time {
 	root, rootErr := parseCertificate(s.pairs[Root].Cert)
 	certificate, err := parseCertificate(pair.Cert)

@@ -94,7 +94,8 @@ func (s *Set) CAHash() string {
 	return hash
 }
 
-// SeedFiles returns the files that make the first server use these CAs. The files contain no root key.
+// SeedFiles returns the certificate and key files to write to the first server, so that K3s uses the key pairs in the set. The
+// private keys of the root CAs are never included.
 func (s *Set) SeedFiles() []File {
 	const public, private = 0o644, 0o600
 	var files []File

@@ -8,11 +8,10 @@ import (
 	"k8s.io/client-go/util/cert"
 )
 
-// SharedTrust returns the CAs whose trust bundle also accepts client certificates from a different CA of the cluster, for example
-// because one root CA signed both CAs. During a rotation, the bundles of the replaced CAs are also checked.
+// SharedTrust returns the CAs whose trust bundle also accepts client certificates from a different CA of the cluster. That
+// happens, for example, if one root CA signed both CAs. During a rotation, the bundles of the replaced CAs are also checked.
 //
-// The server CA is never returned. Its bundle is used only to verify serving certificates, and workers cannot get a serving
-// certificate from any other CA.
+// The server CA is never returned, because its bundle does not authenticate clients.
 func (s *Set) SharedTrust() []Purpose {
 	chains := map[Purpose][]*x509.Certificate{}
 	for purpose, pair := range s.pairs {
@@ -21,6 +20,8 @@ func (s *Set) SharedTrust() []Purpose {
 		}
 	}
 	var shared []Purpose
+	// The server CA's bundle is not checked as a verifier, because it verifies only serving certificates. Extra trust in that
+	// bundle gives workers nothing, because no other CA issues serving certificates to them.
 	for _, verifier := range clientAuthorities {
 		for issuer, chain := range chains {
 			if issuer != verifier && trustsAny(chains[verifier], chain) {

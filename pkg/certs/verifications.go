@@ -26,7 +26,8 @@ type verification struct {
 	err          error
 }
 
-// Verify wraps verify with the cache for the Cluster with the given UID. Use the result as Input.Verify.
+// Verify adds caching to a function that checks a cluster's keys with a running server. The results are cached under the
+// Cluster's UID. Assign the returned function to [Input.Verify].
 func (v *Verifications) Verify(cluster types.UID, now time.Time, verify VerifyFunc) VerifyFunc {
 	return func(ctx context.Context, set *Set) error {
 		cached, ok := v.results.Get(cluster, now)

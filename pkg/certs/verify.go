@@ -124,13 +124,15 @@ func (r *reconciler) verify(ctx context.Context, set *Set) error {
 		r.names(changed)).RetryIn(recoveryRetry)
 }
 
-// changed returns the key pairs that do not match their saved fingerprints, except for CAs that the operator generated in a
-// rotation. It also returns the server CA if its certificate hash differs from the saved hash.
+// changed returns the key pairs that differ from the values saved in Fingerprints. A new fingerprint is not counted as a change
+// if the operator generated that CA in a rotation.
 func (r *reconciler) changed(set *Set) []Purpose {
 	if !r.Initialized {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(requiredPurposes), func(p Purpose) bool {
+		// A fingerprint covers only the public key. The server CA's hash covers a certificate, so the hash can change even if the
+		// fingerprint does not.
 		if hash := r.Fingerprints[CAHashKey]; p == ServerCA && hash != "" && hash != set.CAHash() {
 			return false
 		}

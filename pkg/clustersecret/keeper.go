@@ -80,12 +80,14 @@ type Keeper struct {
 	// Annotations are set on the Secrets. An empty value removes the annotation.
 	Annotations map[string]string
 
-	// Takeovers rate-limits how often a Secret is taken from a different controller, so the same value must be passed in every
-	// reconcile. If it is nil, a process-wide default is used.
+	// Takeovers records when the Keeper last replaced another object's controller reference on each Secret, to rate-limit such
+	// replacements. It holds state across reconciles, so pass the same pointer every time. If it is nil, a process-wide instance
+	// is used.
 	Takeovers *Takeovers
 }
 
-// EffectiveOwner returns Owner, or the owner for ControlPlane if Owner.Object is nil.
+// EffectiveOwner returns the object that becomes the controller of the Secrets. That is k.Owner if k.Owner.Object is set.
+// Otherwise it is k.ControlPlane, converted to an [Owner].
 func (k *Keeper) EffectiveOwner() Owner {
 	if k.Owner.Object != nil {
 		return k.Owner
@@ -196,9 +198,11 @@ func (k *Keeper) EnsureMetadata(ctx context.Context, secret *corev1.Secret) (*co
 	return k.patchWithRetry(ctx, secret, false)
 }
 
-// Adopt patches a Secret's labels, annotations and owner references, and adds [controlplanev1.ManagedLabel]. Use it for a Secret
-// that cluster-api-k3s created and whose data this operator will renew from now on. The label records that responsibility,
-// because owner references do not survive a restore from a backup.
+// Adopt is like [Keeper.EnsureMetadata], but also adds [controlplanev1.ManagedLabel]. Use it for a Secret that was created by the
+// predecessor project, cluster-api-k3s, and whose data capk3s will renew from now on.
+//
+// The label marks the data as renewable in later reconciles. An owner reference could not record that, because it does not
+// survive a restore from a backup.
 func (k *Keeper) Adopt(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	return k.patchWithRetry(ctx, secret, true)
 }

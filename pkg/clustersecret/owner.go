@@ -38,8 +38,8 @@ type OwnerState struct {
 	// Object is the live control plane object with the owner's name.
 	Object client.Object
 
-	// Initialization is the cluster's initialization state. It must not be NotStarted while any server uses the cluster's keys,
-	// because NotStarted allows new keys to be generated.
+	// Initialization is the cluster's initialization state. The phase NotStarted allows new keys to be generated, so
+	// [Owner.ReadState] may return that phase only if no server uses the cluster's keys.
 	Initialization initialization.State
 }
 

@@ -20,8 +20,8 @@ type referencePlan struct {
 	// replaced lists the controller references that are removed to make the control plane the Secret's controller.
 	replaced []metav1.OwnerReference
 
-	// takesOver is true if the control plane replaces a different object as the Secret's controller. Updating a stale UID in a
-	// reference to the same control plane does not count.
+	// takesOver is true if the Secret's current controller reference points to an object other than the control plane. It is
+	// false if that reference points to the control plane and only its UID is stale.
 	takesOver bool
 }
 

@@ -40,13 +40,15 @@ type ContestedError struct {
 	// By is the kind and name of the controller that keeps setting its own controller reference on the Secret.
 	By string
 
-	// RetryAfter is the time until the Keeper will try again to replace the Secret's controller reference.
+	// RetryAfter is the time until [Keeper.Keep] or [Keeper.Inherit] may again point the Secret's controller reference back to
+	// the control plane.
 	RetryAfter time.Duration
 }
 
 // Error names the Secret and the other controller.
 func (e *ContestedError) Error() string {
-	return fmt.Sprintf("Secret %s: %s keeps making itself the controller; configure it not to own the Secret, and do not delete the Secret",
+	return fmt.Sprintf("Secret %s: %s keeps making itself the controller in the Secret's ownerReferences; "+
+		"configure that owner not to set an owner reference, and do not delete the Secret",
 		e.Secret, e.By)
 }
 
@@ -82,18 +84,20 @@ type Keeper struct {
 	Now func() time.Time
 }
 
-// wrapped converts k to a [clustersecret.Keeper]. Callers that need the current time must set Now on the result.
+// wrapped returns the [clustersecret.Keeper] to which this Keeper's methods delegate. The result's Now field is zero, so a method
+// that depends on the current time must set that field.
 func (k *Keeper) wrapped() *clustersecret.Keeper {
 	return &clustersecret.Keeper{
 		Client: k.Client, APIReader: k.APIReader, Recorder: k.Recorder, Cluster: k.Cluster,
 		ControlPlane: (*controlplanev1.KThreesControlPlane)(k.ControlPlane),
-		// v0.1.0 adopted Secrets whose owner reference had a stale UID. clustersecret.Keeper does so only if Initialized is true.
+		// Always set Initialized, to keep the behavior of v0.1.0, which adopted a Secret even if its owner reference had a stale
+		// UID. Without Initialized, clustersecret.Keeper would reject that Secret as left over from a deleted cluster.
 		Initialized: true,
 	}
 }
 
-// Entitled returns an error if the Cluster's spec.controlPlaneRef does not reference the control plane. See
-// [clustersecret.CheckControlPlaneRef].
+// Entitled checks that the control plane is entitled to manage the Cluster's Secrets. It returns an error if the Cluster's
+// spec.controlPlaneRef does not reference the control plane. See [clustersecret.CheckControlPlaneRef].
 func (k *Keeper) Entitled() error {
 	return clustersecret.CheckControlPlaneRef(k.Cluster, (*controlplanev1.KThreesControlPlane)(k.ControlPlane))
 }
@@ -130,17 +134,19 @@ func (k *Keeper) Keep(ctx context.Context, secret *corev1.Secret) (*corev1.Secre
 	return asContested(keeper.EnsureMetadata(ctx, secret))
 }
 
-// Inherit updates a Secret's labels and owner references, and adds [controlplanev1.ManagedLabel]; see
-// [clustersecret.Keeper.Adopt]. If a different controller keeps making itself the Secret's controller, Inherit returns both the
-// Secret and a [*ContestedError].
+// Inherit adopts a Secret that cluster-api-k3s created. It sets the cluster's labels and [controlplanev1.ManagedLabel], and
+// points the Secret's controller reference to the control plane; see [clustersecret.Keeper.Adopt].
+//
+// If another application keeps pointing that reference to its own object, Inherit returns both the Secret and a
+// [*ContestedError].
 func (k *Keeper) Inherit(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	keeper := k.wrapped()
 	keeper.Now = k.Now()
 	return asContested(keeper.Adopt(ctx, secret))
 }
 
-// asContested converts err to a [*ContestedError] if both secret and err are non-nil. The clustersecret package returns that
-// combination only when a different controller keeps making itself the Secret's controller.
+// asContested converts an ownership conflict to a [*ContestedError], and returns any other result unchanged. The clustersecret
+// package signals such a conflict by returning a Secret together with a [*refusal.Error].
 func asContested(secret *corev1.Secret, err error) (*corev1.Secret, error) {
 	refused := refusal.In(err)
 	if secret == nil || refused == nil {
@@ -156,10 +162,11 @@ func asContested(secret *corev1.Secret, err error) (*corev1.Secret, error) {
 // IsMarked reports whether a Secret has the label that marks its data as written by this operator. See [clustersecret.IsMarked].
 func IsMarked(secret *corev1.Secret) bool { return clustersecret.IsMarked(secret) }
 
-// Owned reports whether a control plane may own a Secret, which requires the Cluster API Secret type or the managed label.
+// Owned reports whether a Secret should have an owner reference to the control plane. That is true if the Secret has the type
+// cluster.x-k8s.io/secret or the label [controlplanev1.ManagedLabel].
 func Owned(secret *corev1.Secret) bool { return clustersecret.Owned(secret) }
 
-// Reference returns a controller reference to the control plane. The reference has the current API version, although the argument
+// Reference returns a controller reference to the control plane. The reference has the API version v1beta4, although the argument
 // is a v1beta3 object.
 func Reference(controlPlane *v1beta3.KThreesControlPlane) metav1.OwnerReference {
 	return clustersecret.Reference((*controlplanev1.KThreesControlPlane)(controlPlane))

@@ -14,8 +14,11 @@ func Compare(a, b string) int {
 	if !xReadable || !yReadable {
 		return compareBool(xReadable, yReadable)
 	}
-	// Compare by steps that are never undone, in order of priority: a restore request was accepted or rejected, the restore
-	// finished, the first server was chosen, and the API server first responded.
+	// Progress is never undone, so the record that shows more progress is newer. The first difference decides. The newer record:
+	//   - accepted or rejected a restore request at a later time,
+	//   - has no restore in progress,
+	//   - chose its first server at a later time, or
+	//   - shows that the API server has responded.
 	return cmp.Or(
 		x.restoreDecidedAt().Compare(y.restoreDecidedAt()),
 		compareBool(!x.Restores(), !y.Restores()),

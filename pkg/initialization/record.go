@@ -53,8 +53,9 @@ type Record struct {
 	// Restore is the last snapshot restore request that was accepted or refused, or nil if there was none.
 	Restore *Restore `json:"restore,omitempty"`
 
-	// Verified is a validated restore request that is waiting for the running servers to be deleted, or nil. It is saved so that
-	// the request is not validated again: once a server is deleted, the remaining servers may be unable to list the snapshot.
+	// Verified holds a restore request that has passed its checks, while the running servers are being deleted. It is nil if
+	// there is no such request. Saving the request avoids repeating the checks: once a server is deleted, the remaining servers
+	// may be unable to list the snapshot.
 	Verified *Restore `json:"verified,omitempty"`
 }
 

@@ -35,11 +35,12 @@ const (
 	RestoreRefused RestoreResult = "Refused"
 )
 
-// Settles reports whether the restore request with the given requestedAt time was already handled. That is true for the request
-// that r records, and for older requests, which can reappear when a manifest is reverted.
+// Settles reports whether this recorded restore makes a spec.restore request obsolete, so that the request must not be run. That
+// is true if requestedAt identifies the recorded request itself. It is also true for an earlier request, which can reappear when
+// a manifest is reverted.
 func (r *Restore) Settles(requestedAt metav1.Time) bool {
-	// An older request still counts as new if it is dated after DecidedAt. Otherwise, one request with a date in the future would
-	// block all requests until that date.
+	// r.RequestedAt may be dated in the future, which must not block all restores until that date. So a request with an earlier
+	// date is still run if that date is after r.DecidedAt, when the operator accepted or rejected the recorded request.
 	return requestedAt.Equal(&r.RequestedAt) ||
 		requestedAt.Before(&r.RequestedAt) && (r.DecidedAt.IsZero() || !requestedAt.After(r.DecidedAt.Time))
 }

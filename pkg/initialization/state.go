@@ -31,8 +31,8 @@ const (
 	// previous control plane Machines are kept until that server responds.
 	Restoring Phase = "Restoring"
 
-	// Served means that the cluster is initialized: its API server has responded at least once. In this phase, lost keys are
-	// never regenerated, and every server is assumed to hold cluster data.
+	// Served means that the cluster's API server has served at least one request, so the cluster is initialized. In this phase, a
+	// lost CA key or join token is never regenerated, and every server is assumed to hold cluster data.
 	Served Phase = "Served"
 
 	// Lost means that the cluster was initialized, but no control plane Machine with bootstrap data exists. Only the user can

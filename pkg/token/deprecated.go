@@ -69,8 +69,8 @@ func Ask(ctx context.Context, servers *k3s.Supervisor, user, token string) (Verd
 // verdictLifetime is how long [Verdicts] caches an accepted token.
 const verdictLifetime = 10 * time.Minute
 
-// Verdicts remembers for ten minutes which tokens the servers accepted. It stores only digests of the tokens. The zero value is
-// ready to use, and safe for concurrent use.
+// Verdicts is a cache that avoids repeating a token check with the servers. It keeps a digest of each accepted token for ten
+// minutes, and never stores the token itself. The zero value is ready to use, and safe for concurrent use.
 //
 // Deprecated: Use [Checks].
 type Verdicts struct {
@@ -82,8 +82,8 @@ type verdictKey struct {
 	user    string
 }
 
-// Judge wraps a [JudgeFunc] with a cache. The wrapped function is not called if the servers recently accepted the same token for
-// the same cluster and user.
+// Judge adds caching to judge, a function that checks a token with the servers. The returned function skips that check if the
+// servers recently accepted the same token for the same cluster and user.
 func (v *Verdicts) Judge(cluster types.UID, now func() time.Time, judge JudgeFunc) JudgeFunc {
 	return func(ctx context.Context, user, token string) (Verdict, error) {
 		key, sum := verdictKey{cluster, user}, sha256.Sum256([]byte(token))

@@ -149,8 +149,9 @@ func (r *reconciler) interpretations(ctx context.Context, secret *corev1.Secret)
 	case first >= 0:
 		interpretations[0], interpretations[first] = interpretations[first], interpretations[0]
 	case !r.Initialized:
-		// A new cluster tries the token without the byte order mark first. An initialized cluster tries the token with the mark
-		// first, because an earlier release may have configured the servers with it.
+		// parseSecret lists the candidate that includes the byte order mark first. That order suits an initialized cluster,
+		// because an earlier release may have configured its servers with the mark. A new cluster should use the token without
+		// the mark, so reverse the order.
 		slices.Reverse(interpretations)
 	}
 	return interpretations, nil
@@ -166,8 +167,11 @@ func (r *reconciler) annotate(signature string, matchedCAHashes ...string) {
 	}
 }
 
-// verify checks the token with the servers, and returns the value to set for [controlplanev1.TokenVerifiedAnnotation]. If
-// Machines must not use the token, it returns an error in addition to that value.
+// verify checks the token with the servers, and returns an error if Machines must not use the token.
+//
+// The caller must store the returned string in [controlplanev1.TokenVerifiedAnnotation] even if there is an error. The string is
+// then empty if the servers rejected the token, which removes the annotation. If the token could not be checked, the string is
+// the annotation's current value.
 func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Secret) (string, *refusal.Error) {
 	signature, current := token.Signature(r.ServerCA), secret.Annotations[controlplanev1.TokenVerifiedAnnotation]
 	if signature == "" {

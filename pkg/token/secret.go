@@ -19,8 +19,9 @@ import (
 
 var errAgentToken = errors.New("the value is an agent token (K10<CA hash>::node:<password>), which belongs in key " + agentKey)
 
-// interpretation is one candidate for the tokens in the token Secret. A value that starts with a byte order mark has several
-// candidates, because earlier releases treated the mark as part of the token; see [tokentext.Parse].
+// interpretation is the server token and the agent token that result from one way of parsing the token Secret. Most Secrets can
+// be parsed in only one way. A value that starts with a byte order mark is ambiguous, because earlier releases treated the mark
+// as part of the token; see [tokentext.Parse].
 type interpretation struct {
 	server, agent tokentext.Reading
 }
@@ -79,9 +80,8 @@ func signedIndex(interpretations []interpretation, secret *corev1.Secret, server
 	})
 }
 
-// recordedIndex returns the index of the candidate token that the cluster is known to use, or -1. It first checks the signature
-// in the Secret's [controlplanev1.TokenVerifiedAnnotation]. It falls back to the Secret <cluster>-snapshot-tokens, because a CA
-// rotation invalidates the signature and a recreated Secret has none.
+// recordedIndex returns the index of the interpretation that the cluster is known to use, or -1 if that is unknown. It prefers
+// the interpretation whose signature matches [controlplanev1.TokenVerifiedAnnotation] on the token Secret.
 func recordedIndex(ctx context.Context, interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair, cluster client.ObjectKey, reader client.Reader) (int, error) {
 	if len(interpretations) == 1 {
 		return 0, nil
@@ -89,6 +89,8 @@ func recordedIndex(ctx context.Context, interpretations []interpretation, secret
 	if signed := signedIndex(interpretations, secret, serverCA); signed >= 0 {
 		return signed, nil
 	}
+	// A CA rotation invalidates the signature, and a recreated token Secret has none. Fall back to the token history in the
+	// Secret <cluster>-snapshot-tokens, and choose the first interpretation whose tokens match an entry there.
 	kept, err := ReadKept(ctx, cluster, reader)
 	return slices.IndexFunc(interpretations, func(r interpretation) bool {
 		copied, found := kept.ByHash[k3s.TokenHash(r.server.Password)]

@@ -46,8 +46,8 @@ func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current 
 	if err != nil {
 		return err
 	}
-	// If a different controller keeps claiming the Secret, EnsureMetadata returns both the Secret and an error. Store the token
-	// anyway.
+	// If a different controller keeps claiming ownership of the Secret, EnsureMetadata returns both the Secret and an error. The
+	// conflict concerns only the owner references, so still write the tokens to this Secret, and return the error afterwards.
 	secret, ownerErr := keeper.EnsureMetadata(ctx, secret)
 	if secret == nil {
 		return ownerErr
@@ -110,7 +110,8 @@ func (k Kept) Candidates(copies []Token) []Token {
 	candidates = append(candidates, copies...)
 	for _, hash := range slices.Sorted(maps.Keys(k.ByHash)) {
 		if previous := k.ByHash[hash]; hash != k.Current {
-			// If this entry has no agent token, use the newest agent token, because the workers join with it.
+			// The history may hold an older server token without an agent token. Pair that server token with the agent token of
+			// the history's current entry, because the workers join with that agent token.
 			previous.Agent = cmp.Or(previous.Agent, current.Agent)
 			candidates = append(candidates, previous)
 		}

@@ -142,7 +142,8 @@ func caHash(serverCA certs.KeyPair) string {
 	return hash
 }
 
-// data returns the token as Secret data, with the server token under key.
+// data returns the data of a Secret that stores t. The key parameter names the entry for t.Server. If t.Agent is set, it is
+// stored under agentKey.
 func (t Token) data(key string) map[string][]byte {
 	data := map[string][]byte{key: []byte(t.Server)}
 	if t.Agent != "" {
