@@ -21,11 +21,11 @@ import (
 // addFunc is a function that registers controllers with the manager.
 type addFunc func(context.Context, ctrl.Manager, *options) error
 
-// addVersions sets up the conversion webhook and the storage version migration, and calls addOthers to register the remaining
-// controllers.
+// addVersions sets up support for older API versions: the conversion webhook and the storage version migration. It calls
+// addOthers to register the remaining controllers once they can safely start.
 //
-// cluster-api-k3s has its own v1beta3 API, which this operator cannot convert. The migration and the controllers therefore do not
-// start while any object is stored in that API.
+// This operator and cluster-api-k3s each have an API version named v1beta3, with incompatible schemas. The operator cannot
+// convert the v1beta3 objects of cluster-api-k3s. While any such object exists, the migration and the controllers do not start.
 func addVersions(ctx context.Context, mgr ctrl.Manager, o *options, addOthers addFunc) error {
 	if err := addWebhook(mgr, o); err != nil {
 		return err

@@ -79,8 +79,8 @@ func (s *webhookServer) StartedChecker() healthz.Checker {
 		if s.certificateFound.Load() {
 			return serves(request)
 		}
-		// Expect a certificate if a --webhook-* flag was set or if the certificate directory exists. The directory exists only if
-		// the Deployment mounts a volume for the certificate.
+		// Keep the Pod unready until the certificate appears, if a --webhook-* flag was set or the certificate directory exists.
+		// The directory exists only if the Deployment mounts a volume for the certificate.
 		if _, err := os.Stat(s.options.webhookCertDir); err == nil || s.options.webhookRequested {
 			return fmt.Errorf("waiting for the webhook's certificate in %s", s.options.webhookCertDir)
 		}

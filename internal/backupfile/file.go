@@ -97,6 +97,7 @@ func (f *File) Unlock(identities ...age.Identity) error {
 	switch noMatch := (*age.NoIdentityMatchError)(nil); {
 	case errors.As(err, &noMatch):
 		return ErrWrongKey
+	// age returns this error text if the file's scrypt work factor is above maxWorkFactor.
 	case err != nil && strings.Contains(err.Error(), "work factor too large"):
 		return fmt.Errorf("decrypting %s with its passphrase exceeds the memory limit of 512 MiB. Decrypt and re-encrypt the file with the age CLI", f.name)
 	case err != nil:

@@ -80,8 +80,8 @@ func Differences(cluster Network, spec *bootstrapv1.KThreesConfigSpec) []string 
 		}
 		key, _ := k3s.ServerKey(field.setting)
 		warnings = append(warnings, fmt.Sprintf("spec.clusterNetwork.%s of the Cluster is %s, but the servers use a different %s (%s). "+
-			"Set the Cluster's field to the servers' value, or remove it. "+
-			"The field is read only when the cluster is created, and %s overrides it",
+			"The Cluster's field takes effect only at cluster creation, and %s overrides it. "+
+			"To clear this warning, set the Cluster's field to the servers' value, or remove the field",
 			field.name, wanted.Effective(field.setting), field.setting, describe(field.setting, config, effective), key.Owner))
 	}
 	return warnings

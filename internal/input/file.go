@@ -61,7 +61,7 @@ type File struct {
 	limit  int64
 	stream *bufio.Reader
 
-	// opened is nil for the standard input.
+	// opened is the file that [Open] opened and [File.Close] must close. It is nil for standard input, which the caller owns.
 	opened *os.File
 
 	// regular is a seekable file with the input's content: either the input file itself, or a temporary copy if the input is a

@@ -10,11 +10,12 @@ import (
 const (
 	scriptPath = "/etc/cluster-api/k3s/bootstrap.sh"
 
-	// mountsPath is a systemd drop-in file that was added after v0.1.0. Bootstrap data without this file was rendered by v0.1.0.
+	// mountsPath is the path of a systemd drop-in file for the K3s agent. Every release after v0.1.0 writes this file, so its
+	// absence identifies bootstrap data from v0.1.0.
 	mountsPath = "/etc/systemd/system/k3s-agent.service.d/10-mounts.conf"
 
-	// sharedShellPath is the script that runs all preK3sCommands and postK3sCommands in one shell. It was added after v0.6.0.
-	// Without it, v0.1.0 ran the commands in one shell, and v0.6.0 ran each in its own shell.
+	// sharedShellPath is the path of the script that runs all preK3sCommands and postK3sCommands in one shell. Only releases
+	// after v0.6.0 write this script.
 	sharedShellPath = "/etc/cluster-api/k3s/shared.sh"
 )
 
@@ -43,6 +44,8 @@ func (d *document) has(path string) bool {
 // false if there are no such commands.
 func (d *document) sharesShell() bool {
 	hasCommands := d.has("/etc/cluster-api/k3s/preK3sCommands/000") || d.has("/etc/cluster-api/k3s/postK3sCommands/000")
+	// Neither v0.1.0 nor v0.6.0 wrote sharedShellPath. v0.1.0, which also lacks mountsPath, always ran the commands in one shell.
+	// v0.6.0 ran each command in its own shell.
 	return hasCommands && (d.has(sharedShellPath) || !d.has(mountsPath))
 }
 

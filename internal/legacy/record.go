@@ -28,15 +28,16 @@ func storedRecordOf(controlPlane *controlplanev1.KThreesControlPlane) (storedRec
 	return record, err == nil && record.Token != ""
 }
 
-// Record describes a cluster's initialization, as derived from the [controlplanev1.InitializedAnnotation] that v0.1.0 wrote.
-// Later releases store these fields in the annotation directly.
+// Record holds three facts about a cluster's initialization that current releases store in
+// [controlplanev1.InitializedAnnotation]. v0.1.0 stored them differently or not at all, so [RecordOf] infers them.
 type Record struct {
 	// Reinit is true if this initialization replaces an earlier cluster that lost all of its servers.
 	Reinit bool
 
-	// Served is true if the cluster must be assumed to be initialized, even if the KThreesControlPlane's status says otherwise.
-	// This is the case after a clusterctl move or a restore from backup: both discard the status, which is the only place where
-	// v0.1.0 recorded that initialization had finished.
+	// Served is true if the cluster must be treated as initialized, whatever the KThreesControlPlane's status says.
+	//
+	// v0.1.0 recorded the end of initialization only in the status, and a clusterctl move or a restore from backup discards the
+	// status. Served is therefore true for every KThreesControlPlane that was moved or restored after v0.1.0 annotated it.
 	Served bool
 
 	// Abandoned is true if the first server failed to initialize the cluster and is being remediated. It is derived from
@@ -51,7 +52,8 @@ func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) Record {
 	if !ok {
 		return Record{}
 	}
-	// An object that is newer than its own annotation was recreated by a move or a restore.
+	// stored.Time is when v0.1.0 chose the first server. If the KThreesControlPlane's creationTimestamp is later, a move or a
+	// restore has recreated the object and copied the annotation.
 	record := Record{Reinit: stored.Anew, Served: stored.Time.Before(&controlPlane.CreationTimestamp)}
 	if !record.Served && !ptr.Deref(controlPlane.Status.Initialization.ControlPlaneInitialized, false) {
 		record.Abandoned = isRemediated(controlPlane, stored.Machine)

@@ -11,8 +11,8 @@ var roleOfOrder = map[string]string{
 	"join":      bootstrapv1.RoleJoin,
 }
 
-// BootstrapRole returns the role that any release assigned to a KThreesConfig, as a value of
-// [bootstrapv1.BootstrapRoleAnnotation]. It is empty if no role was assigned.
+// BootstrapRole returns a KThreesConfig's role from [bootstrapv1.BootstrapRoleAnnotation]. If that annotation is missing, it
+// translates the equivalent annotation of operator v0.1.0. The result is empty if no role was assigned.
 func BootstrapRole(config *bootstrapv1.KThreesConfig) string {
 	if role := config.Annotations[bootstrapv1.BootstrapRoleAnnotation]; role != "" {
 		return role

@@ -99,8 +99,10 @@ func (d document) check() error {
 	return nil
 }
 
+// tooLarge returns the error for a document above the size limits. how is empty, or a clause to insert after "the document" that
+// says how the size was measured.
 func (d document) tooLarge(how string) error {
-	return d.start.errorf("the document%s exceeds the limit of %d MiB or %d values. Split the document, or remove it from the input", how, MaxDocument>>20, input.MaxValues)
+	return d.start.errorf("the document%s exceeds the limit of %d MiB or %d values (map entries and list items). Split the document, or remove it from the input", how, MaxDocument>>20, input.MaxValues)
 }
 
 func tooManyObjects(at Position) error {

@@ -25,7 +25,7 @@ var (
 	errTooManyFiles = fmt.Errorf("the input exceeds the limit of %d files: pass only the manifests of this cluster", MaxFiles)
 )
 
-// Set is the result of [Read].
+// Set holds the Kubernetes objects that [Read] found in the manifests, and the directory entries that it skipped.
 type Set struct {
 	// Objects holds the objects in the order in which they were read. A List object is replaced by its items.
 	Objects []Object

@@ -49,8 +49,7 @@ func yamlToJSON(d document) ([]byte, Position, error) {
 	return encoded, at, nil
 }
 
-// inspect checks a document's syntax tree for problems that the conversion to JSON does not report. That conversion expands aliases
-// without a size limit, drops text after the first value, and merges two objects that have no marker between them.
+// inspect checks a document's syntax tree for problems that the conversion to JSON does not report.
 func inspect(d document) (start Position, large bool, err error) {
 	decoder, root := yamlv3.NewDecoder(bytes.NewReader(d.text)), &yamlv3.Node{}
 	if err := decoder.Decode(root); errors.Is(err, io.EOF) {
@@ -58,13 +57,16 @@ func inspect(d document) (start Position, large bool, err error) {
 	} else if err != nil {
 		return d.start, false, d.syntaxError()
 	}
+	// The conversion would silently drop any text after the first top-level YAML value.
 	if err := decoder.Decode(&yamlv3.Node{}); !errors.Is(err, io.EOF) {
 		return d.start, false, d.syntaxError()
 	}
 	top := root.Content[0]
+	// The conversion would silently merge two objects that have no "---" line between them.
 	if line := repeatedKey(top); line > 0 {
 		return d.start, false, d.at(line).errorf(`a top-level key is repeated. Separate objects with a line "---"`)
 	}
+	// The conversion would expand aliases without a size limit.
 	left := budget{bytes: MaxDocument, nodes: maxNodes}
 	if !left.spend(top) {
 		return d.start, false, d.tooLarge(", once converted to JSON with its aliases expanded,")

@@ -118,11 +118,12 @@ func (in Input) conflict() (message string, certain bool) {
 			return "", false
 		}
 		certain = !k3s.MaySetElsewhere(running, key.Name) && !k3s.MaySetElsewhere(spec, key.Name)
-		consequence := "so a new server cannot join"
+		consequence := "A new server cannot join"
 		if !certain {
-			consequence = "so a new server cannot join unless one of your commands or files overrides the setting to match"
+			consequence = "A new server cannot join unless one of your commands or files overrides one of the two values so that they match"
 		}
-		message = fmt.Sprintf("%s (%s) differs from the value on Machine %s, %s. Restore that Machine's value in the field or in a drop-in file in %s",
+		message = fmt.Sprintf("%s (%s) differs from the value on Machine %s. %s. "+
+			"Change the spec back to the value that the Machine uses, either in this field or in a drop-in file in %s",
 			key.Owner, key.Name, server.Machine, consequence, k3s.DropInDir)
 	}
 	return message, certain

@@ -15,11 +15,13 @@ import (
 // agentConfig.extraConfig, but the current API version accepts them only in serverConfig.extraConfig.
 var LaterServerKeys = []string{"etcd-snapshot-restrictions", "write-kubeconfig-name"}
 
-// implied is a field that v0.1.0 did not have, with the value that reproduces the behavior of v0.1.0.
+// implied describes one spec field that the current API version has and v0.1.0 did not have.
 type implied struct {
-	// parent is the map that contains the field. It is nil if that map is missing from the object.
+	// parent is the map that contains the field. It is part of the object, not a copy, so writing to it modifies the object. It
+	// is nil if that map is missing from the object.
 	parent map[string]any
 
+	// field is the field's key in parent. value is the value that reproduces the behavior of v0.1.0.
 	field, value string
 }
 
@@ -30,7 +32,7 @@ var (
 )
 
 // impliedFields returns the fields to add when a v1beta3 object is converted to the current API version. They keep the object
-// valid and its behavior unchanged. Each result points into the object, so writing to its parent map modifies the object.
+// valid and its behavior unchanged.
 func impliedFields(kind string, fields map[string]any) []implied {
 	var found []implied
 	config := objectAt(fields, kinds[kind].config)

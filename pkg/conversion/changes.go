@@ -21,10 +21,11 @@ type change struct {
 	// by its checksum if the list is reordered. The checksum is computed from the item after conversion.
 	Path []string `json:"path"`
 
-	// Converted is the checksum of the field's value after the round trip. It is empty if the field was dropped.
+	// Converted is a checksum of the value at Path after the object was converted to the other API version and back. It is empty
+	// if the conversion dropped the value.
 	Converted string `json:"converted,omitempty"`
 
-	// Original is the field's value before the round trip. It is nil if the field was absent.
+	// Original is the value at Path before the object was converted. It is nil if the field was absent.
 	Original any `json:"original,omitempty"`
 }
 
@@ -76,8 +77,8 @@ func undo(fields map[string]any, changes []change) {
 	}
 }
 
-// find locates the changed field in fields, and returns a function that restores its original value. It returns nil if the field
-// was modified after the conversion.
+// find looks up c.Path in an object's fields, and returns a function that writes c.Original there. It returns nil if the current
+// value no longer matches c.Converted, because a client has edited the field since the conversion.
 func (c change) find(fields any) func() {
 	value, write := fields, func() {}
 	for i, name := range c.Path {
@@ -87,8 +88,8 @@ func (c change) find(fields any) func() {
 				if c.Converted != "" || c.Original == nil {
 					return nil
 				}
-				// The field's parent object is missing, because the conversion dropped its only field. Recreate the parent along
-				// with the field.
+				// An object along c.Path is missing, because it contained only the field that the conversion dropped. Recreate
+				// that object along with the field.
 				return func() { _ = unstructured.SetNestedField(parent, c.Original, c.Path[i:]...) }
 			}
 			value = parent[name]

@@ -124,9 +124,9 @@ func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThrees
 	if old.AgentConfig.AirGapped {
 		old.AgentConfig.AirGappedInstallScriptPath = spec.Install.ScriptPath
 	}
-	// Omit the defaults that specFromV1Beta2 adds, and use nil instead of empty values. Otherwise these values could be all that
-	// is left of a struct after server-side apply removes its other fields, and the API server would then treat the struct as
-	// null.
+	// Omit the defaults that specFromV1Beta2 adds, and use nil instead of empty values. Server-side apply removes fields in the
+	// API version of the manifest. If a user removes a struct's last setting, such leftover values would keep the struct in the
+	// object. The API server would then treat the struct as null and reject the manifest on every apply.
 	if agent.CloudProvider == externalCloudProvider {
 		old.ServerConfig.CloudProviderName = nil
 	}

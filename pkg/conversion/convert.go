@@ -16,8 +16,9 @@ import (
 // hub is the storage version. All other API versions are converted to and from it.
 var hub = bootstrapv1.GroupVersion.Version
 
-// equivalents holds the functions that convert spec and status between one API version and the storage version (the hub). They
-// drop fields that do not exist in the target version.
+// equivalents is a pair of functions that map spec and status fields to their equivalents in a different API version. toHub
+// converts from an older version to the storage version, and fromHub converts back. Each function drops the fields that have no
+// equivalent in the version that it returns.
 type equivalents struct {
 	toHub, fromHub func(fields map[string]any) (map[string]any, error)
 }

@@ -101,7 +101,8 @@ func sameEntry(setting, a, b string) bool {
 	return a == b || isArgs(setting) && argName(a) == argName(b)
 }
 
-// origin describes where an entry of a list setting came from, such as an API field or the CIS profile. It is used in warnings.
+// origin describes where an entry of a list setting came from, such as an API field or the CIS profile. The result completes the
+// warning that a drop-in file replaces the list, "so K3s ignores ...".
 func (c *checker) origin(setting, entry string) string {
 	user := Config{}
 	user.addFields("serverConfig", c.spec)

@@ -166,8 +166,8 @@ func (c Config) addFields(part string, spec *bootstrapv1.KThreesConfigSpec) {
 				c[key.Name] = append(c.Strings(key.Name), element.(string))
 			}
 		case map[string]any:
-			// A struct field enables its boolean setting just by being present, as etcdSnapshots.s3 enables etcd-s3. All other
-			// struct fields are Secret references, which the caller resolves.
+			// The field is a nested object. If its K3s setting is a boolean, the object's presence enables the setting:
+			// etcdSnapshots.s3 enables etcd-s3. Otherwise the object is a Secret reference, which the caller resolves.
 			if key.Type == Bool {
 				c[key.Name] = true
 			}

@@ -102,8 +102,8 @@ func dropInContent(file *bootstrapv1.File) (string, bool) {
 		content, err = gunzip(content)
 	}
 	text := string(content)
-	// Treat a file as unknown if it has {{ }} and is encoded or comes from a Secret. Such a file is not rendered as a template,
-	// so K3s reads the braces literally, but parseDropIn would treat them as a template expression.
+	// Return false for a file that contains {{ }} and is encoded or comes from a Secret. Such a file is not rendered as a
+	// template, so K3s reads the braces literally. parseDropIn would misread them as a template expression.
 	literalBraces := (fromSecret || file.Encoding != "") && hasExpression(text)
 	return text, err == nil && !literalBraces && !strings.Contains(text, "{%") && !strings.Contains(text, "{#")
 }
@@ -180,7 +180,8 @@ func flagValue(name string, texts []string) (any, error) {
 	return convertScalar(texts[len(texts)-1], key.Type)
 }
 
-// expression matches text that the machine or the infrastructure provider replaces before K3s reads it.
+// expression is the pattern for template expressions, which are replaced before K3s reads a file. It matches Jinja's {{ ... }},
+// which is rendered on the machine, and [[[ ... ]]], which an infrastructure provider such as Scaleway replaces.
 var expression = regexp.MustCompile(`\{\{.*?\}\}|\[\[\[.*?\]\]\]`)
 
 func hasExpression(text string) bool { return expression.MatchString(text) }

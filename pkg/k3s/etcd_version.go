@@ -8,12 +8,13 @@ import (
 
 // etcdChange describes the K3s releases in which the embedded etcd moves to a new minor version.
 type etcdChange struct {
-	// possible and certain are the earliest and the latest K3s version in which the new etcd version may have first shipped. The
-	// exact version is unknown, so the versions between them may include either etcd version.
+	// possible and certain are bounds for the K3s version that first shipped the new etcd, which is not always known exactly.
+	// Versions before possible have the old etcd. Versions from certain onward have the new etcd. Versions in between may have
+	// either.
 	possible, certain semver.Version
 
-	// through is the oldest K3s release that can be safely upgraded to the new etcd version. Servers on older releases must be
-	// upgraded to this release first.
+	// through names the intermediate K3s release for an upgrade across this change. Servers on an older K3s release must be
+	// upgraded to it first, because their etcd cannot be safely upgraded to the new minor version.
 	through string
 }
 

@@ -17,7 +17,7 @@ const (
 	// List is a list of strings. K3s treats a single string as a list with one element.
 	List Type = "list"
 
-	// Bool is true or false.
+	// Bool is a boolean: true or false.
 	Bool Type = "bool"
 
 	// Int is an integer.
@@ -91,8 +91,10 @@ func ServerKey(name string) (Key, bool) {
 	return key, found && key.Server
 }
 
-// AgentKey looks up a K3s setting by name, and reports whether agents support it. The returned [Key.Owner] never refers to a
-// serverConfig field, because workers ignore serverConfig; it is empty instead.
+// AgentKey looks up a K3s setting by name, and reports whether agents support it.
+//
+// [Key.Owner], the path of the setting's spec field, is returned empty if that field is in serverConfig. Workers ignore
+// serverConfig, so they have no field for such a setting. An example is bind-address, which both servers and agents support.
 func AgentKey(name string) (Key, bool) {
 	key, found := lookupKey(name)
 	return key.forAgent(), found && key.Agent
@@ -103,8 +105,7 @@ func ServerKeys() []Key {
 	return slices.DeleteFunc(slices.Clone(keys), func(key Key) bool { return !key.Server })
 }
 
-// AgentKeys returns all settings that K3s agents support, sorted by name. Owner is empty for a setting whose field is in
-// serverConfig.
+// AgentKeys returns all settings that K3s agents support, sorted by name. Each [Key] is the same as [AgentKey] returns.
 func AgentKeys() []Key {
 	var agentKeys []Key
 	for _, key := range keys {

@@ -14,8 +14,8 @@ var s3RetentionInherited = Key{Since: []string{"v1.33.10+k3s1", "v1.34.6+k3s1", 
 // can differ if etcd-s3-retention is unset: newer K3s versions default it to etcd-snapshot-retention, but older ones default it
 // to 5.
 //
-// [Config.WithoutDefaults] deliberately uses the same default for all K3s versions. Otherwise an operator upgrade could make
-// existing Machines appear out of date and roll them out.
+// [Config.WithoutDefaults], which is used to compare configurations, deliberately ignores this difference and assumes the newer
+// default for all K3s versions. Otherwise an operator upgrade could make existing Machines appear out of date and roll them out.
 func S3Retention(spec *bootstrapv1.KThreesConfigSpec, version string) (kept, requested int) {
 	const name = "etcd-s3-retention"
 	c := snapshotConfig(spec, S3Credentials{})

@@ -56,11 +56,9 @@ func snapshotConfig(spec *bootstrapv1.KThreesConfigSpec, credentials S3Credentia
 	return c.merge(snapshotDropIns(spec))
 }
 
-// snapshotDropIns returns the drop-in files from which to read the snapshot settings. It returns nil if any snapshot setting
-// might be unknown to the operator.
-//
-// Partial settings, such as a bucket without its access keys, would make snapshots fail. K3s does not fill the gaps in a snapshot
-// request from the server's own S3 settings.
+// snapshotDropIns returns the drop-in files from which to read the snapshot settings. It returns nil if the operator cannot
+// determine all of these settings: a command mentions config.yaml, a drop-in file cannot be read or parsed, or an etcd-* value
+// contains a template expression.
 func snapshotDropIns(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 	files := dropInsOf(spec)
 	computed := func(s dropInSetting) bool {
@@ -68,6 +66,8 @@ func snapshotDropIns(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 		return strings.HasPrefix(s.name, "etcd-") && hasExpression(text)
 	}
 	if commandsEditConfig(spec) || slices.ContainsFunc(files, func(d dropIn) bool { return d.opaque || slices.ContainsFunc(d.settings, computed) }) {
+		// Ignore the readable files too. They might give incomplete settings, such as a bucket without its access keys. Snapshots
+		// would then fail, because K3s does not complete a snapshot request with the server's own S3 settings.
 		return nil
 	}
 	return files

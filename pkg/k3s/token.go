@@ -13,7 +13,8 @@ import (
 	"k8s.io/client-go/util/cert"
 )
 
-// These are the supervisor users that a full token can name.
+// User names in a full K3s token, which has the form K10<CA hash>::<user>:<password>. A joining node authenticates to a K3s
+// server with that user name and password.
 const (
 	// ServerUser is the user of the server token.
 	ServerUser = "server"

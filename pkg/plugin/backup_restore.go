@@ -81,7 +81,7 @@ func (b *backup) restore(ctx context.Context, m *management, source *backupfile.
 		return err
 	}
 	warning := fmt.Sprintf("In the management cluster %s, this restore creates %d objects of Cluster %s/%s.\n"+
-		"Make sure that no other management cluster manages this cluster: deleting the Cluster in either management cluster deletes its machines.\n",
+		"Make sure that no other management cluster still has this Cluster. If two copies exist, deleting either copy deletes the machines.\n",
 		m.host, b.missing(), b.Namespace, b.Cluster)
 	if err := confirm(warning); err != nil {
 		return err

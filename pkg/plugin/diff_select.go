@@ -258,7 +258,8 @@ func (c *comparison) isServed(kind schema.GroupVersionKind) (bool, error) {
 func (c *comparison) skipControlPlane(o manifest.Object) {
 	switch cluster := c.claimed[refOf(o)]; {
 	case cluster == c.cluster.Name:
-		c.skip(o, "this control plane is new and has no servers to compare. It would replace the existing control plane "+c.controlPlane.Name)
+		c.skip(o, "this control plane is new, so it has no servers to compare with its spec. "+
+			"The Cluster in the input references it instead of the existing control plane "+c.controlPlane.Name+", which it would replace")
 	case cluster != "":
 		c.skip(o, "the control plane belongs to Cluster "+cluster)
 	case c.given.Has(objectRef{controlPlaneKind, c.controlPlane.Name}):
@@ -299,7 +300,8 @@ func (c *comparison) skip(o manifest.Object, reason string) {
 	c.result.Skipped = append(c.result.Skipped, skippedObject{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Source: o.Source.String(), Reason: reason})
 }
 
-// skipUndetermined records an object that is not compared but might replace Machines.
+// skipUndetermined adds an object to the "Not compared" list and marks its effect as undetermined. Use it if applying the object
+// might cause Machines to be replaced or deleted, but "diff" cannot predict which ones.
 func (c *comparison) skipUndetermined(o manifest.Object, reason string) {
 	c.skip(o, reason)
 	c.result.Skipped[len(c.result.Skipped)-1].Undetermined = true

@@ -41,9 +41,11 @@ func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, err
 	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.After = after })
 }
 
-// hasOlderClass returns true if the ClusterClass uses the v1beta1 or v1beta2 control plane API. Those versions have no
-// spec.rollout.after field. The version is read from the topology controller's managedFields entry on the control plane.
+// hasOlderClass reports whether the cluster's ClusterClass uses the v1beta1 or v1beta2 control plane API, which have no
+// spec.rollout.after field.
 func (s *clusterScope) hasOlderClass() bool {
+	// The topology controller writes the control plane in the API version that the ClusterClass uses. The controller's
+	// managedFields entry on the control plane records that version.
 	return slices.ContainsFunc(s.controlPlane.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		version := path.Base(entry.APIVersion)
 		return entry.Manager == "capi-topology" && (version == "v1beta1" || version == "v1beta2")

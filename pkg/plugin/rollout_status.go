@@ -117,7 +117,7 @@ type rolloutWatcher struct {
 	references []reference
 	progress   []*rolloutProgress
 
-	// printed is the index in the progress slice of the rollout that was printed most recently.
+	// printed identifies the rollout that was printed most recently. It is an index into references and progress.
 	printed int
 
 	// failing is true if the last poll failed. It prevents repeating the warning on every retry.

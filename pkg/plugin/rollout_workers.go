@@ -93,11 +93,12 @@ func (g *workerGroup) restart(ctx context.Context, now time.Time) (*change, erro
 	if g.deployment.Spec.Rollout.Strategy.Type == clusterv1.OnDeleteMachineDeploymentStrategyType {
 		result.Note = onDeleteMessage + "."
 	}
-	// Patch the MachineDeployment directly unless the topology sets rollout.after, in which case the topology controller would revert the
-	// patch. Never add the field to the topology: any rollout setting there discards the rollout strategy of the ClusterClass.
+	// If the topology does not set rollout.after, patch the MachineDeployment. Adding the field to the topology would discard the
+	// rollout strategy of the ClusterClass, as any rollout setting there does.
 	if g.topologyAfter().IsZero() {
 		return result, patch(ctx, g.client, g.deployment, result, func() { g.deployment.Spec.Rollout.After = after })
 	}
+	// The topology already sets rollout.after, so update it there. The topology controller would revert a direct patch.
 	return result, g.restartInTopology(ctx, result)
 }
 

@@ -55,7 +55,7 @@ func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*cluste
 		}
 		if len(reasons) > 0 {
 			result.Replaced = append(result.Replaced, machine.Name)
-			result.addFinding("Machine "+machine.Name, strings.Join(reasons, ", "), "would replace the Machine, as would newer releases of cluster-api-k3s")
+			result.addFinding("Machine "+machine.Name, strings.Join(reasons, ", "), "would replace the Machine because it is out of date. Newer releases of cluster-api-k3s would also replace it")
 		}
 	}
 	if desired := int(ptr.Deref(s.controlPlane.Spec.Replicas, 1)); desired != result.Servers {
@@ -141,12 +141,13 @@ func (s *clusterScope) outdatedReasons(ctx context.Context, machine *clusterv1.M
 	return outdated.Reasons(&s.controlPlane.Spec, server, now), nil
 }
 
-// findWrongSecrets adds a finding if the token or the etcd CA in the Secrets differs from the servers' copy. That can happen because
-// cluster-api-k3s generates a new value when a Secret is missing.
+// findWrongSecrets compares the token Secret and the etcd CA Secret with the values that the servers use, and adds each mismatch
+// to result.Findings. If one of these Secrets is missing, cluster-api-k3s recreates it with a newly generated value, while the
+// running servers keep the original value.
 func (s *clusterScope) findWrongSecrets(ctx context.Context, result *clusterTakeover, now time.Time) {
 	used, etcdCA, err := s.usedByServers(ctx, now)
 	if err != nil {
-		result.addFinding("Secrets", "cannot compare the Secrets with the servers: "+err.Error(), "would verify the Secrets against the servers before using them to bootstrap a machine")
+		result.addFinding("Secrets", "cannot compare the Secrets with the servers: "+err.Error(), "would verify the token and CA Secrets against the servers before using them to bootstrap a machine")
 		return
 	}
 	key := client.ObjectKeyFromObject(s.cluster)

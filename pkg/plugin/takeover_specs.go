@@ -38,7 +38,7 @@ func (s *clusterScope) findInDeployments(ctx context.Context, result *clusterTak
 			continue
 		}
 		if err := s.getConverted(ctx, ref, template); apierrors.IsNotFound(err) {
-			result.addFinding("MachineDeployment "+workers.Items[i].Name, "KThreesConfigTemplate "+ref.Name+" does not exist", "would be unable to create workers until you recreate the template")
+			result.addFinding("MachineDeployment "+workers.Items[i].Name, "KThreesConfigTemplate "+ref.Name+" does not exist", "would be unable to create workers until you recreate the KThreesConfigTemplate")
 			continue
 		} else if err != nil {
 			return err
@@ -82,7 +82,7 @@ func (s *clusterScope) findInPools(ctx context.Context, result *clusterTakeover)
 // rendered. The prefix argument is the field path of spec within its object.
 func (t *clusterTakeover) findNotices(about, prefix string, spec *bootstrapv1.KThreesConfigSpec) {
 	for _, notice := range rendered.Notices(spec) {
-		t.addFinding(about, prefix+notice, "would keep the existing machines, and would warn about this field when it creates new machines")
+		t.addFinding(about, prefix+notice, "would keep the existing machines, and would report this problem as a warning when it creates new machines")
 	}
 }
 

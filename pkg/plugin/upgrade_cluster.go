@@ -36,11 +36,15 @@ type versionedObject struct {
 	// managed is true if the topology controller sets the object's version. The plugin then leaves the version unchanged.
 	managed bool
 
-	// These fields track the object's upgrade progress. The desired and ready replica counts are nil for Clusters and
-	// MachineDeployments, whose health is checked through conditions instead.
+	// observedGeneration is the last generation that the object's controller has reconciled.
 	observedGeneration int64
-	running            []clusterv1.StatusVersion
-	desired, ready     *int32
+
+	// running lists the versions that the object's Machines run.
+	running []clusterv1.StatusVersion
+
+	// desired and ready are the replica counts of a control plane or a MachinePool. They are left nil for a Cluster or a
+	// MachineDeployment, whose health is checked through conditions instead.
+	desired, ready *int32
 }
 
 // healthyConditions lists the status that each condition must have for an upgrade to be complete. A condition is not checked if
