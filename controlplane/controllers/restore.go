@@ -112,8 +112,8 @@ func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
 		return fmt.Sprintf("The control plane is still reachable at %s. To replace its servers and lose all data written since the snapshot, "+
 			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time", endpoint)
 	case expired && len(s.Active()) > 0:
-		return "The control plane is reachable, and spec.restore may already have been processed: the request is over an hour old, or older than this " +
-			"object. To replace the servers anyway, set spec.restore.requestedAt to the current time"
+		return "The control plane is reachable, and the request in spec.restore is over an hour old, or older than this object. " +
+			"Such an old request may already have been processed. To replace the servers anyway, set spec.restore.requestedAt to the current time"
 	}
 	return ""
 }
