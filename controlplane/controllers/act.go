@@ -92,7 +92,6 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	case p.remediate != nil:
 		errs = append(errs, w.Delete(ctx, p.delete, "Remediating", "because it is unhealthy"))
 	case p.delete != nil:
-		// The last argument completes the event message "Deleting Machine <name> ...".
 		errs = append(errs, w.Delete(ctx, p.delete, "ScalingDown", "to scale down or to continue a rollout"))
 	}
 	return errors.Join(errs...)

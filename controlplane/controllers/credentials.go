@@ -47,9 +47,9 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 	if s.record.Restores() {
 		in.SnapshotTokenHash = s.catalog().Resolve(s.record.Restore.Snapshot).TokenHash
 	}
-	// A cluster may have lost everything except its Secrets. A restore request then makes the operator use the CA Secrets without
-	// verifying them. Only a deliberate request may have that effect. So ignore a request that is much older than the
-	// KThreesControlPlane: it was probably left in a manifest by accident.
+	// OnlySecretsLeft makes the operator use the CA Secrets without verification, so only a deliberate restore request may set
+	// it. Ignore a request whose requestedAt is more than discardPeriod before the creation of the KThreesControlPlane. Such a
+	// request was probably left in a manifest by accident.
 	if requested := s.requestedRestore(); requested != nil && s.ControlPlane.CreationTimestamp.Sub(requested.RequestedAt.Time) <= discardPeriod {
 		in.OnlySecretsLeft = len(s.Machines) == 0 && len(s.record.Certificates) == 0
 	}

@@ -39,11 +39,12 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (ctrl.Result
 		if len(workers) > 0 {
 			message := "Waiting for workers to be deleted: " + clog.StringListToString(workers)
 			if replaced {
-				message += ". The Cluster references a different control plane, but its workers still need this one. " +
-					"Do not remove the finalizer: that would delete the servers, the token and the CAs"
+				message += ". The Cluster references a different control plane, but its workers still need this KThreesControlPlane. " +
+					"Do not remove the finalizer from this KThreesControlPlane: that would delete the servers, the token and the CAs"
 			}
 			reportDeleting(s, controlplanev1.WaitingForWorkersDeletionReason, message)
-			// Poll, because worker events only enqueue the Cluster's current control plane, which may no longer be this one.
+			// Poll until the workers are gone. The deletion of a worker triggers a reconcile only for the control plane that the
+			// Cluster references, which may no longer be this KThreesControlPlane.
 			return ctrl.Result{RequeueAfter: slowPoll}, r.writer(s).Sync(ctx)
 		}
 	}

@@ -119,8 +119,9 @@ func (s *scope) needsSnapshot(d disruption) bool {
 	case d.remove != nil, policy == controlplanev1.SnapshotNever, !s.embeddedEtcd(), !s.initialized():
 		return false
 	case s.onlyHeldServers(), d.remediate != nil && !s.etcd().IsHealthyVoter(d.delete):
-		// Two kinds of repair need no snapshot. When all servers are being deleted and are unreachable, none can be taken. When
-		// the server to remediate has already failed, deleting it puts no data at risk.
+		// Skip the snapshot in two cases:
+		//   - All servers are being deleted and the cluster is unreachable, so no snapshot can be taken.
+		//   - A remediation deletes a server that is not a healthy etcd voter, which puts no data at risk.
 		return false
 	case policy == controlplanev1.SnapshotAlways && len(s.outdated()) > 0 && !s.rolloutHasBegun():
 		return true

@@ -168,9 +168,9 @@ func planRecord(s *scope, p *plan) {
 		return
 	}
 	state, record := s.state(), s.draftRecord()
-	// The record's Abandoned field says that the operator gave up on a first server that never started. Release v0.1.0 did not
-	// store that field. It is inferred to be true if the remediation annotation names the first server. Save the inferred value
-	// now, before that annotation is removed.
+	// record.Abandoned means that the operator gave up on a first server that never started. Release v0.1.0 did not store
+	// Abandoned, so [legacy.RecordOf] infers it: Abandoned is true if the control plane's remediation-in-progress annotation
+	// names the first server's Machine. That annotation is temporary, so save the inferred value now.
 	changed := legacy.RecordOf(s.ControlPlane).Abandoned
 	switch first := s.Machines[state.Machine]; {
 	case first != nil && !record.Abandoned && (!first.DeletionTimestamp.IsZero() || p.delete == first):
@@ -186,8 +186,9 @@ func planRecord(s *scope, p *plan) {
 		}
 	}
 	if uid := s.workload.ClusterUID; uid != record.ClusterUID && (record.ClusterUID == "" || p.endReinit) {
-		// Record the cluster's UID when it is first seen. Overwrite it only if the user has set the k3s-allow-init annotation to
-		// accept a different cluster. If the new UID is not known yet, a later reconcile will record it.
+		// Record the UID of the workload cluster's kube-system Namespace, which identifies the cluster. Overwrite a recorded UID
+		// only if the user has set the k3s-allow-init annotation to accept a different cluster. If the Namespace could not be
+		// read, uid is empty, and a later reconcile records the new UID.
 		record.ClusterUID, changed = uid, true
 	}
 	if changed {

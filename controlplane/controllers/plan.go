@@ -15,16 +15,19 @@ import (
 
 // plan is everything that a reconcile writes, except the credentials and the status. It is complete before the first write.
 type plan struct {
-	// Set the machineChange, remove, placeholder and snapshot fields only through [plan.admit], which protects the etcd quorum.
+	// machineChange is the planned creation, deletion or remediation of a Machine. Set it only through [plan.admit], which
+	// protects the etcd quorum.
 	machineChange
 
-	// K3s removes an etcd member when the member's Node gets an annotation. The field "remove" holds a member to remove, together
-	// with its Machine and Node. The field "placeholder" holds a member to remove that has no Node. The operator creates a
-	// temporary placeholder Node to carry the annotation for that member.
-	remove      *removal
+	// remove is the planned removal of an etcd member that has a Node, or nil. K3s removes the member when the operator annotates
+	// that Node. Set this field only through [plan.admit].
+	remove *removal
+
+	// placeholder is an etcd member that must be removed but has no Node, or nil. The operator creates a temporary Node for the
+	// member, because K3s reads the removal request from a Node annotation. Set this field only through [plan.admit].
 	placeholder *k3s.Member
 
-	// snapshot is the name prefix of a snapshot to save, or empty.
+	// snapshot is the name prefix of a snapshot to save, or empty. Set this field only through [plan.admit].
 	snapshot string
 
 	// record is the new value of the initialization record annotation, or nil to leave it unchanged.
@@ -36,11 +39,11 @@ type plan struct {
 	// initialize is the Machine that is selected to initialize the cluster, or nil.
 	initialize *clusterv1.Machine
 
-	// uploadCAs is true if the CAs in the Secrets must be uploaded to K3s. The planned initialization record is then saved only
-	// if the upload succeeds.
+	// uploadCAs is true if the CAs in the Secrets must be uploaded to K3s. [plan.record] then lists these CAs as in use, so it is
+	// saved only if the upload succeeds.
 	uploadCAs bool
 
-	// release lists the deleted Machines from which the pre-terminate hook can be removed.
+	// release is the list of Machines whose pre-terminate hook can now be removed. All of these Machines are being deleted.
 	release []*clusterv1.Machine
 
 	// withdraw is a pending etcd member removal to cancel, or nil.

@@ -151,7 +151,8 @@ func noOtherRemoval(s *scope) *refusal.Error {
 	return waitingForDeletion(s.Deleting().Filter(func(m *clusterv1.Machine) bool { return !etcd.WaitsForHook(m) || view.CanRemove(m) == nil }))
 }
 
-// noServerStarting fails while a Machine has no Node and has not been found unhealthy.
+// noServerStarting returns an error while any server is still starting. A server counts as starting until its Machine gets a
+// nodeRef or is marked unhealthy.
 func noServerStarting(s *scope) *refusal.Error {
 	for _, name := range machines.Names(s.Machines) {
 		if machine := s.Machines[name]; !machine.Status.NodeRef.IsDefined() && !collections.IsUnhealthy(machine) {

@@ -106,8 +106,8 @@ func tokenExists(s *scope) *refusal.Error {
 
 // tokenOpensSnapshot returns an error if the snapshot to restore was encrypted with a token other than the cluster's.
 //
-// The check passes while the token is unavailable, which includes a token that no server could verify. The operator accepts such
-// a token only once the restore has started, so the check must run again at that point.
+// The check passes if the operator has not accepted a token, because there is then nothing to compare. A token that no server
+// could verify is accepted only after the restore has started. So run this check both before and after the start.
 func tokenOpensSnapshot(s *scope) *refusal.Error {
 	if s.requestedRestore() == nil && s.record.Restore != nil {
 		return s.catalog().CheckToken(s.record.Restore.Snapshot)
@@ -115,8 +115,7 @@ func tokenOpensSnapshot(s *scope) *refusal.Error {
 	return s.catalog().CheckToken(s.ControlPlane.Spec.Restore.Snapshot)
 }
 
-// specRenders checks that bootstrap data can be rendered from the spec, before a restore creates its server. It also fails if a
-// possibly transient error prevented the validation of the spec or the lookup of the snapshot.
+// specRenders checks that bootstrap data can be rendered from the spec, before a restore creates its server.
 func specRenders(s *scope) *refusal.Error {
 	switch invalid := specAccepted(s); {
 	case invalid != nil:
@@ -124,6 +123,8 @@ func specRenders(s *scope) *refusal.Error {
 	case s.restore.specProblem != nil:
 		return refusal.New(controlplanev1.SpecInvalidReason, "Cannot render bootstrap data from spec.kthreesConfigSpec: %v", s.restore.specProblem)
 	case s.restore.err != nil:
+		// [Reconciler.readRestoreFacts] could not validate the spec, or could not look up the requested snapshot in S3. The error
+		// may be transient.
 		return refusal.New(restoreUnverifiedReason, "The restore could not be verified: %v", s.restore.err)
 	}
 	return nil

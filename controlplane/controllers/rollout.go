@@ -38,10 +38,10 @@ func topologyVersionSettled(s *scope) *refusal.Error {
 	if want == "" || want == version {
 		return nil
 	}
-	// An upgrade to the topology's version can be unsafe for etcd unless the servers first run an intermediate K3s version. Allow
-	// that intermediate version in spec.version. The user has to edit the control plane directly, because Cluster API rejects
-	// lowering the topology's version. The topology controller leaves spec.version alone until all servers run the intermediate
-	// version.
+	// For some upgrades, etcd requires the servers to run an intermediate K3s version first. By then, the user has already set
+	// the final version in the Cluster's topology, and Cluster API rejects lowering it. So the user sets the intermediate version
+	// directly in the control plane's spec.version, and this check must accept it. The topology controller does not overwrite
+	// spec.version until all servers run the intermediate version.
 	if _, through := k3s.UpgradeThrough(s.etcd().MemberVersions(), want); s.embeddedEtcd() && through != "" &&
 		k3s.SameMinor(version, through) && k3s.Compare(version, through) >= 0 {
 		return nil

@@ -73,8 +73,9 @@ func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Mach
 // its data is intact. The control plane then creates one replacement, which joins through the IP address of a held server and
 // becomes the load balancer's new backend.
 
-// mayReplaceHeldServers lists the checks that must pass before [planReplacementOfHeldServers] creates a server. The cluster is
-// unreachable at that point, so the list omits the etcd health checks. That is safe because etcd itself rejects unsafe joins.
+// mayReplaceHeldServers lists the checks that must pass before [planReplacementOfHeldServers] creates a server. All old Machines
+// are being deleted at that point, and the load balancer no longer forwards to them. The cluster is therefore unreachable, so the
+// list omits the etcd health checks. That is safe because etcd itself rejects unsafe joins.
 var mayReplaceHeldServers = []check{
 	tokenAvailable, certificatesAvailable, endpointKnown, templateExists, specValid, noRecentCreateFailure, upgradePathSafe,
 	topologyVersionSettled,
@@ -100,16 +101,16 @@ func (s *scope) onlyHeldServers() bool {
 	return len(s.unreachableHeld()) > 0 && len(s.Active().Filter(s.hasJoined)) == 0
 }
 
-// planReplacementOfHeldServers recovers a cluster that is unreachable because all its Machines are being deleted. The
-// pre-terminate hook keeps ("holds") the old servers running. The function plans one new server, which joins them and makes the
-// cluster reachable again.
+// planReplacementOfHeldServers recovers a cluster whose Machines are all being deleted. The pre-terminate hook keeps ("holds")
+// the old servers running, but the cluster is unreachable because the load balancer no longer forwards to them. The function
+// plans one new server, which joins through the IP address of an old server and becomes the load balancer's new backend.
 func planReplacementOfHeldServers(s *scope, p *plan) {
 	p.requeue(slowPoll)
 	switch replacement := s.Active().Oldest(); {
 	case initialization.ReinitAllowed(s.ControlPlane):
-		// The user has set the k3s-allow-init annotation to give up the data and start a new cluster. [mayRelease] allows the old
-		// servers to shut down only when every Machine is being deleted. So if an earlier reconcile has created a new server to
-		// replace them, delete its Machine too.
+		// The user has set the k3s-allow-init annotation to give up the data and start a new cluster. An earlier reconcile may
+		// already have created a replacement Machine. Delete that Machine, because [mayRelease] keeps the pre-terminate hooks of
+		// the old servers until every Machine is being deleted.
 		if replacement != nil {
 			p.planDelete(s, replacement)
 		}
@@ -119,8 +120,8 @@ func planReplacementOfHeldServers(s *scope, p *plan) {
 		p.waitFor(removeMember, refusal.New(serverNotReadyReason, "Waiting for Machine %s to join etcd and become reachable at the endpoint", replacement.Name))
 		if s.now.Sub(replacement.CreationTimestamp.Time) > etcd.JoinTimeout {
 			// Do not delete the new server automatically, because it may already be an etcd voter.
-			p.waitFor(removeMember, refusal.New(serverOverdueReason, "If Machine %s cannot join, correct the cause and delete that Machine to get a new one. "+
-				`The causes are listed under "Delete all servers" in docs/deletion.md`, replacement.Name))
+			p.waitFor(removeMember, refusal.New(serverOverdueReason, "If Machine %s cannot join etcd, correct the cause and delete that Machine. "+
+				`The operator then creates a new Machine. Possible causes are listed under "Delete all servers" in docs/deletion.md`, replacement.Name))
 		}
 	}
 }

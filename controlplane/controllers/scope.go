@@ -41,8 +41,9 @@ type scope struct {
 	parsed initialization.Parsed
 	record *initialization.Record
 
-	// liveFacts holds the objects that were read from the API server to confirm that the cluster was never initialized. It is nil
-	// if no confirmation was needed.
+	// liveFacts holds the Cluster, the control plane and the Machines as read from the API server, bypassing the cache.
+	// [Reconciler.confirmNotStarted] reads them only if the cached objects show that initialization has not started. Otherwise
+	// liveFacts is nil.
 	liveFacts *initialization.Facts
 
 	// dropIns holds the K3s config drop-in files whose content comes from Secrets.
@@ -76,9 +77,8 @@ type scope struct {
 // initialization record annotation.
 func (r *Reconciler) newScope(group machines.Group) *scope {
 	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.of(group.Cluster, group.ControlPlane)}
-	// Keep the next two lines in this order. The goroutine that saves a snapshot first stores its outcome in s.memory.retries,
-	// and then clears s.memory.savingSnapshot. In the opposite order, this reconcile could see the flag cleared but miss the
-	// outcome.
+	// Read savingSnapshot before retries. The goroutine that saves a snapshot stores its outcome in retries and then clears
+	// savingSnapshot. If this reconcile read retries first, it could miss the outcome and still see the flag cleared.
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
 	s.retries = s.memory.retries.All(s.now)
 	s.parseRecord()

@@ -26,9 +26,9 @@ import (
 func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 	last := conditions.Get(s.ControlPlane, controlplanev1.SpecValidCondition)
 	var rejected error
-	// Validate each generation of the spec by creating a KThreesConfig in dry-run mode. This is needed because the older control
-	// plane API versions accept values that a KThreesConfig rejects. Retry a rejected spec on every reconcile, in case an
-	// admission policy has changed.
+	// Whenever metadata.generation changes, validate the spec by creating a KThreesConfig in dry-run mode. The dry run is needed
+	// because the older control plane API versions accept values that a KThreesConfig rejects. Retry a rejected spec on every
+	// reconcile, in case an admission policy has changed.
 	if last == nil || last.ObservedGeneration != s.ControlPlane.Generation || last.Reason == controlplanev1.SpecInvalidReason {
 		switch err := r.writer(s).DryRunConfig(ctx, s.network()); {
 		case apierrors.IsInvalid(err):

@@ -20,8 +20,8 @@ const (
 	uploadCAsOperation     = "CertificateAuthorities/"
 	saveSnapshotOperation  = "Snapshot/"
 
-	// failedSnapshotOperation is the key under which [clusterState.retries] stores the error of the last attempt to save a
-	// snapshot. A successful attempt deletes the entry.
+	// failedSnapshotOperation marks a failure: [clusterState.retries] has an entry with this key if the last attempt to save a
+	// snapshot failed. A successful attempt deletes the entry.
 	failedSnapshotOperation = "Snapshot/failed"
 )
 

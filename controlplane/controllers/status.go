@@ -120,9 +120,8 @@ func reportReplicas(s *scope) {
 	status.UpToDateReplicas = count(clusterv1.MachineUpToDateCondition)
 }
 
-// reportVersions sets status.version and status.versions, lowest version first. A Machine that has not joined yet is counted
-// under the highest running version, so that the user can still revert an upgrade whose first server never joins. If no server is
-// running, the Machines' spec.version is used.
+// reportVersions sets status.versions to the number of Machines for each K3s version, lowest version first. It sets
+// status.version to the lowest version.
 func reportVersions(s *scope) {
 	view, highest := s.etcd(), ""
 	for _, machine := range s.Machines {
@@ -132,6 +131,9 @@ func reportVersions(s *scope) {
 	}
 	counts := map[string]int32{}
 	for _, machine := range s.Machines {
+		// Count a Machine that has not joined yet under the highest running version, or under its spec.version if no server is
+		// running. The user cannot lower the control plane's version below a version in status.versions. Listing the new version
+		// too early would therefore prevent reverting an upgrade whose first server never joins.
 		counts[cmp.Or(view.RunningVersion(machine), highest, machine.Spec.Version)]++
 	}
 	delete(counts, "")
@@ -157,11 +159,11 @@ func reportLastRemediation(s *scope) {
 // reportInitialized sets status.initialization.controlPlaneInitialized once the initialization is recorded, and never clears it.
 func (r *Reconciler) reportInitialized(s *scope, p *plan) {
 	recorded := s.record.Served || p.record != nil && p.record.Served
-	// clusterctl move clears the status, so the field must be set again. Setting it starts the MachineHealthCheck timeouts, so
-	// normally wait until the cluster is reachable.
+	// clusterctl move clears the status, so controlPlaneInitialized must be set again after a move. Setting it starts the
+	// MachineHealthCheck timeouts, so normally wait until the cluster is reachable.
 	//
-	// There are two exceptions: the cluster has an external datastore, or all its servers are being deleted. Such a cluster may
-	// stay unreachable until a new server joins, and no server can join before the field is set.
+	// Do not wait if the cluster has an external datastore, or if all its servers are being deleted. Such a cluster may stay
+	// unreachable until a new server joins, and no server can join until controlPlaneInitialized is true.
 	due := s.workload.Ready || !s.embeddedEtcd() || s.onlyHeldServers()
 	if recorded && due && !s.initializedInStatus() {
 		s.ControlPlane.Status.Initialization.ControlPlaneInitialized = new(true)

@@ -88,8 +88,9 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 			q.PreviousMembers = append(q.PreviousMembers, member)
 		}
 	}
-	// Check which CA the servers actually use in two cases. A restored snapshot may contain the CAs from before a rotation. At
-	// the end of a rotation, a server may still have the old CAs if it joined while the datastore was unavailable.
+	// The servers may be using old CAs in two cases, so check their server CA:
+	//   - During a restore, because the snapshot may contain the CAs from before a rotation.
+	//   - At the end of a rotation, because a server may still have the old CAs if it joined while the datastore was unavailable.
 	rotationEnds := len(s.record.FormerCAs) > 0 && len(s.withPreviousCAs()) == 0
 	if set := s.credentials.Certificates; set != nil && (s.record.Restores() || rotationEnds) {
 		q.ServerCA = set.Fingerprints()[string(certs.ServerCA)]
@@ -126,9 +127,9 @@ func (e *bootingError) Error() string {
 
 func bootingMessage(state initialization.State) string {
 	if state.Phase == initialization.Restoring {
-		return "Waiting for Machine " + state.Machine + " to restore the cluster from the snapshot"
+		return fmt.Sprintf("Waiting for Machine %s to restore the cluster from the snapshot", state.Machine)
 	}
-	return "Waiting for the first server, Machine " + state.Machine + ", to start"
+	return fmt.Sprintf("Waiting for the first server, Machine %s, to start", state.Machine)
 }
 
 // inGracePeriod reports whether the workload cluster became unreachable so recently that conditions keep their last known state.

@@ -77,10 +77,10 @@ func configMatches(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstr
 func dueReasons(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1.Machine, now time.Time) []string {
 	var reasons []string
 	if after := spec.Rollout.After; collections.ShouldRolloutAfter(&metav1.Time{Time: now}, after)(machine) {
-		reasons = append(reasons, "it was created before spec.rollout.after ("+after.UTC().Format(time.RFC3339)+")")
+		reasons = append(reasons, fmt.Sprintf("the Machine was created before spec.rollout.after (%s)", after.UTC().Format(time.RFC3339)))
 	}
 	if renew := RenewalTime(spec, machine); !renew.IsZero() && now.After(renew) {
-		reasons = append(reasons, "its certificates expire at "+machine.Status.CertificatesExpiryDate.UTC().Format(time.RFC3339))
+		reasons = append(reasons, "the Machine's certificates expire at "+machine.Status.CertificatesExpiryDate.UTC().Format(time.RFC3339))
 	}
 	return reasons
 }

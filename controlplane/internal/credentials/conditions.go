@@ -118,7 +118,7 @@ func (r *Report) IsolationCondition() metav1.Condition {
 	c := metav1.Condition{Type: controlplanev1.CertificatesIsolatedCondition}
 	if r.Certificates == nil {
 		c.Status, c.Reason = metav1.ConditionUnknown, clusterv1.NotAvailableReason
-		c.Message = "Waiting for the " + controlplanev1.CertificatesAvailableCondition + " condition to become true"
+		c.Message = fmt.Sprintf("Waiting for the %s condition to become true", controlplanev1.CertificatesAvailableCondition)
 		return c
 	}
 	shared := r.Certificates.SharedTrust()
@@ -147,8 +147,8 @@ func (r *Report) separationAdvice() string {
 	case !r.Certificates.RotationSeparates():
 		return `To isolate the CAs from each other, follow "Separate CAs that share a root" in docs/certificates.md`
 	case !limit.IsZero():
-		return fmt.Sprintf("A CA rotation cannot isolate the CAs yet, because the certificates of old workers might no longer "+
-			"be trusted. First replace the workers that were created before %s. Then %s", text.Time(limit), rotate)
+		return fmt.Sprintf("A CA rotation cannot give the client CA its own root yet, because the servers may trust the certificates "+
+			"of old workers only through the shared root CA. First replace the workers that were created before %s. Then %s", text.Time(limit), rotate)
 	}
 	return "To isolate the CAs from each other, " + rotate
 }

@@ -61,7 +61,8 @@ type Result struct {
 	Token    *token.Token
 	TokenErr error
 
-	// Certificates is nil if the CAs are not usable.
+	// Certificates holds the cluster's CAs. It is nil if they are missing, invalid or unverified, or could not be read.
+	// CertificatesErr then gives the cause.
 	Certificates    *certs.Set
 	CertificatesErr error
 

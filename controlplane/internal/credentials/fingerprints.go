@@ -14,8 +14,9 @@ func InitialFingerprints(set *certs.Set) map[string]string { return withCAHash(s
 // UploadedFingerprints returns the CA fingerprints to record after the given CAs have been uploaded to K3s.
 func UploadedFingerprints(set *certs.Set, record *initialization.Record, servedHash string) map[string]string {
 	if record.Certificates[certs.CAHashKey] != "" {
-		// Compute the CA hash locally instead of using the one that the servers report. This is safe once a hash is recorded,
-		// because pkg/certs accepts CAs with a different hash only after verifying them with a server.
+		// The initialization record already has a hash of the server CA, so compute the new hash from set and ignore the hash
+		// that the servers report. The computed hash can be trusted: if it differs from the recorded hash, pkg/certs has verified
+		// the server CA with a running server before returning set.
 		servedHash = set.CAHash()
 	}
 	return withCAHash(set, servedHash)

@@ -98,8 +98,9 @@ func (v *View) PresumedMemberOf(machine *clusterv1.Machine) *k3s.Member {
 	if member := v.MemberOf(machine); member != nil {
 		return member
 	}
-	// A Machine that has bootstrap data, but was never matched to a Node or a member, may have joined etcd unnoticed. If a voter
-	// has neither a Machine nor a Node, assume that this voter is the Machine's member.
+	// A Machine with bootstrap data may have joined etcd even though it was never matched to a Node or a member. Its member would
+	// then look like an orphan: a voter without a Machine or a Node. So if there is such a voter, assume that it belongs to this
+	// Machine.
 	if machine.Spec.Bootstrap.DataSecretName != nil && !machine.Status.NodeRef.IsDefined() && v.MemberNameOf(machine) == "" {
 		return v.OrphanedVoter()
 	}

@@ -104,8 +104,10 @@ func (w *Writer) applyMetadata(ctx context.Context, current client.Object) error
 func metadataOwner(object client.Object) string {
 	for _, entry := range object.GetManagedFields() {
 		// cluster-api-k3s up to v0.4 applied labels and annotations with the field manager capi-kthreescontrolplane. Only that
-		// field manager can remove them, so keep using it for such an object. The exception is an object whose spec is owned by
-		// the same field manager: applying only the metadata would then delete the spec.
+		// field manager can remove them, so keep using it if it has applied fields to this object.
+		//
+		// If capi-kthreescontrolplane also owns the object's spec, use metadataManager instead. Applying only metadata as the
+		// owner of the spec would delete the spec.
 		if entry.Manager == fieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil &&
 			!bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:spec"`)) {
 			return fieldManager

@@ -74,11 +74,11 @@ func (d *Desired) Machine(machine *clusterv1.Machine) *clusterv1.Machine {
 	}
 	desired.Spec.Taints = template.Spec.Taints
 	if len(template.Spec.Taints) > 0 && !feature.Gates.Enabled(feature.MachineTaintPropagation) {
-		// While the MachineTaintPropagation feature gate is disabled, Cluster API's webhook rejects new taints. So keep the
-		// taints that the Machine already has.
+		// While the MachineTaintPropagation feature gate is disabled, Cluster API's webhook rejects new taints. So leave the
+		// Machine's taints unchanged.
 		//
-		// Do not remove them either. The gate affects all clusters, so disabling it by mistake would then allow workloads to be
-		// scheduled on the servers of every cluster.
+		// Clearing the taints would be unsafe, because the gate affects all clusters. Disabling the gate by mistake would allow
+		// workloads to be scheduled on the servers of every cluster.
 		desired.Spec.Taints = machine.Spec.Taints
 	}
 	return desired
@@ -95,8 +95,10 @@ func (d *Desired) machineLabels() map[string]string {
 	return labels
 }
 
-// Labels returns the labels that Cluster API requires on control plane objects. Objects are created with only these labels,
-// because a later server-side apply cannot remove labels that were set at creation.
+// Labels returns the labels that Cluster API requires on control plane objects.
+//
+// KThreesConfigs and infrastructure machines are created with only these labels. The user's labels are added afterwards with
+// server-side apply, so that they can be removed again. Server-side apply cannot remove a label that was set at creation.
 func (g *Group) Labels() map[string]string {
 	return map[string]string{
 		clusterv1.ClusterNameLabel:             g.Cluster.Name,

@@ -169,8 +169,9 @@ func (g *Group) BootStart(machine *clusterv1.Machine) time.Time {
 	if start.IsZero() && machine.Spec.Bootstrap.DataSecretName == nil {
 		return start
 	}
-	// Booting needs both bootstrap data and infrastructure, so take the later of the times when they became ready. If the
-	// infrastructure is not ready, the server may be booting anyway: some providers report readiness only once K3s runs.
+	// A server needs both bootstrap data and infrastructure to boot, so the boot starts when the later of the two becomes ready.
+	// Skip a condition that is not true yet. The server may be booting anyway, because some infrastructure providers report
+	// readiness only once K3s runs.
 	for _, step := range []string{clusterv1.MachineBootstrapConfigReadyCondition, clusterv1.MachineInfrastructureReadyCondition} {
 		if c := conditions.Get(machine, step); c != nil && c.Status == metav1.ConditionTrue && c.LastTransitionTime.After(start) {
 			start = c.LastTransitionTime.Time

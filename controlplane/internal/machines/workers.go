@@ -43,8 +43,7 @@ func (g *Group) Workers(ctx context.Context, reader client.Reader) ([]string, er
 	return names, nil
 }
 
-// OldestWorker returns when the cluster's oldest worker was created, or zero if there is none. A move or a restore resets
-// creation times, so the time at which the bootstrap data was rendered takes precedence.
+// OldestWorker returns when the cluster's oldest worker was created, or zero if there is none.
 func (g *Group) OldestWorker(ctx context.Context, reader client.Reader) (time.Time, error) {
 	all, err := g.listAll(ctx, reader)
 	if err != nil {
@@ -58,6 +57,8 @@ func (g *Group) OldestWorker(ctx context.Context, reader client.Reader) (time.Ti
 				return time.Time{}, err
 			}
 		}
+		// Prefer the time at which the worker's bootstrap data was rendered. That time comes from an annotation, so it survives
+		// clusterctl move and a restore of the management cluster. Both of these reset the Machine's creationTimestamp.
 		created := renderedAt(config)
 		if created.IsZero() {
 			created = machine.CreationTimestamp.Time

@@ -23,12 +23,12 @@ type kind struct {
 	// stores a copy of the annotation's value.
 	annotation, key string
 
-	// compare tells [Merge] which of two values is newer: the annotation's value or its copy in the Secret. It returns a positive
-	// number if a is newer than b, a negative number if a is older, and zero if the order is unknown. If compare is nil or
-	// returns zero, Merge decides by the revision numbers of the control plane and the Secret.
+	// compare orders two values of the annotation by their content. It returns a positive number if a is newer than b, a negative
+	// number if a is older, and zero if the order is unknown. It may be nil.
 	//
-	// Revision numbers can miss an outdated value, because kubectl apply can revert an annotation without reverting the control
-	// plane's revision number. So set compare if acting on an outdated value could lose data.
+	// Set compare if acting on an outdated value could lose data. Without it, [Merge] relies on the revision number, which is a
+	// separate annotation. kubectl apply can revert a value and leave the revision number unchanged, so the outdated value would
+	// look current.
 	compare func(a, b string) int
 }
 
@@ -76,9 +76,8 @@ func sameRecords(annotations map[string]string, stored Data) bool {
 
 // Merge returns a copy of the control plane's annotations, with stale values replaced by those from the backup Secret.
 //
-// The Secret's values win if the Secret has the higher revision number, as happens after kubectl replace. Otherwise the
-// annotations win. The exception is a record whose own content shows which value is newer (see [kind.compare]): there, the newer
-// value always wins.
+// Merge normally keeps the values from the object that has the higher revision number. After kubectl replace, that is the Secret.
+// In a tie, the control plane wins.
 func Merge(annotations map[string]string, stored Data) map[string]string {
 	merged := make(map[string]string, len(annotations))
 	maps.Copy(merged, annotations)
@@ -88,6 +87,8 @@ func Merge(annotations map[string]string, stored Data) map[string]string {
 	replaced := stored.revision() > revisionOf(annotations)
 	for _, k := range kinds {
 		value, useStored := string(stored[k.key]), replaced
+		// Some values, such as the initialization record, can be ordered by their content. That order overrides the revision
+		// numbers.
 		if k.compare != nil && value != annotations[k.annotation] {
 			if order := k.compare(value, annotations[k.annotation]); order != 0 {
 				useStored = order > 0
@@ -104,10 +105,9 @@ func Merge(annotations map[string]string, stored Data) map[string]string {
 	return merged
 }
 
-// Stamp returns the new data for the Secret that backs up the control plane's annotations. stored is the Secret's current data.
-//
-// Stamp writes the same revision number to the returned data and to the annotations map. It increases the number if a record in
-// the annotations differs from its stored copy. [Merge] later compares the two numbers to find the newer copy.
+// Stamp returns the new data for the backup Secret, given the control plane's annotations and the Secret's current data. It also
+// sets the revision number in the annotations map, so that the control plane and the Secret get the same number. The number
+// increases whenever a backed-up value changes.
 func Stamp(annotations map[string]string, stored Data, now time.Time) Data {
 	revision := max(revisionOf(annotations), stored.revision())
 	if !sameRecords(annotations, stored) {

@@ -19,9 +19,9 @@ import (
 type Store struct {
 	// Keeper reads and writes the Secret that backs up the annotations.
 	//
-	// Do not compute Keeper.Initialized from that Secret's content. The Secret may be left over from a deleted cluster with the
-	// same name, and would make the new cluster look initialized. If Initialized is true, the Keeper adopts leftover Secrets, so
-	// the new cluster would inherit the deleted cluster's state.
+	// Keeper.Initialized must say whether the cluster was initialized. If it is true, the Keeper adopts Secrets that were left
+	// over from a deleted cluster with the same name. So do not derive it from the backup Secret, which may itself be left over:
+	// a new cluster would look initialized and inherit the deleted cluster's state.
 	Keeper clustersecret.Keeper
 
 	// Written is where the Store remembers the revision number of its last write to the backup Secret. The number increases
@@ -96,9 +96,9 @@ func (s *Store) checkOwner(secret *corev1.Secret) *refusal.Error {
 func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 	if s.foreign != nil {
 		if s.foreign.RetryAfter > 0 && !maps.Equal(annotations, s.annotations) {
-			// The backup Secret is left over from a deleted cluster with the same name. Save nothing until it is garbage
-			// collected. Saving the initialization record would mark this cluster as initialized. The Keeper would then adopt the
-			// leftover Secret, with the deleted cluster's state.
+			// The backup Secret is left over from a deleted cluster with the same name. Do not write the annotations until that
+			// Secret is garbage collected, because they could mark this cluster as initialized. An initialized cluster adopts
+			// leftover Secrets (see [Store.Keeper]), so it would inherit the deleted cluster's state.
 			return fmt.Errorf("saving the records: %s", s.foreign.Message)
 		}
 		return s.annotate(ctx, annotations)
@@ -108,9 +108,11 @@ func (s *Store) Save(ctx context.Context, annotations map[string]string) error {
 		stored = s.secret.Data
 	}
 	data := Stamp(annotations, stored, s.Keeper.Now)
-	// Write the control plane before the Secret, so that its optimistic lock rejects values that were computed from a stale
-	// object. If the Secret write then fails, the new values have no backup and can be lost. That is harmless, because the caller
-	// has not acted on them.
+	// Patch the control plane before writing the backup Secret. The patch uses an optimistic lock, so it fails if the new
+	// annotations were computed from a stale control plane.
+	//
+	// If the patch succeeds but the Secret write fails, the new annotations have no backup, and kubectl replace could revert
+	// them. That is harmless, because Save returns an error and the caller does not act on them.
 	if err := s.annotate(ctx, annotations); err != nil {
 		return err
 	}

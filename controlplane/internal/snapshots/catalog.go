@@ -56,8 +56,9 @@ func (c *Catalog) HasFresh(prefix string) bool {
 // preserves two things that K3s's list can lack: the K3s version of a snapshot whose server has been replaced, and S3 snapshots
 // that a new server has not discovered yet.
 func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.Snapshot {
-	// Use the token hashes to drop the snapshots of other clusters. Skip this while the current token is unavailable: the servers
-	// may be using a token that is not in TokenHashes, so this cluster's own snapshots would be dropped.
+	// Other clusters may use the same S3 folder. Remove their snapshots from the list: they were encrypted with a token that this
+	// cluster has never used. Skip this step if the current token is not available. TokenHashes may then lack the token that the
+	// servers use, so this cluster's own snapshots would be removed too.
 	if c.Token != nil {
 		listed = snapshot.WithTokens(listed, c.TokenHashes)
 	}
@@ -77,8 +78,8 @@ func (c *Catalog) Merge(listed []snapshot.Snapshot, view *etcd.View) []snapshot.
 		switch {
 		case i >= 0:
 			listed[i].Version = cmp.Or(known.Version, listed[i].Version)
-			// Prefer the token hash that was seen first. Once K3s has pruned the local copy of a snapshot, it may report the S3
-			// copy with the hash of a newer token.
+			// Keep the token hash that the operator recorded earlier for this snapshot, because K3s may now report a wrong hash.
+			// After K3s has pruned a snapshot's local copy, it may list the S3 copy with the hash of a newer token.
 			listed[i].TokenHash = cmp.Or(known.TokenHash, listed[i].TokenHash)
 		case known.InBucket() && !known.Created.Time.Before(newest) && c.hasNewServer(view):
 			listed = append(listed, known)

@@ -60,9 +60,9 @@ func (c *Catalog) find(name string) snapshot.Snapshot {
 	if name == controlplanev1.LatestSnapshot {
 		name = cmp.Or(c.Verified(), name)
 	} else {
-		// The candidates so far omit snapshots that were encrypted with a token that this cluster is not known to have used.
-		// "latest" must never select such a snapshot, but the user may request one by name. So also search the control plane's
-		// snapshots annotation, which includes them.
+		// c.Known omits snapshots that were encrypted with an unknown token, because "latest" must never select such a snapshot.
+		// The user may still request one by name. So also search the control plane's snapshots annotation, which includes those
+		// snapshots.
 		recorded, _ := snapshot.RecordOf(c.ControlPlane)
 		candidates = slices.Concat(candidates, recorded)
 	}

@@ -66,20 +66,19 @@ func (c *Catalog) last() *snapshot.Snapshot {
 
 // expectedSince returns the time from which to count missed scheduled snapshots. This is normally the time of the last snapshot.
 func (c *Catalog) expectedSince(last *snapshot.Snapshot) time.Time {
-	// Scheduled snapshots cannot have been missed before the cluster was initialized or restored, so never return an earlier
-	// time. The last snapshot can be older than that, if the bucket holds snapshots from before the restore or from a deleted
-	// cluster.
+	// Start counting no earlier than the cluster's initialization or restore, because no snapshot could be missed before then.
+	// The bucket can hold older snapshots, taken before the restore or by a deleted cluster.
 	times := []time.Time{c.Record.Time.Time}
 	switch {
 	case last != nil:
 		times = append(times, last.Created.Time)
 	case len(c.Machines) > 0 && c.HasBucket():
-		// No snapshot is in the bucket yet. Expect snapshots only since the oldest existing Machine was created. Machines that
-		// have since been deleted may not have had the bucket configured.
+		// No snapshot is in the bucket yet. Count from the creation of the oldest existing Machine, because earlier Machines may
+		// not have had the bucket configured.
 		times = append(times, c.Machines.Oldest().CreationTimestamp.Time)
 	case len(c.Machines) > 0:
-		// No snapshot is known, and snapshots are stored only on the servers' disks. Expect snapshots only since the newest
-		// Machine was created. That Machine may have replaced a server, whose snapshots were lost with its disk.
+		// No snapshot is known, and snapshots are stored only on the servers' disks. Count from the creation of the newest
+		// Machine. That Machine may have replaced a server whose snapshots were taken on schedule, but were lost with its disk.
 		times = append(times, c.Machines.Newest().CreationTimestamp.Time)
 	}
 	return slices.MaxFunc(times, time.Time.Compare)
@@ -98,17 +97,16 @@ func isOverdue(schedule string, since, now time.Time) bool {
 
 // retentionDifference returns a warning if the servers keep a different number of S3 snapshots than the spec requests, and ""
 // otherwise.
-//
-// If s3.retention is unset, the spec requests the number in etcdSnapshots.retention, but older K3s versions keep 5. The fix is to
-// set s3.retention to the requested number. The operator treats that value as equal to an unset field and starts no rollout, so
-// the warning asks the user to start one.
 func (c *Catalog) retentionDifference(isOutdated collections.Func) string {
 	if !c.HasBucket() {
 		return ""
 	}
 	spec := &c.ControlPlane.Spec
+	// Both warnings ask the user to start a rollout. Setting s3.retention to the value of etcdSnapshots.retention does not start
+	// one, because the operator considers the configuration unchanged.
 	restart := fmt.Sprintf("clusterctl k3s rollout restart %s -n %s", c.Cluster.Name, c.Cluster.Namespace)
 	kept, requested := k3s.S3Retention(&spec.KThreesConfigSpec, spec.Version)
+	// If s3.retention is unset, the spec requests the number in etcdSnapshots.retention, but older K3s versions keep 5.
 	if kept != requested {
 		return fmt.Sprintf("K3s %s keeps %d snapshots in the bucket by default, not %d. Set spec.kthreesConfigSpec.serverConfig.etcdSnapshots.s3.retention, then run %s",
 			spec.Version, kept, requested, restart)

@@ -35,8 +35,11 @@ type Query struct {
 	// ServerCA is the fingerprint of the server CA that the servers should use. If it is empty, their CA is not checked.
 	ServerCA string
 
-	// CAHash and LeaseHolder enable the optional reads that fill Observation.CAHash and Observation.LeaseHolder.
-	CAHash, LeaseHolder bool
+	// CAHash is true to read the CA hash that the servers expect in a join token.
+	CAHash bool
+
+	// LeaseHolder is true to read which server holds K3s's etcd Lease. That server removes etcd members.
+	LeaseHolder bool
 }
 
 // Observation is the state of a workload cluster. An unreachable cluster is normal, so errors are part of the state.
