@@ -107,8 +107,9 @@ func (r *Reconciler) patchSecret(ctx context.Context, s *scope, wanted *corev1.S
 	if err := r.Client.Patch(ctx, wanted, patch); err != nil {
 		err = writeError(wanted.Name, err)
 		if denied := refusal.In(err); denied != nil && s.config.Status.DataSecretName != "" {
-			// The Secret still holds usable bootstrap data, so a denied update must not make the Machine unready. Set the
-			// KThreesConfig's conditions to True here, in case a restore from backup has cleared its status.
+			// Admission control denied the patch, but the existing Secret still holds usable bootstrap data, so the Machine must
+			// stay ready. Set the KThreesConfig's conditions to True again, because they may be missing after a restore from
+			// backup.
 			setAvailable(s)
 			return errors.New(denied.Message)
 		}

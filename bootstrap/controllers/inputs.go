@@ -98,16 +98,18 @@ func specRefusal(err error) error {
 	return invalid(problem)
 }
 
-// assemble returns the node's settings and files, with file compression configured to suit the infrastructure provider. For a
-// server that restores etcd, the result also includes the snapshot name.
+// assemble returns the settings and files from which the node's bootstrap data is rendered.
 func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	m, err := node.Assemble()
 	if err != nil {
 		return m, specRefusal(err)
 	}
 	m.DockerProvider = s.owner.onDocker()
+	// Disable file compression for the Docker provider, which cannot decompress files. On a cloud that limits the user data size,
+	// extend compression to files that contain text from the spec.
 	m.PlainFiles, m.PackInline = m.DockerProvider, s.owner.onLimitedCloud()
 	if node.Role == bootdata.RestoredServer {
+		// The bootstrap data names the etcd snapshot that this server restores before K3s starts.
 		m.Snapshot, err = snapshotOf(s.config, m.Config)
 	}
 	return m, err

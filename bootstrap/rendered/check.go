@@ -39,8 +39,9 @@ func checkEncoding(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) erro
 	for _, file := range plan.Files {
 		size += len(file.Content)
 	}
-	// This check runs on every reconcile, so save time by not encoding a small cloud-config. Its files and additionalConfig were
-	// validated above, so only its size could still cause an error.
+	// The files and additionalConfig were validated above, so the only remaining error for a cloud-config is that it is too
+	// large. Skip rendering if the files are far below the Secret size limit. This saves time, because the check runs on every
+	// reconcile.
 	if spec.Format != bootstrapv1.Ignition && size < corev1.MaxSecretSize/2 {
 		return nil
 	}

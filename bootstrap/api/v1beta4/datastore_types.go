@@ -99,8 +99,9 @@ type SnapshotS3Spec struct {
 	// retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Defaults to
 	// etcdSnapshots.retention, except in K3s v1.33.4-v1.33.9, v1.34.0-v1.34.5 and v1.35.0-v1.35.2, where it defaults to 5.
 	//
-	// Adding this field with the same value as etcdSnapshots.retention does not trigger a rollout. On the K3s versions above, roll
-	// out the servers manually to apply it. The SnapshotsUpToDate condition reports when that is needed.
+	// If you add this field and its value equals etcdSnapshots.retention, no rollout starts. Existing servers that run one of the
+	// listed K3s versions then continue to keep 5 snapshots until you roll them out manually. The SnapshotsUpToDate condition
+	// reports when a manual rollout is needed.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000

@@ -121,7 +121,8 @@ type KThreesConfigSpec struct {
 	// commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail stops the
 	// bootstrap, and Ignore logs the failure and continues. Defaults to Fail. Conversion from v1beta1 or v1beta2 sets Ignore.
 	//
-	// Ignore has a side effect: shell variables that a command sets are visible to later commands, even without export.
+	// Ignore also runs each command with "set -a", which exports every shell variable that the command sets. Later commands can
+	// therefore read those variables.
 	// +optional
 	CommandFailurePolicy CommandFailurePolicy `json:"commandFailurePolicy,omitempty"`
 

@@ -40,8 +40,9 @@ type File struct {
 	// Template selects how Content is parsed as a Jinja template. The zero value is [NoTemplate].
 	Template Template
 
-	// Inline is true if Content includes text that the user wrote in the spec. Such text may contain placeholders, such as
-	// PROVIDER_ID, that the infrastructure provider replaces. Setting the Rendered field implies Inline.
+	// Inline marks a file whose Content includes text written inline in the spec. That text may contain placeholders, such as
+	// PROVIDER_ID, that the infrastructure provider replaces. If [File.Rendered] is true, the file is treated as inline even if
+	// Inline is false.
 	Inline bool
 }
 
@@ -57,8 +58,9 @@ const (
 	// references cloud-init instance data.
 	SettingTemplate
 
-	// QuotedTemplate means that the content is a Jinja template whose whitespace is handled as if it were inside a double-quoted
-	// YAML string. The cluster-api-k3s provider rendered commands this way.
+	// QuotedTemplate means that the content is a Jinja template in which tags never remove newlines or tabs. Delimiters such as
+	// {%- and -%} strip only spaces. The cluster-api-k3s provider rendered commands this way, because it embedded them in
+	// double-quoted YAML strings, where newlines and tabs are escaped.
 	QuotedTemplate
 
 	// BlockTemplate means that the content is a Jinja template, rendered as if it were inside an indented YAML literal block. For

@@ -39,6 +39,7 @@ type registryAuth struct {
 	IdentityToken string `yaml:"identity_token"`
 }
 
+// registriesKeys lists the supported keys of registries.yaml, for use in error messages and warnings.
 const registriesKeys = "mirrors (endpoint, rewrite), configs.auth (username, password, auth, identity_token) and " +
 	"configs.tls (ca_file, cert_file, key_file, insecure_skip_verify)"
 

@@ -17,8 +17,8 @@ var restoreScript = compact(restoreSource)
 func (m Machine) restoreFiles() []File {
 	const at = Dir + "/restore.sh"
 	arguments := []string{at, m.Config.DataDir(), quoted(m.Snapshot), m.Endpoint.URL()}
-	// Restore only once. The script is in Dir, which is emptied as soon as K3s is running. On later starts, the drop-in finds no
-	// script and skips the restore.
+	// systemd runs this command before every start of K3s, but the snapshot must be restored only once. The command therefore
+	// does nothing if restore.sh is missing. That script is deleted with the other files in [Dir] as soon as K3s is running.
 	run := "test ! -e " + at + " || exec sh " + strings.Join(arguments, " ")
 	// Backdate the K3s passwd file before each start, because K3s refuses to start if that file is newer than the datastore.
 	// After a restore, K3s rewrites the file on every start if the agent token differs from the token in the snapshot.

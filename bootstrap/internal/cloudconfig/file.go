@@ -18,8 +18,7 @@ type file struct {
 	text string
 }
 
-// content returns the values of the "content" and "encoding" keys for a file in write_files. A text file stays unencoded, unless
-// it may be compressed and compression saves enough space.
+// content returns the values of the "content" and "encoding" keys for a file in write_files. An empty encoding means plain text.
 func (d document) content(f file) (content, encoding string, err error) {
 	if f.text != "" {
 		return f.text, "", nil
@@ -43,6 +42,7 @@ func (d document) content(f file) (content, encoding string, err error) {
 	if d.plain || visible {
 		return best, encoding, nil
 	}
+	// Compression is allowed for this file. Use it only if it saves more than minCompressionSaving bytes.
 	compressed, err := bootdata.Compress(f.Content)
 	if err != nil {
 		return "", "", fmt.Errorf("compressing file %s: %w", f.Path, err)

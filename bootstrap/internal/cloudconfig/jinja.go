@@ -16,9 +16,12 @@ const byteOrderMark = "\ufeff"
 // Otherwise the YAML encoder would escape every character in the string, which would break its Jinja tags.
 const emptyExpression = "{{ '' }}"
 
-// These patterns match simple cloud-init instance data expressions, such as {{ ds.meta_data.hostname }}, which are rendered
-// regardless of spec.compatibility. An expression may use indices, method calls and filters, but only with literal arguments.
-// String literals must not contain quotes or backslashes, which would need escaping in YAML.
+// These patterns define a simple instance data expression, such as {{ ds.meta_data.hostname }}. This package writes each match to
+// the cloud-config as a Jinja tag, which cloud-init evaluates on the machine. Simple expressions work with every value of
+// spec.compatibility.
+//
+// A simple expression may use indices, method calls and filters, but only with literal arguments. String literals must not
+// contain quotes or backslashes, which would need escaping in YAML.
 const (
 	nameForm    = `[A-Za-z_][A-Za-z0-9_]*`
 	stringForm  = `(?:'[ !#-&(-\[\]-~]*'|"[ !#-&(-\[\]-~]*")`

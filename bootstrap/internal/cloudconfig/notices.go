@@ -45,6 +45,8 @@ type notices struct {
 	found []string
 }
 
+// add records a warning unless it is a duplicate. The field path is the subject of the warning's first sentence, so message
+// starts with a verb. For example: "files[0].content" and "contains Jinja ...".
 func (n *notices) add(path, message string) {
 	if notice := path + " " + message; !slices.Contains(n.found, notice) {
 		n.found = append(n.found, notice)
@@ -205,7 +207,8 @@ func (n *notices) checkPlaceholders() {
 		switch {
 		case placeholder == "":
 		case n.spec.Format == bootstrapv1.Ignition:
-			n.add(f.path, cannot+"Ignition configs store all files base64-encoded. Set format to cloud-config, or set the value in preK3sCommands")
+			n.add(f.path, cannot+"Ignition configs store all files base64-encoded. Set format to cloud-config, or remove the "+
+				"placeholder and set the real value in preK3sCommands")
 		case n.spec.Compression != "":
 			n.add(f.path, cannot+"the bootstrap data is compressed. Remove the compression field")
 		case strings.HasPrefix(f.value, byteOrderMark):

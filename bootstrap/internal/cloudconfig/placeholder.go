@@ -15,10 +15,11 @@ var settingPlaceholder = regexp.MustCompile(`\[\[\[.*?\]\]\]|[A-Z0-9_]*[A-Z]_[A-
 // bracedPlaceholder matches a placeholder that Jinja would parse as an expression, such as {{ .NodeIP }} or {{NODE_IP}}.
 const bracedPlaceholder = `\{\{ *\.?[A-Z][A-Za-z0-9_.]* *\}\}`
 
-// providerExpressions lists the Jinja expressions that the CloudStack and Nutanix providers replace with host or failure domain
-// names. This package normally adds default filters and escaping to an expression, but those providers search for the exact
-// original text. The map is used to restore that text: each key is an expression with default filters added, and its value is the
-// original tag.
+// providerExpressions lists the Jinja tags that must appear in the cloud-config exactly as written here. The CloudStack and
+// Nutanix providers search for this text and replace it with a host name or failure domain name. They would not find a tag to
+// which this package had added its usual filters and escaping.
+//
+// Each key is an expression as withMissingDefaults rewrites it. The value is the tag to write for that expression.
 var providerExpressions = map[string]string{
 	withMissingDefaults("ds.meta_data.hostname"):      "{{ ds.meta_data.hostname }}",
 	withMissingDefaults("ds.meta_data.failuredomain"): "{{ ds.meta_data.failuredomain }}",

@@ -14,8 +14,8 @@ var tagOpening = regexp.MustCompile(`\{[{%]`)
 // readsInstanceData matches a Jinja tag that refers to instance data.
 var readsInstanceData = regexp.MustCompile(`\{[{%](?:.*[^\w.$])?` + jinja.Roots + `\b`)
 
-// templates converts the files and settings of one cloud-config to Jinja templates. They must be passed in the order in which
-// they appear in the cloud-config, because a later one may read a variable that an earlier one sets.
+// templates converts the files and K3s settings of one cloud-config to Jinja templates. Call its methods for each file and
+// setting in cloud-config order, because a template may read a variable that an earlier template sets.
 type templates struct {
 	parser jinja.Parser
 

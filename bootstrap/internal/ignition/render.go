@@ -167,7 +167,8 @@ func rejectExpressions(m bootdata.Machine) error {
 		commands []string
 	}{{"preK3sCommands", m.PreCommands}, {"postK3sCommands", m.PostCommands}} {
 		if i := slices.IndexFunc(list.commands, cloudconfig.HasExpression); i >= 0 {
-			return fmt.Errorf("%s[%d] %s. Change the command to read the value at run time, for example from /run/metadata", list.field, i, advice)
+			return fmt.Errorf("%s[%d] %s. Change the command to read the instance data at run time, for example from /run/metadata",
+				list.field, i, advice)
 		}
 	}
 	for _, key := range m.Config.Keys() {

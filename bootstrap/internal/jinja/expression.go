@@ -118,7 +118,8 @@ func (c *code) operation() string {
 			after = "not in"
 		}
 		if (before == "+" || after == "+") && !strings.HasPrefix(operand, "'") {
-			// Add a default filter, because Jinja would fail if an operand of + were undefined.
+			// Jinja fails if an operand of + is undefined. Use Jinja's "default" filter to replace an undefined operand with a
+			// marker string.
 			operand = "((" + operand + ")|default('" + Missing + "operand'))"
 		}
 		if out += operand; after == "" {

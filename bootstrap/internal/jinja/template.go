@@ -38,13 +38,16 @@ type Template struct {
 type Layout int
 
 const (
-	// Quoted means that the template was embedded in a double-quoted YAML string. There, newlines and tabs were written as \n and
-	// \t, which Jinja does not treat as whitespace. The delimiters {%- and -%} therefore strip only spaces.
+	// Quoted is the layout of a template in a double-quoted YAML string. In this layout, the delimiters {%- and -%} strip only
+	// spaces. Newlines and tabs are kept, because Jinja received them as the escape sequences \n and \t, which are not
+	// whitespace.
 	Quoted Layout = iota
 
-	// Block means that the template was embedded in a YAML literal block, with every line indented. Jinja removes the newline
-	// after a statement, which joins the next line to the statement's line. The next line's indentation is then no longer at the
-	// start of a line, so YAML keeps it as part of the content.
+	// Block is the layout of a template in an indented YAML literal block. In this layout, the line after a statement can gain
+	// the block's indentation (six spaces).
+	//
+	// In cluster-api-k3s, those spaces appeared because Jinja removes the newline after a statement. The next line's indentation
+	// was then in the middle of a line, so YAML kept it as content.
 	Block
 )
 
@@ -152,7 +155,8 @@ func (s *scanner) comment() bool {
 	return end >= 0
 }
 
-// tag consumes a valid expression or statement, and reports whether it found one.
+// tag parses the Jinja expression or statement at the current offset, adds it to s.Parts and advances past it. It returns false
+// and does not advance if the text there is not a supported expression or statement.
 func (s *scanner) tag() bool {
 	open, rest := s.text[s.at:s.at+2], s.text[s.at+2:]
 	if open == "{#" || open == "{%" && s.noStatements {
@@ -171,10 +175,12 @@ func (s *scanner) tag() bool {
 		part.Source, assigned = c.statement()
 	} else {
 		part = Part{Expression, c.expression()}
-		// Accept an unknown variable only if the expression handles undefined values, for example with a default filter, and
-		// contains no subtraction. Jinja reads a hyphen in a name as a minus sign, so {{ v1.local-hostname|default(1) }}
-		// subtracts hostname from v1.local. The filter applies only to hostname, so rendering would fail on the undefined
-		// v1.local.
+		// An unknown variable can make rendering fail. Accept it only if the expression handles undefined values, for example
+		// with Jinja's "default" filter.
+		//
+		// Never accept an unknown variable in an expression that subtracts, because the minus sign may be a hyphen in a name. For
+		// example, Jinja reads {{ v1.local-hostname|default(1) }} as "v1.local minus hostname|default(1)". The filter does not
+		// cover the undefined v1.local, so rendering would fail.
 		c.require(c.guarded && !c.subtracts || !slices.ContainsFunc(c.variables, s.unknown))
 		if c.indents && s.layout == Block {
 			// The cluster-api-k3s provider embedded files in an indented YAML block, so users applied the indent filter to
@@ -198,8 +204,8 @@ func (s *scanner) unknown(variable string) bool {
 	return !root.MatchString(variable) && !slices.Contains(s.assigned, variable)
 }
 
-// stripped returns the whitespace characters that the Jinja delimiters {%- and -%} remove. In a YAML literal block, they remove
-// all whitespace. In a double-quoted YAML string, they remove only spaces, because newlines and tabs are escaped there.
+// stripped returns the set of characters to trim next to a Jinja delimiter with a minus sign, such as {%- or -%}. The set depends
+// on the layout; see [Quoted].
 func (s *scanner) stripped() string {
 	if s.layout == Block {
 		return whitespace
@@ -207,8 +213,8 @@ func (s *scanner) stripped() string {
 	return " "
 }
 
-// before handles a Jinja tag that opens with a minus sign, such as {%-. It trims the trailing whitespace from s.pending, the
-// literal text that precedes the tag. It does nothing for other tags.
+// before is called at the start of a Jinja tag. If the tag opens with a minus sign, such as {%-, the method trims the whitespace
+// that precedes the tag.
 func (s *scanner) before() {
 	if s.text[s.at+2] == '-' {
 		s.pending = []byte(strings.TrimRight(string(s.pending), s.stripped()))
@@ -224,9 +230,11 @@ func (s *scanner) consume(length int, trims bool) {
 	rest, control := s.text[s.at:], s.text[s.at-3]
 	switch {
 	case s.layout == Block && rest == "\n":
-		// The tag is followed only by the template's final newline, and the output must end with exactly one newline. Drop the
-		// final newline if the tag is a statement or comment alone on its line, because the output already ends with the previous
-		// line's newline. A tag that opens with a minus sign has stripped that line's newline, so keep the final newline then.
+		// Only a newline remains after this Jinja tag. The rendered text must end with exactly one newline.
+		//
+		// A statement or comment alone on the last line renders as nothing. Skip the remaining newline in that case, because the
+		// previous line already ends with one. The exception is a tag that opens with a minus sign, which has stripped the
+		// previous line's newline.
 		if trims && start > 0 && s.text[start-1] == '\n' && s.text[start+2] != '-' {
 			s.at++
 		}
@@ -234,11 +242,11 @@ func (s *scanner) consume(length int, trims bool) {
 		s.at += len(rest) - len(strings.TrimLeft(rest, s.stripped()))
 	case s.layout == Block && trims && control != '+' && strings.HasPrefix(rest, "\n"):
 		s.at++
-		// Add the YAML block's indentation to the output. With the newline after the tag removed, the next line's indentation is
-		// no longer at the start of a line, so YAML would keep it as content.
+		// Jinja removes the newline after a statement or comment, so the next line keeps the YAML block's indentation (see
+		// [Block]).
 		//
-		// Add nothing if the template's first line is only a statement or comment. The extra spaces would then be at the start of
-		// the block's first line. YAML detects a block's indentation from that line, so it would strip them.
+		// The exception is a template whose first line is only a statement or comment. There, the kept spaces would start the
+		// block's first line. YAML would count them as part of the block's indentation and strip them.
 		if !s.startsWithTag() {
 			s.pending = append(s.pending, blockIndent...)
 		}

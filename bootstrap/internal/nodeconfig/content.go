@@ -64,7 +64,9 @@ func InlineContent(spec *bootstrapv1.KThreesConfigSpec) (*Content, error) {
 	for i, file := range spec.Files {
 		var placeholder []byte
 		if file.ContentFrom.Secret.Name != "" {
-			// Use the name of the file's encoding as dummy content, so that comparing two specs still detects a changed encoding.
+			// The real content is in a Secret, which is not read here. Clear the encoding, so that the dummy content is not
+			// decoded. Use the encoding's name as the dummy content, so that specs with different encodings still compare as
+			// different.
 			placeholder, file.Encoding = []byte(file.Encoding), ""
 		}
 		decoded, err := bootdata.FromAPI(&file, placeholder)
