@@ -96,8 +96,9 @@ func (k *kubeconfig) name() string { return KubeconfigSecretName(k.Cluster.Name)
 func (k *kubeconfig) create(ctx context.Context) error {
 	serverName := ""
 	if k.Keeper.Initialized {
-		// Ignore the error for unreachable servers, so that the cluster always gets a kubeconfig. That kubeconfig has no
-		// tls-server-name, and the servers are not probed again until the endpoint changes.
+		// serverName probes the servers. If their certificates are not valid for the endpoint's host, the kubeconfig needs a
+		// tls-server-name. If no server is reachable, create the kubeconfig without that field, so that the cluster always gets a
+		// kubeconfig. The probe is not repeated until the endpoint changes.
 		serverName, _ = k.serverName(ctx)
 	}
 	value, err := k.generate(serverName)
@@ -110,7 +111,7 @@ func (k *kubeconfig) create(ctx context.Context) error {
 
 // renew regenerates the kubeconfig in the Secret if it is outdated.
 func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
-	why, serverName := "it could not be parsed", ""
+	why, serverName := "the previous kubeconfig could not be parsed", ""
 	if config, err := clientcmd.Load(secret.Data[kubeconfigKey]); err == nil {
 		why = k.outdated(config)
 		if current := config.Contexts[config.CurrentContext]; current != nil && config.Clusters[current.Cluster] != nil {
@@ -164,12 +165,12 @@ const endpointChanged = "the endpoint changed"
 func (k *kubeconfig) outdated(config *clientcmdapi.Config) string {
 	current := config.Contexts[config.CurrentContext]
 	if current == nil || config.Clusters[current.Cluster] == nil || config.AuthInfos[current.AuthInfo] == nil {
-		return "its current context has no cluster or no user"
+		return "the current context of the previous kubeconfig had no cluster or no user"
 	}
 	cluster, user := config.Clusters[current.Cluster], config.AuthInfos[current.AuthInfo]
 	certificate, err := parseCertificate(user.ClientCertificateData)
 	if err != nil {
-		return "it has no client certificate"
+		return "the previous kubeconfig had no client certificate"
 	}
 	clientCA, err := parseCertificate(k.Certificates.ClientCA().Cert)
 	if err != nil {
@@ -178,7 +179,7 @@ func (k *kubeconfig) outdated(config *clientcmdapi.Config) string {
 	halfway := certificate.NotBefore.Add(certificate.NotAfter.Sub(certificate.NotBefore) / 2)
 	switch {
 	case localReference(config) != "":
-		return "it refers to a local file or a credential plugin"
+		return "the previous kubeconfig referred to a local file or a credential plugin"
 	case cluster.Server != k3s.EndpointOf(k.Cluster).URL():
 		return endpointChanged
 	case !bytes.Equal(cluster.CertificateAuthorityData, k.Certificates.ServerCABundle()):
@@ -186,12 +187,12 @@ func (k *kubeconfig) outdated(config *clientcmdapi.Config) string {
 	case certificate.CheckSignatureFrom(clientCA) != nil:
 		return "the client CA changed"
 	case !k.Now.Before(halfway):
-		return "its client certificate has passed half of its lifetime"
+		return "the previous client certificate had passed half of its lifetime"
 	case !slices.Contains(certificate.Subject.Organization, adminOrganization):
-		return "its client certificate does not include the group system:masters"
+		return "the previous client certificate did not include the group system:masters"
 	}
 	if _, err := (KeyPair{Cert: user.ClientCertificateData, Key: user.ClientKeyData}).TLS(); err != nil {
-		return "its client key does not match its client certificate"
+		return "the previous client key did not match the client certificate"
 	}
 	return ""
 }

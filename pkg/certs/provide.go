@@ -56,8 +56,8 @@ func (r *reconciler) newPair(rootSecret *corev1.Secret, profile profile) (KeyPai
 	return newCA(profile.commonName, r.Now, root)
 }
 
-// createManaged creates the Secret for purpose, and reports false if it already exists. It returns an error if the existing
-// Secret was not created by this operator.
+// createManaged creates the Secret of one key pair, and reports whether this call created it. An existing Secret is an error only
+// if this operator did not create it.
 func (r *reconciler) createManaged(ctx context.Context, secrets map[Purpose]*corev1.Secret, purpose Purpose, data map[string][]byte) (bool, error) {
 	created, err := r.create(ctx, secrets, purpose, data)
 	if err == nil && !clustersecret.IsMarked(secrets[purpose]) {
@@ -153,7 +153,7 @@ func (r *reconciler) validateRecovered(purpose Purpose, pair KeyPair) (KeyPair, 
 		return KeyPair{}, err
 	}
 	if recorded := r.Fingerprints[string(purpose)]; recorded != "" && recorded != fingerprint {
-		return KeyPair{}, fmt.Errorf("its public key differs from the key recorded for this cluster")
+		return KeyPair{}, fmt.Errorf("the returned public key differs from the key recorded for this cluster")
 	}
 	return validated, nil
 }

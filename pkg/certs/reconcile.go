@@ -33,17 +33,16 @@ type Input struct {
 	// Keeper reads and writes the CA Secrets.
 	clustersecret.Keeper
 
-	// Fingerprints identifies the key pairs that the servers use. It is the saved result of an earlier [Set.Fingerprints] call,
-	// plus the server CA's hash under [CAHashKey]. It is empty if nothing was saved, for example in a cluster adopted from
-	// cluster-api-k3s.
+	// Fingerprints identifies the key pairs that the servers use. [Reconcile] compares the CA Secrets with it to detect changed
+	// keys.
 	//
-	// If a Secret does not match its saved fingerprint or hash, its key pair is used only after Verify has found that a running
-	// server has the same pair. A key pair from Recover is rejected if it does not match its saved fingerprint.
+	// Pass the saved result of an earlier [Set.Fingerprints] call, and add the saved [Set.CAHash] under the key [CAHashKey].
+	// Leave the map empty if nothing was saved, for example in a cluster adopted from cluster-api-k3s.
 	Fingerprints map[string]string
 
 	// Recover reads the key pairs from a running server when a CA Secret is missing. It must verify the server's identity, and
 	// may omit the service account public key. If it returns an error, [Reconcile] logs the error and reports the missing Secrets
-	// as lost.
+	// as lost. Reconcile rejects a returned key pair that does not match its entry in Fingerprints.
 	Recover func(ctx context.Context) (map[Purpose]KeyPair, error)
 
 	// RotateBefore requests a rotation of the CAs that were created before this time. If it is zero, no CA is rotated.
@@ -59,12 +58,14 @@ type Input struct {
 	// FormerInUse is true if some servers may still use the old CAs from before the last CA rotation.
 	FormerInUse bool
 
-	// Unverifiable is true if the cluster is about to be restored from a snapshot, so that there may be no server to verify the
-	// keys. The keys in the Secrets are then used without verification, unless a server responds and reports different keys.
+	// Unverifiable lets [Reconcile] use the keys in the CA Secrets even if Verify cannot reach a server. Set it if the cluster is
+	// about to be restored from a snapshot, because no server may be running then. Reconcile still rejects the keys if a server
+	// responds and has different keys.
 	Unverifiable bool
 
-	// Verify is called only if an initialized cluster has keys that do not match Fingerprints. [Verifications] can cache its
-	// results.
+	// Verify checks that a running server has the same key pairs as the CA Secrets. It is called only if the Secrets of an
+	// initialized cluster do not match Fingerprints. Their key pairs are then not used until Verify succeeds, unless Unverifiable
+	// is set. [Verifications] can cache its results.
 	Verify VerifyFunc
 }
 
@@ -159,8 +160,9 @@ func (r *reconciler) canGenerate(secrets map[Purpose]*corev1.Secret) bool {
 			return false
 		}
 	}
-	// The operator creates the root CA Secret first, so that Secret exists after an interruption. Generating the remaining CAs is
-	// safe, because no server has used the keys yet.
+	// The operator creates the root CA Secret before the other CA Secrets. If the root CA Secret exists, an earlier reconcile
+	// therefore stopped before it had created all Secrets. Generating the remaining CAs is safe, because no server has used the
+	// keys yet.
 	return len(secrets) == 0 || secrets[Root] != nil
 }
 

@@ -18,14 +18,8 @@ import (
 // The Secret <cluster>-root holds all five root CAs, so they are created, backed up and restored together. The server CA's root
 // is in tls.crt and tls.key. The other roots are in <purpose>.crt and <purpose>.key.
 //
-// Earlier releases signed all five CAs with one shared root CA, stored in tls.crt. In such a cluster, the next rotation separates
-// the CAs. The server CA stays under the shared root. Each of the other four CAs is rotated in two steps:
-//   - The old CA is reissued as a self-signed root CA, with the same subject and key.
-//   - That root CA signs the new CA.
-//
-// The old bundle contains the old CA, and the new bundle contains the root CA made from it. Because those two certificates have
-// the same subject and key, old and new servers accept each other's certificates. For the same reason, K3s accepts the new CA
-// without --force.
+// Earlier releases signed all five CAs with one shared root CA, stored in tls.crt. In such a cluster, the server CA stays under
+// the shared root. The next rotation gives each of the other four CAs its own root; see asRoot.
 
 // clientAuthorities lists the CAs whose bundles are used to authenticate clients.
 var clientAuthorities = []Purpose{ClientCA, EtcdCA, EtcdPeerCA, RequestHeaderCA}
@@ -97,7 +91,7 @@ func (r *reconciler) ensureRoots(ctx context.Context, secrets map[Purpose]*corev
 	return r.ensureRoots(ctx, secrets)
 }
 
-// rootOf reads from the root CA Secret the root CA that must sign the given CA of a new cluster.
+// rootOf returns the root that must sign a CA of a new cluster. The secret argument is the Secret <cluster>-root.
 func (r *reconciler) rootOf(secret *corev1.Secret, purpose Purpose) (KeyPair, error) {
 	if purpose == ServerCA {
 		return fromSecret(Root, secret, r.Now)
@@ -109,15 +103,15 @@ func (r *reconciler) rootOf(secret *corev1.Secret, purpose Purpose) (KeyPair, er
 	return root, nil
 }
 
-// ownRoot returns the root CA that signs only the CA for purpose. It returns false if <cluster>-root stores no such root, for
-// example because the CA is still under the shared root of an earlier release.
+// ownRoot returns the dedicated root of the given CA. It returns false if the Secret <cluster>-root has no such root, for example
+// because the CA is still under the shared root of an earlier release.
 func (s *Set) ownRoot(purpose Purpose) (KeyPair, bool) {
 	ca, root := s.pairs[purpose], s.roots[purpose]
 	if purpose == ServerCA {
 		root = s.pairs[Root]
 	}
-	// sameKey covers an interrupted rotation: the output of asRoot was already stored as root, but ca was not replaced yet. The
-	// root then has the key of ca, but did not sign ca.
+	// Also accept a root that has the same key as the CA. A rotation first stores a self-signed copy of the CA as the new root,
+	// and then replaces the CA. If it is interrupted between these writes, the root has the CA's key but has not signed the CA.
 	return root, signedBy(ca, root) || sameKey(ca, root)
 }
 
@@ -136,6 +130,10 @@ func issued(issuer, certificate *x509.Certificate) bool {
 
 // asRoot reissues ca as a self-signed root CA with the same subject and private key. previousRoot is the shared root that signed
 // ca. The result expires at the same time as previousRoot.
+//
+// A rotation uses the result to sign the CA that replaces ca. Old servers trust ca, and new servers trust the result. Both
+// certificates have the same subject and key, so old and new servers accept each other's certificates. For the same reason, K3s
+// accepts the new CA without --force.
 func asRoot(ca, previousRoot KeyPair) (KeyPair, error) {
 	certificate, err := parseCertificate(ca.Cert)
 	if err != nil {
@@ -204,12 +202,12 @@ func (r *reconciler) maySeparate(ctx context.Context, set *Set, purpose Purpose)
 // [controlplanev1.ManagedLabel]. The result is therefore false for user-supplied CAs.
 func (s *Set) RotationSeparates() bool { return s.managedRoot }
 
-// ReplaceWorkersBefore returns when the client CA was last rotated under a root that it shares with the server CA. It returns
-// zero if the client CA was never rotated, or already has its own root.
+// ReplaceWorkersBefore returns a cutoff time for workers. Workers created before the cutoff must be replaced before a rotation
+// can give the client CA its own root. It returns zero if there is no cutoff, because the client CA was never rotated or already
+// has its own root.
 //
-// A worker that was created before that time may still have a certificate from the previous client CA. The servers trust that
-// certificate only through the shared root. Such workers must therefore be replaced before a rotation moves the client CA to its
-// own root.
+// The cutoff is the time of the client CA's last rotation. An older worker may still have a certificate from the previous client
+// CA. The servers trust that certificate only while the client CA shares the server CA's root.
 func (s *Set) ReplaceWorkersBefore() time.Time {
 	created := s.afterServerRoot(s.pairs[ClientCA])
 	if created.IsZero() || !signedBy(s.pairs[ClientCA], s.pairs[Root]) {
@@ -218,18 +216,17 @@ func (s *Set) ReplaceWorkersBefore() time.Time {
 	return created.Add(backdating)
 }
 
-// CompatibleSince returns the time before which snapshots cannot be restored with the current CAs, or zero if there is no such
-// limit. A limit exists only if two rotations happened in this order:
-//   - The first rotation replaced the CAs while they all shared one root. The limit is the time of the last such rotation.
-//   - A later rotation gave each CA its own root.
+// CompatibleSince returns a cutoff time for snapshots. A snapshot taken before the cutoff cannot be restored with the current
+// CAs. It returns zero if there is no cutoff.
 //
-// A snapshot from before the limit contains older CAs, whose only link to their successors was the shared root. Servers with
-// those CAs would reject certificates from the current CAs.
+// Only a cluster whose CAs once shared a root, and now have separate roots, can have a cutoff. The cutoff is the time of the last
+// rotation that kept the shared root. An older snapshot contains CAs that trust their replacements only through the shared root.
+// Servers restored from that snapshot would therefore reject certificates from the current CAs.
 func (s *Set) CompatibleSince() time.Time {
 	var since time.Time
 	for _, root := range s.roots {
-		// A root from asRoot keeps the NotBefore of the CA from which it was made, so start shows when a rotation created that
-		// CA.
+		// When the roots were separated, each CA was reissued as a root and kept its NotBefore. The root's NotBefore therefore
+		// shows when the last CA under the shared root was created.
 		if start := s.afterServerRoot(root); start.After(since) {
 			since = start
 		}
@@ -237,12 +234,12 @@ func (s *Set) CompatibleSince() time.Time {
 	return since
 }
 
-// afterServerRoot returns the NotBefore time of pair's certificate if that time is after the NotBefore of the server CA's root.
-// Otherwise it returns zero. A cluster's original CAs are generated together with that root, so a later time means that a
-// rotation created the certificate.
+// afterServerRoot returns the NotBefore of pair's certificate if a rotation created the certificate, and zero otherwise.
 func (s *Set) afterServerRoot(pair KeyPair) time.Time {
 	root, rootErr := parseCertificate(s.pairs[Root].Cert)
 	certificate, err := parseCertificate(pair.Cert)
+	// A cluster's original CAs are generated together with the server CA's root. A certificate that is newer than this root
+	// therefore comes from a rotation.
 	if rootErr != nil || err != nil || !certificate.NotBefore.After(root.NotBefore) {
 		return time.Time{}
 	}

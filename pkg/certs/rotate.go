@@ -46,8 +46,8 @@ func (s *Set) Rotates(installed map[string]string) bool {
 // holds the fingerprints of the CAs on the servers.
 func (s *Set) replaces(purpose string, installed map[string]string) bool {
 	previous := s.previous[purpose]
-	// If the installed fingerprint is unknown, assume that the servers have the previous CA, so that the new CA is installed
-	// again.
+	// Without an entry in installed, it is unknown which CA the servers have. Assume the previous CA, so that the caller installs
+	// the new CA, even if that repeats an earlier installation.
 	return previous != "" && (previous == installed[purpose] || installed[purpose] == "")
 }
 
@@ -112,8 +112,8 @@ func WhyNotRotatable(ctx context.Context, c client.Client, cluster *clusterv1.Cl
 	if err != nil {
 		return "", err
 	}
-	// The checks below need all CAs. If a CA Secret is missing, report no obstacle: Reconcile does not reject the request for
-	// that reason, but generates or restores the Secret before it rotates.
+	// The checks below need all CAs, so skip them if a CA Secret is missing. A missing Secret does not make Reconcile reject the
+	// rotation request: Reconcile generates or restores the Secret before it rotates.
 	if len(missingOf(requiredPurposes, secrets)) > 0 {
 		return "", nil
 	}

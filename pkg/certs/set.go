@@ -11,7 +11,8 @@ type Set struct {
 	pairs        map[Purpose]KeyPair
 	fingerprints map[string]string
 
-	// previous holds the fingerprints of the CAs that a rotation replaced, while servers may still use them.
+	// previous holds the fingerprints of the CAs that a rotation replaced. An entry exists for as long as servers may still use
+	// the replaced CA.
 	previous map[string]string
 
 	// previousBundles holds the certificate bundles of the CAs that a rotation replaced.

@@ -20,8 +20,8 @@ func (s *Set) SharedTrust() []Purpose {
 		}
 	}
 	var shared []Purpose
-	// The server CA's bundle is not checked as a verifier, because it verifies only serving certificates. Extra trust in that
-	// bundle gives workers nothing, because no other CA issues serving certificates to them.
+	// Check only the bundles that authenticate clients. The server CA's bundle is used only to verify serving certificates. If it
+	// also trusts a different CA, workers gain no access, because only the server CA issues serving certificates to workers.
 	for _, verifier := range clientAuthorities {
 		for issuer, chain := range chains {
 			if issuer != verifier && trustsAny(chains[verifier], chain) {

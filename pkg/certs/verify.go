@@ -92,9 +92,9 @@ func sameKey(a, b KeyPair) bool {
 	return err == nil && samePublicKey(one.Public(), other)
 }
 
-// verify returns a [*refusal.Error] if the keys in the Secrets differ from their saved fingerprints, until a running server
-// confirms that it uses those keys. The keys can differ after a manual CA rotation, a mistaken edit, or the restore of an old
-// backup.
+// verify checks whether the keys in the CA Secrets have changed since their fingerprints were saved. That can happen after a
+// manual CA rotation, a mistaken edit, or the restore of an old backup. A running server must confirm that it uses the changed
+// keys. Otherwise verify returns a [*refusal.Error]. For the exception, see [Input.Unverifiable].
 func (r *reconciler) verify(ctx context.Context, set *Set) error {
 	changed := r.changed(set)
 	if len(changed) == 0 {
@@ -131,8 +131,9 @@ func (r *reconciler) changed(set *Set) []Purpose {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(requiredPurposes), func(p Purpose) bool {
-		// A fingerprint covers only the public key. The server CA's hash covers a certificate, so the hash can change even if the
-		// fingerprint does not.
+		// Count the server CA as changed if its hash differs, even if its fingerprint matches. The fingerprint identifies only
+		// the CA's public key. The hash, with which joining machines verify the servers, depends on the certificates in the
+		// bundle; see [k3s.CAHash].
 		if hash := r.Fingerprints[CAHashKey]; p == ServerCA && hash != "" && hash != set.CAHash() {
 			return false
 		}

@@ -47,7 +47,8 @@ type Takeovers struct {
 	nextAllowed Memory[types.UID, time.Time]
 }
 
-// defaultTakeovers is shared by all Keepers whose Takeovers field is nil.
+// defaultTakeovers records when the controller reference of each Secret was last replaced. It is shared by all Keepers whose
+// Takeovers field is nil.
 var defaultTakeovers Takeovers
 
 // Keeper manages the Secrets of one control plane. Set either Owner or ControlPlane. Annotations and Takeovers are optional.
@@ -64,10 +65,11 @@ type Keeper struct {
 	// Cluster is the Cluster that the Secrets belong to.
 	Cluster *clusterv1.Cluster
 
-	// Owner becomes the controller of the Secrets.
+	// Owner is the object that each Secret's controller owner reference points to.
 	Owner Owner
 
-	// ControlPlane becomes the controller of the Secrets if the Owner field is not set.
+	// ControlPlane is an alternative to the Owner field. If Owner is not set, each Secret's controller owner reference points to
+	// this KThreesControlPlane.
 	ControlPlane *controlplanev1.KThreesControlPlane
 
 	// Now is the time of the reconcile.
@@ -132,11 +134,11 @@ func (k *Keeper) MayGenerate(ctx context.Context) error {
 	case live.Object.GetUID() != owner.Object.GetUID():
 		why = "the " + owner.Kind.Kind + " was deleted and recreated"
 	case !live.Object.GetDeletionTimestamp().IsZero() || !live.Cluster.DeletionTimestamp.IsZero():
-		why = "it is being deleted"
+		why = "the Cluster or its control plane is being deleted"
 	case annotations.IsPaused(live.Cluster, live.Object):
-		why = "it is paused"
+		why = "the Cluster or its control plane is paused"
 	case live.Initialization.Phase != initialization.NotStarted:
-		why = "it was already initialized (" + live.Initialization.Reason + ")"
+		why = "the cluster was already initialized (" + live.Initialization.Reason + ")"
 	}
 	if why != "" {
 		return fmt.Errorf("cannot generate keys for Cluster %s: %s", k.Cluster.Name, why)
@@ -198,11 +200,11 @@ func (k *Keeper) EnsureMetadata(ctx context.Context, secret *corev1.Secret) (*co
 	return k.patchWithRetry(ctx, secret, false)
 }
 
-// Adopt is like [Keeper.EnsureMetadata], but also adds [controlplanev1.ManagedLabel]. Use it for a Secret that was created by the
-// predecessor project, cluster-api-k3s, and whose data capk3s will renew from now on.
+// Adopt is like [Keeper.EnsureMetadata], but also adds [controlplanev1.ManagedLabel]. Use it to take over a Secret from this
+// operator's predecessor, cluster-api-k3s.
 //
-// The label marks the data as renewable in later reconciles. An owner reference could not record that, because it does not
-// survive a restore from a backup.
+// The label allows later reconciles to overwrite the Secret's data, for example to renew a kubeconfig. An owner reference could
+// not record that permission, because it does not survive a restore from a backup.
 func (k *Keeper) Adopt(ctx context.Context, secret *corev1.Secret) (*corev1.Secret, error) {
 	return k.patchWithRetry(ctx, secret, true)
 }

@@ -40,8 +40,8 @@ type ContestedError struct {
 	// By is the kind and name of the controller that keeps setting its own controller reference on the Secret.
 	By string
 
-	// RetryAfter is the time until [Keeper.Keep] or [Keeper.Inherit] may again point the Secret's controller reference back to
-	// the control plane.
+	// RetryAfter is how long to wait before calling [Keeper.Keep] or [Keeper.Inherit] again. Until then, these methods leave the
+	// other controller's owner reference in place, so that the two controllers do not overwrite each other in a tight loop.
 	RetryAfter time.Duration
 }
 
@@ -90,8 +90,9 @@ func (k *Keeper) wrapped() *clustersecret.Keeper {
 	return &clustersecret.Keeper{
 		Client: k.Client, APIReader: k.APIReader, Recorder: k.Recorder, Cluster: k.Cluster,
 		ControlPlane: (*controlplanev1.KThreesControlPlane)(k.ControlPlane),
-		// Always set Initialized, to keep the behavior of v0.1.0, which adopted a Secret even if its owner reference had a stale
-		// UID. Without Initialized, clustersecret.Keeper would reject that Secret as left over from a deleted cluster.
+		// If Initialized is false, clustersecret.Keeper assumes a new cluster. It then rejects a Secret whose owner reference has
+		// a stale UID, as left over from a deleted cluster. v0.1.0 adopted such a Secret, so always set the field to keep that
+		// behavior.
 		Initialized: true,
 	}
 }

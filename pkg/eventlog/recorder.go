@@ -13,7 +13,7 @@ import (
 	"k8s.io/klog/v2"
 )
 
-// maxNote is the longest note that the API server accepts, in bytes.
+// maxNote is the API server's limit for the note field of an Event, in bytes. That field holds the event's message.
 const maxNote = 1024
 
 // Recorder wraps recorder so that each event is also logged. Long notes are truncated in the event, but not in the log.

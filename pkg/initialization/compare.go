@@ -14,15 +14,16 @@ func Compare(a, b string) int {
 	if !xReadable || !yReadable {
 		return compareBool(xReadable, yReadable)
 	}
-	// Progress is never undone, so the record that shows more progress is newer. The first difference decides. The newer record:
-	//   - accepted or rejected a restore request at a later time,
-	//   - has no restore in progress,
-	//   - chose its first server at a later time, or
-	//   - shows that the API server has responded.
+	// Progress is never undone, so the record that shows more progress is newer. cmp.Or returns the first comparison that is not
+	// a tie.
 	return cmp.Or(
+		// The newer record accepted or rejected a restore request at a later time.
 		x.restoreDecidedAt().Compare(y.restoreDecidedAt()),
+		// For the same request, a finished restore is newer than a restore in progress.
 		compareBool(!x.Restores(), !y.Restores()),
+		// The newer record chose its first server at a later time.
 		x.Time.Compare(y.Time.Time),
+		// For the same first server, the newer record shows that the API server has responded.
 		compareBool(x.Served, y.Served),
 	)
 }

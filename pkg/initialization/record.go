@@ -61,11 +61,12 @@ type Record struct {
 
 var errInvalidRecord = errors.New("annotation " + controlplanev1.InitializedAnnotation + " is not a valid initialization record")
 
-// GaveUp reports whether the first control plane Machine is being replaced because it never responded. If so, a late response
-// from that Machine does not mark the cluster as initialized. Pass the Machine, or nil if it no longer exists.
+// GaveUp reports whether the operator has given up waiting for the first control plane Machine to respond, and is replacing it.
+// The Machine's API server may still come up during the deletion, but that does not mark the cluster as initialized. Pass the
+// Machine, or nil if it no longer exists.
 func (r *Record) GaveUp(machine *clusterv1.Machine) bool {
-	// The Machine's deletion must have started. If the operator set Abandoned but stopped before deleting the Machine, that
-	// Machine can still initialize the cluster.
+	// Abandoned records only the decision to replace the Machine, so also check that the deletion has started. If the operator
+	// stopped between that decision and the deletion, the Machine can still initialize the cluster.
 	return r.Abandoned && !r.Served && (machine == nil || !machine.DeletionTimestamp.IsZero())
 }
 

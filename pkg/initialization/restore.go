@@ -39,8 +39,9 @@ const (
 // is true if requestedAt identifies the recorded request itself. It is also true for an earlier request, which can reappear when
 // a manifest is reverted.
 func (r *Restore) Settles(requestedAt metav1.Time) bool {
-	// r.RequestedAt may be dated in the future, which must not block all restores until that date. So a request with an earlier
-	// date is still run if that date is after r.DecidedAt, when the operator accepted or rejected the recorded request.
+	// A recorded request that is dated in the future must not block all restores until then. A request with an earlier date
+	// therefore still runs if it is dated after r.DecidedAt. For example, a request that is dated Friday but was handled on
+	// Monday does not block a new request that is dated Tuesday.
 	return requestedAt.Equal(&r.RequestedAt) ||
 		requestedAt.Before(&r.RequestedAt) && (r.DecidedAt.IsZero() || !requestedAt.After(r.DecidedAt.Time))
 }

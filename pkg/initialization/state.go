@@ -48,8 +48,8 @@ type State struct {
 	// Restoring.
 	Machine string
 
-	// Reason explains how the phase was determined, for example "according to the status of the Cluster". Messages include it in
-	// parentheses. It is empty for NotStarted.
+	// Reason explains how the phase was determined, for example "a K3s server responds at the control plane endpoint". Messages
+	// include it in parentheses. It is empty for NotStarted.
 	Reason string
 }
 
@@ -70,7 +70,8 @@ type Facts struct {
 // have no status. It also checks the control plane's annotations and the Machines' specs.
 func Of(facts Facts) State { return Parse(facts.ControlPlane).State(facts) }
 
-// Parsed holds a control plane's decoded initialization record annotation, so that callers do not have to decode it repeatedly.
+// Parsed holds the [Record] that [Parse] decoded from a control plane's [controlplanev1.InitializedAnnotation]. Callers can keep
+// it to avoid decoding the annotation repeatedly.
 type Parsed struct {
 	// Record is nil if the annotation is missing or invalid. Err is set if it is invalid.
 	Record *Record
@@ -83,7 +84,8 @@ func Parse(controlPlane *controlplanev1.KThreesControlPlane) Parsed {
 	return Parsed{Record: record, Err: err}
 }
 
-// State returns the cluster's initialization state. It must be called on the result of Parse(facts.ControlPlane).
+// State is like [Of], but uses the record that is already decoded in p. The caller must have obtained p by calling [Parse] on
+// facts.ControlPlane.
 func (p Parsed) State(facts Facts) State {
 	record := p.Record
 	if p.Err != nil {
@@ -142,10 +144,10 @@ func (p Parsed) initializationEvidence(facts Facts) string {
 	case record != nil && record.Served:
 		return "according to annotation " + controlplanev1.InitializedAnnotation
 	case ptr.Deref(facts.ControlPlane.Status.Initialization.ControlPlaneInitialized, false):
-		return "according to the status of the KThreesControlPlane"
+		return "the status of the KThreesControlPlane reports an initialized control plane"
 	case ptr.Deref(facts.Cluster.Status.Initialization.ControlPlaneInitialized, false),
 		conditions.IsTrue(facts.Cluster, clusterv1.ClusterControlPlaneInitializedCondition):
-		return "according to the status of the Cluster"
+		return "the status of the Cluster reports an initialized control plane"
 	case facts.EndpointAnswers:
 		return "a K3s server responds at the control plane endpoint"
 	case p.RequestedRestore(facts.ControlPlane) != nil:

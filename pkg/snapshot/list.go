@@ -71,8 +71,9 @@ func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot)
 				inBucket, onDisk = other, s
 			}
 			s = inBucket
-			// Take the token hash from the local snapshot if it has one. For the S3 snapshot, K3s records the hash of the token
-			// that the K3s process started with, which is outdated after a token rotation.
+			// This snapshot has two copies, one on a server's disk and one in S3. Prefer the token hash of the copy on disk. For
+			// the S3 copy, K3s records the hash of the token that the K3s process started with, which is outdated after a token
+			// rotation.
 			s.TokenHash = cmp.Or(onDisk.TokenHash, inBucket.TokenHash)
 		}
 		found[s.Name] = s

@@ -82,8 +82,8 @@ type verdictKey struct {
 	user    string
 }
 
-// Judge adds caching to judge, a function that checks a token with the servers. The returned function skips that check if the
-// servers recently accepted the same token for the same cluster and user.
+// Judge wraps a [JudgeFunc] with the cache. The wrapped function tests whether the servers accept a token. It is not called if
+// the servers recently accepted the same token for the same cluster and user.
 func (v *Verdicts) Judge(cluster types.UID, now func() time.Time, judge JudgeFunc) JudgeFunc {
 	return func(ctx context.Context, user, token string) (Verdict, error) {
 		key, sum := verdictKey{cluster, user}, sha256.Sum256([]byte(token))

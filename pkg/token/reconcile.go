@@ -149,9 +149,9 @@ func (r *reconciler) interpretations(ctx context.Context, secret *corev1.Secret)
 	case first >= 0:
 		interpretations[0], interpretations[first] = interpretations[first], interpretations[0]
 	case !r.Initialized:
-		// parseSecret lists the candidate that includes the byte order mark first. That order suits an initialized cluster,
-		// because an earlier release may have configured its servers with the mark. A new cluster should use the token without
-		// the mark, so reverse the order.
+		// A value that starts with a byte order mark can be read with or without the mark. parseSecret puts the token with the
+		// mark first, because an earlier release may have configured existing servers with that token. This cluster is new, so
+		// prefer the token without the mark.
 		slices.Reverse(interpretations)
 	}
 	return interpretations, nil

@@ -12,9 +12,11 @@ import (
 // copyKey is the Secret key that holds a backup of the server token in a server's bootstrap data Secret.
 const copyKey = "token"
 
-// Copy returns the entries to add to a server's bootstrap data Secret as a backup of the token. The backup is needed if the token
-// Secret is lost and the token cannot be read from a server. That happens with an external datastore, or if the client CA is also
-// lost.
+// Copy returns the token as Secret data. Add this data to a server's bootstrap data Secret as a backup; [FromCopy] reads it.
+//
+// The backup is needed if the token Secret is lost and the token cannot be read from a server. A server does not provide the
+// token if the cluster uses an external datastore. Reading the token also fails if the client CA is lost, because the operator
+// authenticates to the server with a certificate from that CA.
 func (t Token) Copy() map[string][]byte { return t.data(copyKey) }
 
 // FromCopy returns the token that is backed up in a server's bootstrap data Secret. Server is empty if the Secret has no token.
@@ -52,7 +54,7 @@ func FromPasswdFile(content []byte) (*Token, error) {
 		}
 	}
 	if token.Server == "" {
-		return nil, errors.New("the K3s password file has no entry for user " + k3s.ServerUser)
+		return nil, errors.New("the K3s password file that the server returned contains no server token: it has no entry for user " + k3s.ServerUser)
 	}
 	if token.Agent == token.Server {
 		token.Agent = ""

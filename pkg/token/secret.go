@@ -19,9 +19,10 @@ import (
 
 var errAgentToken = errors.New("the value is an agent token (K10<CA hash>::node:<password>), which belongs in key " + agentKey)
 
-// interpretation is the server token and the agent token that result from one way of parsing the token Secret. Most Secrets can
-// be parsed in only one way. A value that starts with a byte order mark is ambiguous, because earlier releases treated the mark
-// as part of the token; see [tokentext.Parse].
+// interpretation is one possible result of parsing the token Secret: a server token and an agent token.
+//
+// Most Secrets have exactly one interpretation. But a value that starts with a byte order mark can be read with or without the
+// mark, because earlier releases treated the mark as part of the token; see [tokentext.Parse].
 type interpretation struct {
 	server, agent tokentext.Reading
 }
@@ -30,8 +31,9 @@ func (r interpretation) token() *Token {
 	return &Token{Server: r.server.Password, Agent: r.agent.Password}
 }
 
-// parseSecret returns the candidate tokens in a token Secret. There are several only if a value starts with a byte order mark.
-// The first candidate then keeps the mark, and the last candidate omits it.
+// parseSecret returns the possible pairs of server token and agent token in a token Secret. There is usually one pair. A value
+// that starts with a byte order mark can be read with or without the mark, and every combination is returned. The first pair
+// keeps the marks, and the last pair omits them.
 func parseSecret(secret *corev1.Secret) ([]interpretation, error) {
 	servers, err := tokentext.Parse(secret.Data[serverKey])
 	if err == nil && servers[0].User == k3s.NodeUser {
@@ -80,17 +82,20 @@ func signedIndex(interpretations []interpretation, secret *corev1.Secret, server
 	})
 }
 
-// recordedIndex returns the index of the interpretation that the cluster is known to use, or -1 if that is unknown. It prefers
-// the interpretation whose signature matches [controlplanev1.TokenVerifiedAnnotation] on the token Secret.
+// recordedIndex chooses among the token pairs that parseSecret returned. It returns the index of the pair that the cluster is
+// known to use, or -1 if that is unknown.
 func recordedIndex(ctx context.Context, interpretations []interpretation, secret *corev1.Secret, serverCA certs.KeyPair, cluster client.ObjectKey, reader client.Reader) (int, error) {
 	if len(interpretations) == 1 {
 		return 0, nil
 	}
+	// Prefer the pair that was verified earlier. [controlplanev1.TokenVerifiedAnnotation] on the token Secret holds the
+	// [Token.Signature] of that pair.
 	if signed := signedIndex(interpretations, secret, serverCA); signed >= 0 {
 		return signed, nil
 	}
-	// A CA rotation invalidates the signature, and a recreated token Secret has none. Fall back to the token history in the
-	// Secret <cluster>-snapshot-tokens, and choose the first interpretation whose tokens match an entry there.
+	// The annotation matches no pair after a CA rotation, and it is missing from a recreated token Secret. Fall back to the
+	// Secret <cluster>-snapshot-tokens, which holds every token that the cluster has used. Choose the first pair that is stored
+	// there.
 	kept, err := ReadKept(ctx, cluster, reader)
 	return slices.IndexFunc(interpretations, func(r interpretation) bool {
 		copied, found := kept.ByHash[k3s.TokenHash(r.server.Password)]

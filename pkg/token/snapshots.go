@@ -60,7 +60,8 @@ func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current 
 	return ownerErr
 }
 
-// withCurrent returns a copy of the Secret's data that includes the current tokens.
+// withCurrent copies the data of the Secret <cluster>-snapshot-tokens, adds the current server token and agent token to the copy,
+// and returns the copy.
 func withCurrent(stored map[string][]byte, current *Token) map[string][]byte {
 	data, hash := map[string][]byte{}, k3s.TokenHash(current.Server)
 	maps.Copy(data, stored)
@@ -110,8 +111,8 @@ func (k Kept) Candidates(copies []Token) []Token {
 	candidates = append(candidates, copies...)
 	for _, hash := range slices.Sorted(maps.Keys(k.ByHash)) {
 		if previous := k.ByHash[hash]; hash != k.Current {
-			// The history may hold an older server token without an agent token. Pair that server token with the agent token of
-			// the history's current entry, because the workers join with that agent token.
+			// If this older server token was stored without an agent token, use the current agent token, because the workers join
+			// with it.
 			previous.Agent = cmp.Or(previous.Agent, current.Agent)
 			candidates = append(candidates, previous)
 		}

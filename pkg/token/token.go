@@ -99,7 +99,8 @@ func Stored(ctx context.Context, reader client.Reader, cluster client.ObjectKey)
 	}
 	var serverCA certs.KeyPair
 	if len(interpretations) > 1 || len(interpretations[0].caHashes()) > 0 {
-		// A lost or invalid CA is not an error here, because the token is needed to recover the CA.
+		// If the server CA's Secret is missing or invalid, continue without the CA. Stored must still return the token then,
+		// because the operator needs the token to recover the CA from a server.
 		if serverCA, err = certs.LookupPair(ctx, reader, cluster, certs.ServerCA); client.IgnoreNotFound(err) != nil && refusal.In(err) == nil {
 			return nil, err
 		}
