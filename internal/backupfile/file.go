@@ -44,7 +44,7 @@ func Open(name string, stdin io.Reader) (*File, error) {
 	f := &File{name: input.DisplayName(name)}
 	err := f.open(name, stdin)
 	if tooLarge := (*input.TooLargeError)(nil); errors.As(err, &tooLarge) {
-		err = fmt.Errorf("%w for a backup. If the file is a backup, restore it with: age --decrypt FILE | kubectl create --filename=-", err)
+		err = fmt.Errorf("%w. Check that you passed the right file. To restore a backup of this size, run: age --decrypt FILE | kubectl create --filename=-", err)
 	}
 	if err != nil {
 		f.Close()
@@ -97,7 +97,7 @@ func (f *File) Unlock(identities ...age.Identity) error {
 	switch noMatch := (*age.NoIdentityMatchError)(nil); {
 	case errors.As(err, &noMatch):
 		return ErrWrongKey
-	// age returns this error text if the file's scrypt work factor is above maxWorkFactor.
+	// Match the error text with which the age library rejects a file whose scrypt work factor is above maxWorkFactor.
 	case err != nil && strings.Contains(err.Error(), "work factor too large"):
 		return fmt.Errorf("decrypting %s with its passphrase exceeds the memory limit of 512 MiB. Decrypt and re-encrypt the file with the age CLI", f.name)
 	case err != nil:

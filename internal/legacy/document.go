@@ -43,11 +43,11 @@ type object map[string]json.RawMessage
 type file struct {
 	Path string `json:"path"`
 
-	// Encoding and Content are set only in a cloud-config.
+	// Encoding and Content are fields of a cloud-config file entry. They are empty for an Ignition file entry.
 	Encoding string `json:"encoding"`
 	Content  string `json:"content"`
 
-	// Contents is set only in an Ignition config.
+	// Contents is a field of an Ignition file entry. It is empty for a cloud-config file entry.
 	Contents resource `json:"contents"`
 
 	// entry is the whole file entry as JSON with sorted keys. attributes is the same JSON without the content.

@@ -44,8 +44,9 @@ func (d *document) has(path string) bool {
 // false if there are no such commands.
 func (d *document) sharesShell() bool {
 	hasCommands := d.has("/etc/cluster-api/k3s/preK3sCommands/000") || d.has("/etc/cluster-api/k3s/postK3sCommands/000")
-	// Neither v0.1.0 nor v0.6.0 wrote sharedShellPath. v0.1.0, which also lacks mountsPath, always ran the commands in one shell.
-	// v0.6.0 ran each command in its own shell.
+	// Releases after v0.6.0 write the script at sharedShellPath if the commands share a shell. v0.1.0 always used one shell,
+	// without that script. Its bootstrap data is recognized by the missing file at mountsPath. v0.6.0 ran each command in its own
+	// shell.
 	return hasCommands && (d.has(sharedShellPath) || !d.has(mountsPath))
 }
 

@@ -28,16 +28,18 @@ func storedRecordOf(controlPlane *controlplanev1.KThreesControlPlane) (storedRec
 	return record, err == nil && record.Token != ""
 }
 
-// Record holds three facts about a cluster's initialization that current releases store in
-// [controlplanev1.InitializedAnnotation]. v0.1.0 stored them differently or not at all, so [RecordOf] infers them.
+// Record describes a cluster initialization that v0.1.0 started: whether it replaced an earlier cluster, whether it completed,
+// and whether it was abandoned. Current releases store these facts in [controlplanev1.InitializedAnnotation]. v0.1.0 stored them
+// differently or not at all, so [RecordOf] infers them.
 type Record struct {
 	// Reinit is true if this initialization replaces an earlier cluster that lost all of its servers.
 	Reinit bool
 
-	// Served is true if the cluster must be treated as initialized, whatever the KThreesControlPlane's status says.
+	// Served is true if the cluster must be assumed to have served requests. The cluster then counts as initialized, whatever the
+	// KThreesControlPlane's status says.
 	//
-	// v0.1.0 recorded the end of initialization only in the status, and a clusterctl move or a restore from backup discards the
-	// status. Served is therefore true for every KThreesControlPlane that was moved or restored after v0.1.0 annotated it.
+	// v0.1.0 recorded the end of initialization only in the status. A clusterctl move or a restore from backup discards the
+	// status. Served is therefore true if the KThreesControlPlane was moved or restored after v0.1.0 started the initialization.
 	Served bool
 
 	// Abandoned is true if the first server failed to initialize the cluster and is being remediated. It is derived from
@@ -52,8 +54,8 @@ func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) Record {
 	if !ok {
 		return Record{}
 	}
-	// stored.Time is when v0.1.0 chose the first server. If the KThreesControlPlane's creationTimestamp is later, a move or a
-	// restore has recreated the object and copied the annotation.
+	// v0.1.0 wrote the time at which it chose the first server into InitializedAnnotation. If the KThreesControlPlane was created
+	// after that time, a move or a restore has recreated it. The original status is then lost, so set Served.
 	record := Record{Reinit: stored.Anew, Served: stored.Time.Before(&controlPlane.CreationTimestamp)}
 	if !record.Served && !ptr.Deref(controlPlane.Status.Initialization.ControlPlaneInitialized, false) {
 		record.Abandoned = isRemediated(controlPlane, stored.Machine)

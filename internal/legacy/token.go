@@ -19,13 +19,13 @@ import (
 // withheldAnnotation is the annotation with which v0.1.0 marked a token Secret whose token must not be given to new machines.
 const withheldAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-withheld"
 
-// TokenWasVerified reports whether serverToken counts as verified because v0.1.0 initialized the cluster with it. It returns
-// false if v0.1.0 marked the token Secret as unusable for new machines.
+// TokenWasVerified reports whether v0.1.0 initialized the cluster with serverToken. Such a token counts as verified, unless
+// v0.1.0 marked the token Secret as unusable for new machines.
 //
-// The check is only a fallback for Secrets without [controlplanev1.TokenVerifiedAnnotation], which later releases write. If the
-// Secret has that annotation, the result is false and the caller must use the annotation instead.
+// Later releases record verification in [controlplanev1.TokenVerifiedAnnotation]. If the Secret has that annotation,
+// TokenWasVerified returns false, and the caller must check the annotation instead.
 //
-// It may call [TokenDigest], which is slow.
+// TokenWasVerified may call [TokenDigest], which is slow.
 func TokenWasVerified(controlPlane *controlplanev1.KThreesControlPlane, secret *corev1.Secret, serverToken string) bool {
 	if secret.Annotations[withheldAnnotation] != "" || secret.Annotations[controlplanev1.TokenVerifiedAnnotation] != "" {
 		return false

@@ -23,7 +23,8 @@ var (
 	// syntaxError matches the errors of YAML's scanner and parser. Their messages are constants; other errors quote the input.
 	syntaxError = regexp.MustCompile(`^yaml: line (\d+): ([^\n]*)$`)
 
-	// parserProblem matches the YAML errors whose line numbers start at 0. In all other errors they start at 1.
+	// parserProblem matches the errors from the YAML library's parser, as opposed to its scanner. The parser counts lines from 0.
+	// The scanner counts them from 1.
 	parserProblem = regexp.MustCompile(`^(did not find expected (key|node content|'-' indicator|',' or|<)|found undefined tag handle)`)
 
 	unknownAnchor = regexp.MustCompile(`^yaml: unknown anchor '(.*)' referenced$`)
@@ -57,16 +58,16 @@ func inspect(d document) (start Position, large bool, err error) {
 	} else if err != nil {
 		return d.start, false, d.syntaxError()
 	}
-	// The conversion would silently drop any text after the first top-level YAML value.
+	// Reject text after the first top-level YAML value, because yaml.YAMLToJSON silently drops that text.
 	if err := decoder.Decode(&yamlv3.Node{}); !errors.Is(err, io.EOF) {
 		return d.start, false, d.syntaxError()
 	}
 	top := root.Content[0]
-	// The conversion would silently merge two objects that have no "---" line between them.
+	// Reject a repeated top-level key. If two objects have no "---" line between them, yaml.YAMLToJSON silently merges them.
 	if line := repeatedKey(top); line > 0 {
 		return d.start, false, d.at(line).errorf(`a top-level key is repeated. Separate objects with a line "---"`)
 	}
-	// The conversion would expand aliases without a size limit.
+	// Reject a document that is too large with its aliases expanded, because yaml.YAMLToJSON expands them without a size limit.
 	left := budget{bytes: MaxDocument, nodes: maxNodes}
 	if !left.spend(top) {
 		return d.start, false, d.tooLarge(", once converted to JSON with its aliases expanded,")

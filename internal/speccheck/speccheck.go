@@ -106,9 +106,10 @@ func Conflict(in Input) string {
 	return ""
 }
 
-// conflict returns a message if the spec changes a setting that must be the same on all servers. It returns "" if the spec
-// matches any server that has already joined. The boolean result is false if the conflict is only suspected, because a command or
-// a file with unknown content might override the setting.
+// conflict returns a message if the spec changes a setting that must be the same on all servers. The message is empty if at least
+// one existing server has the same values as the spec for all such settings.
+//
+// certain is true if the conflict is definite. It is false if the user's commands or files might override the setting.
 func (in Input) conflict() (message string, certain bool) {
 	spec := in.effectiveSpec()
 	for _, server := range slices.Backward(in.Servers) {
@@ -117,13 +118,14 @@ func (in Input) conflict() (message string, certain bool) {
 		if !found {
 			return "", false
 		}
+		// The operator cannot predict the effect of a command, or of a file whose content it cannot read.
 		certain = !k3s.MaySetElsewhere(running, key.Name) && !k3s.MaySetElsewhere(spec, key.Name)
-		consequence := "A new server cannot join"
+		consequence := "A new server cannot join, because this setting must be the same on all servers"
 		if !certain {
-			consequence = "A new server cannot join unless one of your commands or files overrides one of the two values so that they match"
+			consequence = "A new server cannot join unless one of your commands or files makes this setting the same on all servers"
 		}
 		message = fmt.Sprintf("%s (%s) differs from the value on Machine %s. %s. "+
-			"Change the spec back to the value that the Machine uses, either in this field or in a drop-in file in %s",
+			"Change the setting back to the value that the Machine uses, either in its spec field or in a drop-in file in %s",
 			key.Owner, key.Name, server.Machine, consequence, k3s.DropInDir)
 	}
 	return message, certain
@@ -152,7 +154,8 @@ func (in Input) specOf(server Server) *bootstrapv1.KThreesConfigSpec {
 	return clusternetwork.Apply(network, in.DropIns.Resolve(&server.Config.Spec))
 }
 
-// serverHasProblem reports whether validating the spec of an existing server yields the given problem.
+// serverHasProblem reports whether an existing server already runs with a validation problem that was found in the desired spec.
+// It validates the server's own KThreesConfig and looks for the same message.
 func (in Input) serverHasProblem(server Server, problem k3s.Problem) bool {
 	// Ignore the index in files[N], because the file may have a different position in the server's spec.
 	withoutIndex := func(message string) string {

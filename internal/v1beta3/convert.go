@@ -15,13 +15,15 @@ import (
 // agentConfig.extraConfig, but the current API version accepts them only in serverConfig.extraConfig.
 var LaterServerKeys = []string{"etcd-snapshot-restrictions", "write-kubeconfig-name"}
 
-// implied describes one spec field that the current API version has and v0.1.0 did not have.
+// implied is a spec field that v0.1.0 did not have. An object from v0.1.0 implies a value for the field. Conversion to the
+// current API version sets that value explicitly.
 type implied struct {
 	// parent is the map that contains the field. It is part of the object, not a copy, so writing to it modifies the object. It
 	// is nil if that map is missing from the object.
 	parent map[string]any
 
-	// field is the field's key in parent. value is the value that reproduces the behavior of v0.1.0.
+	// field is the JSON name of the field, such as commandShell. value keeps the object working as it did in v0.1.0. For
+	// commandShell, it is the value that runs all commands in one shell.
 	field, value string
 }
 

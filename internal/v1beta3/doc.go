@@ -16,7 +16,8 @@ type paths struct {
 	// config is the field path of the embedded KThreesConfigSpec, such as spec.kthreesConfigSpec.
 	config string
 
-	// controlPlane is the field path of the spec that KThreesControlPlane and KThreesControlPlaneTemplate have in common.
+	// controlPlane is the field path of the control plane spec: spec in a KThreesControlPlane, and spec.template.spec in a
+	// KThreesControlPlaneTemplate.
 	controlPlane string
 }
 

@@ -35,8 +35,9 @@ func StoredKinds(ctx context.Context, reader client.Reader, kinds ...schema.Grou
 }
 
 // Guard blocks storage migration and reconciliation while the API server stores any v1beta3 object written by cluster-api-k3s.
-// One such object is enough to block everything, because not all objects from cluster-api-k3s can be recognized, and there are
-// probably more.
+//
+// Guard cannot recognize every object from cluster-api-k3s. If it finds one, there are probably others that it missed. It
+// therefore blocks the processing of all objects, not only of those that it found.
 type Guard struct {
 	// Reader must read directly from the API server, not from a cache.
 	Reader client.Reader

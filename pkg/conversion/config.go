@@ -124,9 +124,12 @@ func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThrees
 	if old.AgentConfig.AirGapped {
 		old.AgentConfig.AirGappedInstallScriptPath = spec.Install.ScriptPath
 	}
-	// Omit the defaults that specFromV1Beta2 adds, and use nil instead of empty values. Server-side apply removes fields in the
-	// API version of the manifest. If a user removes a struct's last setting, such leftover values would keep the struct in the
-	// object. The API server would then treat the struct as null and reject the manifest on every apply.
+	// Omit the defaults that specFromV1Beta2 adds, and use nil instead of empty values. A struct must become empty when a user
+	// removes its last setting from a manifest.
+	//
+	// Server-side apply converts the object to the manifest's API version before it removes the setting. A leftover default or
+	// empty value would keep the struct in the object. The API server would then treat the struct as null, and reject the
+	// manifest on every apply.
 	if agent.CloudProvider == externalCloudProvider {
 		old.ServerConfig.CloudProviderName = nil
 	}

@@ -50,9 +50,9 @@ func (c *checker) checkKey(file *dropIn, setting dropInSetting) bool {
 	switch {
 	case !known && newerThanKeys(c.version):
 	case !c.server && !key.Agent:
-		c.warn("%s has %s that a K3s agent does not support, so the agent may not start. Remove it", file.field(), quoted)
+		c.warn("%s has %s that a K3s agent does not support, so the agent may not start. Remove the key", file.field(), quoted)
 	case c.server && !key.Server || !key.existsIn(c.version):
-		c.warn("%s has %s that K3s %s does not support and will ignore. Correct or remove it", file.field(), quoted, c.version)
+		c.warn("%s has %s that K3s %s does not support and will ignore. Correct or remove the key", file.field(), quoted, c.version)
 	case strings.HasPrefix(name, "cluster-reset") && c.effective.Effective(name) != c.effective.defaultOf(name):
 		c.fail("%s sets %s, which would reset etcd every time K3s starts. Remove it, and use spec.restore", file.field(), name)
 	case key.OperatorOwned() && setting.value != false:
@@ -101,8 +101,8 @@ func sameEntry(setting, a, b string) bool {
 	return a == b || isArgs(setting) && argName(a) == argName(b)
 }
 
-// origin describes where an entry of a list setting came from, such as an API field or the CIS profile. The result completes the
-// warning that a drop-in file replaces the list, "so K3s ignores ...".
+// origin returns a phrase for a warning that names an entry of a list setting, or the source of that entry. Examples are the path
+// of a spec field and "the flags that the cis profile adds".
 func (c *checker) origin(setting, entry string) string {
 	user := Config{}
 	user.addFields("serverConfig", c.spec)

@@ -31,7 +31,7 @@ type Server struct {
 	// AgentToken is the password with which agents join. It is empty if they use the server token.
 	AgentToken string
 
-	// Secret holds the settings whose values come from Secrets that the spec references.
+	// Secret is a map of K3s settings. The caller reads their values from the Kubernetes Secrets that the spec references.
 	Secret Config
 }
 
@@ -58,7 +58,7 @@ func ServerConfig(server Server, spec *bootstrapv1.KThreesConfigSpec) (Config, e
 	c.setString("agent-token", server.AgentToken)
 	switch {
 	case c.HasDatastore():
-		// Servers with an external datastore find each other through it, so they need neither cluster-init nor server.
+		// Set neither "cluster-init" nor "server" in config.yaml. Servers find each other through the external datastore.
 	case server.Init:
 		c["cluster-init"] = true
 	default:
@@ -166,8 +166,8 @@ func (c Config) addFields(part string, spec *bootstrapv1.KThreesConfigSpec) {
 				c[key.Name] = append(c.Strings(key.Name), element.(string))
 			}
 		case map[string]any:
-			// The field is a nested object. If its K3s setting is a boolean, the object's presence enables the setting:
-			// etcdSnapshots.s3 enables etcd-s3. Otherwise the object is a Secret reference, which the caller resolves.
+			// Two kinds of spec fields are objects. An object for a boolean K3s setting enables that setting by being present:
+			// etcdSnapshots.s3 enables etcd-s3. Any other object is a Secret reference. Skip it, because the caller resolves it.
 			if key.Type == Bool {
 				c[key.Name] = true
 			}

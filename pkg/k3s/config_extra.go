@@ -16,8 +16,8 @@ import (
 
 var keyForm = regexp.MustCompile(`^[a-z0-9][a-z0-9-]*$`)
 
-// addExtra adds the settings in an extraConfig map to c, skipping null values. It returns an error if a setting is also set by a
-// typed field of the spec, that is, if it is in the fields argument. Errors start with the given field path.
+// addExtra adds the settings in an extraConfig map to c, skipping null values. path is the map's field path, and starts every
+// error message. fields holds the settings from the spec's typed fields. A setting that is in both extra and fields is an error.
 func (c Config) addExtra(path string, extra bootstrapv1.ExtraConfig, fields Config, check func(name string) (Type, error)) error {
 	for _, name := range slices.Sorted(maps.Keys(extra)) {
 		raw := bytes.TrimSpace(extra[name].Raw)

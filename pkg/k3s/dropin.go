@@ -102,8 +102,8 @@ func dropInContent(file *bootstrapv1.File) (string, bool) {
 		content, err = gunzip(content)
 	}
 	text := string(content)
-	// Return false for a file that contains {{ }} and is encoded or comes from a Secret. Such a file is not rendered as a
-	// template, so K3s reads the braces literally. parseDropIn would misread them as a template expression.
+	// Encoded files and files from Secrets are not rendered as templates, so K3s reads any {{ }} in them literally. parseDropIn
+	// would misread those braces as a template expression, so report the content as unknown.
 	literalBraces := (fromSecret || file.Encoding != "") && hasExpression(text)
 	return text, err == nil && !literalBraces && !strings.Contains(text, "{%") && !strings.Contains(text, "{#")
 }
@@ -167,8 +167,8 @@ func yamlText(value any) string {
 	return strings.TrimSpace(fmt.Sprint(value))
 }
 
-// flagValue returns the effective value of a setting that is passed to K3s several times, once for each of the given strings. A
-// list setting keeps all of them, and any other setting keeps the last.
+// flagValue returns the value that K3s uses for a setting, given the setting's values in a drop-in file. K3s passes each value as
+// a separate flag. A list setting therefore keeps all values, and any other setting keeps only the last value.
 func flagValue(name string, texts []string) (any, error) {
 	key, known := lookupKey(name)
 	switch {

@@ -1,6 +1,7 @@
 package k3s
 
 import (
+	"fmt"
 	"net"
 	"strconv"
 	"strings"
@@ -32,10 +33,10 @@ func (e Endpoint) String() string {
 
 // MissingNameMessage returns the condition message for server certificates that do not include the endpoint's host.
 func (e Endpoint) MissingNameMessage() string {
-	return "The servers' certificates do not include the control plane endpoint " + e.Host + ", so no new server can join. " +
-		"Set spec.controlPlaneEndpoint of the Cluster back to its previous value, add " + e.Host + " to " +
-		"spec.kthreesConfigSpec.serverConfig.tlsSan, wait for the rollout, and then change the endpoint. " +
-		"If the previous endpoint no longer exists, add " + e.Host + " to tls-san in " + ConfigPath + " on each server and restart K3s"
+	return fmt.Sprintf("The servers' certificates do not include the control plane endpoint %[1]s, so no new server can join. "+
+		"Set spec.controlPlaneEndpoint of the Cluster back to its previous value, "+
+		"add %[1]s to spec.kthreesConfigSpec.serverConfig.tlsSan, wait for the rollout, and then change the endpoint. "+
+		"If the previous endpoint no longer exists, add %[1]s to tls-san in %[2]s on each server and restart K3s", e.Host, ConfigPath)
 }
 
 // URL returns the address as https://host:port, with an IPv6 address in brackets.

@@ -8,13 +8,12 @@ import (
 
 // etcdChange describes the K3s releases in which the embedded etcd moves to a new minor version.
 type etcdChange struct {
-	// possible and certain are bounds for the K3s version that first shipped the new etcd, which is not always known exactly.
-	// Versions before possible have the old etcd. Versions from certain onward have the new etcd. Versions in between may have
-	// either.
+	// possible is the first K3s version that may have the new etcd. certain is the first K3s version from which all releases are
+	// known to have it. The two differ if the exact K3s version that introduced the new etcd is unknown.
 	possible, certain semver.Version
 
-	// through names the intermediate K3s release for an upgrade across this change. Servers on an older K3s release must be
-	// upgraded to it first, because their etcd cannot be safely upgraded to the new minor version.
+	// through is the oldest K3s release whose etcd can be safely upgraded to the new etcd minor version. Servers on an older K3s
+	// release must first be upgraded to this intermediate release.
 	through string
 }
 
@@ -39,9 +38,8 @@ func ChangesEtcd(from, to string) bool {
 	return slices.ContainsFunc(etcdChanges, func(c etcdChange) bool { return c.between(from, to) })
 }
 
-// UpgradeThrough returns the intermediate K3s release, if any, that servers with embedded etcd must run before they can be
-// upgraded to the target version. The first result is the oldest running version. The second is the intermediate release, which
-// is never older than any running version.
+// UpgradeThrough checks whether servers with embedded etcd need an intermediate K3s release to upgrade safely to a target
+// version. If they do, it returns the oldest running version, followed by the intermediate release.
 //
 // Both results are empty if a direct upgrade is safe, or if a server already runs the target's etcd version. Running versions
 // that cannot be parsed are ignored.
@@ -56,6 +54,7 @@ func UpgradeThrough(running []string, to string) (from, through string) {
 	oldest, newest := slices.MinFunc(running, Compare), slices.MaxFunc(running, Compare)
 	for _, change := range etcdChanges {
 		if change.between(newest, to) && Compare(oldest, change.through) < 0 {
+			// The intermediate release must not be a downgrade for any server.
 			return oldest, slices.MaxFunc([]string{change.through, newest}, Compare)
 		}
 	}

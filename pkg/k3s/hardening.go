@@ -55,14 +55,15 @@ func (c Config) harden(effective Config, spec *bootstrapv1.KThreesConfigSpec, se
 	c.addArgs(effective, "kube-controller-manager-arg", "terminated-pod-gc-threshold=100")
 }
 
-// setIfUnset sets a key unless it is already set in effective.
+// setIfUnset sets a key in c, unless the user has set that key. The effective argument holds the user's settings.
 func (c Config) setIfUnset(effective Config, key string, value bool) {
 	if _, set := effective[key]; !set {
 		c[key] = value
 	}
 }
 
-// addArgs appends each flag, given as name=value, unless effective already has a flag of that name.
+// addArgs appends flags of the form name=value to the list c[key]. It skips each flag that the user has set. The effective
+// argument holds the user's settings.
 func (c Config) addArgs(effective Config, key string, flags ...string) {
 	list := slices.Clone(c.Strings(key))
 	for _, flag := range flags {

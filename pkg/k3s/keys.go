@@ -11,7 +11,7 @@ type Type string
 
 // Types of settings.
 const (
-	// String is a single string.
+	// String is the type of a setting whose value is one string, as opposed to a list.
 	String Type = "string"
 
 	// List is a list of strings. K3s treats a single string as a list with one element.
@@ -93,8 +93,8 @@ func ServerKey(name string) (Key, bool) {
 
 // AgentKey looks up a K3s setting by name, and reports whether agents support it.
 //
-// [Key.Owner], the path of the setting's spec field, is returned empty if that field is in serverConfig. Workers ignore
-// serverConfig, so they have no field for such a setting. An example is bind-address, which both servers and agents support.
+// Workers ignore serverConfig, so the returned [Key.Owner] never names a field in serverConfig. For example, agents support
+// bind-address, but its spec field is in serverConfig. AgentKey therefore returns an empty Owner for bind-address.
 func AgentKey(name string) (Key, bool) {
 	key, found := lookupKey(name)
 	return key.forAgent(), found && key.Agent

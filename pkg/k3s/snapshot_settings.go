@@ -66,8 +66,9 @@ func snapshotDropIns(spec *bootstrapv1.KThreesConfigSpec) []dropIn {
 		return strings.HasPrefix(s.name, "etcd-") && hasExpression(text)
 	}
 	if commandsEditConfig(spec) || slices.ContainsFunc(files, func(d dropIn) bool { return d.opaque || slices.ContainsFunc(d.settings, computed) }) {
-		// Ignore the readable files too. They might give incomplete settings, such as a bucket without its access keys. Snapshots
-		// would then fail, because K3s does not complete a snapshot request with the server's own S3 settings.
+		// Some settings are unknown, so ignore all drop-in files, even those that could be parsed. Partial settings, such as a
+		// bucket without its access keys, would make snapshots fail. K3s does not fill in the missing values of a snapshot
+		// request from the server's own S3 settings.
 		return nil
 	}
 	return files

@@ -16,10 +16,10 @@ import (
 // User names in a full K3s token, which has the form K10<CA hash>::<user>:<password>. A joining node authenticates to a K3s
 // server with that user name and password.
 const (
-	// ServerUser is the user of the server token.
+	// ServerUser is the user name in the server token.
 	ServerUser = "server"
 
-	// NodeUser is the user of the agent token.
+	// NodeUser is the user name in the agent token.
 	NodeUser = "node"
 )
 

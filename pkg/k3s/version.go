@@ -11,7 +11,7 @@ import (
 
 // Version is the version of a K3s release, such as v1.36.3+k3s1 or v1.36.3-rc2+k3s1.
 type Version struct {
-	// Kubernetes is the Kubernetes version, including the pre-release part of a release candidate, without build metadata.
+	// Kubernetes is the part of the K3s version before +k3s: 1.36.3 for v1.36.3+k3s1, and 1.36.3-rc.2 for v1.36.3-rc2+k3s1.
 	Kubernetes semver.Version
 
 	// Build is the number after +k3s: 2 for v1.36.3+k3s2.

@@ -123,7 +123,8 @@ func (m *management) listClusters(ctx context.Context, selector labels.Selector)
 	}), nil
 }
 
-// listReferences lists the objects of a kind that match selector. Clusters without a KThreesControlPlane are omitted.
+// listReferences returns a reference (kind and name) to each object of kind k that matches selector. If k is Cluster, it returns
+// only the Clusters that have a KThreesControlPlane.
 func (m *management) listReferences(ctx context.Context, k resourceKind, selector labels.Selector) ([]reference, error) {
 	var references []reference
 	if k == kindCluster {

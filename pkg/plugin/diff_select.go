@@ -44,7 +44,8 @@ type comparison struct {
 	now    time.Time
 	result *specDiff
 
-	// given holds the input objects that are in the cluster's namespace.
+	// given is the set of objects in the manifests that the user passed to "diff". It omits objects outside the cluster's
+	// namespace.
 	given sets.Set[objectRef]
 
 	// workers lists the cluster's existing MachineDeployments and MachinePools.
@@ -190,7 +191,7 @@ func (c *comparison) handle(ctx context.Context, o manifest.Object) error {
 	case !c.inNamespace(o):
 		c.skip(o, "the object is in a different namespace than the Cluster")
 	case !isClusterAPI && !c.templates.Has(ref) && !c.poolParts.Has(ref):
-		c.skip(o, "this kind is not compared")
+		c.skip(o, "the command does not compare objects of this kind with the live cluster")
 	case o.Name == "":
 		c.skipUndetermined(o, "metadata.name is missing")
 	default:
@@ -236,7 +237,7 @@ func (c *comparison) handleServed(ctx context.Context, o manifest.Object) error 
 	case strings.HasSuffix(o.Kind, clusterv1.TemplateSuffix):
 		c.skip(o, "the template is not referenced by the Cluster's control plane or MachineDeployments")
 	default:
-		c.skip(o, "this kind is not compared")
+		c.skip(o, "the command does not compare objects of this kind with the live cluster")
 	}
 	return nil
 }
@@ -258,8 +259,8 @@ func (c *comparison) isServed(kind schema.GroupVersionKind) (bool, error) {
 func (c *comparison) skipControlPlane(o manifest.Object) {
 	switch cluster := c.claimed[refOf(o)]; {
 	case cluster == c.cluster.Name:
-		c.skip(o, "this control plane is new, so it has no servers to compare with its spec. "+
-			"The Cluster in the input references it instead of the existing control plane "+c.controlPlane.Name+", which it would replace")
+		c.skip(o, "this control plane is new, so it has no servers to compare yet. "+
+			"The Cluster in the input references the new control plane, which would replace the existing control plane "+c.controlPlane.Name)
 	case cluster != "":
 		c.skip(o, "the control plane belongs to Cluster "+cluster)
 	case c.given.Has(objectRef{controlPlaneKind, c.controlPlane.Name}):

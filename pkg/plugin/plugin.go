@@ -40,7 +40,7 @@ type command struct {
 	now    func() time.Time
 }
 
-// program identifies one of the two plugins by the word that follows "clusterctl".
+// program is the name of the running clusterctl plugin: "k3s" for "clusterctl k3s", or "rollout" for "clusterctl rollout".
 type program string
 
 const (
@@ -195,8 +195,8 @@ func (c *command) controlPlaneCommand(use, short, long string, run func(context.
 	}
 }
 
-// withAlternative adds a mode that takes no NAME argument to a command, such as "backup --restore" or "restore --all". When the
-// selected callback returns true, the command runs the alternative callback instead of its usual action.
+// withAlternative adds a second mode to cmd, such as "backup --restore" or "restore --all". That mode accepts no NAME argument.
+// If selected() returns true, cmd calls alternative() instead of its usual action.
 func withAlternative(cmd *cobra.Command, selected func() bool, alternative func(context.Context) error) *cobra.Command {
 	checkName, run := cmd.Args, cmd.RunE
 	cmd.Args = func(cmd *cobra.Command, args []string) error {

@@ -201,8 +201,8 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 			continue
 		}
 		record, err := initialization.RecordOf(&controlPlanes.Items[at])
-		// Skip control planes that were never initialized. Check record.Restore as well as record.Served, because the operator
-		// resets record.Served while it restores a snapshot.
+		// Skip control planes that were never initialized. record.Served is true after initialization, but the operator resets it
+		// while it restores a snapshot. A recorded restore (record.Restore) therefore also counts as initialized.
 		if err != nil || record != nil && (record.Served || record.Restore != nil) {
 			found = append(found, &clusterScope{client: m, cluster: cluster, controlPlane: &controlPlanes.Items[at]})
 		}

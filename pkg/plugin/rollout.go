@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
 // rollable is a control plane or a MachineDeployment.
@@ -82,7 +81,7 @@ If the Cluster uses a ClusterClass, rollout.after is set where the topology cont
 func (c *command) pause() *cobra.Command {
 	return c.changeRollouts(&cobra.Command{
 		Use: "pause", Short: "Pause a control plane or a MachineDeployment",
-		Long: `Pause a control plane by adding the ` + clusterv1.PausedAnnotation + ` annotation. The servers keep running, but the operator
+		Long: `Pause a control plane by adding the cluster.x-k8s.io/paused annotation. The servers keep running, but the operator
 will not replace them, scale them or restore deleted Secrets until you resume the control plane.
 
 Pause a MachineDeployment by setting spec.paused. A paused MachineDeployment still scales, but does not roll out changes.`,
@@ -94,20 +93,19 @@ Pause a MachineDeployment by setting spec.paused. A paused MachineDeployment sti
 func (c *command) resume() *cobra.Command {
 	return c.changeRollouts(&cobra.Command{
 		Use: "resume", Short: "Resume a paused control plane or MachineDeployment",
-		Long: `Resume a control plane by removing the ` + clusterv1.PausedAnnotation + ` annotation. Resume a MachineDeployment by setting
+		Long: `Resume a control plane by removing the cluster.x-k8s.io/paused annotation. Resume a MachineDeployment by setting
 spec.paused to false and removing that annotation if it is present.`,
 		Example: `  ROLLOUT resume kthreescontrolplane/my-cluster-control-plane
   ROLLOUT resume machinedeployment/my-cluster-md-0`,
 	}, func(ctx context.Context, r rollable) (*change, error) { return r.resume(ctx) })
 }
 
-// changeRollouts configures cmd to call the apply function for each object selected on the command line. An error from apply does
-// not stop the remaining objects from being processed.
-//
-// Nothing is changed unless all objects exist. This guards against a mistyped kind: it is parsed as a Cluster name, and so are
-// the names after it, which could select the wrong objects.
+// changeRollouts configures cmd to call the apply function for each object selected on the command line. Nothing is changed
+// unless all objects exist. If apply fails for one object, the remaining objects are still processed.
 func (c *command) changeRollouts(cmd *cobra.Command, apply func(context.Context, rollable) (*change, error)) *cobra.Command {
 	return c.withRolloutArgs(cmd, func(ctx context.Context, m *management, references []reference) error {
+		// Find all objects before changing any, in case the user mistyped the kind. In "pause mdd a", both "mdd" and "a" are
+		// parsed as Cluster names. The lookup of Cluster mdd fails, so Cluster a is not paused by mistake.
 		var objects []rollable
 		for _, r := range references {
 			object, err := m.findRollable(ctx, r)

@@ -140,7 +140,7 @@ func (r *rolloutState) waitsForTopology() string {
 	}
 	reconciled := conditions.Get(r.topology, clusterv1.ClusterTopologyReconciledCondition)
 	if reconciled == nil || reconciled.ObservedGeneration < r.topology.Generation {
-		return "the topology of Cluster " + r.topology.Name + " has not been applied yet"
+		return fmt.Sprintf("the topology of Cluster %s has not been applied yet", r.topology.Name)
 	}
 	// During an upgrade, the TopologyReconciled condition stays false until the whole cluster is upgraded. Ignore the condition
 	// once this control plane or MachineDeployment has the new version, so that its rollout does not wait for the others.
@@ -150,7 +150,7 @@ func (r *rolloutState) waitsForTopology() string {
 		clusterv1.ClusterTopologyReconciledMachinePoolsUpgradeDeferredReason,
 	}, reconciled.Reason)
 	if reconciled.Status != metav1.ConditionTrue && (!upgrading || r.version != r.topology.Spec.Topology.Version) {
-		return "the topology of Cluster " + r.topology.Name + " is not fully applied: " + oneLine(reconciled.Message)
+		return fmt.Sprintf("the topology of Cluster %s is not fully applied: %s", r.topology.Name, oneLine(reconciled.Message))
 	}
 	return ""
 }

@@ -117,7 +117,7 @@ type rolloutWatcher struct {
 	references []reference
 	progress   []*rolloutProgress
 
-	// printed identifies the rollout that was printed most recently. It is an index into references and progress.
+	// printed is the index, in the two slices above, of the rollout whose progress was printed most recently.
 	printed int
 
 	// failing is true if the last poll failed. It prevents repeating the warning on every retry.

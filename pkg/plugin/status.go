@@ -32,7 +32,8 @@ type status struct {
 	Secrets      []secretStatus     `json:"secrets"`
 	Conditions   []metav1.Condition `json:"conditions"`
 
-	// Custody duplicates the Secrets field under its v0.1.0 JSON key, for backward compatibility with existing scripts.
+	// Custody is a copy of the Secrets field. v0.1.0 printed that list under the JSON key "custody", which existing scripts may
+	// still read.
 	Custody []secretStatus `json:"custody"`
 
 	now time.Time

@@ -156,7 +156,7 @@ func (s *clusterScope) findWrongSecrets(ctx context.Context, result *clusterTake
 	}
 	stored, err := certs.LookupPair(ctx, s.client, key, certs.EtcdCA)
 	if fingerprint, _ := certs.Fingerprint(stored.Cert); err != nil || fingerprint != etcdCA {
-		result.addFinding("Secret "+certs.EtcdCA.SecretName(s.cluster.Name), "the Secret does not contain the CA that the servers use", "would copy the CA from the servers into the Secret")
+		result.addFinding("Secret "+certs.EtcdCA.SecretName(s.cluster.Name), "the Secret does not contain the CA that the servers use", "would copy the etcd CA from the servers into the Secret")
 	}
 }
 
