@@ -3541,7 +3541,8 @@ spec:
                           commandFailurePolicy specifies what happens when a command in preK3sCommands or postK3sCommands fails. Fail stops the
                           bootstrap, and Ignore logs the failure and continues. Defaults to Fail. Conversion from v1beta1 or v1beta2 sets Ignore.
 
-                          Ignore has a side effect: shell variables that a command sets are visible to later commands, even without export.
+                          Ignore also runs each command with "set -a", which exports every shell variable that the command sets. Later commands can
+                          therefore read those variables.
                         enum:
                         - Fail
                         - Ignore
@@ -4124,8 +4125,9 @@ spec:
                                       retention is the total number of snapshots to keep in the bucket, across all servers (etcd-s3-retention). Defaults to
                                       etcdSnapshots.retention, except in K3s v1.33.4-v1.33.9, v1.34.0-v1.34.5 and v1.35.0-v1.35.2, where it defaults to 5.
 
-                                      Adding this field with the same value as etcdSnapshots.retention does not trigger a rollout. On the K3s versions above, roll
-                                      out the servers manually to apply it. The SnapshotsUpToDate condition reports when that is needed.
+                                      If you add this field and its value equals etcdSnapshots.retention, no rollout starts. Existing servers that run one of the
+                                      listed K3s versions then continue to keep 5 snapshots until you roll them out manually. The SnapshotsUpToDate condition
+                                      reports when a manual rollout is needed.
                                     format: int32
                                     maximum: 10000
                                     minimum: 1
