@@ -23,8 +23,8 @@ type plan struct {
 	// that Node. Set this field only through [plan.admit].
 	remove *removal
 
-	// placeholder is an etcd member that must be removed but has no Node, or nil. The operator creates a temporary Node for the
-	// member, because K3s reads the removal request from a Node annotation. Set this field only through [plan.admit].
+	// placeholder is set if the etcd member to remove has no Node. K3s reads removal requests from Node annotations, so the
+	// operator creates a placeholder Node for this member. Set this field only through the quorum check in [plan.admit].
 	placeholder *k3s.Member
 
 	// snapshot is the name prefix of a snapshot to save, or empty. Set this field only through [plan.admit].

@@ -106,8 +106,8 @@ func tokenExists(s *scope) *refusal.Error {
 
 // tokenOpensSnapshot returns an error if the snapshot to restore was encrypted with a token other than the cluster's.
 //
-// The check passes if the operator has not accepted a token, because there is then nothing to compare. A token that no server
-// could verify is accepted only after the restore has started. So run this check both before and after the start.
+// While all servers are down, the token in the Secret may be unverified. The scope has such a token only once the restore has
+// started, and the check passes without one. It must therefore run again before the restored server is created.
 func tokenOpensSnapshot(s *scope) *refusal.Error {
 	if s.requestedRestore() == nil && s.record.Restore != nil {
 		return s.catalog().CheckToken(s.record.Restore.Snapshot)

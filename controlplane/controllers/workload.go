@@ -120,7 +120,7 @@ type bootingError struct {
 
 func (e *bootingError) Error() string {
 	if e.late {
-		return fmt.Sprintf("%s. It is still unreachable: %v", bootingMessage(e.state), e.cause)
+		return fmt.Sprintf("%s. The server is still unreachable: %v", bootingMessage(e.state), e.cause)
 	}
 	return bootingMessage(e.state)
 }

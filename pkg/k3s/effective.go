@@ -18,11 +18,11 @@ func (c Config) WithDropIns(spec *bootstrapv1.KThreesConfigSpec) Config {
 	return c.merge(dropInsOf(spec))
 }
 
-// WithLeadingDropIns merges the spec's drop-in files into the config in order, and stops at the first file whose content is
-// unknown. It returns the merged config and the paths of the merged files.
+// WithLeadingDropIns merges the spec's drop-in files into the config in order, and stops at the first file whose content the
+// operator cannot evaluate. It returns the merged config and the paths of the merged files.
 //
-// Use it to compare two specs, and compare the remaining files separately. They cannot be merged, because the result would depend
-// on the unknown file that precedes them.
+// To compare two specs, compare their merged configs, and then their remaining files one by one. Merging those files would give a
+// result that depends on the file that cannot be evaluated.
 func (c Config) WithLeadingDropIns(spec *bootstrapv1.KThreesConfigSpec) (merged Config, paths []string) {
 	files := dropInsOf(spec)
 	if i := slices.IndexFunc(files, func(d dropIn) bool { return d.opaque }); i >= 0 {

@@ -155,7 +155,7 @@ func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *
 	voters, healthy := v.Voters(), v.healthyVoters(machine)
 	if orphans := v.Orphans(); len(orphans) > 0 && healthy < quorum(voters) {
 		return refusal.New(OrphanReason, "No Machine matches %s. This may be the server of Machine %s, which is being deleted. "+
-			"Delete the server's Node so that K3s removes its etcd member",
+			"If it is, delete the server's Node so that K3s removes its etcd member",
 			strings.Join(orphans, ", "), machine.Name)
 	}
 	// Wait for the server to join etcd only if all voters are healthy. Otherwise it cannot join, because etcd rejects new
