@@ -142,7 +142,7 @@ func specToV1Beta2(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1beta2.KThrees
 	return old
 }
 
-// specFromV1Beta1 converts a v1beta1 config spec to the storage version, by way of v1beta2. The v1beta1 field
+// specFromV1Beta1 converts a v1beta1 config spec to the storage version, through v1beta2. The v1beta1 field
 // disableExternalCloudProvider becomes two v1beta2 fields: cloudProviderName and disableCloudController.
 func specFromV1Beta1(old *bootstrapv1beta1.KThreesConfigSpec) bootstrapv1.KThreesConfigSpec {
 	newer := bootstrapv1beta2.KThreesConfigSpec{
