@@ -2988,6 +2988,18 @@ spec:
                 required:
                 - spec
                 type: object
+              nodeTasks:
+                minProperties: 1
+                properties:
+                  imageRepository:
+                    maxLength: 255
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: imageRepository must be an image name without a tag
+                        or digest, for example registry.example.com/rancher/k3s-upgrade
+                      rule: self.matches('^([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$')
+                type: object
               remediation:
                 properties:
                   maxRetry:
@@ -3059,6 +3071,9 @@ spec:
                         type: string
                     type: object
                   rotateCAsAfter:
+                    format: date-time
+                    type: string
+                  rotateTokensAfter:
                     format: date-time
                     type: string
                   snapshotPolicy:
@@ -3260,6 +3275,40 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
+              token:
+                minProperties: 1
+                properties:
+                  createdAt:
+                    format: date-time
+                    type: string
+                  rotation:
+                    minProperties: 1
+                    properties:
+                      message:
+                        maxLength: 10240
+                        minLength: 1
+                        type: string
+                      phase:
+                        enum:
+                        - Pending
+                        - Preparing
+                        - Staging
+                        - Reencrypting
+                        - Restarting
+                        - Committing
+                        - CleaningUp
+                        - Canceling
+                        - Completed
+                        - Canceled
+                        - Refused
+                        type: string
+                      requestedAt:
+                        format: date-time
+                        type: string
+                    required:
+                    - phase
+                    type: object
+                type: object
               upToDateReplicas:
                 format: int32
                 type: integer
@@ -6013,6 +6062,23 @@ spec:
                 required:
                 - spec
                 type: object
+              nodeTasks:
+                description: nodeTasks configures the Pods that change running servers,
+                  such as for a token rotation.
+                minProperties: 1
+                properties:
+                  imageRepository:
+                    description: |-
+                      imageRepository is the Pods' image without a tag. The tag is the server's K3s version, with "-" in place of "+". Defaults to
+                      rancher/k3s-upgrade, prefixed with the K3s setting system-default-registry if that is set.
+                    maxLength: 255
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: imageRepository must be an image name without a tag
+                        or digest, for example registry.example.com/rancher/k3s-upgrade
+                      rule: self.matches('^([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$')
+                type: object
               remediation:
                 description: remediation controls how unhealthy Machines are replaced.
                 properties:
@@ -6127,6 +6193,12 @@ spec:
                       rotateCAsAfter schedules a CA rotation. Once this time has passed, all CAs that were created before it are replaced, and then
                       the servers are rolled out. The join token and existing nodes keep working. The new CAs do not share a root CA, even if the
                       old ones did.
+                    format: date-time
+                    type: string
+                  rotateTokensAfter:
+                    description: |-
+                      rotateTokensAfter schedules a token rotation. Once this time has passed, the server and agent tokens are replaced if they were
+                      created before it. K3s restarts on each server, and no Machine is replaced. The feature gate TokenRotation must be enabled.
                     format: date-time
                     type: string
                   snapshotPolicy:
@@ -6380,6 +6452,53 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
+              token:
+                description: token reports the age of the join tokens and the progress
+                  of their rotation.
+                minProperties: 1
+                properties:
+                  createdAt:
+                    description: |-
+                      createdAt is when the operator generated the current tokens in a rotation. For all other tokens, it is the time when the
+                      cluster was created.
+                    format: date-time
+                    type: string
+                  rotation:
+                    description: rotation describes the requested, running or most
+                      recent token rotation.
+                    minProperties: 1
+                    properties:
+                      message:
+                        description: message says what the rotation is waiting for,
+                          or why it did not complete.
+                        maxLength: 10240
+                        minLength: 1
+                        type: string
+                      phase:
+                        description: phase is the current step or the result of the
+                          rotation.
+                        enum:
+                        - Pending
+                        - Preparing
+                        - Staging
+                        - Reencrypting
+                        - Restarting
+                        - Committing
+                        - CleaningUp
+                        - Canceling
+                        - Completed
+                        - Canceled
+                        - Refused
+                        type: string
+                      requestedAt:
+                        description: requestedAt is the value of spec.rollout.rotateTokensAfter
+                          that requested the rotation.
+                        format: date-time
+                        type: string
+                    required:
+                    - phase
+                    type: object
+                type: object
               upToDateReplicas:
                 description: upToDateReplicas is the number of Machines whose UpToDate
                   condition is true.

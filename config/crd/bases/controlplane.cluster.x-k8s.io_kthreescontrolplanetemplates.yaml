@@ -2477,6 +2477,18 @@ spec:
                                 x-kubernetes-list-type: map
                             type: object
                         type: object
+                      nodeTasks:
+                        minProperties: 1
+                        properties:
+                          imageRepository:
+                            maxLength: 255
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: imageRepository must be an image name without
+                                a tag or digest, for example registry.example.com/rancher/k3s-upgrade
+                              rule: self.matches('^([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$')
+                        type: object
                       remediation:
                         properties:
                           maxRetry:
@@ -2518,6 +2530,9 @@ spec:
                                 type: string
                             type: object
                           rotateCAsAfter:
+                            format: date-time
+                            type: string
+                          rotateTokensAfter:
                             format: date-time
                             type: string
                           snapshotPolicy:
@@ -5051,6 +5066,23 @@ spec:
                                 x-kubernetes-list-type: map
                             type: object
                         type: object
+                      nodeTasks:
+                        description: nodeTasks configures the Pods that change running
+                          servers, such as for a token rotation.
+                        minProperties: 1
+                        properties:
+                          imageRepository:
+                            description: |-
+                              imageRepository is the Pods' image without a tag. The tag is the server's K3s version, with "-" in place of "+". Defaults to
+                              rancher/k3s-upgrade, prefixed with the K3s setting system-default-registry if that is set.
+                            maxLength: 255
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: imageRepository must be an image name without
+                                a tag or digest, for example registry.example.com/rancher/k3s-upgrade
+                              rule: self.matches('^([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$')
+                        type: object
                       remediation:
                         description: remediation controls how unhealthy Machines are
                           replaced.
@@ -5120,6 +5152,12 @@ spec:
                               rotateCAsAfter schedules a CA rotation. Once this time has passed, all CAs that were created before it are replaced, and then
                               the servers are rolled out. The join token and existing nodes keep working. The new CAs do not share a root CA, even if the
                               old ones did.
+                            format: date-time
+                            type: string
+                          rotateTokensAfter:
+                            description: |-
+                              rotateTokensAfter schedules a token rotation. Once this time has passed, the server and agent tokens are replaced if they were
+                              created before it. K3s restarts on each server, and no Machine is replaced. The feature gate TokenRotation must be enabled.
                             format: date-time
                             type: string
                           snapshotPolicy:

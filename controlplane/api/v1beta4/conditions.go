@@ -83,6 +83,13 @@ const (
 	// TokenInvalidReason means that the token Secret is empty or holds a token that K3s rejects.
 	TokenInvalidReason = "TokenInvalid"
 
+	// TokenRotatingReason means that a token rotation is pending or in progress. status.token.rotation has the details.
+	TokenRotatingReason = "TokenRotating"
+
+	// TokenRotationRefusedReason means that the operator cannot perform the requested token rotation. The current tokens keep
+	// working.
+	TokenRotationRefusedReason = "TokenRotationRefused" //nolint:gosec // the name of a reason
+
 	// ForeignClusterReason means that the Cluster's controlPlaneRef does not reference this KThreesControlPlane.
 	ForeignClusterReason = "ForeignCluster"
 

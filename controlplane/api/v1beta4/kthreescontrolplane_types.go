@@ -52,6 +52,10 @@ type KThreesControlPlaneSpec struct {
 	// +optional
 	MachineNaming MachineNamingSpec `json:"machineNaming,omitempty,omitzero"`
 
+	// nodeTasks configures the Pods that change running servers, such as for a token rotation.
+	// +optional
+	NodeTasks NodeTasksSpec `json:"nodeTasks,omitempty,omitzero"`
+
 	// restore requests a one-time restore of the cluster's data from an etcd snapshot. All servers are replaced.
 	// +optional
 	Restore RestoreSpec `json:"restore,omitempty,omitzero"`
@@ -133,6 +137,11 @@ type RolloutSpec struct {
 	// old ones did.
 	// +optional
 	RotateCAsAfter metav1.Time `json:"rotateCAsAfter,omitempty,omitzero"`
+
+	// rotateTokensAfter schedules a token rotation. Once this time has passed, the server and agent tokens are replaced if they were
+	// created before it. K3s restarts on each server, and no Machine is replaced. The feature gate TokenRotation must be enabled.
+	// +optional
+	RotateTokensAfter metav1.Time `json:"rotateTokensAfter,omitempty,omitzero"`
 
 	// snapshotPolicy specifies when an etcd snapshot must be taken before a rollout starts: MinorUpgrade, Always or Never.
 	// MinorUpgrade, the default, takes a snapshot if the rollout changes the minor version of K3s or etcd.
@@ -286,6 +295,10 @@ type KThreesControlPlaneStatus struct {
 	// cluster-api-k3s, or by this provider up to v0.6.0.
 	// +optional
 	InheritedNetwork InheritedNetwork `json:"inheritedNetwork,omitempty,omitzero"`
+
+	// token reports the age of the join tokens and the progress of their rotation.
+	// +optional
+	Token TokenStatus `json:"token,omitempty,omitzero"`
 }
 
 // InitializationStatus holds the initialization status that the Cluster API contract requires.

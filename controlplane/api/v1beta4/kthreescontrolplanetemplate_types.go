@@ -48,6 +48,10 @@ type KThreesControlPlaneTemplateResourceSpec struct {
 	// machineNaming controls how Machines are named.
 	// +optional
 	MachineNaming MachineNamingSpec `json:"machineNaming,omitempty,omitzero"`
+
+	// nodeTasks configures the Pods that change running servers, such as for a token rotation.
+	// +optional
+	NodeTasks NodeTasksSpec `json:"nodeTasks,omitempty,omitzero"`
 }
 
 // KThreesControlPlaneTemplateMachineTemplate describes the control plane Machines.

@@ -39,6 +39,10 @@ const (
 	// cluster is lost.
 	SnapshotsAnnotation = "controlplane.cluster.x-k8s.io/k3s-snapshots"
 
+	// TokenRotationAnnotation on a KThreesControlPlane records the running or most recent token rotation as JSON. It identifies
+	// tokens only by their hashes.
+	TokenRotationAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-rotation" //nolint:gosec // the name of an annotation
+
 	// RecordsRevisionAnnotation on a KThreesControlPlane is a revision number that is used to detect lost or outdated state. The
 	// operator keeps its state in annotations, such as InitializedAnnotation, and backs them up in the Secret
 	// <cluster>-k3s-records. It restores them from that Secret if the KThreesControlPlane's revision is missing or lower than the
