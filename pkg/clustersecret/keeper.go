@@ -263,6 +263,16 @@ func (k *Keeper) setMetadata(secret *corev1.Secret, mark bool) referencePlan {
 	maps.Copy(labels, secret.Labels)
 	labels[clusterv1.ClusterNameLabel] = k.Cluster.Name
 	secret.Labels = labels
+	k.setAnnotations(secret)
+	if !Owned(secret) {
+		return referencePlan{}
+	}
+	owners := planReferences(secret.OwnerReferences, k.EffectiveOwner().Reference())
+	secret.OwnerReferences = owners.wanted
+	return owners
+}
+
+func (k *Keeper) setAnnotations(secret *corev1.Secret) {
 	for key, value := range k.Annotations {
 		if value == "" {
 			delete(secret.Annotations, key)
@@ -270,12 +280,6 @@ func (k *Keeper) setMetadata(secret *corev1.Secret, mark bool) referencePlan {
 		}
 		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, key, value)
 	}
-	if !Owned(secret) {
-		return referencePlan{}
-	}
-	owners := planReferences(secret.OwnerReferences, k.EffectiveOwner().Reference())
-	secret.OwnerReferences = owners.wanted
-	return owners
 }
 
 // Owned reports whether a Secret should have an owner reference to the control plane. That is true if the Secret has the type

@@ -29,13 +29,14 @@ func HoldsOlderProvidersData(secret *corev1.Secret) bool {
 		})
 }
 
-// Replace overwrites a Secret's data and adds [controlplanev1.ManagedLabel]. Use it only on data that this operator wrote, or on
-// a wrong key or token from cluster-api-k3s. That provider fills a lost Secret with a newly generated value, which the servers do
-// not use.
+// Replace overwrites a Secret's data. The same write adds [controlplanev1.ManagedLabel] and applies k.Annotations. Use it only on
+// data that this operator wrote, on a token that is being rotated, or on a wrong key or token from cluster-api-k3s. That provider
+// fills a lost Secret with a newly generated value, which the servers do not use.
 func (k *Keeper) Replace(ctx context.Context, secret *corev1.Secret, data map[string][]byte) (*corev1.Secret, error) {
 	replaced := secret.DeepCopy()
 	replaced.Data = data
 	metav1.SetMetaDataLabel(&replaced.ObjectMeta, controlplanev1.ManagedLabel, "")
+	k.setAnnotations(replaced)
 	if err := k.Client.Patch(ctx, replaced, client.MergeFromWithOptions(secret, client.MergeFromWithOptimisticLock{})); err != nil {
 		return nil, fmt.Errorf("replacing the data of Secret %s: %w", secret.Name, err)
 	}

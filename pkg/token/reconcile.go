@@ -40,6 +40,13 @@ type Input struct {
 	// then used without a check. If it is wrong, the snapshot restore will fail.
 	Unverifiable bool
 
+	// Rotating is true while the servers are switching to a new token. No token is then safe to join with, so Reconcile only
+	// maintains the Secret and marks its token as unverified.
+	Rotating bool
+
+	// Secret is used instead of the cached token Secret if it is not nil. Set it after a write that the cache may not show yet.
+	Secret *Secret
+
 	// CheckToken verifies a token with the servers. It is not called before the cluster is initialized.
 	CheckToken CheckFunc
 
@@ -69,7 +76,7 @@ func Reconcile(ctx context.Context, in Input) (*Token, error) {
 	if err := r.EffectiveOwner().CheckControlPlaneRef(r.Cluster); err != nil {
 		return nil, err
 	}
-	secret, err := r.Keeper.Get(ctx, r.name())
+	secret, err := r.get(ctx)
 	if apierrors.IsNotFound(err) {
 		secret, err = r.createMissing(ctx)
 	}
@@ -82,6 +89,13 @@ func Reconcile(ctx context.Context, in Input) (*Token, error) {
 type reconciler struct{ Input }
 
 func (r *reconciler) name() string { return SecretName(r.Cluster.Name) }
+
+func (r *reconciler) get(ctx context.Context) (*corev1.Secret, error) {
+	if r.Secret != nil && r.Secret.object != nil {
+		return r.Secret.object, nil
+	}
+	return r.Keeper.Get(ctx, r.name())
+}
 
 // reconcileExisting verifies the token in an existing Secret and updates the Secret's metadata. It returns the token only if
 // Machines may use it.
@@ -173,6 +187,9 @@ func (r *reconciler) annotate(signature string, matchedCAHashes ...string) {
 // then empty if the servers rejected the token, which removes the annotation. If the token could not be checked, the string is
 // the annotation's current value.
 func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Secret) (string, *refusal.Error) {
+	if r.Rotating {
+		return "", refusal.New(controlplanev1.TokenRotatingReason, "Waiting for the token rotation to finish. See status.token.rotation")
+	}
 	signature, current := token.Signature(r.ServerCA), secret.Annotations[controlplanev1.TokenVerifiedAnnotation]
 	if signature == "" {
 		return current, refusal.New(controlplanev1.TokenUnverifiedReason,
@@ -221,7 +238,11 @@ func (r *reconciler) createMissing(ctx context.Context) (*corev1.Secret, error) 
 
 // store writes a token to the token Secret and records an event. It creates the Secret if old is nil.
 func (r *reconciler) store(ctx context.Context, old *corev1.Secret, token Token, event, note string) (secret *corev1.Secret, err error) {
-	r.annotate(token.Signature(r.ServerCA))
+	signature := token.Signature(r.ServerCA)
+	if r.Rotating {
+		signature = ""
+	}
+	r.annotate(signature)
 	stored := old != nil
 	if stored {
 		secret, err = r.Keeper.Replace(ctx, old, token.data(serverKey))

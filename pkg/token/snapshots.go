@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -32,19 +32,31 @@ func SnapshotSecretName(cluster string) string { return cluster + "-snapshot-tok
 // KeepForSnapshots adds the current tokens to the token history in the Secret <cluster>-snapshot-tokens. It never removes an old
 // server token, because a snapshot that needs the token may still exist, for example in a different bucket or on tape.
 func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current *Token) error {
-	name := SnapshotSecretName(keeper.Cluster.Name)
-	secret, err := keeper.Get(ctx, name)
-	if apierrors.IsNotFound(err) {
-		_, _, err = keeper.Create(ctx, name, withCurrent(nil, current))
+	secret, err := keeper.Get(ctx, SnapshotSecretName(keeper.Cluster.Name))
+	if err != nil && !apierrors.IsNotFound(err) {
 		return err
 	}
-	if err == nil && !clustersecret.IsMarked(secret) {
-		err = refusal.New(controlplanev1.ForeignSecretReason,
+	return updateHistory(ctx, keeper, secret, func(data map[string][]byte) {
+		current.addTo(data)
+		data[currentKey] = []byte(current.Hash())
+	})
+}
+
+// updateHistory applies a change to the data of the Secret <cluster>-snapshot-tokens. It creates that Secret if secret is nil.
+func updateHistory(ctx context.Context, keeper clustersecret.Keeper, secret *corev1.Secret, change func(data map[string][]byte)) error {
+	name, data := SnapshotSecretName(keeper.Cluster.Name), map[string][]byte{}
+	if secret == nil {
+		change(data)
+		existing, created, err := keeper.Create(ctx, name, data)
+		if err != nil || created {
+			return err
+		}
+		return updateHistory(ctx, keeper, existing, change)
+	}
+	if !clustersecret.IsMarked(secret) {
+		return refusal.New(controlplanev1.ForeignSecretReason,
 			"Secret %s lacks the label %s, so the operator does not store tokens in it. Add the label to let the operator use the Secret; "+
 				"its existing tokens will be kept. Keep the Secret, because it may hold the only copy of a token that a snapshot needs", name, controlplanev1.ManagedLabel)
-	}
-	if err != nil {
-		return err
 	}
 	// If a different controller keeps claiming ownership of the Secret, EnsureMetadata returns both the Secret and an error. The
 	// conflict concerns only the owner references, so still write the tokens to this Secret, and return the error afterwards.
@@ -52,7 +64,8 @@ func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current 
 	if secret == nil {
 		return ownerErr
 	}
-	if data := withCurrent(secret.Data, current); !maps.EqualFunc(data, secret.Data, bytes.Equal) {
+	maps.Copy(data, secret.Data)
+	if change(data); !maps.EqualFunc(data, secret.Data, bytes.Equal) {
 		if _, err := keeper.Replace(ctx, secret, data); err != nil {
 			return err
 		}
@@ -60,17 +73,14 @@ func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current 
 	return ownerErr
 }
 
-// withCurrent copies the data of the Secret <cluster>-snapshot-tokens, adds the current server token and agent token to the copy,
-// and returns the copy.
-func withCurrent(stored map[string][]byte, current *Token) map[string][]byte {
-	data, hash := map[string][]byte{}, k3s.TokenHash(current.Server)
-	maps.Copy(data, stored)
-	data[hash], data[currentKey] = []byte(current.Server), []byte(hash)
+// addTo stores t in the data of the Secret <cluster>-snapshot-tokens.
+func (t *Token) addTo(data map[string][]byte) {
+	hash := t.Hash()
+	data[hash] = []byte(t.Server)
 	delete(data, hash+agentSuffix)
-	if current.Agent != "" {
-		data[hash+agentSuffix] = []byte(current.Agent)
+	if t.Agent != "" {
+		data[hash+agentSuffix] = []byte(t.Agent)
 	}
-	return data
 }
 
 // Kept is a cluster's token history, as stored in the Secret <cluster>-snapshot-tokens.

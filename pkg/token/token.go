@@ -1,7 +1,8 @@
 // Package token manages the join token of a K3s cluster, which is stored in the Secret <cluster>-token.
 //
-// K3s encrypts its CA keys with the server token, so the token is generated once, restored if lost, and never regenerated. The
-// control plane controller calls [Reconcile]. All other code uses [Lookup].
+// K3s encrypts its CA keys with the server token, so the token is generated once, restored if lost, and replaced only in a
+// rotation that the user requested. The control plane controller calls [Reconcile], and rotates through a [Secret]. All other code
+// uses [Lookup].
 package token
 
 import (
