@@ -1,0 +1,90 @@
+// Package nodetask runs shell scripts as root on the hosts of a workload cluster.
+//
+// A short-lived privileged Pod copies the script and its inputs to the host. A systemd unit runs the script, so the task outlives the
+// Pod and a restart of K3s, and resumes after a reboot. The task's state is stored on the host, never in the Pod's status.
+package nodetask
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// UnsupportedHostReason is the Reason of a task that failed because its host can never run tasks.
+const UnsupportedHostReason = "UnsupportedHost"
+
+const defaultRepository = "rancher/k3s-upgrade"
+
+// Host is a machine that runs tasks.
+type Host struct {
+	// Node is the name of the host's Node.
+	Node string
+	// Image is the image of the Pod that reaches the host. See Image.
+	Image string
+	// DataDir is the data directory of K3s. Empty means K3s' default.
+	DataDir string
+}
+
+// Image returns the Pod image for a host that runs the given K3s version. An empty repository means rancher/k3s-upgrade, in
+// systemDefaultRegistry if that is set.
+func Image(repository, systemDefaultRegistry, version string) string {
+	if repository == "" {
+		repository = defaultRepository
+		if systemDefaultRegistry != "" {
+			repository = strings.TrimSuffix(systemDefaultRegistry, "/") + "/" + repository
+		}
+	}
+	return repository + ":" + strings.ReplaceAll(version, "+", "-")
+}
+
+// Task is a script and its inputs.
+type Task struct {
+	// ID identifies the task on a host, which keeps the result until a different task starts or Clean is called. It consists of
+	// letters, digits and the characters "._:+-", and begins with a letter or digit.
+	ID string
+	// Script is a POSIX shell script. It must be idempotent, because it starts again if it is interrupted.
+	Script []byte
+	// Inputs are files for the script, by name. They may be secret, and are deleted from the host when the task ends.
+	Inputs map[string][]byte
+}
+
+// Format implements fmt.Formatter. It prints the names of the inputs, never their content.
+func (t Task) Format(state fmt.State, _ rune) {
+	fmt.Fprintf(state, "task %s with inputs %v", t.ID, slices.Sorted(maps.Keys(t.Inputs)))
+}
+
+// MarshalText implements encoding.TextMarshaler, so that structured logs omit the inputs' content too.
+func (t Task) MarshalText() ([]byte, error) { return fmt.Append(nil, t), nil }
+
+// State is the progress of a task.
+type State string
+
+const (
+	// Pending means that the Pod is starting, or that a different task is running on the host.
+	Pending State = "Pending"
+	// Running means that the host has the task and will run it to a result, even if it reboots.
+	Running State = "Running"
+	// Succeeded is a final state.
+	Succeeded State = "Succeeded"
+	// Failed is a final state. To try again, use a new ID or call Clean first.
+	Failed State = "Failed"
+)
+
+// Status is the state of a task.
+type Status struct {
+	State State
+	// Reason is set if the task failed. Message explains a failure or a wait.
+	Reason, Message string
+}
+
+// Runner runs tasks on the hosts of one cluster. Each call returns within about 10 seconds, even if the cluster does not respond.
+type Runner interface {
+	// Run starts the task unless the host already has one with that ID, waits a few seconds at most, and returns its status.
+	Run(ctx context.Context, host Host, task Task) (Status, error)
+	// Clean removes the unit, the task files and the Pod. It returns false while its Pod is starting or a task is running.
+	Clean(ctx context.Context, host Host) (done bool, err error)
+	// DeletePods deletes all task Pods of the cluster.
+	DeletePods(ctx context.Context) error
+}

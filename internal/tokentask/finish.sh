@@ -1,0 +1,2 @@
+# finish
+exit 1

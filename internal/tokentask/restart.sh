@@ -1,0 +1,2 @@
+# restart
+exit 1

@@ -1,0 +1,2 @@
+# stage
+exit 1

@@ -1,0 +1,2 @@
+# unstage
+exit 1
