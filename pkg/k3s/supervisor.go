@@ -12,6 +12,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"os"
 	"slices"
@@ -75,9 +76,14 @@ type Bootstrap map[string]BootstrapFile
 
 // Supervisor is a client for the K3s supervisor behind a cluster's endpoint. It reuses connections and is safe for concurrent use.
 type Supervisor struct {
-	endpoint  Endpoint
-	withCert  *http.Client
-	anonymous *http.Client
+	endpoint    Endpoint
+	roots       *x509.CertPool
+	certificate tls.Certificate
+	withCert    *http.Client
+	anonymous   *http.Client
+
+	// address is the server that receives all requests. It is set only by [Supervisor.Server].
+	address netip.AddrPort
 
 	// lackedName is true if the endpoint's host was missing from the server's certificate in the last successful TLS handshake.
 	lackedName atomic.Bool
@@ -99,11 +105,16 @@ func NewSupervisor(endpoint Endpoint, serverCAs []byte, certificate tls.Certific
 	if !roots.AppendCertsFromPEM(serverCAs) {
 		return nil, errors.New("the server CA bundle contains no PEM certificate")
 	}
-	s := &Supervisor{endpoint: endpoint}
-	withCert := s.verifyingConfig(roots)
-	withCert.Certificates = []tls.Certificate{certificate}
-	s.withCert, s.anonymous = newHTTPClient(withCert), newHTTPClient(s.verifyingConfig(roots))
+	s := &Supervisor{endpoint: endpoint, roots: roots, certificate: certificate}
+	s.withCert, s.anonymous = newHTTPClient(s.configWithCert()), newHTTPClient(s.verifyingConfig(roots))
 	return s, nil
+}
+
+// configWithCert returns a TLS config that verifies the server and presents the client certificate.
+func (s *Supervisor) configWithCert() *tls.Config {
+	config := s.verifyingConfig(s.roots)
+	config.Certificates = []tls.Certificate{s.certificate}
+	return config
 }
 
 // ServerOrganization is the organization in a client certificate that the supervisor authorizes as a server.
@@ -154,7 +165,7 @@ func (s *Supervisor) HasEndpointName(ctx context.Context) (bool, error) {
 	}
 	res, err := s.anonymous.Do(req)
 	if err != nil {
-		return false, fmt.Errorf("calling the K3s supervisor at %s: %w", s.endpoint, withoutAddresses(err))
+		return false, fmt.Errorf("calling the K3s supervisor at %s: %w", s.location(), withoutAddresses(err))
 	}
 	return res.TLS.PeerCertificates[0].VerifyHostname(s.endpoint.Host) == nil, res.Body.Close()
 }
@@ -332,7 +343,7 @@ func (s *Supervisor) do(c *http.Client, req *http.Request) ([]byte, error) {
 	path := req.URL.Path
 	res, err := c.Do(req)
 	if err != nil {
-		return nil, fmt.Errorf("calling the K3s supervisor at %s: %w", s.endpoint, withoutAddresses(err))
+		return nil, fmt.Errorf("calling the K3s supervisor at %s: %w", s.location(), withoutAddresses(err))
 	}
 	body, readErr := io.ReadAll(io.LimitReader(res.Body, supervisorBodyLimit))
 	if err := errors.Join(readErr, res.Body.Close()); err != nil {

@@ -62,21 +62,30 @@ func proxyFor(req *http.Request) (*url.URL, error) {
 	return proxyFromEnvironment(req)
 }
 
-// newHTTPClient returns an HTTP client for the supervisor. All connections to a supervisor must use it.
+// newHTTPClient returns an HTTP client for the supervisor behind the control plane endpoint.
 func newHTTPClient(tlsConfig *tls.Config) *http.Client {
+	return newClientWith(newTransport(tlsConfig))
+}
+
+// newClientWith returns an HTTP client that uses transport. All requests to a supervisor must use such a client.
+func newClientWith(transport *http.Transport) *http.Client {
 	return &http.Client{
 		Timeout: supervisorTimeout,
 		// Do not follow redirects. K3s never sends them, and following one would allow SSRF.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		Transport: &http.Transport{
-			Proxy:               proxyFor,
-			DialContext:         (&net.Dialer{Timeout: connectTimeout}).DialContext,
-			TLSHandshakeTimeout: connectTimeout,
-			TLSClientConfig:     tlsConfig,
-			// Use HTTP/1.1, so that a retry can open a new connection and reach a different server.
-			ForceAttemptHTTP2:   false,
-			MaxIdleConnsPerHost: 1,
-			IdleConnTimeout:     90 * time.Second,
-		},
+		Transport:     transport,
+	}
+}
+
+func newTransport(tlsConfig *tls.Config) *http.Transport {
+	return &http.Transport{
+		Proxy:               proxyFor,
+		DialContext:         (&net.Dialer{Timeout: connectTimeout}).DialContext,
+		TLSHandshakeTimeout: connectTimeout,
+		TLSClientConfig:     tlsConfig,
+		// Use HTTP/1.1, so that a retry can open a new connection and reach a different server.
+		ForceAttemptHTTP2:   false,
+		MaxIdleConnsPerHost: 1,
+		IdleConnTimeout:     90 * time.Second,
 	}
 }
