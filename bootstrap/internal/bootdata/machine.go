@@ -99,6 +99,10 @@ type Machine struct {
 	// path.
 	Snapshot string
 
+	// BackdatePasswords is true if a server backdates the K3s passwd file before each start. Set it for a cluster whose tokens were
+	// rotated, where the datastore may hold a different agent token than the server's configuration. It has no effect on a worker.
+	BackdatePasswords bool
+
 	// Files are the entries of spec.files, in order.
 	Files []File
 
@@ -235,6 +239,7 @@ func (m Machine) generatedFiles() ([]File, error) {
 	if m.Role == FirstServer || m.Role == RestoredServer {
 		files = append(files, m.CAFiles...)
 	}
+	files = append(files, m.backdateFiles()...)
 	files = append(files, m.joinFiles()...)
 	if environment := m.environment(); environment != "" {
 		files = append(files, inline(SecretFile(Dir+"/environment", []byte(environment))))

@@ -20,11 +20,9 @@ func (m Machine) restoreFiles() []File {
 	// systemd runs this command before every start of K3s, but the snapshot must be restored only once. The command therefore
 	// does nothing if restore.sh is missing. That script is deleted with the other files in [Dir] as soon as K3s is running.
 	run := "test ! -e " + at + " || exec sh " + strings.Join(arguments, " ")
-	// Backdate the K3s passwd file before each start, because K3s refuses to start if that file is newer than the datastore.
-	// After a restore, K3s rewrites the file on every start if the agent token differs from the token in the snapshot.
-	backdate := "touch -ct 200001010000 " + m.Config.DataDir() + "/server/cred/passwd"
+	// The passwd file is backdated, because K3s rewrites it on every start if the agent token differs from the token in the snapshot.
 	return []File{
-		{Path: restorePath, Content: []byte("[Service]\nExecStartPre=/bin/sh -c " + systemdQuoted(run) + "\nExecStartPre=/bin/sh -c '" + backdate + "'\n")},
+		{Path: restorePath, Content: []byte("[Service]\nExecStartPre=/bin/sh -c " + systemdQuoted(run) + "\n" + backdate(m.Config.DataDir()))},
 		SecretFile(at, restoreScript),
 	}
 }

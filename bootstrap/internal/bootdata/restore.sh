@@ -87,7 +87,7 @@ kube() {
 }
 node=$(sed 's/-[^-]*$//' "$data/server/db/etcd/name" || true)
 if grep -qsF "/minions/$node" "$data/server/db/etcd/member/snap/db"; then
-	touch -ct 200001010000 "$data/server/cred/passwd"
+	TZ=UTC0 touch -ct 200001010000 "$data/server/cred/passwd"
 	k3s server --server= --log= --disable-agent --bind-address=127.0.0.1 &
 	pid=$! tries=150
 	until found=$(kube get --ignore-not-found) && [ -z "$found" ]; do

@@ -28,7 +28,7 @@ func TestPlan_RestoredServerStartsFromItsSnapshotOnly(t *testing.T) {
 	require.Nil(t, fileAt(got, "/etc/cluster-api/k3s/90-join.yaml"))
 	require.Equal(t, "[Service]\nExecStartPre=/bin/sh -c \"test ! -e /etc/cluster-api/k3s/restore.sh || exec sh /etc/cluster-api/k3s/restore.sh "+
 		"/var/lib/rancher/k3s 'etcd-snapshot-a-1' https://cp:6443\"\n"+
-		"ExecStartPre=/bin/sh -c 'touch -ct 200001010000 /var/lib/rancher/k3s/server/cred/passwd'\n", contentOf(t, got, restorePath))
+		"ExecStartPre=/bin/sh -c 'TZ=UTC0 touch -ct 200001010000 /var/lib/rancher/k3s/server/cred/passwd'\n", contentOf(t, got, restorePath))
 	for _, role := range []Role{FirstServer, JoiningServer, Worker} {
 		require.Nil(t, fileAt(planOf(t, testMachine(role)), restorePath), role)
 	}
