@@ -67,6 +67,7 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	if err := saveRecords(ctx, s, p); err != nil {
 		return err
 	}
+	r.rotateTokens(ctx, s, p)
 	w := r.writer(s)
 	var errs []error
 	for _, machine := range p.release {
@@ -114,13 +115,18 @@ func uploadCAs(ctx context.Context, s *scope, p *plan) {
 	p.requeue(slowPoll)
 }
 
-// saveRecords writes the control plane's initialization, remediation and snapshots annotations, and backs them up to a Secret. It
-// also persists any annotations that loadRecords restored from that backup.
+// saveRecords writes the control plane's initialization, token rotation, remediation and snapshots annotations, and backs them up
+// to a Secret. It also persists any annotations that loadRecords restored from that backup.
 func saveRecords(ctx context.Context, s *scope, p *plan) (err error) {
 	annotations := map[string]string{}
 	maps.Copy(annotations, s.ControlPlane.Annotations)
 	if p.record != nil {
 		if annotations[controlplanev1.InitializedAnnotation], err = p.record.Annotation(); err != nil {
+			return err
+		}
+	}
+	if record := p.rotation.Record; record != nil {
+		if annotations[controlplanev1.TokenRotationAnnotation], err = record.Annotation(); err != nil {
 			return err
 		}
 	}
@@ -223,7 +229,7 @@ func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 		fail(err)
 		return
 	}
-	r.event(s, corev1.EventTypeNormal, "SavingSnapshot", "Snapshot", "Saving an etcd snapshot before the rollout")
+	r.event(s, corev1.EventTypeNormal, "SavingSnapshot", "Snapshot", "Saving etcd snapshot %s", name)
 	memory.savingSnapshot.Store(true)
 	memory.background.Go(func() {
 		defer memory.savingSnapshot.Store(false)

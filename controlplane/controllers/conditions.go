@@ -184,11 +184,11 @@ func availableCondition(s *scope) metav1.Condition {
 		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason,
 			"All servers are being deleted, and the endpoint is unreachable. See the ScalingDown condition")
 	}
-	failures := failed(s, tokenAvailable, certificatesAvailable, dataKept, anyServerReady, func(*scope) *refusal.Error { return view.HasQuorum() })
+	failures := failed(s, tokenIntact, certificatesAvailable, dataKept, anyServerReady, func(*scope) *refusal.Error { return view.HasQuorum() })
 	switch message := text.Bullets(messagesOf(failures)); {
 	case len(failures) == 0:
 		return condition(available, metav1.ConditionTrue, clusterv1.AvailableReason, "")
-	case view.NodesErr != nil || view.MembersKnown() != nil && s.credentials.Token != nil && s.credentials.Certificates != nil:
+	case view.NodesErr != nil || view.MembersKnown() != nil && tokenIntact(s) == nil && s.credentials.Certificates != nil:
 		return condition(available, metav1.ConditionUnknown, controlplanev1.ConnectionDownReason, message)
 	default:
 		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason, message)

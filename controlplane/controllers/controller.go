@@ -94,6 +94,10 @@ type Reconciler struct {
 	// [DefaultRestoreGracePeriod].
 	RestoreGracePeriod time.Duration
 
+	// TokenRotation enables spec.rollout.rotateTokensAfter. A rotation that has already changed the datastore is finished even if
+	// TokenRotation is false.
+	TokenRotation bool
+
 	controller     capicontrollerutil.Controller
 	machineDeleter capicontrollerutil.ClientWithDeleteResponse
 	states         clusterStates
@@ -165,6 +169,7 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 	}
 	err = errors.Join(s.InfraErr, r.reconcileCredentials(ctx, s), r.checkSpec(ctx, s))
 	r.readWorkload(ctx, s)
+	r.readTokenRotation(ctx, s)
 	p := decide(s)
 	err = errors.Join(err, r.sync(ctx, s), r.act(ctx, s, &p), r.report(ctx, s, &p))
 	// A token rotation on the servers causes no watch event, so the token is verified periodically.

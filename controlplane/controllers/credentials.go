@@ -37,6 +37,7 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 		Phase:          s.state().Phase,
 		Record:         s.record,
 		RotateCAsAfter: s.ControlPlane.Spec.Rollout.RotateCAsAfter.Time,
+		Rotation:       s.rotation.record,
 		TokenCopies:    func(ctx context.Context) ([]token.Token, error) { return r.tokensInBootstrapData(ctx, s) },
 		OldestWorker:   func(ctx context.Context) (time.Time, error) { return s.OldestWorker(ctx, r.Client) },
 		Reachable: func(ctx context.Context) error {
@@ -85,7 +86,7 @@ func (r *Reconciler) tokensInBootstrapData(ctx context.Context, s *scope) ([]tok
 func (s *scope) credentialsReport() *credentials.Report {
 	report := &credentials.Report{
 		Result: s.credentials, Cluster: s.Cluster, Record: s.record, Now: s.now, EmbeddedEtcd: s.embeddedEtcd(),
-		EndpointErr: endpointInCertificates(s), UploadErr: noRecentUploadFailure(s),
+		EndpointErr: endpointInCertificates(s), UploadErr: noRecentUploadFailure(s), Rotation: s.ControlPlane.Status.Token.Rotation,
 	}
 	if previous := s.withPreviousCAs(); len(previous) > 0 {
 		report.WithPreviousCAs = text.Machines(previous)
@@ -110,7 +111,7 @@ func (s *scope) activeFingerprints() map[string]string {
 func planCARotation(s *scope, p *plan) {
 	set, rotating := s.credentials.Certificates, len(s.record.FormerCAs) > 0
 	switch {
-	case p.record != nil || set == nil || !s.workload.Ready:
+	case p.record != nil || set == nil || !s.workload.Ready || s.rotation.record.Exclusive():
 	case set.Rotates(s.record.Certificates):
 		// Wait until the kubeconfig Secret is updated, because servers with the new CAs may reject the old kubeconfig. Also
 		// verify the cluster's UID, so that the CAs are not uploaded to a different cluster.

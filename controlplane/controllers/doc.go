@@ -23,6 +23,7 @@
 //	remediation.go     plans the replacement of unhealthy Machines
 //	restore.go         plans a restore from a snapshot
 //	restore_checks.go  verifies a restore before it starts
+//	token_rotation.go  connects the token rotation to the Machines and to the other changes
 //
 //	act.go             writes the plan
 //	status.go          reports the status and events

@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -14,10 +15,12 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// disruption is a change to the set of running servers: creating a Machine, deleting a Machine, or removing an etcd member.
+// disruption is a change to the set of running servers: creating a Machine, deleting a Machine, removing an etcd member, or
+// restarting K3s.
 type disruption struct {
 	machineChange
-	remove *removal
+	remove  *removal
+	restart *clusterv1.Machine
 }
 
 // machineChange describes the creation or deletion of one Machine. If the Machine is deleted because it is unhealthy, the
@@ -35,19 +38,20 @@ type removal struct {
 	member  string
 }
 
-// admit adds a Machine creation, Machine deletion or etcd member removal to the plan. It returns an error instead if etcd would
-// lose quorum, or if the pre-rollout snapshot has not been taken yet. Call it after all other checks, so that the snapshot is as
-// recent as possible.
+// admit adds a Machine creation, Machine deletion or etcd member removal to the plan. For a restart, it only runs the checks. It
+// returns an error instead if a token rotation forbids the change, if etcd would lose quorum, or if the pre-rollout snapshot has
+// not been taken yet. Call it after all other checks, so that the snapshot is as recent as possible.
 //
 // Snapshot restores and control plane deletion bypass admit, because they discard the whole etcd cluster.
 func (p *plan) admit(s *scope, d disruption) *refusal.Error {
-	if blocked := keepsQuorum(s, d); blocked != nil {
+	if blocked := cmp.Or(allowedDuringTokenRotation(s, p, d), keepsQuorum(s, d)); blocked != nil {
 		return blocked
 	}
 	if blocked := p.requireSnapshot(s, d); blocked != nil {
 		return blocked
 	}
 	switch {
+	case d.restart != nil:
 	case d.remove == nil:
 		p.machineChange = d.machineChange
 	case d.remove.node != nil:
@@ -71,9 +75,11 @@ func (p *plan) planDelete(s *scope, machine *clusterv1.Machine) bool {
 	return !p.waitFor(scaleDown, p.admit(s, disruption{machineChange: machineChange{delete: machine}}))
 }
 
-// keepsQuorum returns an error if the given Machine deletion or member removal would cause etcd to lose quorum.
+// keepsQuorum returns an error if the given Machine deletion, member removal or restart would cause etcd to lose quorum.
 func keepsQuorum(s *scope, d disruption) *refusal.Error {
 	switch {
+	case d.restart != nil:
+		return s.etcd().CanRestart(d.restart)
 	case d.remove != nil && d.remove.machine == nil:
 		return s.etcd().CanRemoveOrphan(d.remove.member)
 	case d.remove != nil:
@@ -90,7 +96,12 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	if !s.needsSnapshot(d) {
 		return nil
 	}
-	name := "before-" + strings.ReplaceAll(s.ControlPlane.Spec.Version, "+", "-")
+	return p.awaitSnapshot(s, "before-"+strings.ReplaceAll(s.ControlPlane.Spec.Version, "+", "-"), "before the rollout")
+}
+
+// awaitSnapshot returns an error until a recent etcd snapshot with the given name exists, and adds a request for it to the plan.
+// purpose completes the messages, such as "before the rollout".
+func (p *plan) awaitSnapshot(s *scope, name, purpose string) *refusal.Error {
 	prefix := name + "-"
 	if _, saveFailed := s.retries[failedSnapshotOperation]; saveFailed {
 		// If the last snapshot request failed, accept any recent snapshot, such as a scheduled one. For a large cluster, every
@@ -100,7 +111,7 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	if s.catalog().HasFresh(prefix) {
 		return nil
 	}
-	if blocked := s.retryDue(saveSnapshotOperation, snapshotRequiredReason, "The etcd snapshot before the rollout is not available"); blocked != nil {
+	if blocked := s.retryDue(saveSnapshotOperation, snapshotRequiredReason, "The etcd snapshot "+purpose+" is not available"); blocked != nil {
 		blocked.Message += ". To continue without a snapshot, set spec.rollout.snapshotPolicy to " + string(controlplanev1.SnapshotNever)
 		return blocked
 	}
@@ -108,7 +119,7 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	if !s.savingSnapshot {
 		p.snapshot = name
 	}
-	return refusal.New(snapshotRequiredReason, "Waiting for an etcd snapshot to be saved before the rollout")
+	return refusal.New(snapshotRequiredReason, "Waiting for an etcd snapshot to be saved %s", purpose)
 }
 
 // needsSnapshot reports whether the given change starts a rollout for which spec.rollout.snapshotPolicy requires an etcd
@@ -116,7 +127,7 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 func (s *scope) needsSnapshot(d disruption) bool {
 	policy := s.ControlPlane.Spec.Rollout.SnapshotPolicy
 	switch {
-	case d.remove != nil, policy == controlplanev1.SnapshotNever, !s.embeddedEtcd(), !s.initialized():
+	case d.remove != nil, d.restart != nil, policy == controlplanev1.SnapshotNever, !s.embeddedEtcd(), !s.initialized():
 		return false
 	case s.onlyHeldServers(), d.remediate != nil && !s.etcd().IsHealthyVoter(d.delete):
 		// Skip the snapshot in two cases:

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/outdated"
@@ -32,6 +33,9 @@ type plan struct {
 
 	// record is the new value of the initialization record annotation, or nil to leave it unchanged.
 	record *initialization.Record
+
+	// rotation is the next step of the token rotation.
+	rotation rotation.Plan
 
 	// endReinit is true if the k3s-allow-init annotation, which permits one re-initialization of the cluster, must be removed.
 	endReinit bool
@@ -98,6 +102,7 @@ const (
 func decide(s *scope) plan {
 	p := plan{}
 	if planRestore(s, &p) {
+		planTokenRotation(s, &p, true)
 		return p
 	}
 	planInitRole(s, &p)
@@ -108,6 +113,7 @@ func decide(s *scope) plan {
 	}
 	planCARotation(s, &p)
 	planRecord(s, &p)
+	planTokenRotation(s, &p, false)
 	planRequeue(s, &p)
 	return p
 }

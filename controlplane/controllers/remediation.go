@@ -56,6 +56,8 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 			case blocked.Reason == snapshotRequiredReason:
 				p.refused = &blockedRemediation{machine, deferred("Waiting for an etcd snapshot before the Machine is replaced")}
 				return p.waitFor(scaleDown, blocked)
+			case blocked.Reason == tokenRotationReason:
+				refused = deferred("%s", blocked.Message)
 			default:
 				refused = impossible("%s", blocked.Message)
 			}

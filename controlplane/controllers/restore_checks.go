@@ -101,7 +101,7 @@ func tokenExists(s *scope) *refusal.Error {
 	if refused := refusal.In(s.credentials.TokenErr); refused != nil && refused.Reason == controlplanev1.TokenUnverifiedReason {
 		return nil
 	}
-	return tokenAvailable(s)
+	return tokenIntact(s)
 }
 
 // tokenOpensSnapshot returns an error if the snapshot to restore was encrypted with a token other than the cluster's.

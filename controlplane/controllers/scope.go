@@ -14,6 +14,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/speccheck"
@@ -60,6 +61,7 @@ type scope struct {
 	credentials credentials.Result
 	workload    workload.Observation
 	restore     restoreFacts
+	rotation    rotationFacts
 
 	// unreachableSince is when the workload cluster became unreachable, or zero if the last read succeeded.
 	unreachableSince time.Time
@@ -74,13 +76,14 @@ type scope struct {
 }
 
 // newScope returns a scope for a control plane and its Machines. It loads the cluster's in-memory state and decodes the
-// initialization record annotation.
+// annotations that record the initialization and the token rotation.
 func (r *Reconciler) newScope(group machines.Group) *scope {
 	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.of(group.Cluster, group.ControlPlane)}
 	// Read savingSnapshot before retries. The goroutine that saves a snapshot stores its outcome in retries and then clears
 	// savingSnapshot. If this reconcile read retries first, it could miss the outcome and still see the flag cleared.
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
 	s.retries = s.memory.retries.All(s.now)
+	s.rotation.enabled, s.rotation.results = r.TokenRotation, s.memory.rotationResults
 	s.parseRecord()
 	return s
 }
@@ -97,6 +100,7 @@ func (r *Reconciler) readScope(ctx context.Context, cluster *clusterv1.Cluster, 
 }
 
 func (s *scope) parseRecord() {
+	s.rotation.record = rotation.Parse(s.ControlPlane.Annotations[controlplanev1.TokenRotationAnnotation])
 	s.parsed = initialization.Parse(s.ControlPlane)
 	if s.record = s.parsed.Record; s.record == nil {
 		s.record = &initialization.Record{Time: s.ControlPlane.CreationTimestamp}
@@ -127,7 +131,7 @@ func (r *Reconciler) loadRecords(ctx context.Context, s *scope) error {
 	// An invalid snapshots annotation is ignored. It will be overwritten the next time the snapshots are listed.
 	recorded, _ := snapshot.RecordOf(s.ControlPlane)
 	s.tokenHashes = snapshot.TokenHashes(ctx, r.Client, client.ObjectKeyFromObject(s.Cluster))
-	s.snapshots = snapshot.WithTokens(recorded, s.tokenHashes)
+	s.snapshots = s.withoutMislabeled(snapshot.WithTokens(recorded, s.tokenHashes))
 	// Warn if the backup Secret belongs to a different owner. Skip the warning if RetryAfter is set, which means that the owner
 	// was deleted and the Secret will soon be garbage collected.
 	if foreign := s.records.Foreign(); foreign != nil && foreign.RetryAfter == 0 && !s.now.Before(s.memory.nextRecordsWarning) {
@@ -155,7 +159,12 @@ func (s *scope) etcd() *etcd.View {
 
 // catalog returns a [snapshots.Catalog] of the cluster's known etcd snapshots.
 func (s *scope) catalog() *snapshots.Catalog {
-	return &snapshots.Catalog{Group: &s.Group, Record: s.record, Now: s.now, Known: s.snapshots, Token: s.credentials.Token, TokenHashes: s.tokenHashes}
+	request := s.rotationRequest()
+	return &snapshots.Catalog{
+		Group: &s.Group, Record: s.record, Now: s.now, Known: s.snapshots, Token: s.credentials.Token, TokenHashes: s.tokenHashes,
+		// Once a restore has started, the Secret must really hold the snapshot's token.
+		SwitchesToken: request.SwitchesToken() && (!s.record.Restores() || s.requestedRestore() != nil),
+	}
 }
 
 // desired returns a builder for the desired state of the control plane's Machines.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/capk3s/capk3s/controlplane/internal/backoff"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
@@ -38,6 +39,9 @@ type clusterState struct {
 
 	// background tracks the goroutine that saves a snapshot, so that the simulation can wait for it.
 	background sync.WaitGroup
+
+	// rotationResults holds the results of the running token rotation's steps, or is nil.
+	rotationResults rotation.Results
 
 	// recordsRevision is the revision number of this process's latest backup of the control plane's annotations to a Secret.
 	recordsRevision int64

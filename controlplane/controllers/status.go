@@ -36,6 +36,7 @@ func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 	s.ControlPlane.Status.InheritedNetwork = s.network()
 	reportLastRemediation(s)
 	r.reportInitialized(s, p)
+	reportToken(s, p)
 	r.reportCredentials(s)
 	r.reportWaits(ctx, s, p)
 	for _, c := range computeConditions(s, p) {
@@ -58,8 +59,12 @@ func (s *scope) setCondition(object conditions.Setter, c metav1.Condition) {
 		last.Status != metav1.ConditionUnknown && last.Reason != controlplanev1.NotInitializedReason {
 		return
 	}
-	c.Message = strings.ToValidUTF8(c.Message[:min(len(c.Message), maxMessageLength)], "")
+	c.Message = truncate(c.Message, maxMessageLength)
 	conditions.Set(object, c)
+}
+
+func truncate(message string, limit int) string {
+	return strings.ToValidUTF8(message[:min(len(message), limit)], "")
 }
 
 // writeStatus writes the control plane's status, and then its finalizers, because removing the finalizer deletes the object.
@@ -213,7 +218,8 @@ func reportRemediated(p *plan, machine *clusterv1.Machine) {
 func (r *Reconciler) reportCredentials(s *scope) {
 	report := s.credentialsReport()
 	for _, c := range []metav1.Condition{report.TokenCondition(), report.CertificatesCondition(), report.IsolationCondition()} {
-		warns := c.Status == metav1.ConditionFalse || c.Reason == controlplanev1.CertificatesExpireSoonReason
+		warns := c.Status == metav1.ConditionFalse || c.Reason == controlplanev1.CertificatesExpireSoonReason ||
+			c.Reason == controlplanev1.TokenRotationRefusedReason
 		if warns && conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
 			r.event(s, corev1.EventTypeWarning, c.Reason, "Wait", "%s", c.Message)
 		}
@@ -227,7 +233,7 @@ func (r *Reconciler) reportWaits(ctx context.Context, s *scope, p *plan) {
 	for _, blocked := range p.waiting {
 		switch {
 		case slices.Contains(s.memory.waiting, blocked):
-		case blocked.change == removeMember || p.snapshot != "" || len(s.Machines) == 0 || len(s.Deleting()) > 0 || len(s.Machines.Filter(s.etcd().IsStarting)) > 0:
+		case blocked.change == removeMember || blocked.reason == tokenRotationReason || p.snapshot != "" || len(s.Machines) == 0 || len(s.Deleting()) > 0 || len(s.Machines.Filter(s.etcd().IsStarting)) > 0:
 			ctrl.LoggerFrom(ctx).V(4).Info("Waiting for a preflight check to pass", "change", blocked.change, "reason", blocked.reason, "message", blocked.message)
 		default:
 			warnings = append(warnings, fmt.Sprintf("%s is blocked: %s", blocked.change, blocked.message))

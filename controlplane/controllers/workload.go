@@ -105,7 +105,7 @@ func (s *scope) readSnapshots(ctx context.Context) {
 		ctrl.LoggerFrom(ctx).Info("Failed to list the etcd snapshots", "cause", err.Error())
 		return
 	}
-	s.snapshots, s.snapshotsListed = s.catalog().Merge(listed, s.etcd()), true
+	s.snapshots, s.snapshotsListed = s.withoutMislabeled(s.catalog().Merge(listed, s.etcd())), true
 }
 
 // bootingError indicates that the server that initializes or restores the cluster does not accept requests yet. Its message can

@@ -11,8 +11,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// CertificatesInput builds the input for [certs.Reconcile]. It requests a CA rotation only if RotateCAsAfter has passed and the
-// cluster is running.
+// CertificatesInput builds the input for [certs.Reconcile]. It requests a CA rotation only if RotateCAsAfter has passed, the
+// cluster is running, and no token rotation is in progress.
 func (in *Input) CertificatesInput() certs.Input {
 	input := certs.Input{
 		Keeper:       in.Keeper,
@@ -23,7 +23,7 @@ func (in *Input) CertificatesInput() certs.Input {
 		Unverifiable: in.OnlySecretsLeft,
 		Verify:       in.Memory.verifications.Verify(in.Cluster.UID, in.Now, in.verifyCertificates),
 	}
-	if in.Phase == initialization.Served && !in.RotateCAsAfter.After(in.Now) {
+	if in.Phase == initialization.Served && !in.RotateCAsAfter.After(in.Now) && !in.Rotation.Exclusive() {
 		input.RotateBefore = in.RotateCAsAfter
 	}
 	return input

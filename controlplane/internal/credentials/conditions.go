@@ -34,14 +34,29 @@ type Report struct {
 	// UploadErr is the error of the last attempt to upload new CAs to K3s. It is set only until the next attempt is due.
 	UploadErr *refusal.Error
 
+	// Rotation is the status of the token rotation.
+	Rotation controlplanev1.TokenRotationStatus
+
 	// WithPreviousCAs lists the Machines that still use the old CAs during a CA rotation, such as "Machines a, b". It is empty if
 	// there are none.
 	WithPreviousCAs string
 }
 
-// TokenCondition returns the TokenAvailable condition.
+// TokenCondition returns the TokenAvailable condition. It stays true during a token rotation, and reports the progress.
 func (r *Report) TokenCondition() metav1.Condition {
-	return availability(controlplanev1.TokenAvailableCondition, r.TokenErr)
+	if r.TokenErr != nil && !r.Rotating() {
+		return availability(controlplanev1.TokenAvailableCondition, r.TokenErr)
+	}
+	c := availability(controlplanev1.TokenAvailableCondition, nil)
+	switch r.Rotation.Phase {
+	case "", controlplanev1.TokenRotationCompleted, controlplanev1.TokenRotationCanceled:
+	case controlplanev1.TokenRotationRefused:
+		c.Reason, c.Message = controlplanev1.TokenRotationRefusedReason, r.Rotation.Message
+	default:
+		c.Reason = controlplanev1.TokenRotatingReason
+		c.Message = strings.TrimSuffix(fmt.Sprintf("The token rotation is in phase %s. %s", r.Rotation.Phase, r.Rotation.Message), ". ")
+	}
+	return c
 }
 
 // CertificatesCondition returns the CertificatesAvailable condition. It also reports a kubeconfig that the user must correct,

@@ -3,13 +3,14 @@
 package credentials
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -31,6 +32,9 @@ type Input struct {
 
 	// RotateCAsAfter requests a rotation of the CAs that were created before this time. Zero requests none.
 	RotateCAsAfter time.Time
+
+	// Rotation is the record of the running or most recent token rotation.
+	Rotation rotation.Record
 
 	// OnlySecretsLeft is true if only the cluster's Secrets have survived and the user has requested a snapshot restore. The
 	// cluster has no Machines, and Record has no CA fingerprints. The CA Secrets are then used without verification, because
@@ -61,6 +65,9 @@ type Result struct {
 	Token    *token.Token
 	TokenErr error
 
+	// TokenSecrets holds the stored tokens, including those that are not safe to give to machines.
+	TokenSecrets rotation.Secrets
+
 	// Certificates holds the cluster's CAs. It is nil if they are missing, invalid or unverified, or could not be read.
 	// CertificatesErr then gives the cause.
 	Certificates    *certs.Set
@@ -76,10 +83,7 @@ type Result struct {
 func Reconcile(ctx context.Context, in Input) (Result, error) {
 	var r Result
 	r.Certificates, r.CertificatesErr = certs.Reconcile(ctx, in.CertificatesInput())
-	r.Token, r.TokenErr = token.Reconcile(ctx, in.tokenInput(r.Certificates))
-	if r.Token != nil && (in.Phase == initialization.Served || in.Phase == initialization.Lost) {
-		r.TokenErr = cmp.Or(r.TokenErr, token.KeepForSnapshots(ctx, in.Keeper, r.Token))
-	}
+	in.ReconcileToken(ctx, &r)
 	r.KubeconfigErr = in.reconcileKubeconfig(ctx, r.Certificates)
 	var expiryErr error
 	r.KubeconfigExpiry, expiryErr = certs.KubeconfigExpiry(ctx, in.Client, in.key())
@@ -96,6 +100,12 @@ func (r *Result) Refusals() []*refusal.Error {
 		}
 	}
 	return refusals
+}
+
+// Rotating reports whether the token is withheld only because a token rotation is in progress.
+func (r *Result) Rotating() bool {
+	refused := refusal.In(r.TokenErr)
+	return refused != nil && refused.Reason == controlplanev1.TokenRotatingReason
 }
 
 // transient returns err if an immediate retry may fix it. It returns nil for a [*refusal.Error], which is reported in a condition

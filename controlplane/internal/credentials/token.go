@@ -1,17 +1,38 @@
 package credentials
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
+
+// ReconcileToken is the part of [Reconcile] that sets the token fields of r. It needs r.Certificates.
+func (in *Input) ReconcileToken(ctx context.Context, r *Result) {
+	input, set := in.tokenInput(r.Certificates), r.Certificates
+	r.TokenSecrets = rotation.Sync(ctx, rotation.SyncInput{
+		Keeper: in.Keeper, Record: in.Rotation, ServerCA: input.ServerCA, Restoring: in.Phase == initialization.Restoring,
+		RotatingCAs: len(in.Record.FormerCAs) > 0 || set != nil && set.Rotates(in.Record.Certificates),
+	})
+	if err := r.TokenSecrets.Err; err != nil && !r.TokenSecrets.Rotating {
+		// The Secret may hold a token that the record has already replaced.
+		r.Token, r.TokenErr = nil, err
+		return
+	}
+	input.Rotating, input.Secret = r.TokenSecrets.Rotating, &r.TokenSecrets.Secret
+	r.Token, r.TokenErr = token.Reconcile(ctx, input)
+	if r.Token != nil && (in.Phase == initialization.Served || in.Phase == initialization.Lost) {
+		r.TokenErr = cmp.Or(r.TokenErr, token.KeepForSnapshots(ctx, in.Keeper, r.Token))
+	}
+}
 
 func (in *Input) tokenInput(set *certs.Set) token.Input {
 	input := token.Input{

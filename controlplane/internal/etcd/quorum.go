@@ -105,6 +105,20 @@ func (v *View) CanRemove(machine *clusterv1.Machine) *refusal.Error {
 	return nil
 }
 
+// CanRestart returns an error if etcd would lose its quorum while K3s restarts on a Machine, and waiting could avoid that. With
+// one or two voters, every restart causes a short outage, so it is allowed once all other voters are healthy.
+func (v *View) CanRestart(machine *clusterv1.Machine) *refusal.Error {
+	if v.External || v.MembersErr != nil {
+		return v.MembersKnown()
+	}
+	voters, healthy := v.Voters(), v.healthyVoters(machine)
+	if healthy >= min(quorum(voters), voters-1) {
+		return nil
+	}
+	return refusal.New(QuorumReason, "Restarting K3s on Machine %s would leave etcd with %d healthy voters of %d, but its quorum needs %d%s",
+		machine.Name, healthy, voters, quorum(voters), v.missingNodesAdvice(machine))
+}
+
 // missingNodesAdvice explains how to restore Nodes that were deleted while their servers kept running. A voter without a Node
 // does not count as healthy, because its health is read from the Node.
 func (v *View) missingNodesAdvice(except *clusterv1.Machine) string {

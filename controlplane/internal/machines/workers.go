@@ -51,11 +51,9 @@ func (g *Group) OldestWorker(ctx context.Context, reader client.Reader) (time.Ti
 	}
 	var oldest time.Time
 	for _, machine := range all.Filter(collections.Not(collections.ControlPlaneMachines(g.Cluster.Name))) {
-		var config *bootstrapv1.KThreesConfig
-		if machine.Spec.Bootstrap.ConfigRef.Kind == bootstrapv1.KThreesConfigKind {
-			if config, err = readConfig(ctx, reader, machine); err != nil {
-				return time.Time{}, err
-			}
+		config, err := readWorkerConfig(ctx, reader, machine)
+		if err != nil {
+			return time.Time{}, err
 		}
 		// Prefer the time at which the worker's bootstrap data was rendered. That time comes from an annotation, so it survives
 		// clusterctl move and a restore of the management cluster. Both of these reset the Machine's creationTimestamp.
@@ -68,6 +66,41 @@ func (g *Group) OldestWorker(ctx context.Context, reader client.Reader) (time.Ti
 		}
 	}
 	return oldest, nil
+}
+
+// readWorkerConfig returns a worker's KThreesConfig, or nil if it has none or uses a different bootstrap provider.
+func readWorkerConfig(ctx context.Context, reader client.Reader, machine *clusterv1.Machine) (*bootstrapv1.KThreesConfig, error) {
+	if machine.Spec.Bootstrap.ConfigRef.Kind != bootstrapv1.KThreesConfigKind {
+		return nil, nil
+	}
+	return readConfig(ctx, reader, machine)
+}
+
+// WorkerJoinTimeout is how long a worker counts as joining after its bootstrap data was rendered. It leaves time for the
+// provisioning of a bare-metal host.
+const WorkerJoinTimeout = 30 * time.Minute
+
+// JoiningWorkers returns the sorted names of the workers that have a shared token in their bootstrap data, and may still join with it.
+func (g *Group) JoiningWorkers(ctx context.Context, reader client.Reader, now time.Time) ([]string, error) {
+	all, err := g.listAll(ctx, reader)
+	if err != nil {
+		return nil, err
+	}
+	joining := collections.New()
+	for _, machine := range all.Difference(g.Machines).Filter(collections.ActiveMachines, collections.Not(collections.HasNode())) {
+		config, err := readWorkerConfig(ctx, reader, machine)
+		if err != nil {
+			return nil, err
+		}
+		since := renderedAt(config)
+		if since.IsZero() && machine.Spec.Bootstrap.DataSecretName != nil {
+			since = machine.CreationTimestamp.Time
+		}
+		if now.Sub(since) < WorkerJoinTimeout {
+			joining.Insert(machine)
+		}
+	}
+	return Names(joining), nil
 }
 
 // StaleWorkerNodes returns the worker Nodes whose Machine no longer exists, such as Nodes that a snapshot restore brought back.

@@ -1,6 +1,6 @@
-// Package records stores the state that a control plane must not lose: its initialization, its known snapshots and its pending
-// remediation. Each of these records is an annotation on the control plane and is backed up in a Secret, because kubectl replace
-// can remove annotations or revert them to old values.
+// Package records stores the state that a control plane must not lose: its initialization, its known snapshots, its pending
+// remediation and its token rotation. Each of these records is an annotation on the control plane and is backed up in a Secret,
+// because kubectl replace can remove annotations or revert them to old values.
 //
 // All readers use the annotations. [Store.Load] repairs them in memory at the start of a reconcile, and [Store.Save] writes both
 // copies before the reconcile makes any other change. Both copies carry a revision number that shows which one is newer.
@@ -14,6 +14,7 @@ import (
 	"time"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
@@ -36,6 +37,7 @@ var kinds = []kind{
 	{annotation: controlplanev1.InitializedAnnotation, key: "initialization", compare: initialization.Compare},
 	{annotation: controlplanev1.SnapshotsAnnotation, key: "snapshots"},
 	{annotation: controlplanev1.RemediationInProgressAnnotation, key: "remediation"},
+	{annotation: controlplanev1.TokenRotationAnnotation, key: "token-rotation", compare: rotation.Compare},
 }
 
 // revisionKey is the data key under which the backup Secret stores its revision number.

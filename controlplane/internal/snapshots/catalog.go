@@ -37,6 +37,9 @@ type Catalog struct {
 
 	// TokenHashes lists the hashes of all server tokens that the cluster has used. It is nil if they are unknown.
 	TokenHashes []string
+
+	// SwitchesToken is true if a restore can use any token in TokenHashes, because it will switch the token Secret first.
+	SwitchesToken bool
 }
 
 // HasBucket reports whether the spec configures an S3 bucket for snapshots.

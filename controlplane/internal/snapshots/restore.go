@@ -109,13 +109,18 @@ func (c *Catalog) CheckCAs(set *certs.Set) *refusal.Error {
 		"have changed since it was taken. Choose a snapshot that was taken after %s", wanted.Name, text.Time(set.CompatibleSince()))
 }
 
-// CheckToken returns an error if the named snapshot is known to be encrypted with a token other than the current one.
+// CheckToken returns an error if the named snapshot is known to be encrypted with a token that the restore would not use.
 func (c *Catalog) CheckToken(name string) *refusal.Error {
 	wanted := c.Resolve(name)
-	if wanted.TokenHash == "" || c.Token == nil || wanted.TokenHash == k3s.TokenHash(c.Token.Server) {
+	if wanted.TokenHash == "" || c.Token == nil || c.opens(wanted.TokenHash) {
 		return nil
 	}
 	return c.wrongToken(wanted.Name, wanted.TokenHash)
+}
+
+// opens reports whether a restore would use the token with the given hash.
+func (c *Catalog) opens(hash string) bool {
+	return c.Token != nil && hash == c.Token.Hash() || c.SwitchesToken && slices.Contains(c.TokenHashes, hash)
 }
 
 func (c *Catalog) wrongToken(name, hash string) *refusal.Error {
@@ -157,7 +162,7 @@ func (c *Catalog) CheckOutlivesServers(entry *BucketEntry) *refusal.Error {
 	switch hash := cmp.Or(known.TokenHash, entry.TokenHash); {
 	case !entry.Found:
 		return refusal.New(UnavailableReason, "Snapshot %s does not exist at %s. %s", known.Name, bucket.Location(known.Name), list)
-	case c.Token != nil && hash == k3s.TokenHash(c.Token.Server):
+	case c.Token != nil && hash == c.Token.Hash():
 	case !slices.Contains(c.TokenHashes, hash):
 		return refusal.New(WrongTokenReason, "Snapshot %s does not match any token of this cluster, so it may belong to a different cluster. %s", known.Name, list)
 	case known.TokenHash == "" && !c.ignoresTokenHash():

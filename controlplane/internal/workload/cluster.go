@@ -4,11 +4,13 @@ package workload
 
 import (
 	"context"
+	"net/netip"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -24,6 +26,12 @@ type Cluster interface {
 
 	// Supervisor returns a client for the K3s supervisor. It fails if the CAs or the endpoint are not available.
 	Supervisor() (Supervisor, error)
+
+	// Server returns a client for the supervisor of one server, which is reached through the endpoint. It sends no request.
+	Server(address netip.AddrPort) (Server, error)
+
+	// Tasks returns a runner for node tasks.
+	Tasks(ctx context.Context) (nodetask.Runner, error)
 
 	// ServerNodes lists the server Nodes from the cache. It fails at once if the cluster is known to be unreachable.
 	ServerNodes(ctx context.Context) ([]corev1.Node, error)
@@ -61,4 +69,12 @@ type Supervisor interface {
 	ReplaceCAs(ctx context.Context, authorities k3s.Bootstrap) error
 	FindSnapshot(ctx context.Context, bucket k3s.SnapshotBucket, name string) (tokenHash string, found bool, err error)
 	SaveSnapshotWith(ctx context.Context, name string, settings k3s.SnapshotSettings) (string, error)
+}
+
+// Server is the subset of [k3s.Supervisor] methods that the controller calls on one server. The caller must close it.
+type Server interface {
+	Ready(ctx context.Context) error
+	AcceptsToken(ctx context.Context, user, token string) (bool, error)
+	RotateToken(ctx context.Context, password string) error
+	Close()
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/netip"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -18,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -54,6 +56,27 @@ func (r *Remote) Supervisor() (Supervisor, error) {
 		return nil, err
 	}
 	return supervisor, nil
+}
+
+// Server implements [Cluster].
+func (r *Remote) Server(address netip.AddrPort) (Server, error) {
+	supervisor, err := r.GetSupervisor()
+	if err != nil {
+		return nil, err
+	}
+	return supervisor.Server(address), nil
+}
+
+// Tasks implements [Cluster].
+func (r *Remote) Tasks(ctx context.Context) (runner nodetask.Runner, err error) {
+	err = r.uncached(ctx, func(c client.Client) error {
+		config, err := r.Cache.GetRESTConfig(ctx, r.key())
+		if err == nil {
+			runner = nodetask.NewRunner(config, c)
+		}
+		return err
+	})
+	return runner, err
 }
 
 // HealthyClient returns the cached client of a cluster, or an error if it has no connection or failed its last health probe.

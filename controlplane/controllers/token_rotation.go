@@ -1,0 +1,307 @@
+package controllers
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/netip"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/snapshot"
+)
+
+// rotationFacts holds what a reconcile knows about the token rotation.
+type rotationFacts struct {
+	// enabled is the state of the feature gate.
+	enabled bool
+
+	record  rotation.Record
+	results rotation.Results
+
+	// The remaining fields are read only while a rotation is requested or running.
+	unsupported    string
+	servers        []rotation.Server
+	joiningWorkers []string
+	workersErr     error
+}
+
+// mayRotateTokens lists the checks that must pass before each change that a token rotation makes in the workload cluster.
+var mayRotateTokens = []check{certificatesAvailable, apiReachable, membersKnown, clusterUIDKnown, dataKept}
+
+// mayStartTokenRotation lists the further checks that must pass before a token rotation starts.
+var mayStartTokenRotation = []check{tokenAvailable, noCARotation, serversSettled, noMemberJoining}
+
+func (s *scope) rotationRequest() rotation.Request {
+	// A move resets the Cluster's creation time, and a restore resets the record's time, so the earlier one is closer.
+	createdAt := s.record.Time.Time
+	if cluster := s.Cluster.CreationTimestamp; !cluster.IsZero() && cluster.Time.Before(createdAt) {
+		createdAt = cluster.Time
+	}
+	return rotation.Request{
+		Now: s.now, Enabled: s.rotation.enabled, After: s.ControlPlane.Spec.Rollout.RotateTokensAfter.Time,
+		Cluster: s.Cluster.Name, ClusterCreatedAt: createdAt, Unsupported: s.rotation.unsupported,
+		Record: s.rotation.record, Secrets: &s.credentials.TokenSecrets,
+	}
+}
+
+// readTokenRotation reads the servers and the joining workers if a token rotation needs them.
+func (r *Reconciler) readTokenRotation(ctx context.Context, s *scope) {
+	facts := &s.rotation
+	if !s.ControlPlane.Spec.Rollout.RotateTokensAfter.IsZero() && s.Replicas() > 1 && s.serverConfig("").Effective("egress-selector-mode") == "pod" {
+		facts.unsupported = "The tokens cannot be rotated, because the K3s setting egress-selector-mode is pod. In that mode, the operator " +
+			"cannot reach each server through the control plane endpoint. Rotate the tokens manually; see docs/token-rotation.md"
+	}
+	request := s.rotationRequest()
+	if !request.NeedsServers() || len(failed(s, mayRotateTokens...)) > 0 {
+		return
+	}
+	facts.servers = s.rotationServers()
+	if facts.record.Active() || len(failed(s, mayStartTokenRotation...)) == 0 {
+		facts.joiningWorkers, facts.workersErr = s.JoiningWorkers(ctx, r.Client, s.now)
+		rotation.Observe(ctx, s.remote, facts.servers, facts.record, request.Secrets)
+	}
+}
+
+// rotationServers describes the servers for the rotation. A server that is being deleted takes part only if no other is left.
+func (s *scope) rotationServers() []rotation.Server {
+	view, servers := s.etcd(), make([]rotation.Server, 0, len(s.Machines))
+	for _, name := range machines.Names(s.Machines) {
+		machine, config := s.Machines[name], s.serverConfig(name)
+		server := rotation.Server{Name: name}
+		if !machine.DeletionTimestamp.IsZero() {
+			server.Leaving = len(s.Active()) > 0 || !etcd.HasHook(machine) || view.MemberOf(machine) == nil
+		}
+		node := view.NodeOf(machine)
+		switch {
+		case node == nil:
+			server.Err = errors.New("the Machine has no Node")
+		case !view.NodeReady(machine):
+			server.Err = errors.New("the Node is not ready")
+		default:
+			server.Address, server.Err = supervisorAddress(node, config)
+			server.Host = nodetask.Host{Node: node.Name, DataDir: config.DataDir(), Image: nodetask.Image(
+				s.ControlPlane.Spec.NodeTasks.ImageRepository, config.Effective("system-default-registry"), machine.Spec.Version,
+			)}
+		}
+		servers = append(servers, server)
+	}
+	return servers
+}
+
+// serverConfig returns the K3s settings of a Machine's server, as far as they are known. If the Machine has no
+// KThreesConfig, it returns the settings in the control plane's spec.
+func (s *scope) serverConfig(machine string) k3s.Config {
+	spec := &s.ControlPlane.Spec.KThreesConfigSpec
+	if config := s.Configs[machine]; config != nil {
+		spec = &config.Spec
+	}
+	spec = s.dropIns.Resolve(spec)
+	config, err := k3s.ServerConfig(k3s.Server{Endpoint: k3s.EndpointOf(s.Cluster)}, spec)
+	if err != nil {
+		config = k3s.Config{}
+	}
+	return config.WithDropIns(spec)
+}
+
+// supervisorAddress returns the address at which the other servers reach a server's supervisor.
+func supervisorAddress(node *corev1.Node, config k3s.Config) (netip.AddrPort, error) {
+	port, err := strconv.ParseUint(config.Effective("https-listen-port"), 10, 16)
+	if err != nil {
+		return netip.AddrPort{}, errors.New("the setting https-listen-port is not a port number")
+	}
+	if bound, err := netip.ParseAddr(config.Effective("bind-address")); err == nil && !bound.IsUnspecified() {
+		return netip.AddrPortFrom(bound, uint16(port)), nil
+	}
+	for _, address := range node.Status.Addresses {
+		if ip, err := netip.ParseAddr(address.Address); err == nil && address.Type == corev1.NodeInternalIP {
+			return netip.AddrPortFrom(ip, uint16(port)), nil
+		}
+	}
+	return netip.AddrPort{}, errors.New("the Node has no internal IP address")
+}
+
+// planTokenRotation plans the next step of a token rotation. It runs after all other planners, because a rotation starts only if
+// they change nothing. restoring is true if a restore blocks all other changes.
+func planTokenRotation(s *scope, p *plan, restoring bool) {
+	in := rotation.Input{Request: s.rotationRequest(), Servers: s.rotation.servers, Results: s.rotation.results, Verified: s.credentials.Token != nil}
+	if record := cmp.Or(p.record, s.record); record.Restores() {
+		in.Restore = rotation.Restore{
+			Started: !record.Served, Served: record.Served, HasServer: s.Machines[record.Machine] != nil,
+			TokenHash: s.catalog().Resolve(record.Restore.Snapshot).TokenHash,
+		}
+	}
+	in.Restore.Blocks = restoring
+	if in.NeedsServers() {
+		p.describeCluster(s, &in)
+	}
+	p.rotation = rotation.Decide(in)
+	if record := p.rotation.Record; record != nil && record.SwitchedTo != in.Record.SwitchedTo {
+		// The restored server must not be created before the Secret holds the snapshot's token.
+		p.create = nil
+	}
+	p.requeue(p.rotation.RequeueAfter)
+}
+
+// describeCluster adds the state of the cluster and of the plan to the rotation's input.
+func (p *plan) describeCluster(s *scope, in *rotation.Input) {
+	in.Unreachable = cmp.Or(failed(s, mayRotateTokens...)...)
+	in.Unstable = cmp.Or(failed(s, mayStartTokenRotation...)...)
+	if in.Unstable == nil && (p.machineChange != machineChange{} || p.record != nil) {
+		in.Unstable = refusal.New(tokenRotationReason, "Waiting for other changes to the control plane to finish")
+	}
+	in.Unknown, in.Joining = membersMatchMachines(s), noWorkerJoining(s)
+	if replaced := s.Machines.Filter(func(m *clusterv1.Machine) bool { return !m.DeletionTimestamp.IsZero() || s.Unhealthy().Has(m) }); len(replaced) > 0 {
+		in.Replacing = refusal.New(machineDeletingReason, "%s must be replaced first", text.Machines(replaced))
+	} else if len(s.Machines) == 0 {
+		in.Replacing = refusal.New(clusterLostReason, "the cluster has no servers")
+	}
+	in.Stranded = len(s.Machines) == 0 || s.onlyHeldServers() && !s.inGracePeriod()
+	if set := s.credentials.Certificates; set != nil {
+		in.ServerCA = set.ServerCABundle()
+	}
+	_, in.SnapshotFailed = s.retries[failedSnapshotOperation]
+	in.Snapshot = func(name string) *refusal.Error {
+		if !s.embeddedEtcd() || s.ControlPlane.Spec.Rollout.SnapshotPolicy == controlplanev1.SnapshotNever {
+			return nil
+		}
+		return p.awaitSnapshot(s, name, "for the token rotation")
+	}
+	in.MayRestart = func(server string) *refusal.Error { return p.admit(s, disruption{restart: s.Machines[server]}) }
+}
+
+// noCARotation returns an error during a CA rotation. K3s' token rotation would overwrite the new CAs with those of an old server.
+func noCARotation(s *scope) *refusal.Error {
+	if set := s.credentials.Certificates; len(s.record.FormerCAs) == 0 && (set == nil || !set.Rotates(s.record.Certificates)) {
+		return nil
+	}
+	return refusal.New(tokenRotationReason, "Waiting for the CA rotation to finish")
+}
+
+// serversSettled returns an error unless the control plane has its desired servers, and all of them are healthy.
+func serversSettled(s *scope) *refusal.Error {
+	switch unhealthy := s.Unhealthy(); {
+	case len(s.Deleting()) > 0:
+		return waitingForDeletion(s.Deleting())
+	case len(unhealthy) > 0:
+		return refusal.New(serverNotReadyReason, "Waiting for %s to recover or be replaced", text.Machines(unhealthy))
+	case len(s.Machines) != s.Replicas():
+		return refusal.New(tokenRotationReason, "Waiting for the control plane to scale to %d replicas", s.Replicas())
+	case len(s.outdated()) > 0:
+		return refusal.New(tokenRotationReason, "Waiting for the rollout to replace %s", text.Machines(s.outdated()))
+	}
+	return cmp.Or(everyServerReady(s), s.etcd().CanAdd())
+}
+
+// noWorkerJoining returns an error while a worker is booting with a token that a rotation would invalidate.
+func noWorkerJoining(s *scope) *refusal.Error {
+	switch workers := s.rotation.joiningWorkers; {
+	case s.rotation.workersErr != nil:
+		return refusal.New(tokenRotationReason, "Failed to list the workers: %s", text.APIError(s.rotation.workersErr))
+	case len(workers) > 0:
+		return refusal.New(tokenRotationReason, "Waiting for workers that have the current token to join, for up to %d minutes after their "+
+			"bootstrap data was generated: %s", machines.WorkerJoinTimeout/time.Minute, strings.Join(workers[:min(len(workers), 5)], ", "))
+	}
+	return nil
+}
+
+// allowedDuringTokenRotation returns an error if a running token rotation forbids a disruption. The creation of a restored server
+// is always allowed.
+func allowedDuringTokenRotation(s *scope, p *plan, d disruption) *refusal.Error {
+	record := s.rotation.record
+	switch restarting := s.Active()[record.Restarting]; {
+	case !record.Exclusive():
+	case d.delete != nil, d.create != nil && d.create.Snapshot == "":
+		return waitingForTokenRotation()
+	case d.remove != nil && restarting != nil:
+		// The restarting server's Node still looks ready, so the quorum check cannot see that its member is down.
+		return refusal.New(tokenRotationReason, "Waiting for Machine %s to restart K3s", restarting.Name)
+	case d.restart != nil:
+		return noLeavingVoterAtRisk(s, p)
+	}
+	return nil
+}
+
+// noLeavingVoterAtRisk returns an error while the etcd member of a deleted Machine is being removed or is down.
+func noLeavingVoterAtRisk(s *scope, p *plan) *refusal.Error {
+	view := s.etcd()
+	for _, server := range s.rotation.servers {
+		machine := s.Machines[server.Name]
+		if node := view.NodeOf(machine); server.Leaving && view.MemberOf(machine) != nil &&
+			(server.Err != nil || p.remove != nil || node.Annotations[k3s.EtcdRemoveAnnotation] == "true") {
+			return waitingForRemoval(view.MemberNameOf(machine), machine)
+		}
+	}
+	return nil
+}
+
+func waitingForTokenRotation() *refusal.Error {
+	return refusal.New(tokenRotationReason, "Waiting for the token rotation to finish. See status.token.rotation")
+}
+
+// withoutMislabeled removes the snapshots that were taken while the datastore was re-encrypted. Their token labels may be wrong, so
+// "latest" must not select them. The rotation's own snapshots were taken before or after that time.
+func (s *scope) withoutMislabeled(snapshots []snapshot.Snapshot) []snapshot.Snapshot {
+	return slices.DeleteFunc(snapshots, func(one snapshot.Snapshot) bool {
+		return s.rotation.record.MayMislabel(one.Created.Time) &&
+			!strings.HasPrefix(one.Name, rotation.SnapshotBefore) && !strings.HasPrefix(one.Name, rotation.SnapshotAfter)
+	})
+}
+
+// rotateTokens carries out the rotation's part of a plan whose records have been saved.
+func (r *Reconciler) rotateTokens(ctx context.Context, s *scope, p *plan) {
+	if record := p.rotation.Record; record != nil {
+		if record.Phase != s.rotation.record.Phase {
+			r.reportRotationPhase(s, record)
+			// The snapshot of the previous phase has been listed, so its delay must not apply to the next snapshot.
+			s.memory.retries.Forget(saveSnapshotOperation)
+		}
+		s.rotation.record = *record
+	}
+	if !s.rotation.record.Active() {
+		s.memory.rotationResults = nil
+		return
+	}
+	if s.memory.rotationResults == nil {
+		s.memory.rotationResults = rotation.Results{}
+	}
+	s.memory.rotationResults.Run(ctx, s.remote, p.rotation.Steps, s.now)
+}
+
+func (r *Reconciler) reportRotationPhase(s *scope, record *rotation.Record) {
+	eventType, message := corev1.EventTypeNormal, "The token rotation entered phase "+string(record.Phase)
+	switch {
+	case record.Phase == controlplanev1.TokenRotationCompleted:
+		message = "Rotated the server and agent tokens. Create a new backup, because older backups lack them"
+	case record.Message != "":
+		eventType, message = corev1.EventTypeWarning, record.Message
+	}
+	if record.Phase != controlplanev1.TokenRotationRefused {
+		// reportCredentials reports every kind of refusal.
+		r.event(s, eventType, "TokenRotation"+string(record.Phase), "Rotate", "%s", message)
+	}
+}
+
+// reportToken sets status.token.
+func reportToken(s *scope, p *plan) {
+	request := s.rotationRequest()
+	status := request.Status(p.rotation.Wait)
+	status.Rotation.Message = truncate(status.Rotation.Message, maxRotationMessageLength)
+	s.ControlPlane.Status.Token = status
+}
+
+// maxRotationMessageLength is the API's limit for status.token.rotation.message.
+const maxRotationMessageLength = 10 << 10

@@ -1,0 +1,230 @@
+package rotation
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/tokentask"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+const (
+	// cancelTimeout limits how long a cancellation tries to reach the servers. A server that keeps the unused token still works.
+	cancelTimeout = 2 * time.Minute
+
+	// maxErrorDelay is the longest delay after a step could not be run.
+	maxErrorDelay = 2 * time.Minute
+
+	// maxFailureDelay is the longest delay after a task has failed. It is long because each attempt may restart a server.
+	maxFailureDelay = time.Hour
+)
+
+func (p *planner) planStaging() {
+	if p.waitForServers() || !p.stage() || p.waitFor(p.Unknown, p.Joining) {
+		return
+	}
+	p.enter(reencrypting, "")
+}
+
+// planReencrypting confirms the staging again before it changes the datastore. The record alone is no proof, because it may come
+// from a backup of the management cluster.
+func (p *planner) planReencrypting() {
+	if p.waitForServers() || p.waitFor(p.Unknown) || !p.stage() {
+		return
+	}
+	step := Step{ID: p.id("reencrypt"), Reencrypt: &Reencryption{Servers: p.participants(), Next: p.next, Previous: p.previous}}
+	if p.await(step, "K3s to re-encrypt the cluster's keys") {
+		p.enter(restarting, "")
+	}
+}
+
+// stage plans to enable every server to start with either token, and reports whether all have confirmed that.
+func (p *planner) stage() bool {
+	task := tokentask.Stage(p.id("stage"), p.pair(cmp.Or(p.previous, p.next)), p.pair(p.next))
+	done := true
+	for _, server := range p.participants() {
+		step := taskStep(server, task)
+		switch result := p.Results[step.ID]; {
+		case result.State != nodetask.Failed:
+			done = p.await(step, "Machine "+server.Name+" to store the new tokens") && done
+		case p.Record.Phase == staging && (result.Reason == nodetask.UnsupportedHostReason || result.Reason == tokentask.UnsupportedConfigReason):
+			p.Record.Unsupported, p.plan = true, Plan{}
+			p.enter(canceling, fmt.Sprintf("The tokens cannot be rotated on Machine %s: %s", server.Name, result.Message))
+			return false
+		default:
+			p.fail(server, result)
+			return false
+		}
+	}
+	return done
+}
+
+// planRestarting restarts one server at a time, and then stores the agent token. It decides from the tokens that the servers
+// accept, so a server that has rebooted by itself is not restarted again.
+func (p *planner) planRestarting() {
+	r, servers := &p.Record, p.participants()
+	i := slices.IndexFunc(servers, func(s Server) bool { return s.Name == r.Restarting && !s.UsesNext })
+	if i < 0 {
+		r.Restarting = ""
+		if p.waitForServers() {
+			return
+		}
+		if i = slices.IndexFunc(servers, func(s Server) bool { return !s.UsesNext }); i < 0 {
+			p.planCommitting()
+			return
+		}
+	}
+	p.planRestart(servers[i])
+}
+
+func (p *planner) planRestart(server Server) {
+	step, awaited := taskStep(server, tokentask.Restart(p.id("restart"), p.pair(p.next))), "Machine "+server.Name+" to restart K3s"
+	switch result := p.Results[step.ID]; {
+	case server.Err != nil && p.Now.Sub(p.Record.Since.Time) < maxErrorDelay:
+		p.wait("Waiting for %s", awaited)
+	case p.waitForServers():
+	case result.State == nodetask.Failed:
+		p.fail(server, result)
+	case result.State == nodetask.Succeeded && p.Now.Sub(result.At) > maxErrorDelay:
+		p.fail(server, Result{Status: nodetask.Status{Message: "K3s restarted, but does not use the new tokens. Check its configuration"}})
+	case result.State == nodetask.Succeeded:
+		p.wait("Waiting for Machine %s to accept the new tokens", server.Name)
+	case !p.waitFor(p.MayRestart(server.Name)):
+		if p.Record.Restarting == "" {
+			p.enter(restarting, "")
+			p.Record.Restarting = server.Name
+		}
+		p.await(step, awaited)
+	}
+}
+
+// planCommitting re-encrypts once more, because K3s stores its agent token in the datastore only then.
+func (p *planner) planCommitting() {
+	p.enter(committing, "")
+	if p.await(Step{ID: p.id("commit"), Reencrypt: &Reencryption{Servers: p.participants(), Next: p.next}}, "K3s to store the new agent token") {
+		p.enter(cleaningUp, "")
+	}
+}
+
+func (p *planner) planCleaningUp() {
+	task, done := tokentask.Finish(p.id("finish"), p.pair(p.next)), true
+	for _, server := range p.participants() {
+		step := taskStep(server, task)
+		step.Last = true
+		switch result := p.Results[step.ID]; {
+		case result.State == nodetask.Failed:
+			p.fail(server, result)
+			return
+		case result.State != nodetask.Succeeded && server.Err != nil:
+			done = !p.wait("Waiting for K3s on Machine %s to be ready: %v", server.Name, server.Err)
+		default:
+			done = p.await(step, "Machine "+server.Name+" to remove the previous tokens") && done
+		}
+	}
+	switch {
+	case !p.Verified:
+		p.wait("Waiting for the servers to accept the token in Secret %s", token.SecretName(p.Cluster))
+	case !done || !p.await(p.deletePods(), "the Pods of the node tasks to be deleted"):
+	case p.SnapshotFailed || !p.waitFor(p.Snapshot(SnapshotAfter)):
+		// A failed snapshot does not block the end of the rotation, because older snapshots can still be restored.
+		p.enter(completed, "")
+	}
+}
+
+// planCanceling removes the new tokens from each server that can be reached. It goes through the servers in the order of the
+// re-encryption, so the first one shows whether that has begun after all. The record may come from a backup.
+func (p *planner) planCanceling() {
+	if p.next != nil && p.Now.Sub(p.Record.Since.Time) < cancelTimeout {
+		if p.Unreachable != nil {
+			return
+		}
+		task := tokentask.Unstage(p.id("unstage"), p.pair(cmp.Or(p.previous, p.next)), p.pair(p.next))
+		for _, server := range p.Servers {
+			step := taskStep(server, task)
+			step.Last = true
+			switch result := p.Results[step.ID]; {
+			case result.Reason == tokentask.InUseReason:
+				p.Record.Unsupported = false
+				p.Record.Failures++
+				p.enter(reencrypting, "")
+				return
+			case server.Err == nil && result.Err == nil && result.State != nodetask.Succeeded && result.State != nodetask.Failed:
+				p.plan.Steps = []Step{step}
+				return
+			}
+		}
+	}
+	if step := p.deletePods(); p.Unreachable == nil && p.Results[step.ID].At.IsZero() {
+		p.plan.Steps = []Step{step}
+	} else if p.Record.Unsupported {
+		p.enter(refused, p.Record.Message)
+	} else {
+		p.enter(canceled, p.Record.Message)
+	}
+}
+
+// fail records a failed task, so that the rotation tries again after a delay. If a server does not run with the new tokens, the
+// rotation goes back to the re-encryption, because the datastore may have been rolled back.
+func (p *planner) fail(server Server, result Result) {
+	phase := p.Record.Phase
+	if p.Record.in(restarting, committing) || result.Reason == tokentask.FellBackReason || result.Reason == tokentask.NotStagedReason {
+		phase = reencrypting
+	}
+	p.plan = Plan{}
+	p.Record.Failures++
+	p.enter(phase, fmt.Sprintf("A node task failed on Machine %s: %s", server.Name, result.Message))
+}
+
+// waitAfterFailure waits until the next attempt after a failed task is due.
+func (p *planner) waitAfterFailure() bool {
+	retry := p.Record.Since.Add(delay(p.Record.Failures, maxFailureDelay))
+	return p.Record.Message != "" && retry.After(p.Now) && p.wait("%s. Retrying at %s", p.Record.Message, text.Time(retry))
+}
+
+// await plans a step that has not succeeded yet, unless it is in backoff. It reports whether the step has succeeded.
+func (p *planner) await(step Step, awaited string) bool {
+	result := p.Results[step.ID]
+	switch {
+	case result.State == nodetask.Succeeded:
+		return true
+	case result.Err != nil:
+		p.wait("Waiting for %s. The last attempt failed: %v", awaited, result.Err)
+		if result.At.Add(delay(result.Errors, maxErrorDelay)).After(p.Now) {
+			return false
+		}
+	case result.Message != "":
+		p.wait("Waiting for %s: %s", awaited, result.Message)
+	default:
+		p.wait("Waiting for %s", awaited)
+	}
+	p.plan.Steps = append(p.plan.Steps, step)
+	return false
+}
+
+// delay returns the time between two attempts, which doubles with each failure.
+func delay(failures int, limit time.Duration) time.Duration {
+	return min(2*time.Second<<min(failures, 16), limit)
+}
+
+// id returns an ID that is unique to a kind of step in this attempt of this rotation.
+func (p *planner) id(kind string) string {
+	return fmt.Sprintf("token-%s-%s-%d", kind, p.Record.Next, p.Record.Failures)
+}
+
+func (p *planner) deletePods() Step { return Step{ID: p.id("delete-pods"), DeletePods: true} }
+
+func taskStep(server Server, task nodetask.Task) Step {
+	return Step{ID: task.ID + "/" + server.Name, Task: &task, Host: server.Host}
+}
+
+// pair returns a token as it is written into a server's configuration.
+func (p *planner) pair(t *token.Token) tokentask.Pair {
+	// FullToken fails only without a CA, which the caller reports as Unreachable. The short form would work as well.
+	full, _ := k3s.FullToken(p.ServerCA, k3s.ServerUser, t.Server)
+	return tokentask.Pair{Hash: t.Hash(), Server: cmp.Or(full, t.Server), Agent: t.Agent}
+}
