@@ -29,6 +29,20 @@ func TestCanRemove_RequiresAQuorumOfTheRemainingVoters(t *testing.T) {
 	})
 }
 
+func TestCanRestart_AllowsOnlyAnUnavoidableOutage(t *testing.T) {
+	runChecks(t, func(v *View) *refusal.Error { return v.CanRestart(v.Machines["m0"]) }, map[string]checkCase{
+		"the only voter":              {view: newView(1)},
+		"one of two":                  {view: newView(2)},
+		"the other of two is down":    {newView(2, down("m1")), QuorumReason, "0 healthy voters of 2"},
+		"one of three":                {view: newView(3)},
+		"one other of three is down":  {newView(3, down("m1")), QuorumReason, "1 healthy voters of 3"},
+		"one other of five is down":   {view: newView(5, down("m1"))},
+		"two others of five are down": {newView(5, down("m1"), silent("m2")), QuorumReason, "2 healthy voters of 5"},
+		"the member list is unknown":  {newView(3, membersUnknown), MembersUnknownReason, "timeout"},
+		"an external datastore":       {view: newView(3, externalDatastore, silent("m1"))},
+	})
+}
+
 func TestCanRemoveOrphan_RequiresAQuorumOfTheRemainingVoters(t *testing.T) {
 	runChecks(t, func(v *View) *refusal.Error { return v.CanRemoveOrphan("orphan") }, map[string]checkCase{
 		"one healthy voter remains":          {view: newView(1, orphanedVoter)},

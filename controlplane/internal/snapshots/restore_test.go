@@ -39,6 +39,13 @@ func TestRestoreChecks_PassOnlyForASnapshotThatANewServerCanRead(t *testing.T) {
 			requested: "old", resolved: "old",
 			reason: WrongTokenReason, fact: "copy data." + oldHash + " of Secret c1-snapshot-tokens to data.value of Secret c1-token",
 		},
+		"a previous token that the restore switches to": {
+			requested: "old", resolved: "old", change: func(c *Catalog) { c.TokenHashes, c.SwitchesToken = []string{oldHash}, true },
+		},
+		"an unknown token that the restore cannot switch to": {
+			requested: "old", resolved: "old", change: func(c *Catalog) { c.TokenHashes, c.SwitchesToken = []string{"other"}, true },
+			reason: WrongTokenReason, fact: "different cluster",
+		},
 		"an ignored token hash": {
 			requested: "old", resolved: "old", change: func(c *Catalog) { c.ControlPlane.Spec.Restore.IgnoreTokenHash = new(true) },
 		},
