@@ -60,7 +60,7 @@ linters:
         # These packages serve control planes with and without Machines.
         any-owner:
           list-mode: lax
-          files: ["${base-path}/controlplane/internal/credentials/**", "${base-path}/controlplane/internal/records/**", "${base-path}/controlplane/internal/workload/**", "!$test"]
+          files: ["${base-path}/controlplane/internal/credentials/**", "${base-path}/controlplane/internal/records/**", "${base-path}/controlplane/internal/rotation/**", "${base-path}/controlplane/internal/workload/**", "!$test"]
           deny:
             - pkg: github.com/capk3s/capk3s/controlplane/internal/machines
             - pkg: github.com/capk3s/capk3s/controlplane/internal/snapshots
