@@ -95,7 +95,8 @@ test-e2e-core: test-deps demo-binaries ## Run the core end-to-end scenarios
 	$(call e2e,-short)
 	$(show_totals)
 
-test-e2e: deps test-binaries ## Run all end-to-end tests (K3S_BINARY=/path/to/k3s uses a real K3s)
+test-e2e: ENVIRONMENT_INPUTS += $(PODS_DIR)
+test-e2e: deps test-binaries pod-binaries ## Run all end-to-end tests (K3S_BINARY=/path/to/k3s uses a real K3s)
 	$(call e2e)
 	$(show_totals)
 

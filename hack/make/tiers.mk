@@ -4,7 +4,7 @@
 QUICK_STAGES := test-deps generate-check demo-binaries lint-root test-product test-smoke
 EXTENDED_STAGES := lint-modules test-integration test-e2e-core
 # The other end-to-end stages are subsets of test-e2e.
-ALL_STAGES := deps generate-check test-binaries lint test-product test-plain test-integration test-harness \
+ALL_STAGES := deps generate-check test-binaries pod-binaries lint test-product test-plain test-integration test-harness \
 	conformance test-e2e test-smoke-oldest test-upgrade test-fleet test-release $(if $(IS_ROOT),test-docker)
 
 # $(call stages,TARGETS): runs the targets in order, and prints the time of each.

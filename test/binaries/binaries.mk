@@ -3,7 +3,7 @@
 # downloaded if possible (download.mk); everything else is built. The results
 # are cached outside the checkout, so that a fresh clone can reuse them.
 #
-# Targets: demo-binaries, test-binaries, deps.
+# Targets: demo-binaries, test-binaries, deps. pods.mk adds pod-binaries.
 
 BINARIES := test/binaries
 TEST_STAMPS := $(CAPK3S_CACHE)/stamps
@@ -136,7 +136,7 @@ $(VELERO_CRDS):
 	@source=$(call moduledir,github.com/vmware-tanzu/velero,../velero) && \
 		for crd in $$source/config/crd/v1/bases/*.yaml $$source/config/crd/v2alpha1/bases/*.yaml; do echo ---; cat $$crd; done > $@.tmp && mv $@.tmp $@
 
-include $(BINARIES)/oldest.mk
+include $(BINARIES)/oldest.mk $(BINARIES)/pods.mk
 
 .PHONY: deps test-deps demo-deps
 deps: ## Check for the system binaries that all suites need; as root, install them with apt
