@@ -30,6 +30,7 @@ func (w *Env) Host() (*machine.Host, error) {
 		LogDir:       filepath.Join(w.LogDir, "machines"),
 		BinDir:       filepath.Join(cache, "bin"),
 		AssetsDir:    os.Getenv("KUBEBUILDER_ASSETS"),
+		PodsDir:      filepath.Join(cache, podsDir),
 		K3sBinary:    k3s,
 		Bridge:       Bridge,
 		Subnet:       Subnet,

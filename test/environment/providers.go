@@ -262,7 +262,7 @@ func (m *Management) startSandbox(ctx context.Context) error {
 		"--dir=" + m.Host.Dir, "--log-dir=" + m.Host.LogDir, "--bin-dir=" + m.Host.BinDir, "--assets-dir=" + m.Host.AssetsDir,
 		"--k3s-binary=" + m.Host.K3sBinary, "--k3s-versions=" + strings.Join(m.Host.Versions, ","),
 		"--bridge=" + m.Host.Bridge, "--subnet=" + m.Host.Subnet.String(), "--endpoints=" + endpoints.String(),
-		"--restart-delay=" + m.Host.RestartDelay.String(),
+		"--pods-dir=" + m.Host.PodsDir, "--restart-delay=" + m.Host.RestartDelay.String(),
 	}, func(ctx context.Context) error { return getOK(ctx, "http://"+health+"/readyz") })
 	return err
 }

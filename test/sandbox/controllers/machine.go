@@ -163,6 +163,7 @@ func (r *Machine) create(ctx context.Context, infra *infrav1.SandboxMachine, own
 	return r.Host.Create(ctx, machine.Config{
 		Namespace: infra.Namespace, Name: infra.Name, ProviderID: providerID(infra),
 		UserData: secret.Data["value"], Preinstalled: infra.Spec.PreinstalledVersion,
+		Pods: cluster.Annotations[infrav1.PodsAnnotation] == "true",
 	})
 }
 

@@ -111,6 +111,11 @@ func (m *Machine) makeDisk(userData []byte) error {
 			return err
 		}
 	}
+	if m.record.Pods {
+		if err := m.writeSysctls(); err != nil {
+			return err
+		}
+	}
 	return m.makeLinks()
 }
 

@@ -37,6 +37,8 @@ type Host struct {
 	// AssetsDir, if not empty, holds the kube-apiserver and kubectl that
 	// machines run in place of those in BinDir.
 	AssetsDir string
+	// PodsDir holds the kubelet and the container runtime, for machines that run pods.
+	PodsDir string
 	// K3sBinary is a real K3s binary for servers; empty for the emulator.
 	K3sBinary string
 	// Bridge is the name of the network bridge that machines are plugged into.
@@ -62,6 +64,8 @@ type Config struct {
 	// Preinstalled is the K3s version that the machine's image brings along,
 	// with the install script in /opt/install.sh; empty for none.
 	Preinstalled string
+	// Pods gives the machine a real kubelet and container runtime, which the K3s emulator then runs.
+	Pods bool
 }
 
 // record is what a machine's folder remembers of it.
@@ -69,6 +73,7 @@ type record struct {
 	Namespace, Name string
 	ProviderID      string
 	Preinstalled    string
+	Pods            bool
 	// Index numbers the machines of a host; address and interface follow from it.
 	Index int
 	// Address with the subnet's length.
@@ -96,7 +101,7 @@ func (h *Host) Create(ctx context.Context, config Config) (*Machine, error) {
 	}
 	m = &Machine{host: h, record: record{
 		Namespace: config.Namespace, Name: config.Name, ProviderID: config.ProviderID,
-		Preinstalled: config.Preinstalled, Index: index, Address: h.address(index),
+		Preinstalled: config.Preinstalled, Pods: config.Pods, Index: index, Address: h.address(index),
 	}}
 	if err := m.makeDisk(config.UserData); err != nil {
 		return nil, fmt.Errorf("making the disk of machine %s: %w", m, err)

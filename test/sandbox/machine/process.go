@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -55,7 +56,7 @@ func (m *Machine) Start(ctx context.Context) error {
 	defer info.Close()
 
 	// setsid --fork leaves the machine to the environment's init.
-	cmd := exec.CommandContext(ctx, "setsid", append([]string{"--fork", "ip", "netns", "exec", m.netns()}, m.bwrap()...)...)
+	cmd := exec.CommandContext(ctx, "setsid", slices.Concat([]string{"--fork"}, m.enterNetwork(), m.bwrap())...)
 	cmd.Stdout, cmd.Stderr = console, console
 	cmd.ExtraFiles = []*os.File{info} // file descriptor 3
 	// Machines are many and idle: with one processor each, Go programs wake up half as often.
@@ -114,6 +115,9 @@ func (m *Machine) bwrap() []string {
 	}
 	if m.host.K3sBinary != "" {
 		args = append(args, "--ro-bind", m.host.K3sBinary, guest.RealK3s)
+	}
+	if m.record.Pods {
+		args = append(args, m.podMounts()...)
 	}
 	return append(args, "--remount-ro", "/", "--chdir", "/", filepath.Join(guest.BinDir, "sandbox-machine"),
 		"init", "--restart-delay", m.host.RestartDelay.String())
@@ -179,7 +183,8 @@ func (m *Machine) Kill(ctx context.Context) error {
 				_ = syscall.Kill(pid, syscall.SIGKILL)
 			}
 		}
-		return len(pids) == 0, err
+		// The first process ends last, after pods that have their own network namespace.
+		return len(pids) == 0 && !m.Running(), err
 	})
 	if err != nil {
 		return fmt.Errorf("waiting for the end of machine %s: %w", m, err)
@@ -204,11 +209,16 @@ func (m *Machine) Shutdown(ctx context.Context) error {
 	first, _, _ := strings.Cut(string(children), " ")
 	if init, err := strconv.Atoi(first); err == nil {
 		_ = syscall.Kill(init, syscall.SIGTERM) // gone already: as wanted
+		err := poll(ctx, shutdownPatience, func() (bool, error) {
+			_, err := startTime(init)
+			return err != nil, nil
+		})
+		if err != nil {
+			return fmt.Errorf("waiting for machine %s to shut down: %w", m, err)
+		}
 	}
-	if err := poll(ctx, shutdownPatience, func() (bool, error) { return !m.Running(), nil }); err != nil {
-		return fmt.Errorf("waiting for machine %s to shut down: %w", m, err)
-	}
-	return nil
+	// Containers outlive the services, and would keep the sandbox alive.
+	return m.Kill(ctx)
 }
 
 // Reboot shuts the machine down and starts it again. Like any machine it comes

@@ -100,6 +100,7 @@ func adminTransport(files pki.Files) (*http.Transport, error) {
 func arguments(cfg *config.Config, files pki.Files, store datastore.Access) []string {
 	control := &cfg.Server.Control
 	cert, key := files.Leaf("serving-kube-apiserver")
+	clientCert, clientKey := files.Leaf("client-supervisor")
 	values := [][2]string{
 		{"bind-address", "127.0.0.1"},
 		{"secure-port", fmt.Sprint(control.APIServerPort)},
@@ -116,6 +117,11 @@ func arguments(cfg *config.Config, files pki.Files, store datastore.Access) []st
 		{"requestheader-username-headers", "X-Remote-User"},
 		{"requestheader-group-headers", "X-Remote-Group"},
 		{"requestheader-extra-headers-prefix", "X-Remote-Extra-"},
+		// K3s reaches kubelets through its tunnels; the emulator connects directly.
+		{"kubelet-preferred-address-types", "InternalIP,ExternalIP,Hostname"},
+		{"kubelet-certificate-authority", files.ServerCA},
+		{"kubelet-client-certificate", clientCert},
+		{"kubelet-client-key", clientKey},
 		{"anonymous-auth", "false"},
 		{"authorization-mode", "Node,RBAC"},
 		{"enable-bootstrap-token-auth", "true"},

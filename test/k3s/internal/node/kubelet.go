@@ -30,6 +30,7 @@ const (
 // Kubelet registers a Node and keeps it alive.
 type Kubelet struct {
 	spec   *Spec
+	access *rest.Config
 	kube   kubernetes.Interface
 	dialer *connrotation.Dialer
 	// reported is when the status was last written.
@@ -48,14 +49,21 @@ func NewKubelet(spec *Spec, cfg *rest.Config) (*Kubelet, error) {
 	if err != nil {
 		return nil, fmt.Errorf("kubelet client: %w", err)
 	}
-	return &Kubelet{spec: spec, kube: kube, dialer: dialer}, nil
+	return &Kubelet{spec: spec, access: cfg, kube: kube, dialer: dialer}, nil
 }
 
 // Register creates the Node, or takes up the one that is there, and returns
-// when that has worked.
+// when that has worked. A real kubelet keeps running until the context ends.
 func (k *Kubelet) Register(ctx context.Context) error {
+	register := k.register
+	if k.spec.realKubelet {
+		if err := startRealKubelet(ctx, k.spec, k.access); err != nil {
+			return err
+		}
+		register = k.completeNode
+	}
 	for {
-		err := k.register(ctx)
+		err := register(ctx)
 		if err == nil {
 			logrus.Infof("Successfully registered node %s", k.spec.Name)
 			return nil
@@ -85,6 +93,10 @@ func (k *Kubelet) register(ctx context.Context) error {
 		return err
 	}
 	k.reported = time.Now()
+	return k.annotate(ctx)
+}
+
+func (k *Kubelet) annotate(ctx context.Context) error {
 	return k.patch(ctx, map[string]any{"metadata": map[string]any{"annotations": k.spec.Annotations}})
 }
 
@@ -98,8 +110,11 @@ func (k *Kubelet) patch(ctx context.Context, change map[string]any, subresources
 }
 
 // Run sends heartbeats until the context ends. A Node that was deleted isn't
-// made again: a kubelet doesn't either.
+// made again: a kubelet doesn't either. Run returns at once if a real kubelet sends the heartbeats.
 func (k *Kubelet) Run(ctx context.Context) {
+	if k.spec.realKubelet {
+		return
+	}
 	ticker := time.NewTicker(heartbeatInterval)
 	defer ticker.Stop()
 	for {

@@ -1,5 +1,5 @@
-// Package node plays the kubelet: it registers the Node, keeps it alive, and
-// finishes pods that are deleted. No pod ever runs.
+// Package node provides a machine's Node. On a machine that has a real kubelet and containerd, it runs them.
+// Otherwise a stand-in registers the Node, keeps it alive and finishes deleted pods, and no pod runs.
 package node
 
 import (
@@ -34,6 +34,11 @@ type Spec struct {
 	ProviderID string
 	// Annotations are K3s' own.
 	Annotations map[string]string
+
+	// realKubelet selects the real kubelet, which also needs the agent's directory and the user's arguments.
+	realKubelet bool
+	agentDir    string
+	kubeletArgs []string
 }
 
 // NewSpec reads the node's part of a configuration. disableCCM is what the
@@ -47,7 +52,13 @@ func NewSpec(cfg *config.Config, disableCCM bool) (*Spec, error) {
 	if err != nil {
 		return nil, err
 	}
-	spec := &Spec{Name: cfg.NodeName, IPs: cfg.NodeIPs, Labels: labels, Taints: taints}
+	spec := &Spec{
+		Name: cfg.NodeName, IPs: cfg.NodeIPs, Labels: labels, Taints: taints,
+		// Beside a real server there is no agent, and so no certificate for a kubelet.
+		realKubelet: runsPods() && cfg.Command != config.CommandNode,
+		agentDir:    cfg.AgentDir(),
+		kubeletArgs: cfg.KubeletArgs,
+	}
 	cloudProvider, kubeletIPs := "", 1
 	if !disableCCM {
 		// Only with its cloud controller does K3s pass two addresses to the kubelet.

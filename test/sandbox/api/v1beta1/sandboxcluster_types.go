@@ -8,6 +8,9 @@ import (
 // ClusterFinalizer keeps a SandboxCluster until its endpoint is closed.
 const ClusterFinalizer = "sandboxcluster.infrastructure.cluster.x-k8s.io"
 
+// PodsAnnotation with the value "true" on a Cluster gives its new machines a real kubelet and container runtime.
+const PodsAnnotation = "sandbox.infrastructure.cluster.x-k8s.io/pods"
+
 // ReadyCondition of a SandboxCluster and a SandboxMachine.
 const ReadyCondition = "Ready"
 

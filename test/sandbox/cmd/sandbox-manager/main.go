@@ -39,6 +39,7 @@ func run(ctx context.Context) error {
 	flag.StringVar(&host.LogDir, "log-dir", "/run/environment/logs/machines", "folder for the machines' logs")
 	flag.StringVar(&host.BinDir, "bin-dir", "", "folder of the test programs")
 	flag.StringVar(&host.AssetsDir, "assets-dir", "", "folder with a kube-apiserver and kubectl that go before those in bin-dir")
+	flag.StringVar(&host.PodsDir, "pods-dir", "", "folder of the kubelet and the container runtime, for machines that run pods")
 	flag.StringVar(&host.K3sBinary, "k3s-binary", "", "real K3s binary that servers run instead of the emulator")
 	flag.StringVar(&host.Bridge, "bridge", "br0", "bridge that machines are plugged into")
 	flag.DurationVar(&host.RestartDelay, "restart-delay", 0, "takes the place of every unit's RestartSec if not zero")
