@@ -6,6 +6,8 @@ set -eu
 # Each entry is BINARY:DEBIAN-PACKAGE.
 needed="ip:iproute2 bwrap:bubblewrap nsenter:util-linux cloud-init:cloud-init"
 [ "$1" = demo ] || needed="$needed jq:jq openssl:openssl curl:curl wget:wget"
+# The tests of the node tasks check their scripts and units.
+[ "$1" = demo ] || needed="$needed shellcheck:shellcheck busybox:busybox systemd-analyze:systemd"
 [ "$1" != docker ] || needed="$needed mmdebstrap:mmdebstrap iptables:iptables setpriv:util-linux"
 [ -z "${CAPK3S_ONLINE:-}" ] || needed="$needed slirp4netns:slirp4netns"
 
