@@ -54,6 +54,8 @@ type cluster struct {
 	image string
 	// external says that the servers have a datastore outside, and no etcd members.
 	external bool
+	// pods gives every machine a real kubelet and container runtime. It must be set before the Cluster is created.
+	pods     bool
 	workload *environment.Workload
 	// history is that of etcd, where the servers are real K3s.
 	history *environment.EtcdHistory
@@ -62,9 +64,9 @@ type cluster struct {
 }
 
 // newCluster creates the objects of a cluster in a namespace of its own. What is left of it ends with the test.
-func newCluster(t testing.TB, name string, servers, workers int32) *cluster {
+func newCluster(t testing.TB, name string, servers, workers int32, before ...func(*cluster)) *cluster {
 	t.Helper()
-	return newClusterAt(t, management, name, version, servers, workers)
+	return newClusterAt(t, management, name, version, servers, workers, before...)
 }
 
 // newClusterAt creates them in the given management cluster, and for the given version of K3s. Something else can be
@@ -91,6 +93,12 @@ func newClusterAt(t testing.TB, at *environment.Management, name, version string
 
 func (c *cluster) create(ctx context.Context, object client.Object) {
 	c.t.Helper()
+	if c.pods {
+		c.requirePodBinaries()
+		if cluster, ok := object.(*clusterv1.Cluster); ok {
+			metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, infrav1.PodsAnnotation, "true")
+		}
+	}
 	require.NoErrorf(c.t, c.at.Client.Create(ctx, object), "creating %T %s", object, object.GetName())
 }
 

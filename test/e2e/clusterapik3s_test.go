@@ -113,7 +113,7 @@ const olderManager = client.FieldOwner("manager")
 const clientCA = secret.Purpose("cca")
 
 // newOlderCluster creates a cluster of one server and one worker as cluster-api-k3s does, and returns when both are Nodes.
-func newOlderCluster(t testing.TB, at *environment.Management, name string) *olderCluster {
+func newOlderCluster(t testing.TB, at *environment.Management, name string, before ...func(*cluster)) *olderCluster {
 	t.Helper()
 	ctx := context.Background()
 	o := &olderCluster{
@@ -121,8 +121,14 @@ func newOlderCluster(t testing.TB, at *environment.Management, name string) *old
 		token:   hex.EncodeToString([]byte(utilrand.String(16))), cas: map[secret.Purpose]*certs.KeyPair{},
 	}
 	o.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: o.namespace}})
+	for _, do := range before {
+		do(o.cluster)
+	}
 	t.Cleanup(o.switchOff)
 	require.NoError(t, at.Apply(ctx, []byte(strings.NewReplacer("NAMESPACE", o.namespace, "NAME", name, "VERSION", olderVersion).Replace(olderManifests))))
+	if o.pods {
+		o.patch(get(o.cluster, &clusterv1.Cluster{}), fmt.Sprintf(`{"metadata":{"annotations":{%q:"true"}}}`, infrav1.PodsAnnotation))
+	}
 	o.eventually("an endpoint", func(ctx context.Context) error {
 		cluster := &clusterv1.Cluster{}
 		if err := at.Client.Get(ctx, client.ObjectKey{Namespace: o.namespace, Name: name}, cluster); err != nil {

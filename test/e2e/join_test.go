@@ -86,6 +86,7 @@ func (c *cluster) boot(name string, userData []byte) *machine.Machine {
 	ctx := context.Background()
 	m, err := c.at.Host.Create(ctx, machine.Config{
 		Namespace: c.namespace, Name: name, ProviderID: "sandbox:///" + c.namespace + "/" + name, UserData: userData,
+		Pods: c.pods,
 	})
 	require.NoError(c.t, err)
 	c.t.Cleanup(func() { require.NoError(c.t, m.Delete(ctx)) })
