@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -24,6 +25,7 @@ type Manager struct {
 
 	mu       sync.Mutex
 	services map[string]*service
+	stopping atomic.Bool
 }
 
 // Request is one systemctl command line, without the program's name.
@@ -82,6 +84,7 @@ func (m *Manager) startWith(s *service) *job {
 
 // StopAll stops every service, as a shutdown does.
 func (m *Manager) StopAll() {
+	m.stopping.Store(true)
 	m.mu.Lock()
 	services := make([]*service, 0, len(m.services))
 	for _, s := range m.services {

@@ -4,10 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"sync"
 	"syscall"
 	"time"
@@ -17,8 +15,8 @@ import (
 type State struct {
 	// Active is "inactive", "activating", "active", "deactivating" or "failed".
 	Active string
-	// Sub is "dead", "start-pre", "start", "running", "exited", "auto-restart",
-	// "stop-sigterm" or "failed".
+	// Sub is "dead", "start-pre", "start", "start-post", "running", "exited",
+	// "auto-restart", "stop-sigterm" or "failed".
 	Sub string
 	// MainPID is 0 when no main process runs.
 	MainPID int
@@ -91,6 +89,9 @@ func (s *service) start() *job {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
+	case s.cancel == nil && !s.unit.conditionsHold():
+		s.job = newJob()
+		s.job.finish(nil)
 	case s.cancel == nil:
 		ctx, cancel := context.WithCancel(context.Background())
 		s.cancel, s.done, s.job = cancel, make(chan struct{}), newJob()
@@ -154,7 +155,7 @@ func (s *service) run(ctx context.Context, done chan struct{}) {
 			return
 		}
 		// The unit's own delay counts, because the sandbox may wait for a different time.
-		if limit.reached(time.Since(begun) + s.loaded().RestartDelay) {
+		if !s.loaded().NoStartLimit && limit.reached(time.Since(begun) + s.loaded().RestartDelay) {
 			s.finish(ctx, errStartLimit)
 			return
 		}
@@ -199,74 +200,6 @@ func (s *service) finish(ctx context.Context, err error) {
 	default:
 		s.state.Active, s.state.Sub = "failed", "failed"
 	}
-}
-
-// attempt starts the service once, finishes the job when it is up, and returns
-// when its main process has ended: nil for a clean exit.
-func (s *service) attempt(ctx context.Context, attempt *job) error {
-	env, err := s.loaded().environ()
-	if err != nil {
-		return s.failed(err)
-	}
-	s.update(func(st *State) { st.Active, st.Sub, st.Result = "activating", "start-pre", "success" })
-	for _, command := range s.loaded().StartPre {
-		if err := s.wait(ctx, s.command(command, env)); err != nil && !command.MayFail {
-			return s.failed(err)
-		}
-	}
-	s.update(func(st *State) { st.Sub = "start" })
-	if s.loaded().Type == "oneshot" {
-		for _, command := range s.loaded().Start {
-			if err := s.wait(ctx, s.command(command, env)); err != nil && !command.MayFail {
-				return s.failed(err)
-			}
-		}
-		return nil
-	}
-	return s.runMain(ctx, attempt, env)
-}
-
-func (s *service) runMain(ctx context.Context, attempt *job, env map[string]string) error {
-	if len(s.loaded().Start) != 1 {
-		return s.failed(fmt.Errorf("%s has %d commands, want one", s.loaded().Name, len(s.loaded().Start)))
-	}
-	up := func() {
-		s.update(func(st *State) { st.Active, st.Sub = "active", "running" })
-		attempt.finish(nil)
-	}
-	var socket *net.UnixConn
-	if s.loaded().Type == "notify" {
-		path := filepath.Join(s.notifyDir, s.loaded().Name)
-		var err error
-		if socket, err = listenNotify(path); err != nil {
-			return s.failed(err)
-		}
-		defer socket.Close()
-		env["NOTIFY_SOCKET"] = path
-	}
-	cmd := s.command(s.loaded().Start[0], env)
-	started := func() {
-		s.update(func(st *State) { st.MainPID = cmd.Process.Pid })
-		if socket == nil {
-			up()
-			return
-		}
-		go awaitReady(socket, cmd.Process.Pid, up)
-	}
-	err := s.waitStarted(ctx, cmd, started)
-	if cmd.Process != nil && s.loaded().KillMode != "process" {
-		s.signal(cmd, syscall.SIGTERM) // Its children end with it.
-	}
-	wasUp := s.current().Active == "active"
-	s.update(func(st *State) { st.MainPID = 0 })
-	if err != nil {
-		return s.failed(err)
-	}
-	if !wasUp {
-		s.update(func(st *State) { st.Result = "protocol" })
-		return errProtocol
-	}
-	return nil
 }
 
 // failed records how a command ended and returns the job's error.

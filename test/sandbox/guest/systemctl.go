@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"net"
 	"path/filepath"
-	"strconv"
 	"strings"
 )
 
@@ -92,11 +91,16 @@ func (m *Manager) systemctl(args []string) Response {
 	if err != nil {
 		return Response{Stderr: "systemctl: " + err.Error() + "\n", Code: 1}
 	}
-	if c.verb == "daemon-reload" || c.verb == "daemon-reexec" {
-		if err := m.reload(); err != nil {
-			return Response{Stderr: "Failed to reload daemon: " + err.Error() + "\n", Code: 1}
+	switch c.verb {
+	case "daemon-reload", "daemon-reexec":
+		return m.reloadCall()
+	case "show-environment":
+		return Response{Stdout: "LANG=" + defaultLang + "\nPATH=" + defaultPath + "\n"}
+	case "is-system-running":
+		if m.stopping.Load() {
+			return Response{Stdout: "stopping\n", Code: 1}
 		}
-		return Response{}
+		return Response{Stdout: "running\n"}
 	}
 	handlers := map[string]func(call, string) Response{
 		"start": m.start, "restart": m.restart, "try-restart": m.restart, "stop": m.stop,
@@ -122,6 +126,13 @@ func (m *Manager) systemctl(args []string) Response {
 		all.Stdout = ""
 	}
 	return all
+}
+
+func (m *Manager) reloadCall() Response {
+	if err := m.reload(); err != nil {
+		return Response{Stderr: "Failed to reload daemon: " + err.Error() + "\n", Code: 1}
+	}
+	return Response{}
 }
 
 func (m *Manager) start(c call, unit string) Response {
@@ -180,6 +191,12 @@ func (m *Manager) enableCall(c call, unit string) Response {
 	}
 	if err != nil {
 		return Response{Code: 1, Stderr: "Failed to enable unit: " + err.Error() + "\n"}
+	}
+	if c.quiet {
+		text = ""
+	}
+	if response := m.reloadCall(); response.Code != 0 {
+		return response
 	}
 	if c.now {
 		response := m.start(c, unit)
@@ -245,38 +262,6 @@ func (m *Manager) isEnabled(_ call, unit string) Response {
 		return Response{Stdout: "disabled\n", Code: 1}
 	}
 	return Response{Stdout: "enabled\n"}
-}
-
-func (m *Manager) show(c call, unit string) Response {
-	state := m.state(unit)
-	values := map[string]string{
-		"Id": unit, "ActiveState": state.Active, "SubState": state.Sub, "Result": state.Result,
-		"MainPID": strconv.Itoa(state.MainPID), "NRestarts": strconv.Itoa(state.Restarts),
-		"ExecMainStatus": strconv.Itoa(state.ExitStatus), "LoadState": m.loadState(unit),
-	}
-	names := c.properties
-	if len(names) == 0 {
-		names = []string{"Id", "LoadState", "ActiveState", "SubState", "Result", "MainPID", "NRestarts", "ExecMainStatus"}
-	}
-	var out strings.Builder
-	for _, name := range names {
-		value, known := values[name]
-		switch {
-		case !known: // as systemctl: an unknown property prints nothing
-		case c.value:
-			fmt.Fprintln(&out, value)
-		default:
-			fmt.Fprintf(&out, "%s=%s\n", name, value)
-		}
-	}
-	return Response{Stdout: out.String()}
-}
-
-func (m *Manager) loadState(unit string) string {
-	if _, err := m.get(unit); err != nil {
-		return "not-found"
-	}
-	return "loaded"
 }
 
 func (m *Manager) status(c call, unit string) Response {

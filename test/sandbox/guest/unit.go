@@ -13,6 +13,12 @@ import (
 	"time"
 )
 
+// These are the values of PATH and LANG that every unit inherits.
+const (
+	defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+	defaultLang = "C.UTF-8"
+)
+
 // Unit is a service as its unit file and drop-ins describe it. Only the
 // directives that change what the service manager does are kept.
 type Unit struct {
@@ -21,8 +27,14 @@ type Unit struct {
 	// Type is "simple", "exec", "oneshot" or "notify"; default "simple".
 	Type string
 	// StartPre run one after the other before Start; Start has one command,
-	// or several for a oneshot.
-	StartPre, Start []Command
+	// or several for a oneshot. StartPost run once the service has started.
+	StartPre, Start, StartPost []Command
+	// RequiredPaths must all exist, or a start is skipped.
+	RequiredPaths []string
+	// NoStartLimit is true if the service is restarted however often it fails.
+	NoStartLimit bool
+	// DropIns are the paths of the drop-ins, in the order in which they apply.
+	DropIns []string
 	// Environment holds NAME=value assignments; EnvironmentFiles are read at
 	// each start, those with a leading "-" may be missing.
 	Environment, EnvironmentFiles []string
@@ -42,7 +54,7 @@ type Unit struct {
 	WantedBy []string
 }
 
-// Command is one line of ExecStart or ExecStartPre.
+// Command is one line of ExecStart, ExecStartPre or ExecStartPost.
 type Command struct {
 	Words []string
 	// MayFail is the "-" prefix: a failure doesn't count.
@@ -71,6 +83,7 @@ func loadUnit(dir, name string) (*Unit, error) {
 		return nil, fmt.Errorf("listing drop-ins of %s: %w", name, err)
 	}
 	slices.Sort(dropIns)
+	unit.DropIns = dropIns
 	for _, file := range append(files, dropIns...) {
 		data, err := os.ReadFile(file)
 		if err != nil {
@@ -126,6 +139,12 @@ func (u *Unit) set(key, value string) error {
 		u.Start, err = addCommand(u.Start, value)
 	case "Service.ExecStartPre":
 		u.StartPre, err = addCommand(u.StartPre, value)
+	case "Service.ExecStartPost":
+		u.StartPost, err = addCommand(u.StartPost, value)
+	case "Unit.ConditionPathExists":
+		u.RequiredPaths = addOrReset(u.RequiredPaths, value, []string{value})
+	case "Unit.StartLimitIntervalSec":
+		u.NoStartLimit = value == "0"
 	case "Service.EnvironmentFile":
 		u.EnvironmentFiles = addOrReset(u.EnvironmentFiles, value, []string{value})
 	case "Service.Environment":
@@ -178,11 +197,22 @@ func (u *Unit) specifiers(value string) string {
 	return strings.NewReplacer("%%", "%", "%n", u.Name, "%N", bare, "%p", bare, "%H", host).Replace(value)
 }
 
+// conditionsHold evaluates ConditionPathExists, in which a leading "!" negates the test.
+func (u *Unit) conditionsHold() bool {
+	for _, path := range u.RequiredPaths {
+		path, negated := strings.CutPrefix(path, "!")
+		if _, err := os.Stat(path); (err == nil) == negated {
+			return false
+		}
+	}
+	return true
+}
+
 // environ is the environment of the unit's commands, as a map.
 func (u *Unit) environ() (map[string]string, error) {
 	env := map[string]string{
-		"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-		"LANG": "C.UTF-8",
+		"PATH": defaultPath,
+		"LANG": defaultLang,
 		// As the machine has them.
 		"GOGC": os.Getenv("GOGC"), "GOMAXPROCS": os.Getenv("GOMAXPROCS"),
 	}

@@ -1,4 +1,4 @@
-// Package systemdcases records how systemd behaves where bootstrap data and K3s' units depend on it.
+// Package systemdcases records how systemd behaves where bootstrap data, node tasks and K3s' units depend on it.
 //
 // "make test-docker" runs the cases against a real systemd, and the tests of the sandbox run them against its service manager.
 // Take the result of a new case from the real systemd.
@@ -117,6 +117,61 @@ var cases = []struct{ name, script, output string }{
 		`unit fast Restart=always ExecStart=/bin/false
 		systemctl start --no-block fast; await has fast ActiveState failed; systemctl is-active fast`,
 		"failed",
+	},
+	{
+		"a service without a start limit is restarted",
+		`unit endless Restart=always ExecStart=/bin/false '[Unit]' StartLimitIntervalSec=0
+		restarted() { [ "$(systemctl show --value --property=NRestarts endless)" -gt 6 ]; }
+		systemctl start --no-block endless; await restarted; systemctl stop endless; echo restarted`,
+		"restarted",
+	},
+	{
+		"ExecStartPost runs after the notification, and the service is activating until it ends",
+		`printf '%s\n' 'use Socket; select undef, undef, undef, 0.1 until -e "/tmp/notify"; socket S, AF_UNIX, SOCK_DGRAM, 0;' \
+			'send S, "READY=1", 0, pack_sockaddr_un $ENV{NOTIFY_SOCKET}; sleep' >/tmp/post.pl
+		unit post Type=notify 'ExecStart=/usr/bin/perl /tmp/post.pl' 'ExecStartPost=/bin/sh -c "touch /tmp/post; until test -e /tmp/go; do sleep 0.1; done"'
+		systemctl start --no-block post; await has post SubState start; result test -e /tmp/post
+		touch /tmp/notify; await test -e /tmp/post; systemctl is-active post; systemctl show --value --property=SubState post
+		touch /tmp/go; await systemctl is-active post; systemctl stop post`,
+		"fails\nactivating\nstart-post",
+	},
+	{
+		"ExecStartPost does not run if the service exits before it notifies",
+		`unit early Type=notify ExecStart=/bin/false 'ExecStartPost=/bin/touch /tmp/early'
+		result systemctl start early; result test -e /tmp/early`,
+		"fails\nfails",
+	},
+	{
+		"a failing ExecStartPost stops the service, unless it has a minus",
+		`unit strict 'ExecStart=/bin/sleep 600' ExecStartPost=/bin/false; result systemctl start strict; systemctl is-active strict
+		unit lenient 'ExecStart=/bin/sleep 600' ExecStartPost=-/bin/false; result systemctl start lenient; systemctl is-active lenient
+		systemctl stop lenient`,
+		"fails\nfailed\nok\nactive",
+	},
+	{
+		"an unmet condition skips the start without an error",
+		`unit conditional 'ExecStart=/bin/sleep 600' '[Unit]' ConditionPathExists=/tmp/condition
+		result systemctl start conditional; systemctl is-active conditional
+		touch /tmp/condition; systemctl start conditional; systemctl is-active conditional; systemctl stop conditional`,
+		"ok\ninactive\nactive",
+	},
+	{
+		"enable reloads the units",
+		`unit changed Environment=A=1 'ExecStart=/bin/sleep 600'; systemctl start changed; echo Environment=B=2 >>changed.service
+		systemctl enable --quiet changed; systemctl show --value --property=Environment changed; systemctl disable --quiet --now changed`,
+		"A=1 B=2",
+	},
+	{
+		"show prints the effective settings",
+		`mkdir shown.service.d; printf '%s\n' '[Service]' ExecStart= "ExecStart=/bin/echo 'a b' --c=d \$E" >shown.service.d/z.conf; : >shown.service.d/10.conf
+		unit shown Type=notify ExecStart=/bin/false EnvironmentFile=-/tmp/%N EnvironmentFile=/tmp/other
+		for property in LoadState Type ExecStart EnvironmentFiles DropInPaths; do
+			systemctl show --value --property=$property shown | sed 's/ ; start_time=.*/ }/'
+		done
+		systemctl show --value --property=LoadState missing; systemctl show-environment | grep -c ^PATH=`,
+		"loaded\nnotify\n{ path=/bin/echo ; argv[]=/bin/echo a b --c=d $E ; ignore_errors=no }\n" +
+			"/tmp/shown (ignore_errors=yes)\n/tmp/other (ignore_errors=no)\n" +
+			"/etc/systemd/system/shown.service.d/10.conf /etc/systemd/system/shown.service.d/z.conf\nnot-found\n1",
 	},
 	{
 		"journal has the last lines of a unit",
