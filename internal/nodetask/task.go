@@ -45,6 +45,9 @@ type Task struct {
 	// letters, digits and the characters "._:+-", and begins with a letter or digit.
 	ID string
 	// Script is a POSIX shell script. It must be idempotent, because it starts again if it is interrupted.
+	//
+	// It runs with "set -eu", can call the [FileFunctions], and finds its inputs in the directory $TASK_INPUTS and the K3s data
+	// directory in $TASK_DATA_DIR. "fail REASON MESSAGE" ends it with that Status. Its output goes to the journal.
 	Script []byte
 	// Inputs are files for the script, by name. They may be secret, and are deleted from the host when the task ends.
 	Inputs map[string][]byte
@@ -62,7 +65,8 @@ func (t Task) MarshalText() ([]byte, error) { return fmt.Append(nil, t), nil }
 type State string
 
 const (
-	// Pending means that the Pod is starting, or that a different task is running on the host.
+	// Pending means that the Pod is starting, that its kubelet is unreachable, or that a different task is running on the host.
+	// An earlier call may have started the task.
 	Pending State = "Pending"
 	// Running means that the host has the task and will run it to a result, even if it reboots.
 	Running State = "Running"
@@ -82,6 +86,7 @@ type Status struct {
 // Runner runs tasks on the hosts of one cluster. Each call returns within about 10 seconds, even if the cluster does not respond.
 type Runner interface {
 	// Run starts the task unless the host already has one with that ID, waits a few seconds at most, and returns its status.
+	// If the task cannot start, Run deletes the Pod and returns an error that gives the cause and the remedy.
 	Run(ctx context.Context, host Host, task Task) (Status, error)
 	// Clean removes the unit, the task files and the Pod. It returns false while its Pod is starting or a task is running.
 	Clean(ctx context.Context, host Host) (done bool, err error)

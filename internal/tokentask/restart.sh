@@ -1,2 +1,20 @@
-# restart
-exit 1
+# Restarts K3s with the next tokens, unless it already runs with them.
+is_staged "$next" || fail NotStaged "The new tokens are not staged on this server."
+
+await_ready() {
+	until systemctl is-active --quiet k3s.service; do
+		sleep 0.2
+	done
+}
+
+# After a reboot, this task resumes while K3s is starting. That start may already use the next tokens.
+systemctl start --no-block k3s.service
+await_ready
+if [ "$(current)" != "$next" ]; then
+	write "$state/requested" "$next"
+	# This command fails if the first attempt fails. systemd then tries the other candidates.
+	systemctl restart k3s.service || true
+	await_ready
+fi
+[ "$(current)" = "$next" ] ||
+	fail FellBack "K3s did not start with the new tokens, and runs with earlier ones. For details, run journalctl -u k3s on the server."

@@ -1,4 +1,8 @@
 // Package tokentask builds the node tasks that change the tokens of a K3s server.
+//
+// The server can start at every instant, including after a power cut during any of the tasks. Stage installs a selector that runs
+// before each start of K3s, and tries other tokens if the previous start failed. So the server finds the token that decrypts the
+// datastore without the operator.
 package tokentask
 
 import (
@@ -22,6 +26,20 @@ const (
 )
 
 var (
+	//go:embed state.sh
+	stateFunctions string
+	//go:embed common.sh
+	commonFunctions string
+	//go:embed config.sh
+	configFunctions string
+	//go:embed service.sh
+	serviceFunctions string
+
+	//go:embed selector.sh
+	selectorScript string
+	//go:embed selector.conf
+	selectorDropIn string
+
 	//go:embed stage.sh
 	stageScript string
 	//go:embed restart.sh
@@ -31,6 +49,9 @@ var (
 	//go:embed unstage.sh
 	unstageScript string
 )
+
+// script returns a task's script, preceded by the functions that all tasks share.
+func script(text string) []byte { return []byte(stateFunctions + commonFunctions + text) }
 
 // Pair holds tokens as they are written into the K3s configuration (full K10 form). Hash is k3s.TokenHash of the server password.
 // Agent may be empty.
@@ -56,22 +77,26 @@ func both(previous, next Pair) map[string][]byte {
 // Stage enables the server to start with either pair, without restarting it. It keeps the pairs of earlier rotations. It fails with
 // UnsupportedConfigReason, and changes nothing, if the selected pair would not take effect or if Finish could not store it.
 func Stage(id string, previous, next Pair) nodetask.Task {
-	return nodetask.Task{ID: id, Script: []byte(stageScript), Inputs: both(previous, next)}
+	inputs := both(previous, next)
+	inputs["selector.sh"] = []byte(nodetask.FileFunctions + stateFunctions + selectorScript)
+	inputs["selector.conf"] = []byte(selectorDropIn)
+	return nodetask.Task{ID: id, Script: script(configFunctions + serviceFunctions + stageScript), Inputs: inputs}
 }
 
 // Restart restarts K3s with next, unless it already runs with next, and waits until it is ready. It fails with NotStagedReason or
 // FellBackReason.
 func Restart(id string, next Pair) nodetask.Task {
-	return nodetask.Task{ID: id, Script: []byte(restartScript), Inputs: next.inputs("next")}
+	return nodetask.Task{ID: id, Script: script(restartScript), Inputs: next.inputs("next")}
 }
 
 // Finish writes next into the K3s configuration, and removes the selector and all pairs. It succeeds on a server that was never
 // staged, and fails with NotStagedReason or FellBackReason unless K3s last became ready with next.
 func Finish(id string, next Pair) nodetask.Task {
-	return nodetask.Task{ID: id, Script: []byte(finishScript), Inputs: next.inputs("next")}
+	return nodetask.Task{ID: id, Script: script(configFunctions + finishScript), Inputs: next.inputs("next")}
 }
 
 // Unstage reverts Stage. It fails with InUseReason, and changes nothing, if K3s runs with next or the re-encryption has begun.
+// It keeps previous if K3s runs with that pair or if the pairs of an earlier rotation remain.
 func Unstage(id string, previous, next Pair) nodetask.Task {
-	return nodetask.Task{ID: id, Script: []byte(unstageScript), Inputs: both(previous, next)}
+	return nodetask.Task{ID: id, Script: script(unstageScript), Inputs: both(previous, next)}
 }
