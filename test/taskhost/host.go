@@ -1,0 +1,209 @@
+// Package taskhost runs the real scripts of node tasks in a bubblewrap sandbox, with a small stand-in for systemd and K3s.
+//
+// It is for tests that need many hosts or many states of a host. "make test-docker" runs the same scripts under real systemd.
+package taskhost
+
+import (
+	"bytes"
+	"context"
+	_ "embed"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/test/programs"
+)
+
+// These are paths on a Host.
+const (
+	DataDir = "/var/lib/rancher/k3s"
+	Config  = "/etc/rancher/k3s/config.yaml"
+	// Datastore holds the password with which K3s becomes ready.
+	Datastore = "/test/datastore"
+	// Starts lists the password of each start of K3s.
+	Starts = "/test/starts"
+	// Journal holds the output of the units.
+	Journal = "/test/journal"
+	// Hold keeps the task unit from running for as long as the file exists.
+	Hold = "/test/hold"
+	// Properties has a file for each property of k3s.service, "manager" for systemd's environment and "system" for its state.
+	Properties = "/test/properties/"
+)
+
+// timeout ends a script that waits forever.
+const timeout = 2 * time.Minute
+
+//go:embed systemctl.sh
+var systemctl string
+
+// Host is a set of directories that stand for the file systems of a K3s server.
+type Host struct {
+	// BusyBox replaces the shell and the utilities with those of BusyBox.
+	BusyBox bool
+	// Mounts are further arguments for bwrap.
+	Mounts []string
+
+	t    *testing.T
+	root string
+}
+
+// New returns a server on which K3s runs with the password "old".
+func New(t *testing.T) *Host {
+	t.Helper()
+	programs.Skip(t, programs.Installed("bwrap", "busybox", "shellcheck", "systemd-analyze"))
+	h := &Host{t: t, root: t.TempDir()}
+	for path, content := range map[string]string{
+		Config:                          "token: old\n",
+		DataDir + "/server/token":       "K10abc::server:old\n",
+		DataDir + "/server/cred/passwd": "",
+		Datastore:                       "old",
+		Starts:                          "",
+		Journal:                         "",
+		"/run/k3s.state":                "active",
+		"/run/k3s.service":              "",
+		"/run/systemd/system/.keep":     "",
+		"/test/bin/systemctl":           systemctl,
+		Properties + "LoadState":        "loaded\n",
+		Properties + "Type":             "notify\n",
+		Properties + "ExecStart":        ExecStart("server"),
+		Properties + "Environment":      "\n",
+		Properties + "EnvironmentFiles": "/etc/default/k3s (ignore_errors=yes)\n/etc/systemd/system/k3s.service.env (ignore_errors=yes)\n",
+		Properties + "manager":          "LANG=C\n",
+		Properties + "system":           "running\n",
+
+		"/etc/systemd/system/k3s.service":                     "[Service]\nType=notify\nExecStart=/bin/true\n",
+		"/etc/systemd/system/k3s.service.d/10-no-rejoin.conf": "[Service]\n",
+	} {
+		h.Write(path, content)
+	}
+	require.NoError(t, os.Chmod(h.Path("/test/bin/systemctl"), 0o755))
+	for _, name := range []string{"sync", "sleep"} {
+		require.NoError(t, os.Symlink("/bin/true", h.Path("/test/bin/"+name)))
+	}
+	return h
+}
+
+// ExecStart returns that property of k3s.service for the given arguments of K3s.
+func ExecStart(arguments string) string {
+	return "{ path=/usr/local/bin/k3s ; argv[]=/usr/local/bin/k3s " + arguments + " ; ignore_errors=no }\n"
+}
+
+// Exec runs a command as root on the host. It is a nodetask.Shell.
+func (h *Host) Exec(ctx context.Context, command []string, stdin io.Reader, stdout, stderr io.Writer) error {
+	args := []string{"--unshare-user", "--uid", "0", "--gid", "0", "--unshare-pid", "--die-with-parent", "--dev", "/dev", "--proc", "/proc", "--tmpfs", "/tmp"}
+	for _, dir := range []string{"/usr", "/bin", "/sbin", "/lib", "/lib64"} {
+		args = append(args, "--ro-bind-try", dir, dir)
+	}
+	for _, dir := range []string{"/etc", "/var", "/run", "/test"} {
+		args = append(args, "--bind", h.Path(dir), dir)
+	}
+	// The stand-ins come first in the PATH that the scripts set.
+	args = append(args, "--tmpfs", "/usr/local", "--symlink", "/test/bin", "/usr/local/sbin")
+	if h.BusyBox {
+		mounts, err := busyBoxMounts()
+		if err != nil {
+			return err
+		}
+		args = append(args, mounts...)
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, "bwrap", append(append(append(args, h.Mounts...), "--chdir", "/", "--"), command...)...)
+	cmd.Env = []string{"PATH=/usr/local/sbin:/usr/bin:/bin"}
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, stdout, stderr
+	return cmd.Run()
+}
+
+func busyBoxMounts() ([]string, error) {
+	busyBox, err := exec.LookPath("busybox")
+	if err != nil {
+		return nil, err
+	}
+	shell, err := filepath.EvalSymlinks("/bin/sh")
+	if err != nil {
+		return nil, err
+	}
+	mounts := []string{"--ro-bind", busyBox, shell}
+	for _, name := range strings.Fields("base64 cat cp find grep mkdir mv rm rmdir sed sha256sum sort tail timeout touch tr") {
+		mounts = append(mounts, "--symlink", busyBox, "/usr/local/bin/"+name)
+	}
+	return mounts, nil
+}
+
+// Run runs a command that must succeed, and returns its output.
+func (h *Host) Run(command ...string) string {
+	h.t.Helper()
+	var out bytes.Buffer
+	require.NoError(h.t, h.Exec(h.t.Context(), command, nil, &out, &out), "%v: %s\n%s", command, &out, h.Read(Journal))
+	return out.String()
+}
+
+// Reboot starts K3s until it is ready, and then resumes the task. It returns the passwords with which K3s was started.
+func (h *Host) Reboot() []string {
+	h.t.Helper()
+	h.Write(Starts, "")
+	h.Run("systemctl", "reboot")
+	return strings.Fields(h.Read(Starts))
+}
+
+// Path returns the location of a path of the host outside the sandbox.
+func (h *Host) Path(path string) string { return filepath.Join(h.root, path) }
+
+// Write writes a file and creates its directory.
+func (h *Host) Write(path, content string) {
+	h.t.Helper()
+	require.NoError(h.t, os.MkdirAll(filepath.Dir(h.Path(path)), 0o755))
+	require.NoError(h.t, os.WriteFile(h.Path(path), []byte(content), 0o644))
+}
+
+// Read returns the content of a file that must exist.
+func (h *Host) Read(path string) string {
+	h.t.Helper()
+	content, err := os.ReadFile(h.Path(path))
+	require.NoError(h.t, err)
+	return string(content)
+}
+
+// Remove removes a file or a directory.
+func (h *Host) Remove(path string) {
+	h.t.Helper()
+	require.NoError(h.t, os.RemoveAll(h.Path(path)))
+}
+
+// Files returns the content of each file, and the target of each link, below the given directories.
+func (h *Host) Files(dirs ...string) map[string]string {
+	h.t.Helper()
+	files := map[string]string{}
+	for _, dir := range dirs {
+		require.NoError(h.t, filepath.WalkDir(h.Path(dir), func(at string, entry fs.DirEntry, err error) error {
+			if err != nil || entry.IsDir() {
+				return err
+			}
+			path := strings.TrimPrefix(at, h.root)
+			if entry.Type() == fs.ModeSymlink {
+				files[path], err = os.Readlink(at)
+			} else {
+				files[path] = h.Read(path)
+			}
+			return err
+		}))
+	}
+	return files
+}
+
+// Shellcheck fails the test if shellcheck finds a problem in a POSIX shell script.
+func Shellcheck(t *testing.T, script string) {
+	t.Helper()
+	// SC2317 reports functions that a script includes but does not call.
+	cmd := exec.Command("shellcheck", "--shell=sh", "--exclude=SC2317", "-")
+	cmd.Stdin = strings.NewReader(script)
+	out, err := cmd.CombinedOutput()
+	require.NoError(t, err, "%s", out)
+}

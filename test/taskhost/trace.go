@@ -1,0 +1,70 @@
+package taskhost
+
+import (
+	_ "embed"
+	"fmt"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+//go:embed trace.sh
+var traceScript []byte
+
+// PowerCuts calls run, and returns a host for each distinct state through which the given directories passed. A power cut can
+// leave only these states if every change is synced before the next one, which PowerCuts asserts.
+func (h *Host) PowerCuts(run func(), dirs ...string) []*Host {
+	h.t.Helper()
+	require.NoError(h.t, os.MkdirAll(h.Path("/test/states"), 0o755))
+	for _, name := range []string{"sync", "mv", "rm"} {
+		h.Remove("/test/bin/" + name)
+		require.NoError(h.t, os.WriteFile(h.Path("/test/bin/"+name), traceScript, 0o755))
+	}
+	run()
+	h.assertSynced(strings.Split(strings.TrimSpace(h.Read("/test/trace")), "\n"))
+
+	copies, err := filepath.Glob(h.Path("/test/states/*"))
+	require.NoError(h.t, err)
+	var hosts []*Host
+	seen := map[string]bool{}
+	for _, dir := range copies {
+		state := fmt.Sprint((&Host{t: h.t, root: dir}).Files(dirs...))
+		if seen[state] {
+			continue
+		}
+		seen[state] = true
+		host := New(h.t)
+		host.Remove("/etc")
+		host.Remove("/var")
+		host.Write(Datastore, h.Read(Datastore))
+		require.NoError(h.t, exec.Command("mv", dir+"/etc", dir+"/var", host.root).Run())
+		hosts = append(hosts, host)
+	}
+	return hosts
+}
+
+// assertSynced checks that a temporary file is synced just before its rename, and that its directory is synced after each rename or
+// removal, before any other change.
+func (h *Host) assertSynced(trace []string) {
+	h.t.Helper()
+	syncs := func(i int, file string) bool {
+		return i >= 0 && i < len(trace) && strings.HasPrefix(trace[i], "sync ") && slices.Contains(strings.Fields(trace[i]), file)
+	}
+	for i, line := range trace {
+		words := slices.DeleteFunc(strings.Fields(line), func(word string) bool { return word[0] == '-' })
+		// Temporary files have no effect, so their removal need not be durable.
+		isTemporary := strings.Contains(path.Base(words[1]), ".capk3s-")
+		if words[0] == "mv" && isTemporary {
+			assert.True(h.t, syncs(i-1, words[1]), "no sync before %q", line)
+		}
+		if words[0] == "mv" || words[0] == "rm" && !isTemporary {
+			assert.True(h.t, syncs(i+1, path.Dir(words[1])), "no sync after %q", line)
+		}
+	}
+}
