@@ -61,6 +61,7 @@ check_editable() {
 		unsupported "$1 cannot be replaced. Make it a regular file in a writable directory."
 }
 
+# shellcheck disable=SC2094 # The file is only read.
 check_config_file() {
 	if ! is_block_style "$1"; then
 		if [ "$1" = "$config" ] || grep -Eq "(^|[^A-Za-z0-9_-])(t|l|log|(agent-)?token(-file)?)[+]?[\"']?[[:space:]]*(:|$)" "$1"; then

@@ -16,5 +16,7 @@ if [ "$(current)" != "$next" ]; then
 	systemctl restart k3s.service || true
 	await_ready
 fi
+remove "$state/requested$new"
+remove "$state/requested"
 [ "$(current)" = "$next" ] ||
 	fail FellBack "K3s did not start with the new tokens, and runs with earlier ones. For details, run journalctl -u k3s on the server."

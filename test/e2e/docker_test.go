@@ -14,11 +14,17 @@ import (
 )
 
 // TestDocker runs the scenarios in which the infrastructure provider or systemd matters, with Cluster API's docker provider.
-// They share an engine, a release and two management clusters, and use two workload clusters.
 func TestDocker(t *testing.T) {
 	engine, err := here.StartDocker(t.Context())
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, engine.Stop()) })
+	t.Run("systemd behaves as recorded", func(t *testing.T) { testSystemd(t, engine) })
+	t.Run("node tasks", func(t *testing.T) { testNodeTasks(t, engine) })
+	t.Run("clusters", func(t *testing.T) { testClusters(t, engine) })
+}
+
+// testClusters runs the scenarios that share a release and two management clusters. They use two workload clusters.
+func testClusters(t *testing.T, engine *environment.Engine) {
 	release := quickstart.Publish(t, here)
 	install := func(n int, name string, variables ...string) *quickstart.User {
 		user := release.NewUser(t, variables...)
@@ -35,7 +41,6 @@ func TestDocker(t *testing.T) {
 			assertUnprivileged(t, engine, pod)
 		}
 	})
-	t.Run("systemd behaves as recorded", func(t *testing.T) { testSystemd(t, engine) })
 	// One cluster at a time: Docker gives a stopped server's address to the next container, so the load balancer of one
 	// cluster could reach a server of the other.
 	t.Run("quick start", func(t *testing.T) { testQuickStart(t, engine, beginner, classUser.At) })
