@@ -47,9 +47,9 @@ func clean(t *testing.T, h *taskhost.Host) bool {
 
 func TestShell_RunsATaskOnceAndCleansUp(t *testing.T) {
 	t.Parallel()
-	for _, busyBox := range []bool{false, true} {
+	for _, shell := range taskhost.Shells {
 		h := taskhost.New(t)
-		h.BusyBox = busyBox
+		h.Shell = shell
 		before := h.Files("/etc", "/var")
 		for _, id := range []string{"a", "a", "b", "b"} {
 			require.Equal(t, Status{State: Succeeded}, run(t, h, copyTask(id)))

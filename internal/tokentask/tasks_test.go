@@ -79,9 +79,9 @@ func (s server) starts() []string { return strings.Fields(s.Read(taskhost.Starts
 
 func TestRotation_RestartsOnceAndLeavesOnlyTheBackdating(t *testing.T) {
 	t.Parallel()
-	for _, busyBox := range []bool{false, true} {
+	for _, shell := range taskhost.Shells {
 		s := newServer(t)
-		s.BusyBox = busyBox
+		s.Shell = shell
 		s.succeed(Stage("", previous, next))
 		assert.Empty(t, s.starts())
 		s.reencrypt("new")

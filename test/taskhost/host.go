@@ -37,6 +37,9 @@ const (
 	Properties = "/test/properties/"
 )
 
+// Shells lists the programs that distributions use as /bin/sh. BusyBox also replaces the utilities.
+var Shells = []string{"dash", "bash", "busybox"}
+
 // timeout ends a script that waits forever.
 const timeout = 2 * time.Minute
 
@@ -45,8 +48,8 @@ var systemctl string
 
 // Host is a set of directories that stand for the file systems of a K3s server.
 type Host struct {
-	// BusyBox replaces the shell and the utilities with those of BusyBox.
-	BusyBox bool
+	// Shell is one of Shells, or empty for the system's /bin/sh.
+	Shell string
 	// Mounts are further arguments for bwrap.
 	Mounts []string
 
@@ -57,7 +60,7 @@ type Host struct {
 // New returns a server on which K3s runs with the password "old".
 func New(t *testing.T) *Host {
 	t.Helper()
-	programs.Skip(t, programs.Installed("bwrap", "busybox", "shellcheck", "systemd-analyze"))
+	programs.Skip(t, programs.Installed("bwrap", "dash", "bash", "busybox", "shellcheck", "systemd-analyze"))
 	h := &Host{t: t, root: t.TempDir()}
 	for path, content := range map[string]string{
 		Config:                          "token: old\n",
@@ -106,8 +109,8 @@ func (h *Host) Exec(ctx context.Context, command []string, stdin io.Reader, stdo
 	}
 	// The stand-ins come first in the PATH that the scripts set.
 	args = append(args, "--tmpfs", "/usr/local", "--symlink", "/test/bin", "/usr/local/sbin")
-	if h.BusyBox {
-		mounts, err := busyBoxMounts()
+	if h.Shell != "" {
+		mounts, err := shellMounts(h.Shell)
 		if err != nil {
 			return err
 		}
@@ -121,8 +124,8 @@ func (h *Host) Exec(ctx context.Context, command []string, stdin io.Reader, stdo
 	return cmd.Run()
 }
 
-func busyBoxMounts() ([]string, error) {
-	busyBox, err := exec.LookPath("busybox")
+func shellMounts(name string) ([]string, error) {
+	program, err := exec.LookPath(name)
 	if err != nil {
 		return nil, err
 	}
@@ -130,9 +133,11 @@ func busyBoxMounts() ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	mounts := []string{"--ro-bind", busyBox, shell}
-	for _, name := range strings.Fields("base64 cat cp find grep mkdir mv rm rmdir sed sha256sum sort tail timeout touch tr") {
-		mounts = append(mounts, "--symlink", busyBox, "/usr/local/bin/"+name)
+	mounts := []string{"--ro-bind", program, shell}
+	if name == "busybox" {
+		for _, utility := range strings.Fields("base64 cat cp find grep mkdir mv rm rmdir sed sha256sum sort tail timeout touch tr") {
+			mounts = append(mounts, "--symlink", program, "/usr/local/bin/"+utility)
+		}
 	}
 	return mounts, nil
 }
