@@ -32,6 +32,31 @@ spec:
       annotations:
         summary: No machine can join cluster {{ $labels.namespace }}/{{ $labels.cluster_name }}, because it has no valid join token.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+    # The sum omits the phase label, so that a change of phase does not reset the alert's timer.
+    - alert: CAPK3sTokenRotationStuck
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_token_rotation_phase{phase=~"Preparing|Staging|Reencrypting|Restarting|Committing|Canceling"}) > 0
+      for: 30m
+      labels: {severity: critical}
+      annotations:
+        summary: The token rotation of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has run for 30 minutes. No machine can join, and no server is remediated.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+    - alert: CAPK3sTokenRotationDelayed
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_token_rotation_phase{phase=~"Pending|CleaningUp"}) > 0
+      for: 2h
+      labels: {severity: warning}
+      annotations:
+        summary: The token rotation of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has waited for two hours to start or to clean up.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+    - alert: CAPK3sTokenRotationRefused
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_token_rotation_phase{phase="Refused"}) > 0
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: The operator refuses to rotate the tokens of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }}. The current tokens remain valid.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sCertificatesUnavailable
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="CertificatesAvailable", status="False"}) == 1

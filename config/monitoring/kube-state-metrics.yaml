@@ -65,6 +65,21 @@ spec:
           labelsFromPath:
             type: [type]
             status: [status]
+    - name: status_token_created
+      help: The creation time of a kthreescontrolplane's join tokens, as a Unix timestamp.
+      errorLogV: 4 # The field is missing until the first reconcile, so do not log its absence.
+      each:
+        type: Gauge
+        gauge: {path: [status, token, createdAt]}
+    - name: status_token_rotation_phase
+      help: The phase of a kthreescontrolplane's requested, running or most recent token rotation.
+      errorLogV: 4 # The field is missing until a rotation is requested, so do not log its absence.
+      each:
+        type: StateSet
+        stateSet:
+          path: [status, token, rotation, phase]
+          labelName: phase
+          list: [Pending, Preparing, Staging, Reencrypting, Restarting, Committing, CleaningUp, Canceling, Completed, Canceled, Refused]
   - groupVersionKind: {group: bootstrap.cluster.x-k8s.io, version: v1beta4, kind: KThreesConfig}
     metricNamePrefix: capi_kthreesconfig
     labelsFromPath:

@@ -51,6 +51,11 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 			is:   condition(controlplanev1.TokenAvailableCondition, metav1.ConditionFalse, controlplanev1.TokenDriftedReason),
 			want: []string{"CAPK3sTokenUnavailable"},
 		},
+		"the tokens were never rotated":   {is: rotationPhase("")},
+		"a token rotation is stuck":       {is: rotationPhase(controlplanev1.TokenRotationRestarting), want: []string{"CAPK3sTokenRotationStuck"}},
+		"a token rotation does not start": {is: rotationPhase(controlplanev1.TokenRotationPending), want: []string{"CAPK3sTokenRotationDelayed"}},
+		"a token rotation is refused":     {is: rotationPhase(controlplanev1.TokenRotationRefused), want: []string{"CAPK3sTokenRotationRefused"}},
+		"a token rotation has ended":      {was: rotationPhase(controlplanev1.TokenRotationRestarting)},
 		"certificate authorities are lost": {
 			is:   condition(controlplanev1.CertificatesAvailableCondition, metav1.ConditionFalse, controlplanev1.CertificatesLostReason),
 			want: []string{"CAPK3sCertificatesUnavailable"},

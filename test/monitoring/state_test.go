@@ -14,6 +14,9 @@ import (
 // now is when queries are evaluated.
 var now = time.Date(2026, 6, 1, 12, 0, 0, 0, time.UTC)
 
+// tokenAge is the age of a healthy cluster's join tokens.
+const tokenAge = 40 * 24 * time.Hour
+
 // state is what there is to scrape.
 type state struct {
 	controlPlane *controlplanev1.KThreesControlPlane
@@ -38,6 +41,10 @@ func healthy(change func(*state)) state {
 				ReadyReplicas:      ptr.To[int32](3),
 				AvailableReplicas:  ptr.To[int32](3),
 				UpToDateReplicas:   ptr.To[int32](3),
+				Token: controlplanev1.TokenStatus{
+					CreatedAt: metav1.NewTime(now.Add(-tokenAge)),
+					Rotation:  controlplanev1.TokenRotationStatus{Phase: controlplanev1.TokenRotationCompleted},
+				},
 				Conditions: []metav1.Condition{
 					{Type: controlplanev1.AvailableCondition, Status: metav1.ConditionTrue, Reason: clusterv1.AvailableReason},
 					{Type: controlplanev1.InitializedCondition, Status: metav1.ConditionTrue, Reason: controlplanev1.InitializedReason},
@@ -85,4 +92,8 @@ func rollingOut(upToDate int32) func(*state) {
 		condition(controlplanev1.RollingOutCondition, metav1.ConditionTrue, clusterv1.RollingOutReason)(s)
 		s.controlPlane.Status.UpToDateReplicas = &upToDate
 	}
+}
+
+func rotationPhase(phase controlplanev1.TokenRotationPhase) func(*state) {
+	return func(s *state) { s.controlPlane.Status.Token.Rotation.Phase = phase }
 }
