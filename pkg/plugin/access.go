@@ -28,6 +28,9 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
+// controlPlaneProvider is the value of Cluster API's provider label on the control plane provider's Deployment.
+const controlPlaneProvider = "control-plane-k3s"
+
 // access holds the settings for connecting to the management cluster.
 type access struct {
 	kubeconfig, context, namespace string
@@ -50,6 +53,9 @@ type clusterScope struct {
 type management struct {
 	client.Client
 	host, namespace string
+
+	// clock follows the API server's time.
+	clock *serverClock
 
 	// These fields are used to build the commands that messages suggest to the user. The flags field holds the user's
 	// --kubeconfig and --kubeconfig-context arguments, so that those commands target the same management cluster.
@@ -80,6 +86,8 @@ func (a access) connect() (*management, error) {
 	}
 	rest.QPS = -1 // Disable client-side rate limiting: a backup has hundreds of objects, and the API server throttles clients itself.
 	rest.Timeout = a.timeout
+	clock := &serverClock{}
+	rest.Wrap(clock.wrap)
 	namespace, _, err := config.Namespace()
 	if err != nil {
 		return nil, fmt.Errorf("reading the namespace of the kubeconfig's context: %w", err)
@@ -88,7 +96,7 @@ func (a access) connect() (*management, error) {
 	if err != nil {
 		return nil, fmt.Errorf("creating a client for the management cluster %s: %w", rest.Host, err)
 	}
-	m := &management{Client: c, host: rest.Host, namespace: namespace, program: a.program}
+	m := &management{Client: c, host: rest.Host, namespace: namespace, clock: clock, program: a.program}
 	if a.kubeconfig != "" {
 		m.flags = append(m.flags, "--kubeconfig", a.kubeconfig)
 	}
@@ -197,6 +205,12 @@ func (m *management) kubectl(args ...string) string {
 	return shellWords(words...)
 }
 
+// waitingForOperator returns the progress message for a request that the operator has not processed yet.
+func (m *management) waitingForOperator() string {
+	return "Waiting for the operator. If there is no progress, check that the operator is running: " +
+		m.kubectl("get", "deployments", "-A", "-l", clusterv1.ProviderNameLabel+"="+controlPlaneProvider)
+}
+
 func (s *clusterScope) byCluster(ctx context.Context, key client.ObjectKey) error {
 	if err := s.get(ctx, "Cluster", key, s.cluster); err != nil {
 		return err
@@ -235,6 +249,19 @@ func (s *clusterScope) byControlPlane(ctx context.Context, key client.ObjectKey)
 		return unlinkedError{fmt.Errorf("%s %s is not owned by a Cluster, so it is not reconciled: reference it in spec.controlPlaneRef of its Cluster", controlplanev1.KThreesControlPlaneKind, key)}
 	}
 	s.cluster = cluster
+	return nil
+}
+
+// refresh reads the Cluster and the control plane again. It keeps the previous objects if a read fails.
+func (s *clusterScope) refresh(ctx context.Context) error {
+	cluster, controlPlane := &clusterv1.Cluster{}, &controlplanev1.KThreesControlPlane{}
+	if err := s.get(ctx, clusterv1.ClusterKind, client.ObjectKeyFromObject(s.cluster), cluster); err != nil {
+		return err
+	}
+	if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), controlPlane); err != nil {
+		return err
+	}
+	s.cluster, s.controlPlane = cluster, controlPlane
 	return nil
 }
 

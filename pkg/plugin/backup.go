@@ -111,7 +111,7 @@ func (s *clusterScope) backUp(ctx context.Context, file string, key *backupKey) 
 	if !s.cluster.DeletionTimestamp.IsZero() {
 		return nil, fmt.Errorf("nothing was backed up: Cluster %s is being deleted", s.cluster.Name)
 	}
-	objects, err := s.objects(ctx)
+	objects, err := s.consistentObjects(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +143,7 @@ func (s *clusterScope) backUp(ctx context.Context, file string, key *backupKey) 
 		return nil, err
 	}
 	result := newBackup(file, objects)
-	result.Warnings = append(warnings, key.unusedForBackup()...)
+	result.Warnings = slices.Concat(warnings, s.rotationWarnings(objects), key.unusedForBackup())
 	if len(encrypted) > input.MaxBackup || len(objects) > input.MaxObjects {
 		result.Warnings = append(result.Warnings, "The backup exceeds the size limit of --restore. Restore it with: age --decrypt FILE | kubectl create --filename=-")
 	}

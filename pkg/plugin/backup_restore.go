@@ -77,17 +77,24 @@ func indexOf(source *backupfile.File) ([]unstructured.Unstructured, error) {
 
 // restore prompts for confirmation, and then creates the objects in the backup that are missing from the management cluster.
 func (b *backup) restore(ctx context.Context, m *management, source *backupfile.File, confirm func(warning string) error) error {
-	if err := b.compare(ctx, m, source); err != nil || b.missing() == 0 {
+	tokens := &savedTokens{}
+	if err := source.Each(func(object *unstructured.Unstructured) error { return tokens.read(b.Cluster, object) }); err != nil {
+		return err
+	}
+	if err := b.compare(ctx, m, source, tokens); err != nil || b.missing() == 0 {
 		return err
 	}
 	warning := fmt.Sprintf("In the management cluster %s, this restore creates %d objects of Cluster %s/%s.\n"+
 		"Make sure that no other management cluster still has this Cluster. If two copies exist, deleting either copy deletes the machines.\n",
 		m.host, b.missing(), b.Namespace, b.Cluster)
+	if hasNextTokens(&tokens.secret) {
+		warning += "The backup was taken during a token rotation, which the operator will resume. If a newer backup exists, restore that backup instead.\n"
+	}
 	if err := confirm(warning); err != nil {
 		return err
 	}
 	// Compare again, because a GitOps tool may have applied the cluster while the prompt was waiting.
-	if err := b.compare(ctx, m, source); err != nil || b.missing() == 0 {
+	if err := b.compare(ctx, m, source, tokens); err != nil || b.missing() == 0 {
 		return err
 	}
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: b.Namespace}}
@@ -114,8 +121,12 @@ func (b *backup) restore(ctx context.Context, m *management, source *backupfile.
 
 // compare checks the backup against the management cluster, and records the objects that already exist in b.Existing. It returns
 // an error if restoring would be unsafe, for example because an existing token or CA Secret differs from the backup.
-func (b *backup) compare(ctx context.Context, m *management, source *backupfile.File) error {
+func (b *backup) compare(ctx context.Context, m *management, source *backupfile.File, tokens *savedTokens) error {
 	b.Existing = nil
+	// Check the tokens first. The comparison of each Secret would also reject most outdated backups, but could not name the cause.
+	if err := b.checkNotOutdated(ctx, m, tokens); err != nil {
+		return err
+	}
 	var saved *clusterv1.Cluster
 	err := source.Each(func(object *unstructured.Unstructured) (err error) {
 		if isCluster(object) {
@@ -246,7 +257,7 @@ func create(ctx context.Context, m *management, object *unstructured.Unstructure
 	return nil
 }
 
-// restoreRecords copies [controlplanev1.InitializedAnnotation] and [controlplanev1.SnapshotsAnnotation] from the backup to an
+// restoreRecords copies the annotations that record the initialization, the snapshots and the token rotation from the backup to an
 // existing control plane, unless they are already set. A control plane that was recreated from Git lacks these annotations.
 func restoreRecords(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	controlPlane := &controlplanev1.KThreesControlPlane{}
@@ -254,7 +265,7 @@ func restoreRecords(ctx context.Context, m *management, object *unstructured.Uns
 		return fmt.Errorf("reading %s: %w", nameOf(object), err)
 	}
 	before := controlPlane.DeepCopy()
-	for _, name := range []string{controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation} {
+	for _, name := range []string{controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation, controlplanev1.TokenRotationAnnotation} {
 		if value := object.GetAnnotations()[name]; value != "" && controlPlane.Annotations[name] == "" {
 			metav1.SetMetaDataAnnotation(&controlPlane.ObjectMeta, name, value)
 		}

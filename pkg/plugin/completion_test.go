@@ -26,6 +26,7 @@ func TestCompletion_OffersTheNamesInTheManagementCluster(t *testing.T) {
 		"status md/":                       ":4",
 		"status c ":                        ":4",
 		"token verify k3cp ":               "c-control-plane :4",
+		"token rotate c":                   "c :4",
 		"upgrade c":                        "c :4",
 		"rollout restart m":                "machinedeployment/ :6",
 		"rollout status md/":               "md/w1 md/w2 :4",

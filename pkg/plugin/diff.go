@@ -26,7 +26,8 @@ read.
 
 The command compares the Cluster, its KThreesControlPlane, its MachineDeployments and the templates that they use. It prints
 the changed fields, the affected machines, SpecValid warnings and missing templates. A template that changes in place affects
-only new machines. A different controlPlaneRef in the Cluster replaces all servers.
+only new machines. A different controlPlaneRef in the Cluster replaces all servers. A changed
+spec.rollout.rotateTokensAfter restarts K3s on the servers but replaces no machine, so it does not affect the exit code.
 
 All other objects are listed as "Not compared" (in JSON: "skipped"), each with a reason. The list also includes any existing
 control plane, MachineDeployment or MachinePool that is missing from the input, because pruning it would delete its machines.

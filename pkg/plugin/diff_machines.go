@@ -44,6 +44,7 @@ func (c *comparison) compareControlPlane(ctx context.Context, source manifest.Ob
 	if o.Ignored, err = c.checkServerSpec(ctx, spec, machines); err != nil {
 		return err
 	}
+	o.TokenRotation = tokenRotationEffect(c.controlPlane, changed.controlPlane, c.now)
 	ofAll := outdated.Requests(c.controlPlane, changed.controlPlane, c.now)
 	for i := range machines {
 		reasons, err := changed.outdatedReasons(ctx, &machines[i], c.now)

@@ -41,6 +41,9 @@ type objectDiff struct {
 
 	// Deleted is the number of Machines that a lower spec.replicas would delete.
 	Deleted int64 `json:"machinesToDelete,omitempty"`
+
+	// TokenRotation describes the effect of a changed spec.rollout.rotateTokensAfter.
+	TokenRotation string `json:"tokenRotation,omitempty"`
 }
 
 type replacedMachine struct {
@@ -99,6 +102,9 @@ func (d *specDiff) text(to io.Writer) error {
 		}
 		if o.Deleted > 0 {
 			fmt.Fprintf(w, "Machines to delete: %d.\n", o.Deleted)
+		}
+		if o.TokenRotation != "" {
+			fmt.Fprintf(w, "%s.\n", o.TokenRotation)
 		}
 		for _, warning := range o.Warnings {
 			fmt.Fprintf(w, "Warning: %s.\n", warning)

@@ -2,8 +2,8 @@
 //
 // "clusterctl rollout" restarts, pauses, resumes and waits for the rollouts of control planes and MachineDeployments. "clusterctl k3s" has
 // the same commands. It also upgrades clusters, predicts what a change would replace, shows a cluster's servers and Secrets, lists, saves
-// and restores snapshots, backs up a cluster's objects, rotates its certificate authorities, verifies its token, and plans the move from
-// cluster-api-k3s.
+// and restores snapshots, backs up a cluster's objects, rotates its certificate authorities, verifies and rotates its tokens, and plans
+// the move from cluster-api-k3s.
 //
 // The plugins use the user's credentials for the management cluster. They read Secrets but never print their values.
 package plugin
@@ -119,7 +119,8 @@ func (c *command) k3sGroup(rollout *cobra.Command) *cobra.Command {
 	plan.ValidArgsFunction = c.completeTarget
 	cmd := group("k3s", "Manage K3s control planes",
 		rollout, c.upgrade(), c.diff(), c.status(), c.snapshots(), c.restore(), c.backup(),
-		group("certificates", "Rotate the certificate authorities", c.rotateCertificates()), group("token", "Verify the join token", c.verify()),
+		group("certificates", "Rotate the certificate authorities", c.rotateCertificates()),
+		group("token", "Verify or rotate the join tokens", c.verify(), c.rotateTokens()),
 		group("takeover", "Plan the migration from cluster-api-k3s to this operator", plan), c.version())
 	cmd.Long = `Manage K3s control planes through the management cluster.
 

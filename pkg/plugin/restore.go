@@ -234,9 +234,20 @@ func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *res
 		if !f.discard && conditions.IsTrue(s.controlPlane, controlplanev1.AvailableCondition) {
 			taken += "; the control plane was recently available. If it is still reachable, the operator will refuse the restore unless you add --discard-current-data"
 		}
-		fmt.Fprintf(out, "  %s: snapshot %s%s\n", client.ObjectKeyFromObject(s.cluster), oneLine(wanted.Name), taken)
+		fmt.Fprintf(out, "  %s: snapshot %s%s%s\n", client.ObjectKeyFromObject(s.cluster), oneLine(wanted.Name), taken, s.restoreEffectOnTokens(wanted))
 	}
 	return confirm(ctx, cmd)
+}
+
+// restoreEffectOnTokens returns a remark for the confirmation prompt if the restore causes a token rotation, and otherwise "".
+func (s *clusterScope) restoreEffectOnTokens(wanted snapshot.Snapshot) string {
+	switch recorded := s.controlPlane.Annotations[controlplanev1.TokenRotationAnnotation] != ""; {
+	case isRunning(s.rotationPhase()):
+		return "; the restore ends the running token rotation, which starts again if it is still requested"
+	case recorded && !wanted.Created.IsZero() && wanted.Created.Before(&s.controlPlane.Status.Token.CreatedAt):
+		return "; the snapshot is older than the current tokens, so its server token is valid again until the operator has rotated the tokens after the restore"
+	}
+	return ""
 }
 
 // lastRestore returns the Restored condition if spec.restore already matches the command-line flags, which means that the same

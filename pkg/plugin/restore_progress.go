@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/ptr"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -105,8 +104,7 @@ func (r *restoreTracker) poll(ctx context.Context) {
 	case c != nil && c.ObservedGeneration >= r.controlPlane.Generation:
 		result.Message, result.Result, r.restored = c.Message, c.Reason, c.Status == metav1.ConditionTrue
 	case result.Message == "":
-		result.Message = "Waiting for the operator. If there is no progress, check that the operator is running: " +
-			r.client.kubectl("get", "deployments", "-A", "-l", clusterv1.ProviderNameLabel+"=control-plane-k3s")
+		result.Message = r.client.waitingForOperator()
 	}
 }
 

@@ -16,6 +16,9 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
+// topologyManager is the field manager of Cluster API's topology controller.
+const topologyManager = "capi-topology"
+
 func (s *clusterScope) reference() reference { return reference{kindControlPlane, s.controlPlane.Name} }
 
 func (s *clusterScope) rolloutCommand(verb string) string {
@@ -48,7 +51,7 @@ func (s *clusterScope) hasOlderClass() bool {
 	// managedFields entry on the control plane records that version.
 	return slices.ContainsFunc(s.controlPlane.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		version := path.Base(entry.APIVersion)
-		return entry.Manager == "capi-topology" && (version == "v1beta1" || version == "v1beta2")
+		return entry.Manager == topologyManager && (version == "v1beta1" || version == "v1beta2")
 	})
 }
 

@@ -82,8 +82,8 @@ as in kubectl. To check for completion in that case, use -o json and read the "c
 	cmd.Flags().BoolVarP(&watch, "watch", "w", true, "Wait until the rollout is complete.")
 	cmd.Flags().DurationVar(&timeout, "timeout", 0, "How long to wait, such as 30m. Zero means no limit.")
 	return c.withRolloutArgs(cmd, func(ctx context.Context, m *management, references []reference) error {
-		if timeout < 0 {
-			return errors.New("--timeout is negative: use a duration such as 30m, or 0 for no limit")
+		if err := checkTimeout(timeout); err != nil {
+			return err
 		}
 		w := &rolloutWatcher{client: m, now: c.now, out: c.out, errOut: cmd.ErrOrStderr(), references: references}
 		if c.output == outputJSON {
@@ -187,7 +187,7 @@ func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error 
 	case ctx.Err() != nil:
 		return errors.New("interrupted: the rollout continues")
 	case limited.Err() != nil:
-		return &timeoutError{timeout: timeout, state: w.pending()}
+		return &timeoutError{timeout: timeout, awaited: "rollout", state: w.pending()}
 	default:
 		return err
 	}
@@ -252,12 +252,21 @@ func (w *rolloutWatcher) pending() string {
 	return strings.TrimSpace(state.String())
 }
 
+func checkTimeout(timeout time.Duration) error {
+	if timeout < 0 {
+		return errors.New("--timeout is negative: use a duration such as 30m, or 0 for no limit")
+	}
+	return nil
+}
+
 // timeoutError reports that --timeout expired. The exit code is then 1, as in kubectl.
 type timeoutError struct {
 	timeout time.Duration
-	state   string
+
+	// awaited names the operation, and state describes its last known progress.
+	awaited, state string
 }
 
 func (e *timeoutError) Error() string {
-	return fmt.Sprintf("timed out after %s waiting for the rollout, which was not cancelled.\n%s", e.timeout, e.state)
+	return fmt.Sprintf("timed out after %s waiting for the %s, which was not cancelled.\n%s", e.timeout, e.awaited, e.state)
 }

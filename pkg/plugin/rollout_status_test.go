@@ -115,18 +115,24 @@ func TestRolloutStatus_SurvivesAnOutage(t *testing.T) {
 // without a backend does.
 func proxiedKubeconfig(t *testing.T, down *atomic.Bool) string {
 	t.Helper()
-	backend, err := url.Parse(env.Config.Host)
-	require.NoError(t, err)
-	proxy := httputil.NewSingleHostReverseProxy(backend)
-	proxy.Transport, err = rest.TransportFor(env.Config)
-	require.NoError(t, err)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return interceptedKubeconfig(t, func(w http.ResponseWriter, r *http.Request, proxy httputil.ReverseProxy) {
 		if down.Load() {
 			http.NotFound(w, r)
 			return
 		}
 		proxy.ServeHTTP(w, r)
-	}))
+	})
+}
+
+// interceptedKubeconfig returns a kubeconfig whose requests go to handle, together with a proxy for the API server.
+func interceptedKubeconfig(t *testing.T, handle func(http.ResponseWriter, *http.Request, httputil.ReverseProxy)) string {
+	t.Helper()
+	backend, err := url.Parse(env.Config.Host)
+	require.NoError(t, err)
+	proxy := httputil.NewSingleHostReverseProxy(backend)
+	proxy.Transport, err = rest.TransportFor(env.Config)
+	require.NoError(t, err)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { handle(w, r, *proxy) }))
 	t.Cleanup(server.Close)
 	path := filepath.Join(t.TempDir(), "kubeconfig")
 	require.NoError(t, clientcmd.WriteToFile(clientcmdapi.Config{

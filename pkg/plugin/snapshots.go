@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -23,6 +24,7 @@ import (
 const (
 	currentToken = "current"
 	olderToken   = "older" // A previous token that is still stored in a Secret.
+	nextToken    = "next"  // The new token of an unfinished rotation.
 	unknownToken = "unknown"
 )
 
@@ -40,7 +42,7 @@ type snapshots struct {
 type listedSnapshot struct {
 	snapshot.Snapshot
 
-	// Token indicates which join token is needed to restore the snapshot: "current", "older" or "unknown".
+	// Token indicates which join token is needed to restore the snapshot: "current", "older", "next" or "unknown".
 	Token string `json:"token"`
 }
 
@@ -58,8 +60,8 @@ func (c *command) snapshots() *cobra.Command {
 	save := false
 	cmd := c.controlPlaneCommand("snapshots", "List the newest etcd snapshots, or save a snapshot",
 		`List the cluster's newest etcd snapshots. The TOKEN column shows which join token is needed to restore each snapshot:
-current, older (a previous token that the operator still stores) or unknown. The list is read from the management cluster, so
-it is available even if the workload cluster is lost.
+current, older (a previous token that the operator still stores), next (the new token of an unfinished rotation) or unknown.
+The list is read from the management cluster, so it is available even if the workload cluster is lost.
 
 With --save, take a snapshot now. It is stored on a server's disk, and in the S3 bucket if the control plane configures a
 bucket. The control plane endpoint must be reachable from this computer.`,
@@ -93,6 +95,10 @@ func (s *clusterScope) snapshots(ctx context.Context) (*snapshots, error) {
 	if stored, err := token.Stored(ctx, s.client, key); err == nil {
 		current = k3s.TokenHash(stored.Server)
 	}
+	next := ""
+	if secret, err := s.tokenSecret(ctx); err == nil && !secret.UserSupplied() {
+		next = secret.Next.Hash()
+	}
 	result := &snapshots{Namespace: key.Namespace, Cluster: key.Name, Snapshots: make([]listedSnapshot, 0, len(record))}
 	for _, taken := range record {
 		listed := listedSnapshot{Snapshot: taken, Token: unknownToken}
@@ -101,6 +107,9 @@ func (s *clusterScope) snapshots(ctx context.Context) (*snapshots, error) {
 		}
 		if taken.TokenHash != "" && taken.TokenHash == current {
 			listed.Token = currentToken
+		}
+		if taken.TokenHash != "" && taken.TokenHash == next {
+			listed.Token = nextToken
 		}
 		result.Snapshots = append(result.Snapshots, listed)
 	}
@@ -137,6 +146,11 @@ func sizeText(bytes int64) string {
 func (s *clusterScope) saveSnapshot(ctx context.Context, now time.Time) (*savedSnapshot, error) {
 	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
 		return nil, fmt.Errorf("the servers of Cluster %s use an external datastore, and K3s can take snapshots only of embedded etcd", s.cluster.Name)
+	}
+	// K3s labels a snapshot with the token that the server has in memory. In this phase, the data may already need the new token.
+	if phase := s.rotationPhase(); phase == controlplanev1.TokenRotationReencrypting {
+		return nil, fmt.Errorf("no snapshot was saved: the token rotation of Cluster %s is in the phase %s, so K3s could label the snapshot with the wrong token. "+
+			"Try again after that phase. To see the progress, run: %s", s.cluster.Name, phase, s.command("status"))
 	}
 	servers, err := s.supervisor(ctx, now)
 	if err != nil {

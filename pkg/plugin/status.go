@@ -32,6 +32,12 @@ type status struct {
 	Secrets      []secretStatus     `json:"secrets"`
 	Conditions   []metav1.Condition `json:"conditions"`
 
+	// Token is the control plane's status.token: the creation time of the join tokens, and their running or most recent rotation.
+	Token controlplanev1.TokenStatus `json:"token,omitzero"`
+
+	// RotateTokensAfter is the time of a token rotation that is scheduled for the future. It is omitted if there is none.
+	RotateTokensAfter metav1.Time `json:"rotateTokensAfter,omitzero"`
+
 	// Custody is a copy of the Secrets field. v0.1.0 printed that list under the JSON key "custody", which existing scripts may
 	// still read.
 	Custody []secretStatus `json:"custody"`
@@ -77,8 +83,9 @@ type etcd struct {
 
 func (c *command) status() *cobra.Command {
 	cmd := c.controlPlaneCommand("status", "Show the servers, etcd, and the cluster's Secrets",
-		`Show the servers and their etcd members, the token and certificate Secrets, and the conditions of the control plane. For each
-Secret, the command prints the controlling owner and the expiry date, but never the data. It does not contact the workload cluster.
+		`Show the servers and their etcd members, the age of the join tokens and their rotation, the token and certificate Secrets,
+and the conditions of the control plane. For each Secret, the command prints the controlling owner and the expiry date, but
+never the data. It does not contact the workload cluster.
 
 With -o json, the Secrets are listed under "secrets", and again under the deprecated key "custody".`,
 		func(ctx context.Context, s *clusterScope) error { return c.report(s.status(ctx, c.now())) })
@@ -98,6 +105,10 @@ func (s *clusterScope) status(ctx context.Context, now time.Time) (*status, erro
 	}
 	external := k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec)
 	servers := serversOf(machines, external)
+	var scheduled metav1.Time
+	if request := s.controlPlane.Spec.Rollout.RotateTokensAfter; request.After(now) {
+		scheduled = request
+	}
 	return &status{
 		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name,
 		ControlPlane: s.controlPlane.Name, Version: s.controlPlane.Spec.Version,
@@ -109,7 +120,8 @@ func (s *clusterScope) status(ctx context.Context, now time.Time) (*status, erro
 		},
 		Servers: servers, Etcd: etcdOf(s.controlPlane, servers, external), Secrets: secrets, Custody: secrets,
 		Conditions: append([]metav1.Condition{}, s.controlPlane.Status.Conditions...),
-		now:        now,
+		Token:      s.controlPlane.Status.Token, RotateTokensAfter: scheduled,
+		now: now,
 	}, nil
 }
 

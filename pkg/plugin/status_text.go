@@ -25,6 +25,7 @@ func (s *status) text(w io.Writer) error {
 	fmt.Fprintf(t, "Control plane:\t%s\n", s.ControlPlane)
 	fmt.Fprintf(t, "Version:\t%s\n", s.Version)
 	fmt.Fprintf(t, "Servers:\t%d\n", ptr.Deref(s.Replicas.Desired, 1))
+	s.tokenText(t)
 	if s.Paused {
 		fmt.Fprint(t, "Paused:\tyes\n")
 	}
@@ -69,6 +70,25 @@ func (m seenMessages) next(message string) []string {
 		}
 	}
 	return lines
+}
+
+func (s *status) tokenText(w io.Writer) {
+	if created := s.Token.CreatedAt; !created.IsZero() {
+		fmt.Fprintf(w, "Token age:\t%s (created %s)\n", duration.HumanDuration(max(s.now.Sub(created.Time), 0)), timeText(created))
+	}
+	if rotation := s.Token.Rotation; rotation.Phase != "" && rotation.Phase != controlplanev1.TokenRotationCompleted {
+		text := string(rotation.Phase)
+		if isRunning(rotation.Phase) {
+			text += fmt.Sprintf(" (step %d of %d)", stepOf(rotation.Phase)+1, len(rotationSteps))
+		}
+		if rotation.Message != "" {
+			text += ": " + oneLine(rotation.Message)
+		}
+		fmt.Fprintf(w, "Token rotation:\t%s\n", text)
+	}
+	if !s.RotateTokensAfter.IsZero() {
+		fmt.Fprintf(w, "Next rotation:\t%s\n", timeText(s.RotateTokensAfter))
+	}
 }
 
 func (s *status) serversText(w io.Writer) {

@@ -34,6 +34,9 @@ type verification struct {
 	// "TokenDrifted".
 	Reason  string `json:"reason"`
 	Message string `json:"message"`
+
+	// RotationPhase is the phase of an unfinished token rotation, or empty if the control plane reports none.
+	RotationPhase controlplanev1.TokenRotationPhase `json:"rotationPhase,omitempty"`
 }
 
 func (v *verification) text(w io.Writer) error {
@@ -51,6 +54,8 @@ The exit code is 0 if machines can join (reason Accepted). It is 2 if the check 
 is reachable or you cannot read the Secrets. It is 1 for these reasons:
 
   TokenDrifted               The servers reject the token.
+  TokenRotating              A token rotation keeps machines from joining.
+                             The servers are not contacted.
   OtherCA                    The servers use a different CA.
   EndpointNotInCertificates  The servers' certificates lack the endpoint,
                              so no new server can join.
@@ -89,11 +94,17 @@ func (s *clusterScope) verification(ctx context.Context) (*verification, error) 
 	if s.cluster.Spec.ControlPlaneEndpoint.IsValid() {
 		v.Endpoint = k3s.EndpointOf(s.cluster).String()
 	}
+	if phase := s.rotationPhase(); isRunning(phase) || phase == controlplanev1.TokenRotationCanceling {
+		v.RotationPhase = phase
+	}
 	err := s.verify(ctx)
 	switch refused := refusal.In(err); {
 	case err == nil:
 		v.Valid, v.Reason = true, acceptedReason
 		v.Message = fmt.Sprintf("The servers at %s accept the token in Secret %s, and their CA matches Secret %s", v.Endpoint, v.Secret, v.CASecret)
+		if v.RotationPhase != "" {
+			v.Message += fmt.Sprintf(". A token rotation is in the phase %s", v.RotationPhase)
+		}
 	case refused != nil:
 		v.Reason, v.Message = refused.Reason, refused.Message
 	default:
@@ -122,6 +133,9 @@ func (s *clusterScope) verify(ctx context.Context) error {
 	if err != nil {
 		return s.lostIfNotFound(err, controlplanev1.CertificatesLostReason, certs.ServerCA.SecretName(s.cluster.Name))
 	}
+	if err := s.verifyNotRotating(ctx); err != nil {
+		return err
+	}
 	if !s.cluster.Spec.ControlPlaneEndpoint.IsValid() {
 		return errNoEndpoint
 	}
@@ -134,6 +148,25 @@ func (s *clusterScope) verify(ctx context.Context) error {
 		return err
 	}
 	return s.verifyTokens(ctx, serverCAs, stored)
+}
+
+// verifyNotRotating returns a [*refusal.Error] while a token rotation keeps machines from joining. Each server then accepts either
+// the previous or the new tokens, so the result of a check would depend on which server the endpoint selects.
+func (s *clusterScope) verifyNotRotating(ctx context.Context) error {
+	secret, err := s.tokenSecret(ctx)
+	if err != nil {
+		return err
+	}
+	// The status can be missing after a move, or outdated while the cluster is paused. The Secret then shows the rotation.
+	state := "in progress"
+	switch phase := s.rotationPhase(); {
+	case blocksJoins(phase):
+		state = "in the phase " + string(phase)
+	case secret.Next == nil || secret.UserSupplied():
+		return nil
+	}
+	return refusal.New(controlplanev1.TokenRotatingReason,
+		"A token rotation is %s, so machines cannot join yet. The servers were not checked. To see the progress, run: %s", state, s.command("status"))
 }
 
 // lostIfNotFound converts a NotFound error into a [*refusal.Error] with the given reason, which tells the user that the Secret is

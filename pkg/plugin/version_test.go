@@ -1,6 +1,7 @@
 package plugin_test
 
 import (
+	"context"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -8,6 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 func TestVersion_ShowsTheInstalledProviders(t *testing.T) {
@@ -18,6 +20,8 @@ func TestVersion_ShowsTheInstalledProviders(t *testing.T) {
 	deployment.Spec.Template.Labels = labels
 	deployment.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "proxy:v1"}, {Name: "manager", Image: "example.com/capk3s:v0.6.0"}}
 	env.Create(t, deployment)
+	// Other commands find this Deployment too, in any namespace.
+	t.Cleanup(func() { assert.NoError(t, client.IgnoreNotFound(env.Client.Delete(context.Background(), deployment))) })
 
 	type provider struct{ Name, Namespace, Image string }
 	result, r := runJSON[struct {

@@ -1,0 +1,28 @@
+package plugin
+
+import (
+	"fmt"
+	"time"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+)
+
+// tokenRotationEffect describes the effect of a change to spec.rollout.rotateTokensAfter. It returns "" if the field is unchanged,
+// or if removing the field has no effect.
+func tokenRotationEffect(before, after *controlplanev1.KThreesControlPlane, now time.Time) string {
+	const restart = "K3s would restart on one server at a time, and the rotation would replace no machine"
+	tokens, request := before.Status.Token, after.Spec.Rollout.RotateTokensAfter
+	switch {
+	case request.Equal(&before.Spec.Rollout.RotateTokensAfter):
+		return ""
+	case isCancelable(tokens.Rotation.Phase) && !isDue(request, tokens, now):
+		return fmt.Sprintf("The change to %s would cancel the token rotation, which is in the phase %s", rotateTokensField, tokens.Rotation.Phase)
+	case request.IsZero():
+		return ""
+	case isDue(request, tokens, now):
+		return fmt.Sprintf("%s requests a token rotation. %s", rotateTokensField, restart)
+	case request.After(now):
+		return fmt.Sprintf("%s schedules a token rotation for %s. %s", rotateTokensField, timeText(request), restart)
+	}
+	return fmt.Sprintf("%s requests no token rotation, because it is not later than the creation of the tokens at %s", rotateTokensField, timeText(tokens.CreatedAt))
+}

@@ -1,0 +1,265 @@
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+)
+
+// These are the results of "token rotate" that are not the final phase of a rotation.
+const (
+	rotationUnfinished = "Rotating"
+	rotationSuperseded = "Superseded"
+)
+
+// rotationResult is a request for a token rotation and its outcome.
+type rotationResult struct {
+	change
+
+	// Result is "Rotating" until the rotation ends. Afterwards it is Completed, Canceled or Refused, or "Superseded" if the
+	// request was changed or the control plane was deleted.
+	Result string `json:"result"`
+
+	// Phase is the last reported phase of the rotation, or empty if the operator has not reported the rotation.
+	Phase controlplanev1.TokenRotationPhase `json:"phase,omitempty"`
+
+	// Message says what the rotation is waiting for, or how it ended.
+	Message string `json:"message"`
+
+	// Advice tells the user what to do next.
+	Advice string `json:"advice,omitempty"`
+}
+
+func (r *rotationResult) text(w io.Writer) error {
+	if r.Result != rotationUnfinished {
+		fmt.Fprintf(w, "%s: %s.\n", r.Result, strings.TrimSuffix(oneLine(r.Message), "."))
+	}
+	if r.Advice == "" {
+		return nil
+	}
+	_, err := fmt.Fprintln(w, r.Advice)
+	return err
+}
+
+// negative returns errNegativeResult if the rotation ended without new tokens.
+func (r *rotationResult) negative() error {
+	if r.Result == rotationUnfinished || r.Result == string(controlplanev1.TokenRotationCompleted) {
+		return nil
+	}
+	return errNegativeResult
+}
+
+// rotationTracker follows the progress of one token rotation.
+type rotationTracker struct {
+	*clusterScope
+
+	// request is the value of spec.rollout.rotateTokensAfter that identifies the rotation. requested is true if this command set it.
+	request   metav1.Time
+	requested bool
+
+	// fallback is the value to which the field is reset if the rotation is refused. It never requests a rotation.
+	fallback metav1.Time
+
+	// createdAt is the creation time of the tokens when the command started.
+	createdAt metav1.Time
+
+	// printedStep is the index of the last printed step. printedWaits lists the messages that were printed since that step began.
+	printedStep  int
+	printedWaits []string
+
+	result rotationResult
+}
+
+// followingTracker returns a tracker for a rotation that was requested before the command ran.
+func followingTracker(s *clusterScope, request metav1.Time) *rotationTracker {
+	t := &rotationTracker{
+		clusterScope: s, request: request, createdAt: s.controlPlane.Status.Token.CreatedAt, printedStep: max(stepOf(s.rotationPhase()), 0) - 1,
+		result: rotationResult{Result: rotationUnfinished, change: change{
+			Action: "rotate", Kind: controlplanev1.KThreesControlPlaneKind, Namespace: s.controlPlane.Namespace, Name: s.controlPlane.Name,
+			Field: rotateTokensField, Note: "A token rotation is already in progress, so nothing was changed. Following its progress.",
+		}},
+	}
+	if !request.IsZero() {
+		t.result.Value = timeText(request)
+	}
+	return t
+}
+
+// requestingTracker returns a tracker for a rotation that the command is about to request.
+func requestingTracker(s *clusterScope, request metav1.Time) *rotationTracker {
+	t := followingTracker(s, request)
+	t.requested, t.result.Note = true, "Requested the token rotation. The operator checks it before it changes any server."
+	if previous := s.controlPlane.Spec.Rollout.RotateTokensAfter; !previous.After(t.createdAt.Time) {
+		t.fallback = previous
+	}
+	return t
+}
+
+func (t *rotationTracker) printRequest(w io.Writer) error {
+	if t.requested {
+		return t.result.change.text(w)
+	}
+	_, err := fmt.Fprintln(w, t.result.Note)
+	return err
+}
+
+// follow prints the progress until the rotation ends. It returns an error if the command is interrupted or times out first.
+func (t *rotationTracker) follow(ctx context.Context, out io.Writer, f *rotateFlags) error {
+	limited := ctx
+	if f.timeout > 0 {
+		var cancel context.CancelFunc
+		limited, cancel = context.WithTimeout(ctx, f.timeout)
+		defer cancel()
+	}
+	err := wait.PollUntilContextCancel(limited, pollInterval, !t.requested, func(ctx context.Context) (bool, error) {
+		if t.poll(ctx); ctx.Err() == nil {
+			t.printProgress(out)
+		}
+		return t.result.Result != rotationUnfinished || !f.wait && isRunning(t.result.Phase), nil
+	})
+	if t.result.Result != rotationUnfinished {
+		return nil
+	}
+	t.result.Advice = t.unfinishedAdvice()
+	switch {
+	case err == nil:
+		return nil
+	case ctx.Err() != nil:
+		return errors.New("interrupted: the token rotation was not canceled")
+	}
+	state := strings.TrimSpace(cmp.Or(string(t.result.Phase), "Not started") + ". " + oneLine(t.result.Message))
+	return &timeoutError{timeout: f.timeout, awaited: "token rotation", state: state}
+}
+
+func (t *rotationTracker) unfinishedAdvice() string {
+	advice := "The rotation continues in the background. Create a new backup when it is complete. To see its progress, run: " + t.command("status")
+	if t.result.Phase == "" || isCancelable(t.result.Phase) {
+		advice += fmt.Sprintf("\nTo cancel it before the phase %s, run: %s", controlplanev1.TokenRotationReencrypting, t.removeRequestCommand())
+	}
+	return advice
+}
+
+// poll updates the result from the control plane. A failed read does not end the wait, because the rotation continues regardless.
+// Such a failure is expected if the management cluster manages itself, and its only server restarts.
+func (t *rotationTracker) poll(ctx context.Context) {
+	switch err := t.refresh(ctx); {
+	case err != nil && ctx.Err() != nil:
+	case apierrors.IsNotFound(err), err == nil && !t.controlPlane.DeletionTimestamp.IsZero():
+		t.result.Result, t.result.Message = rotationSuperseded, "The control plane was deleted, or moved to a different management cluster"
+	case err != nil:
+		t.result.Message = "Waiting for the management cluster: " + err.Error()
+	default:
+		t.update()
+	}
+}
+
+func (t *rotationTracker) update() {
+	tokens, result := t.controlPlane.Status.Token, &t.result
+	// The status describes only one rotation. If the operator has already started the next one, the age of the tokens shows that
+	// this rotation was completed.
+	switch reported := tokens.Rotation.Phase != "" && tokens.Rotation.RequestedAt.Equal(&t.request); {
+	case reported:
+		result.Phase, result.Message = tokens.Rotation.Phase, tokens.Rotation.Message
+	case tokens.CreatedAt.After(t.createdAt.Time), result.Phase == controlplanev1.TokenRotationCleaningUp:
+		result.Phase = controlplanev1.TokenRotationCompleted
+	case t.controlPlane.Spec.Rollout.RotateTokensAfter.IsZero():
+		result.Phase, result.Message = controlplanev1.TokenRotationCanceled, "A different user or tool removed "+rotateTokensField
+	case !t.controlPlane.Spec.Rollout.RotateTokensAfter.Equal(&t.request):
+		result.Result, result.Message = rotationSuperseded, "A different user or tool changed "+rotateTokensField
+		result.Advice = "To see whether the tokens are being rotated, run: " + t.command("status")
+		return
+	default:
+		result.Message = t.whyNotStarted()
+	}
+	switch result.Phase {
+	case controlplanev1.TokenRotationCompleted:
+		result.Result, result.Message = string(result.Phase), fmt.Sprintf("Rotated the tokens of Cluster %s/%s", t.cluster.Namespace, t.cluster.Name)
+		result.Advice = "Create a new backup, because older backup files lack the new tokens: " + t.command("backup")
+	case controlplanev1.TokenRotationCanceled, controlplanev1.TokenRotationRefused:
+		result.Result, result.Message = string(result.Phase), cmp.Or(result.Message, "The tokens were not rotated")
+	default:
+		if why := t.whyPaused(); why != "" {
+			result.Message = "Waiting for the cluster to be resumed. " + why
+		}
+	}
+}
+
+// whyNotStarted explains why the operator has not reported the requested rotation.
+func (t *rotationTracker) whyNotStarted() string {
+	switch status := &t.controlPlane.Status; {
+	case status.ObservedGeneration < t.controlPlane.Generation:
+		return t.client.waitingForOperator()
+	case isRunning(t.rotationPhase()), t.rotationPhase() == controlplanev1.TokenRotationCanceling:
+		return "Waiting for the previous rotation to end. " + status.Token.Rotation.Message
+	}
+	return fmt.Sprintf("Waiting for the operator's clock to reach %s. If there is no progress, check the time on the Node that runs the operator",
+		timeText(t.request))
+}
+
+// printProgress prints the steps that have begun since the last call, and the current wait unless it was printed before.
+func (t *rotationTracker) printProgress(out io.Writer) {
+	step := stepOf(t.result.Phase)
+	if t.result.Phase == controlplanev1.TokenRotationCompleted {
+		step = len(rotationSteps) - 1
+	}
+	if step >= 0 && step != t.printedStep {
+		// Also print the steps that began and ended between two polls. The step can decrease, because a snapshot restore makes
+		// the rotation start again.
+		for i := min(t.printedStep+1, step); i <= step; i++ {
+			fmt.Fprintf(out, "[%d/%d] %s: %s\n", i+1, len(rotationSteps), rotationSteps[i].Phase, rotationSteps[i].Description)
+		}
+		t.printedStep, t.printedWaits = step, nil
+	}
+	if t.result.Phase == controlplanev1.TokenRotationCanceling {
+		t.printOnce(out, "Canceling: Remove the unused new tokens from the servers")
+	}
+	if message := oneLine(t.result.Message); message != "" && t.result.Result == rotationUnfinished {
+		t.printOnce(out, "  "+message)
+	}
+}
+
+func (t *rotationTracker) printOnce(out io.Writer, line string) {
+	if !slices.Contains(t.printedWaits, line) {
+		t.printedWaits = append(t.printedWaits, line)
+		fmt.Fprintln(out, line)
+	}
+}
+
+// withdraw removes a refused request. Otherwise the servers could restart unexpectedly when the cause of the refusal is resolved,
+// for example when an operator upgrade enables the feature gate.
+func (t *rotationTracker) withdraw(ctx context.Context) error {
+	ctx = context.WithoutCancel(ctx) // Finish even if the user interrupts the command. Each request has its own timeout.
+	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+		if err := t.refresh(ctx); err != nil {
+			return err
+		}
+		switch managers := t.rotationRequestAppliers(); {
+		case !t.controlPlane.Spec.Rollout.RotateTokensAfter.Equal(&t.request):
+			return nil
+		case len(managers) > 0:
+			t.result.Advice = fmt.Sprintf("The request remains, because %s manages %s. Remove the field from its manifest, or K3s may restart on the servers later.",
+				oneLine(managers[0]), rotateTokensField)
+			return nil
+		}
+		if err := t.setRotationRequest(ctx, t.fallback); err != nil {
+			return err
+		}
+		t.result.Advice = "Withdrew the request, so no server will restart. After you have resolved the cause, run: " + t.command("token rotate")
+		return nil
+	})
+	if err != nil {
+		return fmt.Errorf("the refused request could not be withdrawn, so K3s may restart on the servers later (%w). To withdraw it, run: %s", err, t.removeRequestCommand())
+	}
+	return nil
+}
