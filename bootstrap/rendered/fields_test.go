@@ -103,6 +103,7 @@ func TestEqual_NoticesAChangeOfAnyField(t *testing.T) {
 	document := parse(t, everything)
 	before, untested := specOf(t, document), fields(t)
 	delete(untested, "compatibility") // It replaces no Machine; package conversion tests that.
+	delete(untested, "joinToken")     // Servers can only use its default.
 	eachLeaf("", document, nil, func(path string, leaf any, set func(any)) {
 		set(another(leaf))
 		after := specOf(t, document)
@@ -115,6 +116,10 @@ func TestEqual_NoticesAChangeOfAnyField(t *testing.T) {
 		})
 	})
 	assert.Empty(t, slices.Sorted(maps.Keys(untested)), "fields without a value here")
+}
+
+func TestEqual_SharedJoinTokenIsNoChange(t *testing.T) {
+	assert.True(t, Equal(&bootstrapv1.KThreesConfigSpec{}, &bootstrapv1.KThreesConfigSpec{JoinToken: bootstrapv1.SharedJoinToken}, version))
 }
 
 // defaults lists the documented default of each field, given the other values in everything. Other booleans default to false.

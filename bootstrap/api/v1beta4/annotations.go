@@ -35,3 +35,18 @@ const ClusterNetworkAnnotation = "bootstrap.cluster.x-k8s.io/k3s-cluster-network
 
 // DataSecretLabel marks bootstrap data Secrets, so that the bootstrap provider recognizes them even without an owner reference.
 const DataSecretLabel = "bootstrap.cluster.x-k8s.io/k3s-data"
+
+// ReopenJoinTokenAnnotation on a worker Machine with joinToken PerMachine makes its token valid again, so that a locked-out
+// worker can rejoin. The value is a time in RFC 3339 format, and the token is valid for 15 minutes from that time.
+const ReopenJoinTokenAnnotation = "bootstrap.cluster.x-k8s.io/k3s-reopen-join-token"
+
+// JoinSecretLabel marks the Secret <machine>-k3s-join, which holds the token of a worker with joinToken PerMachine.
+const JoinSecretLabel = "bootstrap.cluster.x-k8s.io/k3s-join"
+
+// JoinCAHashAnnotation on the Secret <machine>-k3s-join holds the hash of the server CA that the cluster's servers use. The
+// bootstrap provider renders the worker's data only if the server CA Secret has the same hash.
+const JoinCAHashAnnotation = "bootstrap.cluster.x-k8s.io/k3s-join-ca-hash"
+
+// JoinStateAnnotation on the Secret <machine>-k3s-join records, as JSON, when the token expires and whether the Node has joined.
+// It is an annotation because clusterctl move and backups drop the Machine's status.
+const JoinStateAnnotation = "bootstrap.cluster.x-k8s.io/k3s-join-state"

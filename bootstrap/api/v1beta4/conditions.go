@@ -61,3 +61,38 @@ const (
 	// Machine, so the Machine must be replaced.
 	DataSecretLostReason = "DataSecretLost"
 )
+
+// MachineJoinTokenReadyCondition is set by the control plane provider on a worker Machine with joinToken PerMachine. It is true
+// if the token is valid while the worker needs it, and revoked afterwards.
+const MachineJoinTokenReadyCondition = "JoinTokenReady"
+
+// These are the reasons of the JoinTokenReady condition. It also uses WaitingForControlPlaneReason, WaitingForCertificatesReason,
+// ForeignSecretReason and InternalErrorReason.
+const (
+	// JoinTokenCreatedReason means that the token exists, and becomes valid when the Machine has its bootstrap data.
+	JoinTokenCreatedReason = "JoinTokenCreated"
+
+	// JoinTokenValidReason means that the workload cluster accepts the token.
+	JoinTokenValidReason = "JoinTokenValid"
+
+	// JoinTokenRevokedReason means that the token is no longer valid, because the Node has joined or the Machine is being deleted.
+	JoinTokenRevokedReason = "JoinTokenRevoked"
+
+	// WaitingForWorkloadClusterReason means that the token cannot be read or written in the workload cluster. The controller retries.
+	WaitingForWorkloadClusterReason = "WaitingForWorkloadCluster"
+
+	// JoinTokenExpiredReason means that the token is no longer extended, because the Node did not join in time.
+	JoinTokenExpiredReason = "JoinTokenExpired"
+
+	// JoinTokenLostReason means that the worker needs its token, but the Secret <machine>-k3s-join was deleted.
+	JoinTokenLostReason = "JoinTokenLost"
+
+	// JoinTokenConflictReason means that a different bootstrap token in the workload cluster has the same ID.
+	JoinTokenConflictReason = "JoinTokenConflict"
+
+	// WorkerLockedOutReason means that the worker's Node was deleted, and its revoked token cannot register it again.
+	WorkerLockedOutReason = "WorkerLockedOut"
+
+	// InvalidReopenTimeReason means that the value of ReopenJoinTokenAnnotation is not a time in RFC 3339 format.
+	InvalidReopenTimeReason = "InvalidReopenTime"
+)

@@ -68,6 +68,18 @@ const (
 	ClusterAPIK3sCompatibility Compatibility = "ClusterAPIK3s"
 )
 
+// JoinTokenMode specifies which token a worker joins the cluster with.
+// +kubebuilder:validation:Enum=Shared;PerMachine
+type JoinTokenMode string
+
+const (
+	// SharedJoinToken gives every worker the cluster's agent token, which does not expire. It is the default.
+	SharedJoinToken JoinTokenMode = "Shared"
+
+	// PerMachineJoinToken gives each worker Machine its own token, which is revoked when its Node has joined.
+	PerMachineJoinToken JoinTokenMode = "PerMachine"
+)
+
 // KThreesConfigSpec is the configuration of a K3s node. The K3s version comes from the Machine or MachinePool.
 // +kubebuilder:validation:XValidation:rule="!has(self.compression) || !has(self.format) || self.format == 'cloud-config'",message="compression can only be set when format is cloud-config"
 // +kubebuilder:validation:XValidation:rule="!has(self.cloudConfig) || !has(self.format) || self.format == 'cloud-config'",message="cloudConfig can only be set when format is cloud-config"
@@ -94,6 +106,11 @@ type KThreesConfigSpec struct {
 	// docs/hardening.md). Values that are set in the spec override the profile.
 	// +optional
 	Profile Profile `json:"profile,omitempty"`
+
+	// joinToken selects a worker's token. Shared is the cluster's agent token. PerMachine is a token that is revoked when the Node
+	// has joined (see docs/worker-tokens.md); servers and MachinePools cannot use it. Defaults to Shared.
+	// +optional
+	JoinToken JoinTokenMode `json:"joinToken,omitempty"`
 
 	// install configures how K3s is downloaded and installed.
 	// +optional

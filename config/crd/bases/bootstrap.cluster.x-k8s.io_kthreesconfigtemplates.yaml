@@ -1650,6 +1650,11 @@ spec:
                             is true; use scriptPath for a local install script
                           rule: '!has(self.airGapped) || !self.airGapped || !(has(self.scriptURL)
                             || has(self.artifactURL))'
+                      joinToken:
+                        enum:
+                        - Shared
+                        - PerMachine
+                        type: string
                       postK3sCommands:
                         items:
                           maxLength: 10240
@@ -3791,6 +3796,14 @@ spec:
                             is true; use scriptPath for a local install script
                           rule: '!has(self.airGapped) || !self.airGapped || !(has(self.scriptURL)
                             || has(self.artifactURL))'
+                      joinToken:
+                        description: |-
+                          joinToken selects a worker's token. Shared is the cluster's agent token. PerMachine is a token that is revoked when the Node
+                          has joined (see docs/worker-tokens.md); servers and MachinePools cannot use it. Defaults to Shared.
+                        enum:
+                        - Shared
+                        - PerMachine
+                        type: string
                       postK3sCommands:
                         description: postK3sCommands run in order after K3s has started.
                           The bootstrap is complete when they have succeeded.
