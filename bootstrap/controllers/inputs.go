@@ -20,7 +20,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
-	"github.com/capk3s/capk3s/pkg/token"
 )
 
 // readNode reads the inputs for rendering the bootstrap data: the CAs, the token, the referenced Secrets and the network
@@ -34,8 +33,7 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 			"Waiting for the certificate authorities of Cluster "+s.cluster.Name)
 	}
 	setAvailableCondition(s.config, bootstrapv1.CertificatesAvailableCondition)
-	serverCA, _ := node.Certs.Pair(certs.ServerCA)
-	if node.Token, err = token.Lookup(ctx, r.Client, key, serverCA); err != nil {
+	if err := r.readToken(ctx, s, node); err != nil {
 		return nil, setUnavailable(s.config, err, bootstrapv1.TokenAvailableCondition, bootstrapv1.WaitingForTokenReason,
 			"Waiting for the token of Cluster "+s.cluster.Name)
 	}
@@ -103,6 +101,9 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	m, err := node.Assemble()
 	if err != nil {
 		return m, specRefusal(err)
+	}
+	if s.joinToken != "" {
+		m.Config["token"] = s.joinToken
 	}
 	m.DockerProvider = s.owner.onDocker()
 	// Disable file compression for the Docker provider, which cannot decompress files. On a cloud that limits the user data size,

@@ -9,6 +9,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/joinsecret"
 	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
@@ -23,10 +24,10 @@ func invalid(err error) *refusal.Error {
 	return refusal.New(bootstrapv1.InvalidConfigReason, "spec.%v", err)
 }
 
-// checkPreconditions returns an error if the KThreesConfig's name is reserved, or if the cluster infrastructure, the K3s version
-// or the control plane endpoint is not available yet.
+// checkPreconditions returns an error if the KThreesConfig's name is reserved, if its owner cannot use spec.joinToken, or if the
+// cluster infrastructure, the K3s version or the control plane endpoint is not available yet.
 func checkPreconditions(s *scope) error {
-	for _, check := range []func(*scope) *refusal.Error{nameIsFree, infrastructureIsProvisioned, versionIsKnown, endpointIsKnown} {
+	for _, check := range []func(*scope) *refusal.Error{nameIsFree, joinTokenIsSupported, infrastructureIsProvisioned, versionIsKnown, endpointIsKnown} {
 		if r := check(s); r != nil {
 			return r
 		}
@@ -43,7 +44,7 @@ func clusterSecretNames(cluster string) []string {
 // nameIsFree rejects a KThreesConfig whose name ends in a suffix that control plane Secrets use, such as -token. The bootstrap
 // data Secret is named after the config, so it could collide with a Secret of any current or future cluster in the namespace.
 func nameIsFree(s *scope) *refusal.Error {
-	for _, suffix := range clusterSecretNames("") {
+	for _, suffix := range append(clusterSecretNames(""), joinsecret.Name("")) {
 		if strings.HasSuffix(s.config.Name, suffix) {
 			return refusal.New(bootstrapv1.ForeignSecretReason, "The bootstrap data Secret cannot be named after this KThreesConfig: "+
 				"names that end in %s are reserved for control plane Secrets. Use a different name for the KThreesConfig", suffix)

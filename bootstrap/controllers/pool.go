@@ -102,6 +102,8 @@ func workerSpec(spec bootstrapv1.KThreesConfigSpec) []byte {
 	// Ignore spec.compatibility. The conversion webhook may set it when a user reapplies an unchanged manifest, which must not
 	// regenerate the bootstrap data.
 	spec.Compatibility = ""
+	// A MachinePool can only use the default of spec.joinToken, and writing the default out must not regenerate the data either.
+	spec.JoinToken = ""
 	// Errors are ignored, because a spec that was decoded from JSON can always be encoded again.
 	fields, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
 	encoded, _ := json.Marshal(fields)

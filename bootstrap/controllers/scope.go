@@ -17,6 +17,9 @@ type scope struct {
 	// secret is the bootstrap data Secret, or nil if it does not exist. It is looked up by name, so it may belong to a different
 	// owner.
 	secret *corev1.Secret
+
+	// joinToken is the full form of the Machine's own token. It is empty unless spec.joinToken is PerMachine.
+	joinToken string
 }
 
 // dataIsFinal reports whether the bootstrap data has already been made available to a Machine. From then on, the data must not be

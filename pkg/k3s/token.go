@@ -32,6 +32,7 @@ var (
 	errTokenFormat    = errors.New("token starts with K10 but does not have the form K10<CA hash>::<user>:<password>")
 	errTokenHash      = errors.New("token's CA hash is not 64 hexadecimal digits")
 	errTokenBootstrap = errors.New("token has the form of a bootstrap token (six characters, a dot, sixteen characters), which no server accepts")
+	errNotBootstrap   = errors.New("token does not have the form of a bootstrap token (six characters, a dot, sixteen characters)")
 	errTokenFull      = errors.New("token is in the full form K10<CA hash>::<user>:<password>, but only the password is allowed")
 
 	bootstrapToken = regexp.MustCompile(`^[a-z0-9]{6}\.[a-z0-9]{16}$`)
@@ -117,6 +118,19 @@ func FullToken(caBundle []byte, user, password string) (string, error) {
 		return "", err
 	}
 	return fullTokenPrefix + hash + "::" + user + ":" + password, nil
+}
+
+// FullBootstrapToken returns the full form of a bootstrap token, K10<CA hash>::<id>.<secret>, with which an agent verifies the
+// server that it joins. Servers cannot join with a bootstrap token. Errors never quote the token.
+func FullBootstrapToken(caBundle []byte, token string) (string, error) {
+	if !bootstrapToken.MatchString(token) {
+		return "", errNotBootstrap
+	}
+	hash, err := CAHash(caBundle)
+	if err != nil {
+		return "", err
+	}
+	return fullTokenPrefix + hash + "::" + token, nil
 }
 
 // ParseToken splits a token into its parts. The short form is only a password, so caHash and user are empty. K3s also accepts a full form

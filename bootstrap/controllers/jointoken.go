@@ -1,0 +1,87 @@
+package controllers
+
+import (
+	"context"
+	"errors"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/joinsecret"
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// joinTokenIsSupported rejects joinToken PerMachine unless the owner is a worker Machine of a KThreesControlPlane's cluster.
+func joinTokenIsSupported(s *scope) *refusal.Error {
+	var cause string
+	switch {
+	case s.config.Spec.JoinToken != bootstrapv1.PerMachineJoinToken:
+		return nil
+	case s.owner.controlPlane:
+		cause = "K3s servers can join only with the server token"
+	case s.owner.kind == machinePoolKind:
+		cause = "all instances of a MachinePool share the same bootstrap data"
+	case !controlplanev1.IsKThreesControlPlane(s.cluster.Spec.ControlPlaneRef):
+		cause = "only a KThreesControlPlane creates such tokens, and Cluster " + s.cluster.Name + " does not have one"
+	case len(s.owner.GetName()) > joinsecret.MaxMachineName:
+		cause = "the Machine's name is too long to name the token's Secret after it"
+	default:
+		return nil
+	}
+	return invalid(errors.New("joinToken cannot be PerMachine, because " + cause + ". Remove the field, or set it to Shared"))
+}
+
+// readToken reads the token that the node joins with: the Machine's own token if spec.joinToken is PerMachine, and otherwise the
+// cluster's token. node.Certs must be set.
+func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.Node) (err error) {
+	if s.config.Spec.JoinToken != bootstrapv1.PerMachineJoinToken {
+		serverCA, _ := node.Certs.Pair(certs.ServerCA)
+		node.Token, err = token.Lookup(ctx, r.Client, client.ObjectKeyFromObject(s.cluster), serverCA)
+		return err
+	}
+	own, err := r.readMachineToken(ctx, s, node.Certs)
+	if err != nil {
+		return err
+	}
+	// The node gets the secret part, so that assembling it checks that the spec exposes no token. [assemble] then sets the K3s
+	// token setting to s.joinToken, because a bootstrap token has a different full form.
+	node.Token = &token.Token{Agent: own.Secret}
+	s.joinToken, err = k3s.FullBootstrapToken(node.Certs.ServerCABundle(), own.Value())
+	return err
+}
+
+// readMachineToken returns the token in the Machine's join Secret. It does not read the cluster's token, which is unavailable
+// during a rotation.
+//
+// Like [token.Lookup], it refuses a server CA that the control plane has not verified. A worker trusts any server that has the
+// CA whose hash is in its token.
+func (r *Reconciler) readMachineToken(ctx context.Context, s *scope, authorities *certs.Set) (joinsecret.Token, error) {
+	machine := s.owner.machine()
+	name := joinsecret.Name(machine.Name)
+	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: name}, r.Client)
+	if apierrors.IsNotFound(err) {
+		return joinsecret.Token{}, refusal.Wait(bootstrapv1.WaitingForTokenReason,
+			"Waiting for the control plane provider to create Secret %s. If this persists, see the %s condition of Machine %s",
+			name, bootstrapv1.MachineJoinTokenReadyCondition, machine.Name)
+	}
+	if err != nil {
+		return joinsecret.Token{}, err
+	}
+	own, err := joinsecret.Read(secret, machine)
+	if err != nil {
+		return joinsecret.Token{}, refusal.New(bootstrapv1.ForeignSecretReason, "Secret %s %v", name, err)
+	}
+	if secret.Annotations[bootstrapv1.JoinCAHashAnnotation] != authorities.CAHash() {
+		return joinsecret.Token{}, refusal.Wait(bootstrapv1.WaitingForCertificatesReason,
+			"Waiting for the control plane to verify the server CA in Secret %s. If this persists, see the control plane's "+
+				"CertificatesAvailable condition", certs.ServerCA.SecretName(s.cluster.Name))
+	}
+	return own, nil
+}
