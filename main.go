@@ -267,7 +267,13 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if err != nil {
 		return fmt.Errorf("adding the control plane provider: %w", err)
 	}
-	return nil
+	return (&controlplanecontrollers.WorkerTokenReconciler{
+		Client:           mgr.GetClient(),
+		APIReader:        mgr.GetAPIReader(),
+		ClusterCache:     clusterCache,
+		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("workertoken"), mgr.GetLogger()),
+		WatchFilterValue: o.watchFilter,
+	}).SetupWithManager(ctx, mgr, controllerOptions)
 }
 
 // newClusterCache returns a ClusterCache for the workload clusters that use a KThreesControlPlane.

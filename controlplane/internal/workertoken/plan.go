@@ -1,0 +1,193 @@
+package workertoken
+
+import (
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+)
+
+const (
+	// lifetime is how long a token is valid after it was created, extended or reopened.
+	lifetime = 15 * time.Minute
+
+	// extensionInterval is how often the token of a joining worker is extended.
+	extensionInterval = 5 * time.Minute
+
+	// maxExtensions limits the time to join to about two hours. Extensions are counted instead of elapsed time, so that a pause,
+	// a move or an outage does not use up the limit.
+	maxExtensions = int(2 * time.Hour / extensionInterval)
+)
+
+// state is the content of [bootstrapv1.JoinStateAnnotation].
+type state struct {
+	// Expires is the token's expiry in the workload cluster, or zero if the token was deleted there or never created. It is
+	// recorded before the token is written, so after this time there is nothing to revoke.
+	Expires time.Time `json:"expires,omitzero"`
+
+	// Extensions counts how often Expires was set while waiting for the Node.
+	Extensions int `json:"extensions,omitempty"`
+
+	// Joined is true once the Machine has had a Node.
+	Joined bool `json:"joined,omitempty"`
+
+	// Fulfilled is the value that [bootstrapv1.ReopenJoinTokenAnnotation] had when the Node joined. That request is ignored, so
+	// that joining always revokes the token.
+	Fulfilled string `json:"fulfilled,omitempty"`
+}
+
+// observe returns the state after recording whether the Machine has a Node.
+func (s state) observe(machine *clusterv1.Machine) state {
+	if !s.Joined && machine.Status.NodeRef.IsDefined() {
+		s.Joined, s.Fulfilled = true, machine.Annotations[bootstrapv1.ReopenJoinTokenAnnotation]
+	}
+	return s
+}
+
+// plan is the desired state of a token.
+type plan struct {
+	// state is the state to record. The token must be valid if and only if state.Expires is in the future.
+	state state
+
+	// outcome is reported once the workload cluster matches state.
+	outcome outcome
+}
+
+// planToken decides until when the token of a Machine with bootstrap data must be valid.
+func planToken(machine *clusterv1.Machine, s state, now time.Time) plan {
+	if !machine.DeletionTimestamp.IsZero() {
+		s.Expires = time.Time{}
+		return plan{s, ready(bootstrapv1.JoinTokenRevokedReason, "Revoked the join token, because the Machine is being deleted")}
+	}
+	reopenAt, valid := reopenTime(machine, s)
+	var reopenedUntil time.Time
+	if end := reopenAt.Add(lifetime); !reopenAt.After(now) && end.After(now) {
+		reopenedUntil = end
+	}
+	var p plan
+	if s.Joined {
+		p = planJoined(machine, s, reopenedUntil)
+	} else {
+		p = planJoining(machine, s, reopenedUntil, now)
+	}
+	if remaining := p.state.Expires.Sub(now); remaining > 0 {
+		// Check a valid token regularly, because a snapshot restore can remove it.
+		p.outcome.requeueWithin(min(remaining, extensionInterval))
+	}
+	if reopenAt.After(now) {
+		p.outcome.requeueWithin(reopenAt.Sub(now))
+	}
+	if !valid {
+		p.outcome = blocked(bootstrapv1.InvalidReopenTimeReason,
+			"The join token was not reopened, because the annotation is not a time in RFC 3339 format. Remove it, or run: %s",
+			reopenCommand(machine)).retryIn(p.outcome.requeueAfter)
+	}
+	return p
+}
+
+// planJoining plans the token of a Machine that has never had a Node. reopenedUntil is zero if the token is not reopened.
+func planJoining(machine *clusterv1.Machine, s state, reopenedUntil, now time.Time) plan {
+	if s.Extensions < maxExtensions && !now.Before(nextExtension(s)) {
+		s.Expires = now.Add(lifetime).UTC().Truncate(time.Second)
+		s.Extensions++
+	}
+	if reopenedUntil.After(s.Expires) {
+		s.Expires = reopenedUntil
+	}
+	if !s.Expires.After(now) {
+		return plan{s, blocked(bootstrapv1.JoinTokenExpiredReason, "The join token has expired, because the Node did not join within two hours. "+
+			"Delete the Machine so that it is replaced, or reopen the token for 15 minutes: %s", reopenCommand(machine))}
+	}
+	result := ready(bootstrapv1.JoinTokenValidReason, "The join token is valid, and will be revoked when the Node has joined")
+	if s.Extensions < maxExtensions {
+		result.requeueWithin(nextExtension(s).Sub(now))
+	}
+	return plan{s, result}
+}
+
+func nextExtension(s state) time.Time { return s.Expires.Add(extensionInterval - lifetime) }
+
+// planJoined plans the token of a Machine that has had a Node. reopenedUntil is zero if the token is not reopened.
+func planJoined(machine *clusterv1.Machine, s state, reopenedUntil time.Time) plan {
+	s.Expires = reopenedUntil
+	switch {
+	case !reopenedUntil.IsZero():
+		return plan{s, ready(bootstrapv1.JoinTokenValidReason, "Reopened the join token until %s. Restart the service k3s-agent on the machine",
+			reopenedUntil.Format(time.RFC3339))}
+	case nodeIsDeleted(machine):
+		return plan{s, blocked(bootstrapv1.WorkerLockedOutReason, "The worker cannot rejoin, because its Node was deleted and its join token "+
+			"is revoked. Delete the Machine so that it is replaced, or reopen the token and restart the service k3s-agent on the machine: %s",
+			reopenCommand(machine))}
+	}
+	return plan{s, ready(bootstrapv1.JoinTokenRevokedReason, "Revoked the join token, because the Node has joined. "+
+		`If the K3s agent later logs "not authorized", reopen the token; see docs/worker-tokens.md`)}
+}
+
+// reopenTime returns the time in the Machine's reopen annotation, or zero if there is no open request. valid is false if the
+// annotation cannot be parsed.
+func reopenTime(machine *clusterv1.Machine, s state) (at time.Time, valid bool) {
+	value := machine.Annotations[bootstrapv1.ReopenJoinTokenAnnotation]
+	if value == "" || value == s.Fulfilled {
+		return time.Time{}, true
+	}
+	at, err := time.Parse(time.RFC3339, value)
+	return at.UTC().Truncate(time.Second), err == nil
+}
+
+// needsToken reports whether a worker without a join Secret is unable to join or rejoin.
+func needsToken(machine *clusterv1.Machine, now time.Time) bool {
+	reopenAt, _ := reopenTime(machine, state{})
+	return !machine.Status.NodeRef.IsDefined() || nodeIsDeleted(machine) || reopenAt.Add(lifetime).After(now)
+}
+
+func nodeIsDeleted(machine *clusterv1.Machine) bool {
+	return conditions.GetReason(machine, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeDeletedReason
+}
+
+func reopenCommand(machine *clusterv1.Machine) string {
+	return fmt.Sprintf("kubectl annotate --overwrite -n %s machine %s %s=$(date -u +%%FT%%TZ)",
+		machine.Namespace, machine.Name, bootstrapv1.ReopenJoinTokenAnnotation)
+}
+
+// outcome is the result of a reconcile: the Machine's JoinTokenReady condition and the time of the next reconcile. The zero value
+// removes the condition.
+type outcome struct {
+	status          metav1.ConditionStatus
+	reason, message string
+
+	// warning is true if the user must act.
+	warning bool
+
+	// requeueAfter is zero if a watch triggers the next reconcile.
+	requeueAfter time.Duration
+}
+
+func ready(reason, format string, args ...any) outcome {
+	return outcome{status: metav1.ConditionTrue, reason: reason, message: fmt.Sprintf(format, args...)}
+}
+
+func waiting(reason, format string, args ...any) outcome {
+	return outcome{status: metav1.ConditionFalse, reason: reason, message: fmt.Sprintf(format, args...)}
+}
+
+func blocked(reason, format string, args ...any) outcome {
+	o := waiting(reason, format, args...)
+	o.warning = true
+	return o
+}
+
+func (o outcome) retryIn(delay time.Duration) outcome {
+	o.requeueAfter = delay
+	return o
+}
+
+// requeueWithin shortens the delay before the next reconcile to at most limit.
+func (o *outcome) requeueWithin(limit time.Duration) {
+	if o.requeueAfter == 0 || limit < o.requeueAfter {
+		o.requeueAfter = limit
+	}
+}
