@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -14,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/capk3s/capk3s/internal/joinsecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -30,6 +32,9 @@ const keyMark = "PRIVATE KEY-----"
 
 // contextLength is how much of the text before a find is shown.
 const contextLength = 200
+
+// bootstrapToken matches a bootstrap token in its short or full form, and captures its secret part.
+var bootstrapToken = regexp.MustCompile(`^(?:K10[0-9a-f]*::)?[a-z0-9]{6}\.([a-z0-9]{16})$`)
 
 // Guard knows what may not be said, and what objects said. Its methods can be called at once.
 type Guard struct {
@@ -48,8 +53,12 @@ func New() *Guard {
 	return g
 }
 
-// Learn takes the tokens from the token Secret of a cluster; other Secrets are ignored.
+// Learn takes the tokens from the token Secret of a cluster or the join Secret of a worker; other Secrets are ignored.
 func (g *Guard) Learn(secret *corev1.Secret) {
+	if _, isJoinSecret := joinsecret.MachineName(secret.Name); isJoinSecret {
+		g.LearnToken(secret.Namespace+"/"+secret.Name, string(secret.Data[joinsecret.Key]))
+		return
+	}
 	if secret.Name != token.SecretName(secret.Labels[clusterv1.ClusterNameLabel]) {
 		return
 	}
@@ -58,9 +67,12 @@ func (g *Guard) Learn(secret *corev1.Secret) {
 	}
 }
 
-// LearnToken takes a token, in its short or full form. The hash of a CA in the latter is no secret.
+// LearnToken takes a token, in its short or full form. The hash of a CA in the latter is no secret, and neither is the ID of
+// a bootstrap token.
 func (g *Guard) LearnToken(name, value string) {
-	if _, _, password, err := k3s.ParseToken(value); err == nil {
+	if match := bootstrapToken.FindStringSubmatch(value); match != nil {
+		value = match[1]
+	} else if _, _, password, err := k3s.ParseToken(value); err == nil {
 		value = password
 	}
 	if value == "" {

@@ -86,3 +86,12 @@ func TestGuard_SearchesObjectsAndLogs(t *testing.T) {
 	_, err = g.Search(filepath.Join(logs, "absent"))
 	require.ErrorIs(t, err, os.ErrNotExist)
 }
+
+func TestGuard_FindsTheSecretPartOfABootstrapToken(t *testing.T) {
+	g := New()
+	g.Learn(tokenSecret("w-k3s-join", map[string][]byte{"token": []byte("abcdef.0000aaaa1111bbbb")}))
+	g.LearnToken("full", "K10"+hashOfCA+"::ghijkl.2222cccc3333dddd")
+	require.Contains(t, g.Find("token-secret: 0000aaaa1111bbbb"), "the token of ns/w-k3s-join")
+	require.Contains(t, g.Find("Bearer ghijkl.2222cccc3333dddd"), "the token of full")
+	require.Empty(t, g.Find("Secret bootstrap-token-abcdef of K10"+hashOfCA+"::ghijkl."))
+}
