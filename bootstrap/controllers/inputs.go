@@ -20,6 +20,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
 // readNode reads the inputs for rendering the bootstrap data: the CAs, the token, the referenced Secrets and the network
@@ -38,6 +39,13 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 			"Waiting for the token of Cluster "+s.cluster.Name)
 	}
 	setAvailableCondition(s.config, bootstrapv1.TokenAvailableCondition)
+	if role != bootdata.Worker {
+		history, err := token.ReadKept(ctx, key, r.Client)
+		if err != nil {
+			return nil, err
+		}
+		s.tokenWasRotated = len(history.ByHash) > 1
+	}
 	if role == bootdata.JoiningServer {
 		if node.Peers, err = r.readPeers(ctx, s); err != nil {
 			return nil, err
@@ -105,6 +113,7 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	if s.joinToken != "" {
 		m.Config["token"] = s.joinToken
 	}
+	m.BackdatePasswords = s.tokenWasRotated
 	m.DockerProvider = s.owner.onDocker()
 	// Disable file compression for the Docker provider, which cannot decompress files. On a cloud that limits the user data size,
 	// extend compression to files that contain text from the spec.

@@ -20,6 +20,9 @@ type scope struct {
 
 	// joinToken is the full form of the Machine's own token. It is empty unless spec.joinToken is PerMachine.
 	joinToken string
+
+	// tokenWasRotated is true if the cluster's token history holds more than one server token. It is always false for a worker.
+	tokenWasRotated bool
 }
 
 // dataIsFinal reports whether the bootstrap data has already been made available to a Machine. From then on, the data must not be
