@@ -71,7 +71,10 @@ func (c *Controllers) Start(ctx context.Context) {
 		go c.watchNodes(ctx, "node", c.syncNode)
 		c.collectPasswords(ctx)
 	})
-	c.elect(ctx, "kube-controller-manager", kubernetesTimes, c.followNodes)
+	c.elect(ctx, "kube-controller-manager", kubernetesTimes, func(ctx context.Context) {
+		go c.cleanTokens(ctx)
+		c.followNodes(ctx)
+	})
 	if c.etcd.Managed() {
 		c.elect(ctx, "k3s-etcd", k3sTimes, func(ctx context.Context) {
 			c.watchNodes(ctx, "managed-etcd-controller", c.syncMember)

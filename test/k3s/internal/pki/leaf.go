@@ -1,6 +1,7 @@
 package pki
 
 import (
+	"cmp"
 	"crypto"
 	"crypto/rand"
 	"crypto/x509"
@@ -11,12 +12,21 @@ import (
 	"net"
 	"os"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/capk3s/capk3s/test/k3s/internal/token"
 )
 
-const leafLifetime = 365 * 24 * time.Hour
+// leafLifetime returns the default lifetime of a certificate. K3s signs with dynamiclistener, which reads the variable and
+// ignores a value that is not a number.
+func leafLifetime() time.Duration {
+	days, err := strconv.Atoi(os.Getenv("CATTLE_NEW_SIGNED_CERT_EXPIRATION_DAYS"))
+	if err != nil {
+		days = 365
+	}
+	return time.Duration(days) * 24 * time.Hour
+}
 
 // Request says what a certificate is for.
 type Request struct {
@@ -25,6 +35,8 @@ type Request struct {
 	// Names are DNS names and addresses.
 	Names  []string
 	Usages []x509.ExtKeyUsage
+	// Lifetime is zero for the default.
+	Lifetime time.Duration
 }
 
 // Sign issues a certificate for a public key and returns it in PEM, followed by
@@ -39,7 +51,7 @@ func (ca *CA) Sign(req Request, key crypto.PublicKey) ([]byte, error) {
 		SerialNumber: serial,
 		Subject:      pkix.Name{CommonName: req.CommonName, Organization: req.Organization},
 		NotBefore:    issuer.NotBefore,
-		NotAfter:     time.Now().Add(leafLifetime).UTC(),
+		NotAfter:     time.Now().Add(cmp.Or(req.Lifetime, leafLifetime())).UTC(),
 		KeyUsage:     x509.KeyUsageKeyEncipherment | x509.KeyUsageDigitalSignature,
 		ExtKeyUsage:  req.Usages,
 	}

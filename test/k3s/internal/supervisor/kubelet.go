@@ -17,6 +17,10 @@ import (
 	"github.com/capk3s/capk3s/test/k3s/internal/pki"
 )
 
+// agentCertLifetimeVariable shortens the lifetime of the kubelet client certificates of other nodes. K3s' own setting is in whole
+// days, which is too long for a test to see a certificate expire.
+const agentCertLifetimeVariable = "K3S_EMULATOR_AGENT_CERT_LIFETIME"
+
 var (
 	serverUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 	clientUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}
@@ -46,7 +50,15 @@ func (s *Supervisor) clientKubeletCert(w http.ResponseWriter, r *http.Request, w
 	if !ok {
 		return
 	}
-	s.signClient(w, r, "client-kubelet", pki.Request{CommonName: nodeUserPrefix + node, Organization: []string{groupNodes}})
+	req := pki.Request{CommonName: nodeUserPrefix + node, Organization: []string{groupNodes}}
+	if value := os.Getenv(agentCertLifetimeVariable); value != "" && node != s.cfg.NodeName {
+		var err error
+		if req.Lifetime, err = time.ParseDuration(value); err != nil {
+			sendError(w, r, http.StatusInternalServerError, fmt.Errorf("%s: %w", agentCertLifetimeVariable, err))
+			return
+		}
+	}
+	s.signClient(w, r, "client-kubelet", req)
 }
 
 func (s *Supervisor) kubeProxyCert(w http.ResponseWriter, r *http.Request, _ *identity) {
