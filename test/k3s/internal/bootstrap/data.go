@@ -17,8 +17,8 @@ import (
 	"github.com/capk3s/capk3s/test/k3s/internal/pki"
 )
 
-// clockSkew is how much newer than the datastore a file may be.
-const clockSkew = 3 * time.Second
+// clockSkew is the number of seconds by which a file must be newer than its copy in the datastore to count as newer.
+const clockSkew = 3
 
 // File is one shared file.
 type File struct {
@@ -146,7 +146,7 @@ func (d Data) Reconcile(f pki.Files) error {
 		if err != nil {
 			return err
 		}
-		if info.ModTime().Sub(file.Timestamp) >= clockSkew {
+		if info.ModTime().Unix()-file.Timestamp.Unix() >= clockSkew {
 			newer = append(newer, path)
 		} else {
 			older = true

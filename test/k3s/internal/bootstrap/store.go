@@ -92,24 +92,6 @@ func put(ctx context.Context, etcd *clientv3.Client, password string, sealed []b
 	return resp.Succeeded, nil
 }
 
-// Rotate stores the data under a new password, then drops the old entry. Like
-// [put] it keeps to what kine takes.
-func Rotate(ctx context.Context, etcd *clientv3.Client, oldPassword, newPassword string, data Data) error {
-	sealed, err := seal(newPassword, data)
-	if err != nil {
-		return err
-	}
-	if _, err := etcd.Put(ctx, Key(newPassword), string(sealed)); err != nil {
-		return err
-	}
-	if oldPassword == newPassword {
-		return nil
-	}
-	old := Key(oldPassword)
-	_, err = etcd.Txn(ctx).Then(clientv3.OpGet(old), clientv3.OpDelete(old)).Commit()
-	return err
-}
-
 func seal(password string, data Data) ([]byte, error) {
 	raw, err := json.Marshal(data)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"crypto/subtle"
 	"encoding/csv"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 )
@@ -23,6 +24,7 @@ const (
 // and K3s doesn't either.
 type File struct {
 	passwords map[string]string
+	changed   bool
 }
 
 // Read reads a password file; one that isn't there is empty.
@@ -54,26 +56,33 @@ func Read(path string) (*File, error) {
 func (f *File) Password(user string) string { return f.passwords[user] }
 
 // Set changes a user's password, in memory.
-func (f *File) Set(user, password string) { f.passwords[user] = password }
+func (f *File) Set(user, password string) {
+	f.changed = f.changed || f.passwords[user] != password
+	f.passwords[user] = password
+}
 
-// Write saves the file if its content on disk differs.
+// Write saves the file if Set has changed a password. The rows are in random order, because K3s' pkg/passwd/passwd.go iterates
+// over a map. Two servers with the same passwords can therefore have different files.
 func (f *File) Write(path string) error {
-	var content bytes.Buffer
-	writer := csv.NewWriter(&content)
+	if !f.changed {
+		return nil
+	}
 	records := [][]string{
 		{f.passwords[UserNode], UserNode, UserNode, GroupAgent},
 		{f.passwords[UserServer], UserServer, UserServer, GroupServer},
 	}
-	if err := writer.WriteAll(records); err != nil {
+	rand.Shuffle(len(records), func(i, j int) { records[i], records[j] = records[j], records[i] })
+	var content bytes.Buffer
+	if err := csv.NewWriter(&content).WriteAll(records); err != nil {
 		return err
-	}
-	if old, err := os.ReadFile(path); err == nil && bytes.Equal(old, content.Bytes()) {
-		return nil
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	return os.WriteFile(path, content.Bytes(), 0o600)
+	if err := os.WriteFile(path+".tmp", content.Bytes(), 0o600); err != nil {
+		return err
+	}
+	return os.Rename(path+".tmp", path)
 }
 
 // Authenticate returns the group of a user who knows the password.

@@ -174,14 +174,13 @@ func (s *server) preparePasswords() (*passwd.File, error) {
 	if password == "" {
 		password = config.RandomHex(16)
 	}
-	file.Set(passwd.UserServer, password)
-	file.Set(passwd.UserNode, password)
+	agent := password
 	if s.cfg.AgentToken != "" {
-		agent, err := token.Normalize(s.cfg.AgentToken)
-		if err != nil {
+		if agent, err = token.Normalize(s.cfg.AgentToken); err != nil {
 			return nil, err
 		}
-		file.Set(passwd.UserNode, agent)
 	}
+	file.Set(passwd.UserServer, password)
+	file.Set(passwd.UserNode, agent)
 	return file, file.Write(s.files.PasswdFile)
 }

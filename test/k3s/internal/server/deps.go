@@ -13,7 +13,9 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/capk3s/capk3s/test/k3s/internal/config"
+	"github.com/capk3s/capk3s/test/k3s/internal/passwd"
 	"github.com/capk3s/capk3s/test/k3s/internal/pki"
+	"github.com/capk3s/capk3s/test/k3s/internal/token"
 )
 
 // generateFiles makes every file that a server needs and doesn't have.
@@ -35,7 +37,7 @@ func (s *server) generateFiles() error {
 	if err != nil {
 		return err
 	}
-	s.passwords = passwords
+	s.passwords, s.token = passwords, token.NewCurrent(passwords.Password(passwd.UserServer))
 	if control.IPSECPSK, err = s.ipsecKey(); err != nil {
 		return err
 	}

@@ -37,6 +37,8 @@ import (
 const LearnerTickEnv = "K3S_EMULATOR_LEARNER_TICK"
 
 const (
+	notifySocketEnv = "NOTIFY_SOCKET"
+
 	defaultLearnerTick = 2 * time.Second
 	stopTimeout        = 15 * time.Second
 )
@@ -48,6 +50,9 @@ type server struct {
 	external   *datastore.External
 	join       *client.Client
 	passwords  *passwd.File
+	token      *token.Current
+	// notifySocket is the value that NOTIFY_SOCKET had at the start.
+	notifySocket string
 
 	supervisor  *supervisor.Supervisor
 	etcd        *etcd.Server
@@ -66,6 +71,11 @@ func Run(ctx context.Context, cfg *config.Config) error {
 		return err
 	}
 	logrus.Infof("Starting k3s %s", version.Current())
+	// As in K3s, the variable is hidden until the server is ready. kube-apiserver would otherwise notify systemd too early.
+	s.notifySocket = os.Getenv(notifySocketEnv)
+	if err := os.Unsetenv(notifySocketEnv); err != nil {
+		return err
+	}
 	if err := s.prepare(ctx, cancel); err != nil {
 		return fmt.Errorf("preparing server: %w", err)
 	}
@@ -175,8 +185,8 @@ func (s *server) listen(ctx context.Context, cancel context.CancelCauseFunc) err
 	if err != nil {
 		return err
 	}
-	s.snapshots = snapshot.New(s.cfg, s.files.PasswdFile, s.etcd)
-	s.supervisor.Bind(s.etcd, s.snapshots)
+	s.snapshots = snapshot.New(s.cfg, s.token, s.etcd)
+	s.supervisor.Bind(s.etcd, s.snapshots, s.token)
 	return nil
 }
 
@@ -222,7 +232,9 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 	}
 	if !s.standalone {
 		if err := s.saveBootstrap(ctx); err != nil {
-			return fmt.Errorf("failed to save bootstrap data: %w", err)
+			// K3s requests an orderly shutdown, so the exit code is 0. A stale token that a peer still accepts ends here.
+			shutdown(cancel, fmt.Errorf("failed to save bootstrap data: %w", err))
+			return nil
 		}
 	}
 	api, err := apiserver.New(s.cfg, s.files, s.etcd.Access())
@@ -251,6 +263,9 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 		return err
 	}
 	logrus.Infof("k3s is up and running")
+	if err := os.Setenv(notifySocketEnv, s.notifySocket); err != nil {
+		return err
+	}
 	if _, err := daemon.SdNotify(true, daemon.SdNotifyReady); err != nil {
 		logrus.Warnf("Failed to notify the service manager: %v", err)
 	}
@@ -278,7 +293,7 @@ func (s *server) saveBootstrap(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return bootstrap.Save(ctx, s.etcd.Client(), s.passwords.Password(passwd.UserServer), data)
+	return bootstrap.Save(ctx, s.etcd.Client(), s.token.Password(), data)
 }
 
 func (s *server) startControllers(ctx context.Context, url string) error {

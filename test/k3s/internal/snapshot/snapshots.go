@@ -16,16 +16,15 @@ import (
 
 	"github.com/capk3s/capk3s/test/k3s/internal/config"
 	"github.com/capk3s/capk3s/test/k3s/internal/etcd"
-	"github.com/capk3s/capk3s/test/k3s/internal/passwd"
 	"github.com/capk3s/capk3s/test/k3s/internal/token"
 )
 
 // Snapshots are those of one server. Settings that each function takes are the
 // server's, or what a client changed of them.
 type Snapshots struct {
-	cfg        *config.Config
-	passwdFile string
-	etcd       *etcd.Server
+	cfg   *config.Config
+	token *token.Current
+	etcd  *etcd.Server
 
 	saving sync.Mutex
 	// ready is closed once there are clients.
@@ -42,8 +41,8 @@ type Result struct {
 }
 
 // New prepares the snapshots of an etcd that the server manages.
-func New(cfg *config.Config, passwdFile string, store *etcd.Server) *Snapshots {
-	return &Snapshots{cfg: cfg, passwdFile: passwdFile, etcd: store, ready: make(chan struct{})}
+func New(cfg *config.Config, current *token.Current, store *etcd.Server) *Snapshots {
+	return &Snapshots{cfg: cfg, token: current, etcd: store, ready: make(chan struct{})}
 }
 
 // Start lists the files in the cluster, keeps the list right, and takes the
@@ -161,14 +160,10 @@ func (s *Snapshots) Save(ctx context.Context, settings config.Snapshots, store *
 
 // take writes the file.
 func (s *Snapshots) take(ctx context.Context, settings config.Snapshots, dir string) (File, error) {
-	passwords, err := passwd.Read(s.passwdFile)
-	if err != nil {
-		return File{}, fmt.Errorf("failed to get server token hash for etcd snapshot: %w", err)
-	}
 	now := time.Now()
 	file := File{
 		Name: fmt.Sprintf("%s-%s-%d", settings.Name, s.cfg.NodeName, now.Unix()), Node: s.cfg.NodeName, Created: now,
-		TokenHash: token.KeyHash(passwords.Password(passwd.UserServer)),
+		TokenHash: token.KeyHash(s.token.Password()),
 	}
 	path := filepath.Join(dir, file.Name)
 	logrus.Infof("Saving etcd snapshot to %s", path)
@@ -177,6 +172,7 @@ func (s *Snapshots) take(ctx context.Context, settings config.Snapshots, dir str
 		return file, nil
 	}
 	if settings.Compress {
+		var err error
 		if path, err = compress(path); err != nil {
 			return File{}, fmt.Errorf("failed to compress snapshot: %w", err)
 		}

@@ -15,7 +15,6 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"github.com/capk3s/capk3s/test/k3s/internal/bootstrap"
-	"github.com/capk3s/capk3s/test/k3s/internal/passwd"
 	"github.com/capk3s/capk3s/test/k3s/internal/pki"
 	"github.com/capk3s/capk3s/test/k3s/internal/token"
 )
@@ -54,12 +53,7 @@ func (s *Supervisor) storeCAs(ctx context.Context, body io.Reader, force bool) e
 		data[name], data[name+"Key"] = cert, key
 	}
 	data["ServiceKey"] = changed(data, changes, "ServiceKey")
-	passwords, err := passwd.Read(s.files.PasswdFile)
-	if err != nil {
-		return err
-	}
-	password := passwords.Password(passwd.UserServer)
-	return bootstrap.Rotate(ctx, s.etcd.Client(), password, password, data)
+	return bootstrap.Replace(ctx, s.etcd.Client(), s.token.Password(), data)
 }
 
 // changed is the new file if there is one, else the old one.

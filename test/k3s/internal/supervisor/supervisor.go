@@ -23,6 +23,7 @@ import (
 	"github.com/capk3s/capk3s/test/k3s/internal/passwd"
 	"github.com/capk3s/capk3s/test/k3s/internal/pki"
 	"github.com/capk3s/capk3s/test/k3s/internal/snapshot"
+	"github.com/capk3s/capk3s/test/k3s/internal/token"
 )
 
 // Supervisor serves a server's supervisor port.
@@ -37,6 +38,7 @@ type Supervisor struct {
 
 	etcd      *etcd.Server
 	snapshots *snapshot.Snapshots
+	token     *token.Current
 	handler   atomic.Pointer[http.Handler]
 	proxy     atomic.Pointer[apiProxy]
 	kube      atomic.Pointer[kubernetes.Interface]
@@ -95,8 +97,8 @@ func (s *Supervisor) Listen(ctx context.Context) error {
 }
 
 // Bind starts answering; kube-apiserver may come later.
-func (s *Supervisor) Bind(store *etcd.Server, snapshots *snapshot.Snapshots) {
-	s.etcd, s.snapshots = store, snapshots
+func (s *Supervisor) Bind(store *etcd.Server, snapshots *snapshot.Snapshots, current *token.Current) {
+	s.etcd, s.snapshots, s.token = store, snapshots, current
 	handler := s.routes()
 	s.handler.Store(&handler)
 }
