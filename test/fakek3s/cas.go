@@ -65,6 +65,14 @@ func (c *Cluster) storeCAs(s *server, changed Files, force bool) error {
 	if err := errors.Join(errs...); err != nil && !force {
 		return fmt.Errorf("validating the new CAs: %w", err)
 	}
+	return c.save(s, files)
+}
+
+// save overwrites the files in the datastore. It fails if they are encrypted with a different token than the server's.
+func (c *Cluster) save(s *server, files Files) error {
+	if s.token != c.stored.passwords.server {
+		return errOtherToken
+	}
 	c.stored.files = files
 	return nil
 }

@@ -116,7 +116,7 @@ func (c *Cluster) Restore(config Config, from Backup) error {
 }
 
 func (c *Cluster) startFirst(config Config, data Backup) error {
-	first, err := newServer(config, data.files, true)
+	first, err := newServer(config, data, true)
 	if err != nil {
 		return err
 	}
@@ -138,7 +138,7 @@ func (c *Cluster) Join(config Config) error {
 	case slices.Contains(c.members, memberOf(config.Name)):
 		return errors.New("etcd cluster join failed: duplicate node name found, please use a unique name for this node")
 	}
-	joined, err := newServer(config, c.stored.files, false)
+	joined, err := newServer(config, c.stored, false)
 	if err != nil {
 		return err
 	}
@@ -179,7 +179,7 @@ func (c *Cluster) Restart() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for i, s := range c.servers {
-		restarted, err := newServer(Config{Name: s.name, SANs: s.extraNames}, c.stored.files, s.first)
+		restarted, err := newServer(Config{Name: s.name, SANs: s.extraNames}, c.stored, s.first)
 		if err != nil {
 			return fmt.Errorf("restarting server %s: %w", s.name, err)
 		}

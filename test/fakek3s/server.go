@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// server is one running K3s process. It does not change after its start.
+// server is one running K3s process. Only its token changes after its start.
 type server struct {
 	name       string
 	extraNames []string
@@ -21,13 +21,20 @@ type server struct {
 	first   bool
 	started time.Time
 
+	// token is the server token in this server's memory and cred/passwd. Only a rotation on this server changes it.
+	token string
+
 	files   Files
 	serving *tls.Certificate
 	clients *x509.CertPool
 }
 
-func newServer(config Config, files Files, first bool) (*server, error) {
-	s := &server{name: config.Name, extraNames: config.SANs, first: first, started: time.Now(), files: files, clients: x509.NewCertPool()}
+func newServer(config Config, data Backup, first bool) (*server, error) {
+	files := data.files
+	s := &server{
+		name: config.Name, extraNames: config.SANs, first: first, started: time.Now(),
+		token: data.passwords.server, files: files, clients: x509.NewCertPool(),
+	}
 	s.clients.AppendCertsFromPEM(files[clientCA+".crt"])
 	ca, err := tls.X509KeyPair(files[serverCA+".crt"], files[serverCA+".key"])
 	if err != nil {

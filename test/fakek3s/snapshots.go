@@ -146,7 +146,7 @@ func (c *Cluster) changeSnapshots(ctx context.Context, s *server, request snapsh
 			if !slices.Contains(c.snapshots, file) {
 				c.snapshots = append(c.snapshots, file)
 			}
-			c.publish(ctx, file.object(hexDigest(c.stored.passwords.server)[:12]))
+			c.publish(ctx, file.object(hexDigest(s.token)[:12]))
 			result.Created = append(result.Created, file.name)
 		}
 		obsolete := slices.DeleteFunc(slices.Clone(c.snapshots), func(f snapshotFile) bool { return !store.has(f) })

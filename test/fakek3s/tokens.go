@@ -43,11 +43,14 @@ func (c *Cluster) Tokens() (server, agent string) {
 	return c.accepted.server, c.accepted.agent
 }
 
-// RotateToken is "k3s token rotate". Running servers accept only the previous token until [Cluster.Restart].
+// RotateToken is "k3s token rotate" on every server. Running servers accept only the previous token until [Cluster.Restart].
 func (c *Cluster) RotateToken(password string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.stored.passwords.server = password
+	for _, s := range c.servers {
+		s.token, c.stored.files = password, s.files
+	}
 }
 
 // SetAgentToken changes agent-token on all servers, with immediate effect. Empty removes the setting.
@@ -58,7 +61,7 @@ func (c *Cluster) SetAgentToken(password string) {
 }
 
 // serveToken follows pkg/server/handlers/token.go.
-func (c *Cluster) serveToken(w http.ResponseWriter, r *http.Request, _ *server) {
+func (c *Cluster) serveToken(w http.ResponseWriter, r *http.Request, s *server) {
 	var request struct {
 		NewToken *string `json:"newToken"`
 	}
@@ -70,7 +73,15 @@ func (c *Cluster) serveToken(w http.ResponseWriter, r *http.Request, _ *server) 
 		// K3s dereferences the nil pointer, which aborts the request.
 		panic(http.ErrAbortHandler)
 	}
-	c.stored.passwords.server = cmp.Or(*request.NewToken, rand.Text())
+	password := cmp.Or(*request.NewToken, rand.Text())
+	// The server can re-encrypt the data only if it has the current token. It then stores its own files, including the CAs.
+	if s.token == c.stored.passwords.server {
+		c.stored.passwords.server = password
+	}
+	s.token = password
+	if c.save(s, s.files) != nil {
+		sendErrorID(w, r, http.StatusInternalServerError, "token")
+	}
 }
 
 // checkToken verifies the CA hash and the password of a joining node, and returns the password.
