@@ -18,7 +18,7 @@ import (
 // noOtherToken is what a server says whose token doesn't open the data in the datastore outside of it.
 const noOtherToken = fatal + "bootstrap data already found and encrypted with different token"
 
-// TestDatastore runs servers with an external etcd.
+// TestDatastore runs servers with an external etcd, and rotates their tokens. Each case depends on the preceding ones.
 func TestDatastore(t *testing.T) {
 	besideOthers(t)
 	d1, d2, d3 := newMachine(t, "d", 41), newMachine(t, "d", 42), newMachine(t, "d", 43)
@@ -49,6 +49,29 @@ func TestDatastore(t *testing.T) {
 		assert.Equal(t, 1, p.waitExit(t))
 		assert.Contains(t, p.message(), noOtherToken)
 	})
+
+	datastore := externalEtcd(t, endpoint)
+	basis.Run(t, "tunnel", basis.Derived("Token rotation", "pkg/daemons/control/tunnel.go", "pkg/server/handlers/router.go"),
+		func(t *testing.T) { tunnelsReachEachServer(t, d1, d1, d2) })
+	basis.Run(t, "injected faults", basis.EmulatorOnly("a file makes a token request fail after a step"),
+		func(t *testing.T) { injectedFaults(t, d1, datastore) })
+	basis.Run(t, "token request", basis.Derived("Token rotation", "pkg/server/handlers/token.go", "pkg/cluster/storage.go"), func(t *testing.T) {
+		interruptRequest(t, d1, d2, datastore)
+		repairRequest(t, d1, d2, datastore)
+		requestOnEveryServer(t, d1, datastore, d1, d2)
+	})
+	basis.Run(t, "restart after rotation", basis.Derived("Token rotation", "pkg/cluster/storage.go", "pkg/cluster/bootstrap.go"),
+		func(t *testing.T) { p2 = restartWithDatastore(t, d2, p2) })
+	basis.Run(t, "join after rotation", basis.Derived("Token rotation", "pkg/cluster/storage.go"), func(t *testing.T) {
+		d3.reset(t)
+		d3.configure(t, settings{"datastore-endpoint": endpoint, "token": rotated, "agent-token": agentToken, "egress-selector-mode": "pod"})
+		requireStart(t, d3)
+		assertAccepts(t, d3, newPair)
+	})
+	basis.Run(t, "tunnel in egress mode pod", basis.Derived("Token rotation", "pkg/daemons/control/tunnel.go", "pkg/agent/tunnel/tunnel.go"),
+		func(t *testing.T) { podEgressBreaksTunnels(t, d3, d2) })
+	basis.Run(t, "injected exit", basis.EmulatorOnly("a file kills the server during a token request"),
+		func(t *testing.T) { injectedExit(t, d2, p2) })
 }
 
 // TestDatastore_Kine is the same with a database, which is reached through kine.
