@@ -2,13 +2,17 @@ package controllers
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
+	"strconv"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -16,6 +20,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
 // modelAPI is the API server of the simulated management cluster. It panics on a request that it does not model, so a new kind of
@@ -27,6 +32,12 @@ type modelAPI struct {
 	secrets map[string]*corev1.Secret
 	// caWrites counts the writes of CA Secrets.
 	caWrites int
+	// versions counts the resource versions of Secrets.
+	versions int
+
+	// cached has the Secrets with tokens as a lagging cache shows them until cacheSyncsAt. A nil entry is a missing Secret.
+	cached       map[string]*corev1.Secret
+	cacheSyncsAt time.Time
 
 	// newConfig is the KThreesConfig that was created for the next Machine.
 	newConfig *bootstrapv1.KThreesConfig
@@ -40,6 +51,9 @@ func (a *modelAPI) Get(_ context.Context, key client.ObjectKey, object client.Ob
 			return apierrors.NewNotFound(corev1.Resource("secrets"), key.Name)
 		}
 		secret.DeepCopyInto(o)
+	case *bootstrapv1.KThreesConfig:
+		i := slices.IndexFunc(a.m.tokens.workers, func(w *modelWorker) bool { return w.config.Name == key.Name })
+		a.m.tokens.workers[i].config.DeepCopyInto(o)
 	case *clusterv1.Cluster:
 		a.m.cluster.DeepCopyInto(o)
 	case *controlplanev1.KThreesControlPlane:
@@ -50,11 +64,20 @@ func (a *modelAPI) Get(_ context.Context, key client.ObjectKey, object client.Ob
 	return nil
 }
 
-func (a *modelAPI) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+func (a *modelAPI) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
 	machineList := list.(*clusterv1.MachineList)
 	for _, s := range a.m.servers {
 		if s.machine != nil {
 			machineList.Items = append(machineList.Items, *s.machine.DeepCopy())
+		}
+	}
+	if a.m.tokens == nil {
+		return nil
+	}
+	selector := (&client.ListOptions{}).ApplyOptions(options).LabelSelector
+	for _, w := range a.m.tokens.workers {
+		if selector.Matches(labels.Set(w.machine.Labels)) {
+			machineList.Items = append(machineList.Items, *w.machine.DeepCopy())
 		}
 	}
 	return nil
@@ -63,6 +86,9 @@ func (a *modelAPI) List(_ context.Context, list client.ObjectList, _ ...client.L
 func (a *modelAPI) Create(_ context.Context, object client.Object, _ ...client.CreateOption) error {
 	switch o := object.(type) {
 	case *corev1.Secret:
+		if a.secrets[o.Name] != nil {
+			return apierrors.NewAlreadyExists(corev1.Resource("secrets"), o.Name)
+		}
 		a.writeSecret(o)
 	case *bootstrapv1.KThreesConfig:
 		a.newConfig = o.DeepCopy()
@@ -83,6 +109,7 @@ func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _
 	if machine.Kind != "Machine" || m.server(machine.Name) != nil && m.server(machine.Name).machine != nil {
 		panic("the model cannot update " + machine.Kind + " " + machine.Name)
 	}
+	m.checkCreation()
 	machine.CreationTimestamp, machine.Spec.FailureDomain = metav1.NewTime(m.now), m.place(machine.Spec.FailureDomain)
 	if machine.Annotations == nil {
 		machine.Annotations = map[string]string{}
@@ -102,6 +129,13 @@ func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _
 func (a *modelAPI) Patch(_ context.Context, object client.Object, _ client.Patch, _ ...client.PatchOption) error {
 	switch o := object.(type) {
 	case *corev1.Secret:
+		// Every patch of a Secret uses an optimistic lock.
+		switch stored := a.secrets[o.Name]; {
+		case stored == nil:
+			return apierrors.NewNotFound(corev1.Resource("secrets"), o.Name)
+		case stored.ResourceVersion != o.ResourceVersion:
+			return apierrors.NewConflict(corev1.Resource("secrets"), o.Name, errors.New("the object has been modified"))
+		}
 		a.writeSecret(o)
 	case *controlplanev1.KThreesControlPlane:
 		a.m.writeAnnotations(o)
@@ -118,13 +152,59 @@ func (a *modelAPI) Patch(_ context.Context, object client.Object, _ client.Patch
 }
 
 func (a *modelAPI) writeSecret(secret *corev1.Secret) {
+	m, previous := a.m, a.secrets[secret.Name]
+	a.versions++
+	secret.ResourceVersion = "v" + strconv.Itoa(a.versions)
 	a.secrets[secret.Name] = secret.DeepCopy()
-	if secret.Name == clustersecret.RecordsSecretName(a.m.cluster.Name) {
-		a.m.noteEndedRestore()
-		return
+	switch secret.Name {
+	case clustersecret.RecordsSecretName(m.cluster.Name):
+		m.noteEndedRestore()
+		if m.tokens != nil {
+			m.recordWrite("backs up its records")
+		}
+	case token.SecretName(m.cluster.Name):
+		a.mayLag(secret.Name, previous)
+		m.recordWrite("writes the token Secret: %s", m.noteTokens(secret))
+	case token.SnapshotSecretName(m.cluster.Name):
+		a.mayLag(secret.Name, previous)
+		m.recordWrite("writes the token history")
+	default:
+		a.caWrites++
+		m.recordWrite("writes Secret %s", secret.Name)
 	}
-	a.caWrites++
-	a.m.recordWrite("writes Secret %s", secret.Name)
+}
+
+// mayLag lets the cache of an unreliable cluster miss a write until after the next reconcile.
+func (a *modelAPI) mayLag(name string, previous *corev1.Secret) {
+	m := a.m
+	if !m.now.Before(a.cacheSyncsAt) {
+		if !m.unreliable || !m.chance(4) {
+			return
+		}
+		a.cached, a.cacheSyncsAt = map[string]*corev1.Secret{}, m.now.Add(2*modelStep)
+		m.logf("the cache lags")
+	}
+	if _, lags := a.cached[name]; !lags {
+		a.cached[name] = previous
+	}
+}
+
+// modelCache is the manager's client, which reads from the cache.
+type modelCache struct{ *modelAPI }
+
+func (c modelCache) Get(ctx context.Context, key client.ObjectKey, object client.Object, _ ...client.GetOption) error {
+	secret, isSecret := object.(*corev1.Secret)
+	cached, lags := c.cached[key.Name]
+	if !isSecret || !lags || !c.m.now.Before(c.cacheSyncsAt) {
+		return c.modelAPI.Get(ctx, key, object)
+	}
+	// The watch event that is still to come starts another reconcile.
+	c.m.controller.wake()
+	if cached == nil {
+		return apierrors.NewNotFound(corev1.Resource("secrets"), key.Name)
+	}
+	cached.DeepCopyInto(secret)
+	return nil
 }
 
 // modelDeleter deletes the Machines of a simulated cluster, and checks that the controller was allowed to.

@@ -48,6 +48,9 @@ func (m *model) stepClusterAPI() {
 	m.servers = slices.DeleteFunc(m.servers, func(s *modelServer) bool {
 		return s.machine == nil && s.node == nil && !s.isMember() && !m.original.contains(s)
 	})
+	if m.tokens != nil {
+		m.tokens.workers = slices.DeleteFunc(m.tokens.workers, m.stepWorker)
+	}
 	if m.initializedAt.IsZero() || m.connected() {
 		m.checkHealth()
 	} else if m.chance(100) {
@@ -66,9 +69,11 @@ func (m *model) setNodeRef(s *modelServer) {
 // provision creates the infrastructure machine as soon as there is bootstrap data, even if the Machine is being deleted.
 func (m *model) provision(s *modelServer) {
 	if s.role == noRole {
-		if s.role = m.chooseRole(s); s.role == noRole {
+		role := m.chooseRole(s)
+		if role == noRole || !m.renderTokens(s, role) {
 			return
 		}
+		s.role = role
 		s.bootsAt = m.now.Add(30*time.Second + m.within(time.Minute))
 		s.machine.Spec.Bootstrap.DataSecretName = ptr.To(s.name)
 		s.peers = slices.DeleteFunc(slices.Clone(m.servers), func(peer *modelServer) bool {
@@ -111,6 +116,7 @@ func (m *model) chooseRole(s *modelServer) serverRole {
 // startDeletion sets the Machine's deletion timestamp, for a deletion by the user or by the controller.
 func (m *model) startDeletion(s *modelServer) {
 	if s.isActive() {
+		m.noteIf(m.isPastStaging() && s.hasDatastore(), serverDeletedAfterPUT)
 		s.machine.DeletionTimestamp = ptr.To(metav1.NewTime(m.now))
 		m.controller.wake()
 	}
@@ -145,6 +151,7 @@ func (m *model) finishDeletion(s *modelServer) {
 			s.node.deleting = true
 		}
 		s.machine = nil
+		delete(m.api.secrets, s.name)
 		m.logf("Machine %s is gone", s.name)
 		m.controller.wake()
 	}

@@ -89,6 +89,9 @@ var initialSecrets = sync.OnceValue(func() map[string]*corev1.Secret {
 func (m *model) useRealCAs() {
 	m.pki = &modelPKI{serverCAs: map[string][]byte{}, retired: map[string]bool{}}
 	maps.Copy(m.api.secrets, initialSecrets())
+}
+
+func (m *model) addCAFaults() {
 	m.possibleFaults = append(m.possibleFaults, slices.Repeat([]func(*model){(*model).requestRotation}, 5)...)
 	if !m.external {
 		m.possibleFaults = append(m.possibleFaults, slices.Repeat([]func(*model){(*model).loseDataDuringRotation}, 2)...)
@@ -188,11 +191,7 @@ func (m *model) loadCAs(s *modelServer) {
 
 // endpoint returns the server to which the load balancer sends a request, or nil if none is up.
 func (m *model) endpoint() *modelServer {
-	up := slices.DeleteFunc(slices.Clone(m.servers), func(s *modelServer) bool { return !m.responds(s) || s.cas.root == "" })
-	if len(up) == 0 {
-		return nil
-	}
-	return up[m.random.IntN(len(up))]
+	return m.anyOf(func(s *modelServer) bool { return m.responds(s) && s.cas.root != "" })
 }
 
 // restoreCAs puts the CAs of a snapshot into the datastore. Half of the snapshots predate every rotation.

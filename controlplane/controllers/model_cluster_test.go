@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -45,6 +46,8 @@ type model struct {
 	// uid is the UID of Namespace kube-system; empty until the cluster is initialized. clusters counts the UIDs.
 	uid      types.UID
 	clusters int
+	// addresses counts the IP addresses that Nodes have used.
+	addresses int
 	// original is the cluster with the data while the first server runs an empty one; otherwise nil.
 	original *originalCluster
 
@@ -57,6 +60,8 @@ type model struct {
 
 	// pki is nil in a cluster whose CAs are never rotated.
 	pki *modelPKI
+	// tokens is nil in a cluster whose tokens are never rotated. Otherwise pki is set too.
+	tokens *modelTokens
 
 	// The management cluster. Without a MachineHealthCheck, the user deletes unhealthy Machines.
 	cluster       *clusterv1.Cluster
@@ -66,6 +71,8 @@ type model struct {
 	api           *modelAPI
 	controller    modelController
 	records       modelRecords
+	// acting is locked while the controller acts, so that a snapshot in the background is saved at a fixed point.
+	acting sync.Mutex
 	// parsedRecord caches the result of record for the annotation value recordText.
 	parsedRecord initialization.Record
 	recordText   string
@@ -75,6 +82,7 @@ type model struct {
 	injecting         bool // New history lines are marked as faults.
 	faults            int
 	disconnectedUntil time.Time
+	writes, stopAfter int  // The operator stops after the write with the number stopAfter.
 	unreliable        bool // Some new servers never become healthy, and the operator stops at random.
 	upgrades, minor   int
 	brokenVersions    map[string]defect
@@ -104,6 +112,11 @@ type modelServer struct {
 	// bootstrapCAs are the CAs from which the bootstrap data was rendered, and cas are those that K3s loaded at its last start.
 	bootstrapCAs, cas modelCAs
 
+	// These fields are used only in a cluster with real tokens.
+	tokens serverTokens
+	host   modelHost
+	link   modelLink
+
 	membership  membership
 	memberSince time.Time
 	node        *modelNode
@@ -132,7 +145,41 @@ const (
 	keepsFailing defect = "votes, but K3s keeps crashing"
 )
 
+// rotatesTokensEvery selects the seeds whose clusters have real tokens. They take several times as long to simulate.
+const rotatesTokensEvery = 8
+
+// newModel returns the cluster of a seed, before its first server is created.
 func newModel(seed int) *model {
+	m := newPlainModel(seed)
+	m.healthCheck = !m.chance(4)
+	if m.chance(5) {
+		m.useExternalDatastore()
+	} else {
+		m.possibleFaults = append(m.possibleFaults, etcdFaults...)
+	}
+	if m.chance(3) {
+		m.useFailureDomains()
+	}
+	switch realCAs := m.chance(4); {
+	case seed%rotatesTokensEvery == 0:
+		m.useRealTokens()
+		m.possibleFaults = slices.Concat(m.possibleFaults, tokenFaults, tokenFaults, []func(*model){(*model).requestRotation, (*model).requestRotation})
+		if !m.external {
+			m.possibleFaults = append(m.possibleFaults, slices.Repeat([]func(*model){(*model).loseAllServers}, 6)...)
+		}
+		if m.chance(3) {
+			m.useTokenOfOlderProvider()
+		}
+	case realCAs:
+		m.useRealCAs()
+		m.addCAFaults()
+	}
+	m.virtualIP = m.chance(3)
+	return m
+}
+
+// newPlainModel returns a cluster with embedded etcd and no optional features.
+func newPlainModel(seed int) *model {
 	utilrand.Seed(int64(seed)) // Machine names are drawn from this generator.
 	s := testScope(0)
 	m := &model{
@@ -147,19 +194,6 @@ func newModel(seed int) *model {
 	}
 	m.api = &modelAPI{m: m, secrets: map[string]*corev1.Secret{}}
 	m.controlPlane.Annotations = map[string]string{}
-	m.healthCheck = !m.chance(4)
-	if m.chance(5) {
-		m.useExternalDatastore()
-	} else {
-		m.possibleFaults = append(m.possibleFaults, etcdFaults...)
-	}
-	if m.chance(3) {
-		m.useFailureDomains()
-	}
-	if m.chance(4) {
-		m.useRealCAs()
-	}
-	m.virtualIP = m.chance(3)
 	return m
 }
 
@@ -177,6 +211,7 @@ func (m *model) step() {
 	m.stepK3s()
 	m.stepClusterAPI()
 	m.stepController()
+	m.checkTokens()
 }
 
 // runs reports whether K3s runs on a server.
@@ -204,6 +239,20 @@ func (m *model) server(name string) *modelServer {
 		return nil
 	}
 	return m.servers[i]
+}
+
+// anyOf returns a random server that matches, or nil.
+func (m *model) anyOf(matches func(*modelServer) bool) *modelServer {
+	var found []*modelServer
+	for _, s := range m.servers {
+		if matches(s) {
+			found = append(found, s)
+		}
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	return found[m.random.IntN(len(found))]
 }
 
 func (m *model) replicas() int { return int(ptr.Deref(m.controlPlane.Spec.Replicas, 1)) }

@@ -37,6 +37,9 @@ type modelController struct {
 	plan         plan
 	// reportsLostData is true while the Available condition reports that the endpoint serves a different cluster.
 	reportsLostData bool
+	// tokenErr is the reason why machines get no token, or nil.
+	tokenErr  error
+	lastToken tokenResult
 
 	// nodes, nodesSeen and connected are the state of the cluster cache.
 	nodes     []modelNode
@@ -64,7 +67,7 @@ func (m *model) stepController() {
 	c.awake, c.requeueAt = false, time.Time{}
 	if c.reconciler == nil {
 		c.reconciler = &Reconciler{
-			Client: m.api, APIReader: m.api, Recorder: &events.FakeRecorder{}, Clock: m,
+			Client: modelCache{m.api}, APIReader: m.api, Recorder: &events.FakeRecorder{}, Clock: m, TokenRotation: m.tokens != nil && !m.tokens.gateOff,
 			controller: capicontrollerutil.NewFakeController(), machineDeleter: modelDeleter{m},
 		}
 	}
@@ -76,7 +79,7 @@ func (m *model) stepController() {
 }
 
 // reconcile runs the steps of [Reconciler.reconcile]. It leaves out those that are too slow to simulate and that the model has no
-// faults for: the token, the validation of the spec, the Machines' metadata, and most of the status.
+// faults for: the kubeconfig, the validation of the spec, the Machines' metadata, and most of the status.
 func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 	c, s := &m.controller, m.scope(r)
 	utilruntime.Must(r.loadRecords(ctx, s))
@@ -84,7 +87,9 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 	m.controlPlane.Annotations = maps.Clone(s.ControlPlane.Annotations)
 	utilruntime.Must(r.confirmNotStarted(ctx, s))
 	m.reconcileCAs(r, s)
+	m.reconcileToken(ctx, r, s)
 	r.readWorkload(ctx, s)
+	r.readTokenRotation(ctx, s)
 
 	c.plan = decide(s)
 	c.reportsLostData = dataKept(s) != nil
@@ -95,9 +100,7 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 	for _, machine := range s.Machines {
 		maps.Copy(machine.Annotations, desired.Annotations(machine))
 	}
-	err := r.act(ctx, s, &c.plan)
-	s.memory.background.Wait()
-	if errors.Is(err, errNoConnection) {
+	if err := m.act(ctx, r, s); errors.Is(err, errNoConnection) {
 		c.wake()
 	} else {
 		utilruntime.Must(err)
@@ -108,6 +111,26 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 	}
 	r.reportInitialized(s, &c.plan)
 	m.controlPlane.Status.Initialization = s.ControlPlane.Status.Initialization
+	if m.tokens != nil {
+		reportToken(s, &c.plan)
+		m.controlPlane.Status.Token = s.ControlPlane.Status.Token
+		c.tokenErr = s.credentials.TokenErr
+		c.plan.requeue(token.CheckInterval)
+	}
+}
+
+// act carries out the plan, and waits for its work in the background.
+func (m *model) act(ctx context.Context, r *Reconciler, s *scope) error {
+	m.acting.Lock()
+	defer func() {
+		stops := m.tokens != nil && m.logRemoteWrites()
+		m.acting.Unlock()
+		s.memory.background.Wait()
+		if stops {
+			panic(stopped{})
+		}
+	}()
+	return r.act(ctx, s, &m.controller.plan)
 }
 
 var (
@@ -182,7 +205,7 @@ func (m *model) recordWrite(format string, args ...any) {
 	if m.records.replacedOften && m.unreliable && m.chance(10) {
 		m.replaceObject()
 	}
-	if m.unreliable && m.chance(20) {
+	if m.writes++; m.writes == m.stopAfter || m.unreliable && m.chance(20) {
 		panic(stopped{})
 	}
 }
@@ -199,6 +222,12 @@ func (c *modelController) waitsFor() []string {
 	var reasons []string
 	for _, blocked := range c.plan.waiting {
 		reasons = append(reasons, string(blocked.change)+": "+blocked.message)
+	}
+	if wait := c.plan.rotation.Wait; wait != "" {
+		reasons = append(reasons, "Rotating the tokens: "+wait)
+	}
+	if c.tokenErr != nil {
+		reasons = append(reasons, "Providing the token: "+c.tokenErr.Error())
 	}
 	if r := c.plan.refused; r != nil {
 		reasons = append(reasons, "Remediating Machine "+r.machine.Name+": "+r.Message)

@@ -16,7 +16,7 @@ func (m *model) useExternalDatastore() {
 // startOnDatastore starts a new server. With datastore-endpoint, K3s needs only the database and no other server. The first
 // server that finds it empty stores its CAs there, and generates them if its bootstrap data has none.
 func (m *model) startOnDatastore(s *modelServer) {
-	if s.defect != "" || !m.hasQuorum() {
+	if s.defect != "" || !m.hasQuorum() || m.uid != "" && !m.mayJoin(s) {
 		return
 	}
 	if s.role == initializes {

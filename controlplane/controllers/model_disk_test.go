@@ -38,7 +38,12 @@ func (o *originalCluster) hasData(s *modelServer) bool {
 
 // replaceDiskOfFirstServer simulates a power failure after which only the first server starts, with an empty disk. Its bootstrap
 // data still has cluster-init, so K3s creates an empty cluster with the same token and CAs at the same endpoint.
+//
+// The fault spares clusters with real tokens, because the bootstrap data of their first server may have a previous token.
 func (m *model) replaceDiskOfFirstServer() {
+	if m.tokens != nil {
+		return
+	}
 	i := slices.IndexFunc(m.servers, func(s *modelServer) bool { return s.role == initializes && m.runsAPIServer(s) })
 	if i < 0 || !m.isKnownHealthy(m.servers[i]) || m.original != nil || m.isRestoring() || initialization.RequestedRestore(m.controlPlane) != nil {
 		return

@@ -41,10 +41,12 @@ var etcdFaults = []func(*model){
 }
 
 // injectFault injects a random fault. A fault that is impossible in the current state has no effect.
-func (m *model) injectFault() {
+func (m *model) injectFault() { m.inject(m.possibleFaults[m.random.IntN(len(m.possibleFaults))]) }
+
+func (m *model) inject(fault func(*model)) {
 	before := len(m.history)
 	m.injecting = true
-	m.possibleFaults[m.random.IntN(len(m.possibleFaults))](m)
+	fault(m)
 	m.injecting = false
 	if len(m.history) > before {
 		m.faults++
@@ -60,6 +62,9 @@ func (m *model) endFaults() {
 		s.kubeletBackAt = m.now
 	}
 	m.restartServersWithoutNode()
+	if m.tokens != nil {
+		m.endTokenFaults()
+	}
 	if m.brokenVersions[m.controlPlane.Spec.Version] != "" {
 		m.upgrade()
 	}
@@ -77,21 +82,12 @@ func (m *model) restartServersWithoutNode() {
 
 // restart starts K3s again at the given time. It then loads the CAs and registers its Node.
 func (s *modelServer) restart(at time.Time) {
-	s.bootsAt, s.registered, s.cas = at, false, modelCAs{}
+	s.bootsAt, s.registered, s.cas, s.tokens.process = at, false, modelCAs{}, nil
 }
 
 // anyServer returns a server whose infrastructure machine exists and is switched on, or nil.
 func (m *model) anyServer() *modelServer {
-	var existing []*modelServer
-	for _, s := range m.servers {
-		if s.role != noRole && s.lostAt.IsZero() && !s.switchedOff {
-			existing = append(existing, s)
-		}
-	}
-	if len(existing) == 0 {
-		return nil
-	}
-	return existing[m.random.IntN(len(existing))]
+	return m.anyOf(func(s *modelServer) bool { return s.role != noRole && s.lostAt.IsZero() && !s.switchedOff })
 }
 
 // canLose reports whether etcd keeps its quorum without a server. A cluster that was never initialized may lose any server.
@@ -133,9 +129,17 @@ func (m *model) rebootAllServers() {
 
 func (m *model) reboot(s *modelServer) {
 	if m.runs(s) {
-		s.restart(m.now.Add(20*time.Second + m.within(5*time.Minute)))
-		m.logf("%s reboots until %s", s.name, s.bootsAt.Sub(testTime))
+		m.powerCycle(s, 20*time.Second+m.within(5*time.Minute))
 	}
+}
+
+// powerCycle boots a host again after the given time. A node task then starts again from its beginning.
+func (m *model) powerCycle(s *modelServer, downtime time.Duration) {
+	s.restart(m.now.Add(downtime))
+	if s.host.task != nil {
+		s.host.task.restarted = false
+	}
+	m.logf("%s reboots until %s", s.name, s.bootsAt.Sub(testTime))
 }
 
 func (m *model) stopKubelets() {
@@ -250,6 +254,10 @@ func (m *model) restoreManagementCluster() {
 	m.logf("the management cluster is restored")
 	m.controlPlane.Status = controlplanev1.KThreesControlPlaneStatus{}
 	m.cluster.Status.Conditions, m.initializedAt = nil, time.Time{}
+	if m.tokens != nil {
+		m.cluster.CreationTimestamp = metav1.NewTime(m.now)
+		m.noteIf(m.isPastStaging(), movedDuringRotation)
+	}
 	for _, s := range m.servers {
 		if s.machine != nil {
 			s.machine.Status = clusterv1.MachineStatus{}
@@ -261,7 +269,7 @@ func (m *model) restoreManagementCluster() {
 
 // loseAllServers destroys every server of an initialized cluster. The user then requests a restore.
 func (m *model) loseAllServers() {
-	if !m.served || m.original != nil || !m.chance(2) {
+	if !m.served || m.original != nil || !m.chance(2) || m.chooseSnapshot() == "" {
 		return
 	}
 	for _, s := range m.servers {
@@ -282,8 +290,15 @@ func (m *model) restoreSnapshot() {
 	if !m.served || m.original != nil || slices.ContainsFunc(m.servers, inProgress) {
 		return
 	}
-	m.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: "/snapshot", RequestedAt: metav1.NewTime(m.now)}
-	m.logf("the user requests a restore")
+	if name := m.chooseSnapshot(); name != "" {
+		m.requestRestore(name)
+	}
+}
+
+func (m *model) requestRestore(name string) {
+	m.controlPlane.Spec.Restore = controlplanev1.RestoreSpec{Snapshot: name, RequestedAt: metav1.NewTime(m.now)}
+	m.logf("the user requests a restore of %s", name)
+	m.noteIf(m.tokens != nil && m.tokens.record.Active(), restoredDuringRotation)
 	m.controller.wake()
 }
 
@@ -292,6 +307,7 @@ func (m *model) restoreSnapshot() {
 func (m *model) followAdvice() {
 	m.recoverFromEmptyCluster()
 	m.deleteDeadServersOfDatastore()
+	m.followTokenAdvice()
 	advises := m.controller.advises
 	for _, s := range m.servers {
 		if s.isActive() && (!s.lostAt.IsZero() || s.defect != "") && m.isRestoring() && advises(serverOverdueReason, s.name) {

@@ -2,6 +2,7 @@ package controllers
 
 import (
 	"errors"
+	"net/netip"
 	"slices"
 	"strconv"
 	"time"
@@ -36,6 +37,8 @@ func (s *modelServer) isMember() bool { return s.membership == learner || s.memb
 // modelNode holds the relevant fields of a Node. Its values can be copied and compared.
 type modelNode struct {
 	name string
+	// address is set only in a cluster with real tokens.
+	address netip.Addr
 	// placeholder reports whether the Node was created for an etcd member that has none.
 	placeholder bool
 
@@ -94,6 +97,7 @@ func (s *modelServer) hasDatastore() bool {
 
 // stepK3s simulates one step of K3s on every server.
 func (m *model) stepK3s() {
+	m.stepTokens()
 	for _, s := range m.servers {
 		switch {
 		case s.membership != notYetMember || !m.runs(s):
@@ -110,6 +114,7 @@ func (m *model) stepK3s() {
 	for _, s := range m.servers {
 		m.advanceLearner(s)
 	}
+	m.finishStarts()
 	if !m.serves() {
 		return
 	}
@@ -142,7 +147,7 @@ func (m *model) startEtcd(s *modelServer) {
 		m.initializeDatastore(s)
 	case s.role == restores:
 		m.startFromSnapshot(s)
-	case m.hasQuorum() && !slices.ContainsFunc(m.servers, closed) && m.reachesServer(s):
+	case m.hasQuorum() && !slices.ContainsFunc(m.servers, closed) && m.reachesServer(s) && m.mayJoin(s):
 		s.membership, s.memberSince = learner, m.now
 		m.logf("%s joins etcd", s.name)
 	}
@@ -155,6 +160,7 @@ func (m *model) initializeDatastore(s *modelServer) {
 	if m.pki != nil {
 		m.pki.stored, m.pki.initial = s.bootstrapCAs, s.bootstrapCAs
 	}
+	m.storeFirstKey(s)
 	m.logf("%s initializes %s", s.name, m.uid)
 }
 
@@ -171,7 +177,11 @@ func (m *model) startFromSnapshot(s *modelServer) {
 	s.membership, s.memberSince = voter, m.now
 	m.restores++
 	m.logf("%s starts from the snapshot", s.name)
-	m.restoreCAs()
+	if m.tokens != nil {
+		m.restoreKeys(s)
+	} else {
+		m.restoreCAs()
+	}
 }
 
 // responds reports whether a server responds at the endpoint, with or without quorum.
@@ -199,6 +209,10 @@ func (m *model) registerNode(s *modelServer) {
 		s.node.member = s.memberName()
 	case s.node == nil && !s.registered && m.now.Sub(s.memberSince) >= kubeletAfter:
 		s.node, s.registered = &modelNode{name: s.name}, true
+		if m.tokens != nil {
+			m.addresses++
+			s.node.address = netip.AddrFrom4([4]byte{192, 0, 2, byte(m.addresses)}) //nolint:gosec // a cluster has few Nodes
+		}
 		m.logf("Node %s is created", s.name)
 	}
 }

@@ -74,6 +74,7 @@ func (m *model) writeAnnotations(written *controlplanev1.KThreesControlPlane) {
 	m.checkEndOfRotation(&next)
 	m.checkRestoreNotRepeated(&next)
 	m.controlPlane.Annotations = maps.Clone(written.Annotations)
+	m.noteRotationRecord(written.Annotations[controlplanev1.TokenRotationAnnotation])
 	m.records.exports = append(m.records.exports, maps.Clone(written.Annotations))
 	m.recordWrite("records: first Machine %q, served %t, abandoned %t, cluster %q, previous CAs on %v, remediation %s",
 		next.Machine, next.Served, next.Abandoned, next.ClusterUID, next.FormerCAs, written.Annotations[controlplanev1.RemediationInProgressAnnotation])

@@ -109,7 +109,7 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 
 	// A shorter run may miss a rare situation by chance.
 	if seeds.runs >= defaultModelRuns {
-		for _, s := range situations {
+		for _, s := range slices.Concat(situations, tokenSituations) {
 			t.Logf("%5d clusters: %s", reached[s], s)
 			assert.Positive(t, reached[s], "no cluster reached this situation: %s", s)
 		}
@@ -152,7 +152,15 @@ func (m *model) run() {
 		m.settle()
 	}
 	m.unreliable = m.chance(2)
-	for range 1 + m.random.IntN(6) {
+	faults := 1 + m.random.IntN(6)
+	if m.tokens != nil {
+		m.saveScheduledSnapshot()
+		faults = (faults + 2) / 3
+	}
+	for i := range faults {
+		if m.tokens != nil && (i == 0 || m.chance(2)) {
+			m.rotateAmongFaults()
+		}
 		m.injectFault()
 		pause := m.within(30 * time.Minute)
 		if m.chance(2) {
@@ -202,7 +210,7 @@ func (m *model) isSettled() bool {
 		}
 		servers++
 	}
-	return servers == m.replicas() && m.hasRecordedCluster() && m.hasRequestedCAs()
+	return servers == m.replicas() && m.hasRecordedCluster() && m.hasRequestedCAs() && m.hasRequestedTokens()
 }
 
 func (m *model) fail(reason string) {

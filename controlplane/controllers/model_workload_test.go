@@ -132,11 +132,16 @@ func (w modelWorkload) Snapshots(context.Context, *controlplanev1.KThreesControl
 	return slices.Clone(w.m.snapshots), w.reach()
 }
 
-// SaveSnapshotWith keeps only the new snapshot, because older ones have no effect on a rollout.
+// SaveSnapshotWith keeps only the new snapshot unless the cluster has a bucket, because older ones have no effect on a rollout.
 func (w modelWorkload) SaveSnapshotWith(_ context.Context, name string, _ k3s.SnapshotSettings) (string, error) {
 	m := w.m
+	m.acting.Lock()
+	defer m.acting.Unlock()
 	if !m.connected() || m.chance(4) {
 		return "", errors.New("the snapshot failed")
+	}
+	if m.tokens != nil {
+		return m.saveToBucket(name), nil
 	}
 	name = fmt.Sprintf("%s-s-%d", name, m.now.Unix())
 	m.snapshots = []snapshot.Snapshot{{Name: name, Location: "file:///" + name, Created: metav1.NewTime(m.now)}}
@@ -146,7 +151,7 @@ func (w modelWorkload) SaveSnapshotWith(_ context.Context, name string, _ k3s.Sn
 }
 
 func (modelWorkload) FindSnapshot(context.Context, k3s.SnapshotBucket, string) (string, bool, error) {
-	panic("the model has no bucket")
+	panic("no simulated user discards running servers")
 }
 
 // nodes returns the Nodes of the workload cluster.
@@ -188,6 +193,9 @@ func (n *modelNode) writeTo(node *corev1.Node) {
 				Type: c.conditionType, Status: c.status, LastTransitionTime: metav1.NewTime(c.since), LastHeartbeatTime: metav1.NewTime(c.heartbeat),
 			})
 		}
+	}
+	if n.address.IsValid() {
+		node.Status.Addresses = []corev1.NodeAddress{{Type: corev1.NodeInternalIP, Address: n.address.String()}}
 	}
 	if n.placeholder {
 		node.Labels[controlplanev1.PlaceholderNodeLabel] = ""
