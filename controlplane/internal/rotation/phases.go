@@ -94,7 +94,13 @@ func (p *planner) planRestart(server Server) {
 		p.fail(server, Result{Status: nodetask.Status{Message: "K3s restarted, but does not use the new tokens. Check its configuration"}})
 	case result.State == nodetask.Succeeded:
 		p.wait("Waiting for Machine %s to accept the new tokens", server.Name)
-	case !p.waitFor(p.MayRestart(server.Name)):
+	case p.waitFor(p.MayRestart(server.Name)):
+		// The recorded name blocks the removal of etcd members, which may be what the restart is waiting for. A task that had
+		// started would have stopped K3s by now.
+		if p.Now.Sub(p.Record.Since.Time) > maxErrorDelay && p.Now.Sub(result.At) > maxErrorDelay {
+			p.Record.Restarting = ""
+		}
+	default:
 		if p.Record.Restarting == "" {
 			p.enter(restarting, "")
 			p.Record.Restarting = server.Name
