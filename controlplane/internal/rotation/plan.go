@@ -202,7 +202,8 @@ func (p *planner) planPhase() {
 		// A new server with the previous token could join etcd and then exit, which costs a sole server its quorum. With the new
 		// token, it only waits until a server accepts that token.
 		p.enter(cleaningUp, "")
-	case p.waitFor(p.Unreachable), p.waitAfterFailure():
+		r.Stranded = true
+	case p.waitForNewServer(), p.waitFor(p.Unreachable), p.waitAfterFailure():
 	case r.Phase == staging:
 		p.planStaging()
 	case r.Phase == reencrypting:
@@ -286,6 +287,7 @@ func (p *planner) enter(phase controlplanev1.TokenRotationPhase, message string)
 	case r.Phase == reencrypting:
 		r.ReencryptedUntil = p.timestamp()
 	}
+	r.Stranded = r.Stranded && phase == r.Phase
 	r.Phase, r.Message, r.Restarting = phase, message, ""
 }
 
@@ -315,6 +317,14 @@ func (p *planner) waitForSecrets() bool {
 			"Add the label %s to it", name, controlplanev1.ManagedLabel)
 	}
 	return false
+}
+
+// waitForNewServer waits until a server is ready after the rotation has lost all of them. The user may have to help, because the
+// operator cannot find out which token the datastore needs.
+func (p *planner) waitForNewServer() bool {
+	return p.Record.Stranded && !slices.ContainsFunc(p.participants(), func(s Server) bool { return s.Err == nil }) &&
+		p.wait("Waiting for a server to start with the new tokens, which were committed while no server was reachable. "+
+			`If none starts, follow "Recover from the loss of all servers" in docs/token-rotation.md`)
 }
 
 // waitForServers waits until every server that takes part is ready.

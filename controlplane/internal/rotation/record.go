@@ -64,6 +64,9 @@ type Record struct {
 	// Unsupported is true if the rotation is ending early because a server cannot take part.
 	Unsupported bool `json:"unsupported,omitempty"`
 
+	// Stranded is true if the new token was committed while no server was reachable, so the datastore may still need the previous one.
+	Stranded bool `json:"stranded,omitempty"`
+
 	// SwitchedTo identifies the token that the snapshot of a running restore needs. SwitchedFrom identifies the token to return to
 	// if that restore is canceled.
 	SwitchedTo   string `json:"switchedTo,omitempty"`
