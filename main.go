@@ -263,6 +263,7 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 
 		RemoteConditionsGracePeriod: o.remoteConditionsGracePeriod,
 		RestoreGracePeriod:          o.restoreGracePeriod,
+		TokenRotation:               feature.Gates.Enabled(tokenRotation),
 	}).SetupWithManager(ctx, mgr, controllerOptions)
 	if err != nil {
 		return fmt.Errorf("adding the control plane provider: %w", err)

@@ -19,22 +19,8 @@ import (
 // The database's endpoint, password and CA come from a Secret. The number of replicas is even, which embedded etcd would not allow.
 func TestCluster_ScalesWithAnExternalDatastore(t *testing.T) {
 	parallel(t, 2)
-	database := startPostgres(t)
 	c := &cluster{t: t, at: management, namespace: "e2e-database", name: "database", version: version, external: true}
-	ctx := context.Background()
-	meta := metav1.ObjectMeta{Namespace: c.namespace, Name: "postgres", Labels: map[string]string{clusterv1.ClusterNameLabel: c.name}}
-	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
-	c.create(ctx, &corev1.Secret{ObjectMeta: meta, Data: map[string][]byte{"endpoint": []byte(database.endpoint), "ca.crt": database.ca}})
-	for _, object := range c.objects(2, 1) {
-		if cp, is := object.(*controlplanev1.KThreesControlPlane); is {
-			cp.Spec.KThreesConfigSpec.ServerConfig.Datastore = bootstrapv1.DatastoreSpec{
-				EndpointFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "postgres", Key: "endpoint"}},
-				TLSSecret:    bootstrapv1.SecretReference{Name: "postgres"},
-			}
-		}
-		c.create(ctx, object)
-	}
-	t.Cleanup(c.remove)
+	c.createWithDatabase(startPostgres(t, 5432), 2, 1)
 
 	c.awaitSettled(2, 1)
 	token := c.tokenSecret().Data["value"]
@@ -48,6 +34,25 @@ func TestCluster_ScalesWithAnExternalDatastore(t *testing.T) {
 	c.requireWritten(stop())
 	c.requireSecretsKept(token)
 	c.requireNoEtcd()
+}
+
+// createWithDatabase creates a cluster whose servers use the given database. The cluster is deleted when the test ends.
+func (c *cluster) createWithDatabase(database postgres, servers, workers int32) {
+	c.t.Helper()
+	ctx := context.Background()
+	meta := metav1.ObjectMeta{Namespace: c.namespace, Name: "postgres", Labels: map[string]string{clusterv1.ClusterNameLabel: c.name}}
+	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	c.create(ctx, &corev1.Secret{ObjectMeta: meta, Data: map[string][]byte{"endpoint": []byte(database.endpoint), "ca.crt": database.ca}})
+	for _, object := range c.objects(servers, workers) {
+		if cp, is := object.(*controlplanev1.KThreesControlPlane); is {
+			cp.Spec.KThreesConfigSpec.ServerConfig.Datastore = bootstrapv1.DatastoreSpec{
+				EndpointFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "postgres", Key: "endpoint"}},
+				TLSSecret:    bootstrapv1.SecretReference{Name: "postgres"},
+			}
+		}
+		c.create(ctx, object)
+	}
+	c.t.Cleanup(c.remove)
 }
 
 // requireNoEtcd checks that the cluster has no embedded etcd, and that no Machine has an etcd hook or condition.

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"syscall"
 	"testing"
 
@@ -29,7 +30,7 @@ type postgres struct {
 var ordinary = []string{"--user", "--map-user=1000", "--map-group=1000"}
 
 // startPostgres runs PostgreSQL on the environment's bridge, with a password and TLS only. It ends with the test.
-func startPostgres(t *testing.T) postgres {
+func startPostgres(t *testing.T, port int) postgres {
 	t.Helper()
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin/postgres")
 	require.NoError(t, err)
@@ -43,14 +44,14 @@ func startPostgres(t *testing.T) postgres {
 
 	address := environment.Subnet.Addr().Next().String()
 	database := postgres{
-		endpoint: fmt.Sprintf("postgres://k3s:s3cr3t-of-db@%s/k3s", net.JoinHostPort(address, "5432")),
+		endpoint: fmt.Sprintf("postgres://k3s:s3cr3t-of-db@%s/k3s", net.JoinHostPort(address, strconv.Itoa(port))),
 		ca:       writeServerCertificate(t, data, address),
 	}
 	hba := "hostssl all all 0.0.0.0/0 scram-sha-256\n"
 	require.NoError(t, os.WriteFile(filepath.Join(data, "pg_hba.conf"), []byte(hba), 0o600))
 	command := append(ordinary, filepath.Join(programs, "postgres"), "-D", data)
 	for _, setting := range []string{
-		"listen_addresses=" + address, "port=5432", "unix_socket_directories=", "ssl=on", "max_connections=200", "fsync=off", "shared_buffers=32MB",
+		"listen_addresses=" + address, "port=" + strconv.Itoa(port), "unix_socket_directories=", "ssl=on", "max_connections=200", "fsync=off", "shared_buffers=32MB",
 	} {
 		command = append(command, "-c", setting)
 	}

@@ -65,6 +65,12 @@ var controlPlaneCases = []controlPlaneCase{
 	{"snapshot in a file", restore("/srv/snapshot"), refusal{}},
 	{"snapshot with a folder", restore("folder/snapshot"), refusal{"spec.restore.snapshot", "without the folder"}},
 
+	{"shared join token", func(c *controlplanev1.KThreesControlPlane) { c.Spec.KThreesConfigSpec.JoinToken = "Shared" }, refusal{}},
+	{
+		"join token per machine", func(c *controlplanev1.KThreesControlPlane) { c.Spec.KThreesConfigSpec.JoinToken = "PerMachine" },
+		refusal{"spec.kthreesConfigSpec.joinToken", "cannot be PerMachine"},
+	},
+
 	{"node name of the instance", nodeName("cp-{{ ds.meta_data.local_hostname }}"), refusal{}},
 	{"one node name for all", nodeName("server"), refusal{"spec", "must be unique per machine"}},
 
@@ -201,6 +207,9 @@ var templateCases = []struct {
 	{"naming in upper case", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.MachineNaming.Template = "CP-{{ .random }}"
 	}, refusal{"spec.template." + namingPath, hostNames}},
+	{"join token per machine", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
+		s.KThreesConfigSpec.JoinToken = "PerMachine"
+	}, refusal{"spec.template.spec.kthreesConfigSpec.joinToken", "cannot be PerMachine"}},
 	{"one node name for all", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.KThreesConfigSpec.AgentConfig.NodeName = "server"
 	}, refusal{"spec.template.spec", "must be unique per machine"}},

@@ -14,7 +14,7 @@ func TestTiers_QuickTierNeedsNoVeleroPostgreSQLOrDocker(t *testing.T) {
 	t.Parallel()
 	quick, all := dryRun(t, "test", "IS_ROOT=yes"), dryRun(t, "test-all", "IS_ROOT=yes")
 	for _, heavy := range []string{
-		"cmd/velero", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet", "debian.sh", "TestDocker",
+		"cmd/velero", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet", "debian.sh", "TestDocker", "./kubelet", "runtime.sh",
 		"hack/release-tools",
 	} {
 		assert.NotContains(t, quick, heavy)

@@ -92,6 +92,9 @@ func (g *Group) JoiningWorkers(ctx context.Context, reader client.Reader, now ti
 		if err != nil {
 			return nil, err
 		}
+		if config != nil && config.Spec.JoinToken == bootstrapv1.PerMachineJoinToken {
+			continue
+		}
 		since := renderedAt(config)
 		if since.IsZero() && machine.Spec.Bootstrap.DataSecretName != nil {
 			since = machine.CreationTimestamp.Time
