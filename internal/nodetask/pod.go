@@ -51,7 +51,7 @@ func newPod(node *corev1.Node, image string) *corev1.Pod {
 				podLabel:                "true",
 				clusterv1.PodDrainLabel: strings.ToLower(string(clusterv1.MachineDrainRuleDrainBehaviorSkip)),
 			},
-			Annotations: map[string]string{imageAnnotation: image},
+			Annotations:     map[string]string{imageAnnotation: image},
 			OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: "Node", Name: node.Name, UID: node.UID}},
 		},
 		Spec: corev1.PodSpec{
@@ -78,7 +78,9 @@ func newPod(node *corev1.Node, image string) *corev1.Pod {
 	}
 }
 
-func isConnected(pod *corev1.Pod) bool { return metav1.HasAnnotation(pod.ObjectMeta, connectedAnnotation) }
+func isConnected(pod *corev1.Pod) bool {
+	return metav1.HasAnnotation(pod.ObjectMeta, connectedAnnotation)
+}
 
 func hasEnded(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed

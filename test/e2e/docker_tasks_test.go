@@ -61,7 +61,7 @@ func testNodeTasks(t *testing.T, engine *environment.Engine) {
 	assert.Equal(t, []string{next.Hash, previous.Hash}, selected())
 
 	t.Log("after the re-encryption and a power cut, the task resumes and K3s finds the new token")
-	h.sh(`cd /var/lib/rancher/k3s/server/tls; curl -sSf --cacert server-ca.crt --cert client-admin.crt --key client-admin.key \
+	h.sh(`curl -sSf --cacert /var/lib/rancher/k3s/server/tls/server-ca.crt --user server:first-password \
 		-X PUT --data '{"newToken":"second-password"}' https://127.0.0.1:6443/v1-k3s/token`)
 	assert.Equal(t, tokentask.InUseReason, await(tokentask.Unstage("too-late", previous, next)).Reason)
 	status, err := shell.Run(t.Context(), "", resumableTask)

@@ -155,7 +155,7 @@ func (s *service) run(ctx context.Context, done chan struct{}) {
 			return
 		}
 		// The unit's own delay counts, because the sandbox may wait for a different time.
-		if !s.loaded().NoStartLimit && limit.reached(time.Since(begun) + s.loaded().RestartDelay) {
+		if !s.loaded().NoStartLimit && limit.reached(time.Since(begun)+s.loaded().RestartDelay) {
 			s.finish(ctx, errStartLimit)
 			return
 		}
