@@ -122,7 +122,7 @@ func (t *rotationTracker) follow(ctx context.Context, out io.Writer, f *rotateFl
 		limited, cancel = context.WithTimeout(ctx, f.timeout)
 		defer cancel()
 	}
-	err := wait.PollUntilContextCancel(limited, pollInterval, !t.requested, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextCancel(limited, rotationPollInterval, !t.requested, func(ctx context.Context) (bool, error) {
 		if t.poll(ctx); ctx.Err() == nil {
 			t.printProgress(out)
 		}

@@ -15,6 +15,9 @@ import (
 // rotateTokensField is the field that requests a token rotation.
 const rotateTokensField = "spec.rollout.rotateTokensAfter"
 
+// rotationPollInterval is the interval at which the progress of a token rotation is read. Tests shorten it.
+var rotationPollInterval = pollInterval
+
 // rotationStep is a phase that every completed token rotation has passed through.
 type rotationStep struct {
 	Phase       controlplanev1.TokenRotationPhase `json:"phase"`
