@@ -78,7 +78,7 @@ type Bootstrap map[string]BootstrapFile
 type Supervisor struct {
 	endpoint    Endpoint
 	roots       *x509.CertPool
-	certificate tls.Certificate
+	certificate *tls.Certificate
 	withCert    *http.Client
 	anonymous   *http.Client
 
@@ -105,7 +105,7 @@ func NewSupervisor(endpoint Endpoint, serverCAs []byte, certificate tls.Certific
 	if !roots.AppendCertsFromPEM(serverCAs) {
 		return nil, errors.New("the server CA bundle contains no PEM certificate")
 	}
-	s := &Supervisor{endpoint: endpoint, roots: roots, certificate: certificate}
+	s := &Supervisor{endpoint: endpoint, roots: roots, certificate: &certificate}
 	s.withCert, s.anonymous = newHTTPClient(s.configWithCert()), newHTTPClient(s.verifyingConfig(roots))
 	return s, nil
 }
@@ -113,7 +113,7 @@ func NewSupervisor(endpoint Endpoint, serverCAs []byte, certificate tls.Certific
 // configWithCert returns a TLS config that verifies the server and presents the client certificate.
 func (s *Supervisor) configWithCert() *tls.Config {
 	config := s.verifyingConfig(s.roots)
-	config.Certificates = []tls.Certificate{s.certificate}
+	config.Certificates = []tls.Certificate{*s.certificate}
 	return config
 }
 
