@@ -44,7 +44,12 @@ func clusterSecretNames(cluster string) []string {
 // nameIsFree rejects a KThreesConfig whose name ends in a suffix that control plane Secrets use, such as -token. The bootstrap
 // data Secret is named after the config, so it could collide with a Secret of any current or future cluster in the namespace.
 func nameIsFree(s *scope) *refusal.Error {
-	for _, suffix := range append(clusterSecretNames(""), joinsecret.Name("")) {
+	reserved := clusterSecretNames("")
+	if s.secret == nil {
+		// Earlier releases accepted this suffix, so a config that already has its Secret may keep it.
+		reserved = append(reserved, joinsecret.Name(""))
+	}
+	for _, suffix := range reserved {
 		if strings.HasSuffix(s.config.Name, suffix) {
 			return refusal.New(bootstrapv1.ForeignSecretReason, "The bootstrap data Secret cannot be named after this KThreesConfig: "+
 				"names that end in %s are reserved for control plane Secrets. Use a different name for the KThreesConfig", suffix)

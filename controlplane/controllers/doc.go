@@ -29,4 +29,6 @@
 //	status.go          reports the status and events
 //	conditions.go      computes the conditions
 //	delete.go          deletes a control plane
+//
+//	worker_token.go    starts the separate controller for the join tokens of workers
 package controllers

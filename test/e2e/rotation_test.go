@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,8 +14,10 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
@@ -112,12 +115,14 @@ func TestTokenRotation_WorksOnASingleServerFromClusterAPIK3s(t *testing.T) {
 	c.requireServersRestart(3, 2)
 }
 
-// An admission policy holds the rotation in each phase until all servers have lost power and have started again.
+// An admission policy holds the rotation in each phase until all servers have lost power and have started again. A worker
+// with its own token joins during the rotation, and is moved with the cluster.
 func TestTokenRotation_SurvivesAPowerCutInEveryPhaseAMoveAndTheLossOfTheSecret(t *testing.T) {
 	parallel(t, 8)
 	other := startManagement(t, 10, "rotation-move")
 	c := newCluster(t, "rotation-faults", 3, 0, withPods)
 	require.NoError(t, other.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}}))
+	c.patch(get(c, &bootstrapv1.KThreesConfigTemplate{}), `{"spec":{"template":{"spec":{"joinToken":"PerMachine"}}}}`)
 	c.awaitSettled(3, 0)
 	c.installPhasePolicy(c.at)
 	c.installPhasePolicy(other)
@@ -133,10 +138,17 @@ func TestTokenRotation_SurvivesAPowerCutInEveryPhaseAMoveAndTheLossOfTheSecret(t
 		c.allowPhases(allowed...)
 		c.awaitRotationPhase(phase)
 		switch phase {
+		case controlplanev1.TokenRotationStaging:
+			c.scale(3, 1)
+			c.awaitSettled(3, 1)
 		case controlplanev1.TokenRotationReencrypting:
+			c.awaitSettled(3, 1)
 			c.awaitMovable()
 			c.move(other)
-			c.awaitSettled(3, 0)
+			c.awaitSettled(3, 1)
+			worker := &slices.DeleteFunc(c.machines(), func(m clusterv1.Machine) bool { return isServer(&m) })[0]
+			c.awaitJoinToken(worker, bootstrapv1.JoinTokenRevokedReason)
+			c.awaitBootstrapTokenRejected(worker)
 		case controlplanev1.TokenRotationRestarting:
 			c.requireSecretRebuilt()
 		default:
@@ -148,8 +160,8 @@ func TestTokenRotation_SurvivesAPowerCutInEveryPhaseAMoveAndTheLossOfTheSecret(t
 	c.awaitRotationPhase(controlplanev1.TokenRotationCompleted)
 	c.requireRotated(previous)
 	assert.Equal(t, servers, c.serverNames())
-	c.requireServersRestart(3, 0)
-	c.requireMachinesJoin(3, 1)
+	c.requireServersRestart(3, 1)
+	c.requireMachinesJoin(3, 2)
 	// The cluster must be deleted while its management cluster is running.
 	c.remove()
 }

@@ -281,16 +281,19 @@ func (m *Management) startDockerProvider(ctx context.Context) error {
 	return err
 }
 
-// endpoints are an eighth of the environment's, since each provider knows only of its
-// own: a cluster that is moved keeps its endpoint.
+// endpoints returns the part of [Endpoints] that belongs to this management cluster. The parts must not overlap, because a moved
+// cluster keeps its endpoint. The first management cluster is shared by many tests, so it has 32 addresses instead of 16.
 func (m *Management) endpoints() (netip.Prefix, error) {
-	nth := net.ParseIP(m.options.Address).To4()[3]
-	if nth < 1 || nth > 8 {
-		return netip.Prefix{}, fmt.Errorf("an environment has endpoints for eight management clusters, and none for the one at %s", m.options.Address)
-	}
 	first := Endpoints.Masked().Addr().As4()
-	first[3] = 32 * (nth - 1)
-	return netip.PrefixFrom(netip.AddrFrom4(first), 27), nil
+	switch nth := net.ParseIP(m.options.Address).To4()[3]; {
+	case nth == 1:
+		return netip.PrefixFrom(netip.AddrFrom4(first), 27), nil
+	case nth < 1 || nth > 15:
+		return netip.Prefix{}, fmt.Errorf("an environment has endpoints for 15 management clusters, and none for the one at %s", m.options.Address)
+	default:
+		first[3] = 16 * nth
+		return netip.PrefixFrom(netip.AddrFrom4(first), 28), nil
+	}
 }
 
 // applyFolder applies a kustomize folder of this repository and waits until its
