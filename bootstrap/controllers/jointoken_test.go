@@ -127,6 +127,16 @@ func TestReconcile_RefusesTheNameOfAJoinSecret(t *testing.T) {
 	f.requireWaiting(config, bootstrapv1.ForeignSecretReason, "names that end in -k3s-join are reserved")
 }
 
+func TestReconcile_AnExistingPoolKeepsTheNameOfAJoinSecret(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).complete().initialize()
+	config := f.poolConfig(f.machinePool("v1.35.1+k3s1"), "p-k3s-join", bootstrapv1.KThreesConfigSpec{})
+	env.Create(t, withOwner(envtest.Secret(f.cluster, config.Name, map[string]string{"value": "from an earlier release"}), config))
+	f.mustReconcile(config)
+	assert.True(t, conditions.IsTrue(config, bootstrapv1.DataSecretAvailableCondition))
+	assert.True(t, conditions.IsTrue(config, bootstrapv1.TokenAvailableCondition))
+}
+
 func TestWorkerSpec_IgnoresAWrittenOutSharedJoinToken(t *testing.T) {
 	assert.Equal(t, workerSpec(bootstrapv1.KThreesConfigSpec{}), workerSpec(bootstrapv1.KThreesConfigSpec{JoinToken: bootstrapv1.SharedJoinToken}))
 }

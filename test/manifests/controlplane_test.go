@@ -50,6 +50,11 @@ var controlPlaneCases = []controlPlaneCase{
 	{"channel", version("stable"), refusal{"spec.version", versionForm}},
 	{"text after the version", version("v1.36.3+k3s1 "), refusal{"spec.version", versionForm}},
 
+	{"task image", taskImage("rancher/k3s-upgrade"), refusal{}},
+	{"task image in a registry with a port", taskImage("registry.example.com:5000/mirror/k3s-upgrade"), refusal{}},
+	{"task image with a tag", taskImage("rancher/k3s-upgrade:latest"), refusal{taskImagePath, "without a tag or digest"}},
+	{"task image with a digest", taskImage("rancher/k3s-upgrade@sha256:0"), refusal{taskImagePath, "without a tag or digest"}},
+
 	{"naming", naming("k3s.{{.cluster.name}}-{{ .kthreesControlPlane.name }}--cp0-{{ .random }}"), refusal{}},
 	{"naming without random", naming("{{ .cluster.name }}"), refusal{namingPath, "must contain {{ .random }}"}},
 	{"naming in upper case", naming("{{ .cluster.name }}-CP-{{ .random }}"), refusal{namingPath, hostNames}},
@@ -117,6 +122,12 @@ func surge(n int32, maxSurge intstr.IntOrString) func(*controlplanev1.KThreesCon
 
 func naming(template string) func(*controlplanev1.KThreesControlPlane) {
 	return func(c *controlplanev1.KThreesControlPlane) { c.Spec.MachineNaming.Template = template }
+}
+
+const taskImagePath = "spec.nodeTasks.imageRepository"
+
+func taskImage(repository string) func(*controlplanev1.KThreesControlPlane) {
+	return func(c *controlplanev1.KThreesControlPlane) { c.Spec.NodeTasks.ImageRepository = repository }
 }
 
 func restore(snapshot string) func(*controlplanev1.KThreesControlPlane) {
@@ -195,6 +206,9 @@ var templateCases = []struct {
 	{"surge of two", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(2))
 	}, refusal{"spec.template." + maxSurgePath, "must be the number 0 or 1"}},
+	{"task image with a tag", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
+		s.NodeTasks.ImageRepository = "rancher/k3s-upgrade:latest"
+	}, refusal{"spec.template." + taskImagePath, "without a tag or digest"}},
 	{"naming", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.MachineNaming.Template = "{{ .random }}"
 	}, refusal{}},
