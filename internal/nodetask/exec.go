@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 
+	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/kubernetes/scheme"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
@@ -20,6 +21,8 @@ func podShell(config *rest.Config, pod *corev1.Pod) Shell {
 		if err != nil {
 			return err
 		}
+		// client-go logs errors when the connection breaks, which is expected if a task restarts K3s.
+		ctx = logr.NewContext(ctx, logr.Discard())
 		// client-go ignores the context while it waits for the response to an SPDY upgrade.
 		done := make(chan error, 1)
 		go func() {
