@@ -151,11 +151,16 @@ func (a *modelAPI) Patch(_ context.Context, object client.Object, _ client.Patch
 	return nil
 }
 
-func (a *modelAPI) writeSecret(secret *corev1.Secret) {
-	m, previous := a.m, a.secrets[secret.Name]
+func (a *modelAPI) store(secret *corev1.Secret) {
 	a.versions++
 	secret.ResourceVersion = "v" + strconv.Itoa(a.versions)
 	a.secrets[secret.Name] = secret.DeepCopy()
+}
+
+// writeSecret stores a Secret that the controller writes.
+func (a *modelAPI) writeSecret(secret *corev1.Secret) {
+	m, previous := a.m, a.secrets[secret.Name]
+	a.store(secret)
 	switch secret.Name {
 	case clustersecret.RecordsSecretName(m.cluster.Name):
 		m.noteEndedRestore()

@@ -34,6 +34,7 @@ const (
 	reencryptionRepaired      situation = "the control plane repairs an interrupted re-encryption"
 	datastoreHadTwoKeys       situation = "an interrupted re-encryption leaves two keys in the datastore"
 	serverDeletedAfterPUT     situation = "a server is deleted after the re-encryption has begun"
+	rotationLostAllServers    situation = "a token rotation commits its tokens after it has lost all servers"
 	secretLostDuringRotation  situation = "a token Secret is lost after the re-encryption has begun"
 	movedDuringRotation       situation = "the cluster is moved after the re-encryption has begun"
 	restoredDuringRotation    situation = "a restore is requested during a token rotation"
@@ -45,7 +46,7 @@ const (
 
 var tokenSituations = []situation{
 	tokensRotated, tokensRotatedOnDatastore, tokenRotationCanceled, tokenRotationRefused, startedWithWrongToken, reencryptionRepaired,
-	datastoreHadTwoKeys, serverDeletedAfterPUT, secretLostDuringRotation, movedDuringRotation, restoredDuringRotation,
+	datastoreHadTwoKeys, serverDeletedAfterPUT, rotationLostAllServers, secretLostDuringRotation, movedDuringRotation, restoredDuringRotation,
 	workerWaitedForRotation, snapshotMislabeled, snapshotWithPreviousToken, caRotationWaitedForTokens,
 }
 

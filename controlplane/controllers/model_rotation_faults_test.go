@@ -133,9 +133,9 @@ func (m *model) loseTokenSecret() {
 	m.loseSecret(token.SecretName(m.cluster.Name), token.SnapshotSecretName(m.cluster.Name))
 }
 
-// loseTokenHistory spares a restore, which needs the history for the token of its snapshot.
+// loseTokenHistory spares a restore and a cluster without servers, for which the history may have the only working token.
 func (m *model) loseTokenHistory() {
-	if m.controlPlane.Spec.Restore.Snapshot == "" || m.restoreHasEnded() {
+	if (m.controlPlane.Spec.Restore.Snapshot == "" || m.restoreHasEnded()) && !m.tokens.record.Stranded {
 		m.loseSecret(token.SnapshotSecretName(m.cluster.Name), token.SecretName(m.cluster.Name))
 	}
 }
@@ -232,11 +232,46 @@ func (m *model) followTokenAdvice() {
 	if status.Phase == controlplanev1.TokenRotationRefused {
 		m.requestTokens()
 	}
+	advises := func(words ...string) bool {
+		return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(status.Message, word) })
+	}
 	for _, s := range m.servers {
-		advises := func(action string) bool {
-			return strings.Contains(status.Message, s.name) && strings.Contains(status.Message, action)
+		broken := !s.lostAt.IsZero() || s.membership == removedFromEtcd
+		if s.isActive() && (broken && advises(s.name, "delete its Machine") || m.replicas() == 1 && advises(s.name, "to recover or be replaced")) {
+			m.deleteByUser(s)
 		}
-		if s.isActive() && (!s.lostAt.IsZero() && advises("delete its Machine") || len(m.servers) == 1 && advises("to recover or be replaced")) {
+	}
+	if advises("Recover from the loss of all servers") {
+		m.recoverStrandedRotation()
+	}
+}
+
+// recoverStrandedRotation follows "Recover from the loss of all servers" in docs/token-rotation.md, one step in each call.
+func (m *model) recoverStrandedRotation() {
+	secret := m.api.secrets[token.SecretName(m.cluster.Name)]
+	if secret == nil || !m.hasQuorum() {
+		return
+	}
+	if m.tokens.stored.opensWith(string(secret.Data["value"])) {
+		for _, s := range m.servers {
+			if !m.external && m.runsAPIServer(s) && s.isReady() && s.tokens.process.started.Server != string(secret.Data["value"]) {
+				m.logf("the user restarts K3s on %s", s.name)
+				s.restart(m.now.Add(20 * time.Second))
+			}
+		}
+		return
+	}
+	m.logf("the user writes the previous tokens to the token Secret")
+	history, previous := m.api.secrets[token.SnapshotSecretName(m.cluster.Name)], m.tokens.record.Previous
+	secret = secret.DeepCopy()
+	secret.Data = map[string][]byte{"value": history.Data[previous]}
+	if agent := history.Data[previous+".agent-token"]; agent != nil {
+		secret.Data["agent-token"] = agent
+	}
+	m.api.store(secret)
+	m.controller.wake()
+	for _, s := range m.servers {
+		if s.isActive() && !s.hasDatastore() {
 			m.deleteByUser(s)
 		}
 	}

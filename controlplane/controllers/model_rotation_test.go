@@ -123,7 +123,8 @@ func (m *model) noteRotationRecord(annotation string) {
 	case controlplanev1.TokenRotationPreparing:
 		t.stranded = false
 	case controlplanev1.TokenRotationCleaningUp:
-		t.stranded = !slices.ContainsFunc(m.servers, func(s *modelServer) bool { return s.isActive() && s.hasDatastore() }) && !m.connected()
+		t.stranded = !slices.ContainsFunc(m.servers, func(s *modelServer) bool { return s.isActive() && s.hasDatastore() }) && next.Stranded
+		m.noteIf(t.stranded, rotationLostAllServers)
 	case controlplanev1.TokenRotationCompleted:
 		m.reached[tokensRotated] = true
 		m.noteIf(m.external, tokensRotatedOnDatastore)
@@ -146,7 +147,7 @@ func (m *model) reconcileToken(ctx context.Context, r *Reconciler, s *scope) {
 	in, last := r.credentialsInput(s), &m.controller.lastToken
 	input := tokenInput{
 		record: m.controlPlane.Annotations[controlplanev1.InitializedAnnotation], rotation: in.Rotation.Serial, phase: in.Phase,
-		set: s.credentials.Certificates, writes: m.api.versions,
+		set: s.credentials.Certificates, writes: m.api.versions, needsNewServer: in.NeedsNewServer,
 	}
 	if input == last.input && m.now.Before(last.expiry) {
 		s.credentials = last.result
@@ -172,11 +173,12 @@ type tokenResult struct {
 }
 
 type tokenInput struct {
-	record   string
-	rotation int64
-	phase    initialization.Phase
-	set      *certs.Set
-	writes   int
+	record         string
+	rotation       int64
+	phase          initialization.Phase
+	set            *certs.Set
+	writes         int
+	needsNewServer bool
 }
 
 // stepTokens runs the starts of K3s and the node tasks. It precedes the rest of [model.stepK3s].
@@ -191,12 +193,16 @@ func (m *model) stepTokens() {
 }
 
 // lookupToken returns the tokens that the bootstrap provider would put into bootstrap data, or nil if it would wait.
-func (m *model) lookupToken() *token.Token {
+func (m *model) lookupToken(role serverRole) *token.Token {
 	if m.pki.set == nil {
 		return nil
 	}
 	serverCA, _ := m.pki.set.Pair(certs.ServerCA)
-	tokens, _ := token.Lookup(context.Background(), modelCache{m.api}, client.ObjectKeyFromObject(m.cluster), serverCA)
+	lookup, reader := token.Lookup, client.Reader(modelCache{m.api})
+	if role == restores {
+		lookup, reader = token.LookupForRestore, m.api
+	}
+	tokens, _ := lookup(context.Background(), reader, client.ObjectKeyFromObject(m.cluster), serverCA)
 	return tokens
 }
 
@@ -205,7 +211,7 @@ func (m *model) renderTokens(s *modelServer, role serverRole) bool {
 	if m.tokens == nil {
 		return true
 	}
-	tokens := m.lookupToken()
+	tokens := m.lookupToken(role)
 	if tokens == nil {
 		return false
 	}
@@ -245,7 +251,7 @@ func (m *model) addWorker() {
 // stepWorker renders a worker's bootstrap data or tries to join, and reports whether the worker is done.
 func (m *model) stepWorker(w *modelWorker) bool {
 	if w.password == "" {
-		if tokens := m.lookupToken(); tokens != nil && !m.initializedAt.IsZero() {
+		if tokens := m.lookupToken(joins); tokens != nil && !m.initializedAt.IsZero() {
 			w.password, w.renderedAt, w.bootsAt = tokens.Of(k3s.NodeUser), m.now, m.now.Add(time.Minute+m.within(10*time.Minute))
 			w.machine.Spec.Bootstrap.DataSecretName = ptr.To(w.machine.Name)
 			w.config.Annotations = map[string]string{
