@@ -263,11 +263,18 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 
 		RemoteConditionsGracePeriod: o.remoteConditionsGracePeriod,
 		RestoreGracePeriod:          o.restoreGracePeriod,
+		TokenRotation:               feature.Gates.Enabled(tokenRotation),
 	}).SetupWithManager(ctx, mgr, controllerOptions)
 	if err != nil {
 		return fmt.Errorf("adding the control plane provider: %w", err)
 	}
-	return nil
+	return (&controlplanecontrollers.WorkerTokenReconciler{
+		Client:           mgr.GetClient(),
+		APIReader:        mgr.GetAPIReader(),
+		ClusterCache:     clusterCache,
+		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("workertoken"), mgr.GetLogger()),
+		WatchFilterValue: o.watchFilter,
+	}).SetupWithManager(ctx, mgr, controllerOptions)
 }
 
 // newClusterCache returns a ClusterCache for the workload clusters that use a KThreesControlPlane.

@@ -34,12 +34,18 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 			"Waiting for the certificate authorities of Cluster "+s.cluster.Name)
 	}
 	setAvailableCondition(s.config, bootstrapv1.CertificatesAvailableCondition)
-	serverCA, _ := node.Certs.Pair(certs.ServerCA)
-	if node.Token, err = token.Lookup(ctx, r.Client, key, serverCA); err != nil {
+	if err := r.readToken(ctx, s, node); err != nil {
 		return nil, setUnavailable(s.config, err, bootstrapv1.TokenAvailableCondition, bootstrapv1.WaitingForTokenReason,
 			"Waiting for the token of Cluster "+s.cluster.Name)
 	}
 	setAvailableCondition(s.config, bootstrapv1.TokenAvailableCondition)
+	if role != bootdata.Worker {
+		history, err := token.ReadKept(ctx, key, r.Client)
+		if err != nil {
+			return nil, err
+		}
+		s.tokenWasRotated = len(history.ByHash) > 1
+	}
 	if role == bootdata.JoiningServer {
 		if node.Peers, err = r.readPeers(ctx, s); err != nil {
 			return nil, err
@@ -104,6 +110,10 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	if err != nil {
 		return m, specRefusal(err)
 	}
+	if s.joinToken != "" {
+		m.Config["token"] = s.joinToken
+	}
+	m.BackdatePasswords = s.tokenWasRotated
 	m.DockerProvider = s.owner.onDocker()
 	// Disable file compression for the Docker provider, which cannot decompress files. On a cloud that limits the user data size,
 	// extend compression to files that contain text from the spec.
