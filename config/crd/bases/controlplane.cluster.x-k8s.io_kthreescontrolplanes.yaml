@@ -3158,6 +3158,10 @@ spec:
                 || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches(''[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'')
                 || oldSelf.?kthreesConfigSpec.?agentConfig.?nodeName.orValue("") ==
                 self.kthreesConfigSpec.agentConfig.nodeName'
+            - fieldPath: .kthreesConfigSpec.joinToken
+              message: joinToken cannot be PerMachine, because servers join with the
+                server token; set it on the workers' KThreesConfigTemplate
+              rule: self.?kthreesConfigSpec.?joinToken.orValue(”) != 'PerMachine'
           status:
             minProperties: 1
             properties:
@@ -6305,6 +6309,10 @@ spec:
                 || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches(''[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'')
                 || oldSelf.?kthreesConfigSpec.?agentConfig.?nodeName.orValue("") ==
                 self.kthreesConfigSpec.agentConfig.nodeName'
+            - fieldPath: .kthreesConfigSpec.joinToken
+              message: joinToken cannot be PerMachine, because servers join with the
+                server token; set it on the workers' KThreesConfigTemplate
+              rule: self.?kthreesConfigSpec.?joinToken.orValue(”) != 'PerMachine'
           status:
             description: status is the observed state of the control plane.
             minProperties: 1

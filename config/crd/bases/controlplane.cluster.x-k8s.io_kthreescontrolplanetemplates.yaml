@@ -2571,6 +2571,10 @@ spec:
                         an expression such as {{ ds.meta_data.local_hostname }}
                       rule: '!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig)
                         || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches(''[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'')'
+                    - fieldPath: .kthreesConfigSpec.joinToken
+                      message: joinToken cannot be PerMachine, because servers join
+                        with the server token; set it on the workers' KThreesConfigTemplate
+                      rule: self.?kthreesConfigSpec.?joinToken.orValue(”) != 'PerMachine'
                 type: object
             required:
             - template
@@ -5215,6 +5219,10 @@ spec:
                         an expression such as {{ ds.meta_data.local_hostname }}
                       rule: '!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig)
                         || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches(''[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]'')'
+                    - fieldPath: .kthreesConfigSpec.joinToken
+                      message: joinToken cannot be PerMachine, because servers join
+                        with the server token; set it on the workers' KThreesConfigTemplate
+                      rule: self.?kthreesConfigSpec.?joinToken.orValue(”) != 'PerMachine'
                 type: object
             required:
             - template
