@@ -146,7 +146,7 @@ const (
 )
 
 // rotatesTokensEvery selects the seeds whose clusters have real tokens. They take several times as long to simulate.
-const rotatesTokensEvery = 8
+const rotatesTokensEvery = 16
 
 // newModel returns the cluster of a seed, before its first server is created.
 func newModel(seed int) *model {

@@ -42,6 +42,12 @@ var tokenFaults = []func(*model){
 // rotateAmongFaults requests a token rotation, and injects faults in some of its phases. A rotation takes a few minutes, so faults at
 // random times would rarely meet one.
 func (m *model) rotateAmongFaults() {
+	switch m.random.IntN(10) {
+	case 0:
+		m.inject((*model).makeHostUnsupported)
+	case 1, 2, 3:
+		m.inject((*model).interruptReencryption)
+	}
 	m.inject((*model).requestTokens)
 	for _, phase := range rotationPhases {
 		if m.chance(2) {
@@ -229,7 +235,10 @@ func (m *model) followTokenAdvice() {
 		return
 	}
 	status := m.controlPlane.Status.Token.Rotation
-	if status.Phase == controlplanev1.TokenRotationRefused {
+	// Before the first rotation, the tokens count as new after a move that is combined with a restore or another initialization.
+	after := m.controlPlane.Spec.Rollout.RotateTokensAfter
+	overlooked := !m.tokens.record.Exists() && !after.IsZero() && after.Before(&m.controlPlane.Status.Token.CreatedAt)
+	if status.Phase == controlplanev1.TokenRotationRefused || overlooked {
 		m.requestTokens()
 	}
 	advises := func(words ...string) bool {
