@@ -135,7 +135,7 @@ func (v modelSupervisor) RotateToken(ctx context.Context, password string) error
 	m.noteIf(len(m.tokens.stored) > 1, datastoreHadTwoKeys)
 	linkErr := s.link.wrote(fmt.Sprintf("sends token %d to %s: %s; the datastore opens with %s", m.tokens.number(password), s.name, result, m.tokens.openers()))
 	m.checkTokens()
-	if m.unreliable && m.chance(4) {
+	if m.unreliable && m.chance(2) {
 		m.saveScheduledSnapshot()
 	}
 	if crashes {

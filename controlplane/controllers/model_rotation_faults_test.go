@@ -36,6 +36,7 @@ var tokenFaults = []func(*model){
 	(*model).addWorker,
 	(*model).saveScheduledSnapshot,
 	(*model).loseAndDeleteServer,
+	(*model).deleteAllServers,
 	(*model).restoreManagementCluster,
 }
 
@@ -135,6 +136,14 @@ func (m *model) loseAndDeleteServer() {
 	}
 }
 
+func (m *model) deleteAllServers() {
+	for _, s := range m.servers {
+		if s.isActive() {
+			m.deleteByUser(s)
+		}
+	}
+}
+
 func (m *model) loseTokenSecret() {
 	m.loseSecret(token.SecretName(m.cluster.Name), token.SnapshotSecretName(m.cluster.Name))
 }
@@ -174,8 +183,9 @@ func (m *model) makeHostUnsupported() {
 
 // interruptReencryption makes the next requests to rotate the token fail at the same point, as during an outage of the datastore.
 func (m *model) interruptReencryption() {
-	point := putStep(m.random.IntN(int(uninterrupted)))
-	m.tokens.interruptions = slices.Repeat([]putStep{point}, 1+m.random.IntN(2*m.replicas()))
+	// These two points leave a state that a plain retry does not repair. Unreliable clusters also fail at the other points.
+	point := []putStep{afterPasswd, afterCreate}[m.random.IntN(2)]
+	m.tokens.interruptions = slices.Repeat([]putStep{point}, m.replicas()+m.random.IntN(m.replicas()+1))
 	m.logf("the next %d requests to rotate the token fail %s", len(m.tokens.interruptions), point)
 }
 
@@ -224,7 +234,7 @@ func (m *model) endTokenFaults() {
 	for _, s := range m.servers {
 		s.host.podsFailUntil, s.host.unsupported = m.now, ""
 	}
-	if m.tokens.interruptions = nil; m.tokens.gateOff {
+	if m.tokens.gateOff {
 		m.tokens.gateOff, m.controller = false, modelController{awake: true}
 	}
 }

@@ -158,11 +158,15 @@ func (m *model) run() {
 		faults = (faults + 2) / 3
 	}
 	for i := range faults {
-		if m.tokens != nil && (i == 0 || m.chance(2)) {
+		if m.tokens != nil && (i == 0 || m.chance(3)) {
 			m.rotateAmongFaults()
 		}
 		m.injectFault()
 		pause := m.within(30 * time.Minute)
+		if m.tokens != nil {
+			// A rotation that waits is polled, so long pauses are slow to simulate.
+			pause /= 3
+		}
 		if m.chance(2) {
 			pause = m.within(time.Minute)
 		}
