@@ -36,12 +36,19 @@ var tokenFaults = []func(*model){
 	(*model).addWorker,
 	(*model).saveScheduledSnapshot,
 	(*model).loseAndDeleteServer,
+	(*model).deleteAllServers,
 	(*model).restoreManagementCluster,
 }
 
 // rotateAmongFaults requests a token rotation, and injects faults in some of its phases. A rotation takes a few minutes, so faults at
 // random times would rarely meet one.
 func (m *model) rotateAmongFaults() {
+	switch m.random.IntN(10) {
+	case 0:
+		m.inject((*model).makeHostUnsupported)
+	case 1, 2, 3:
+		m.inject((*model).interruptReencryption)
+	}
 	m.inject((*model).requestTokens)
 	for _, phase := range rotationPhases {
 		if m.chance(2) {
@@ -129,6 +136,14 @@ func (m *model) loseAndDeleteServer() {
 	}
 }
 
+func (m *model) deleteAllServers() {
+	for _, s := range m.servers {
+		if s.isActive() {
+			m.deleteByUser(s)
+		}
+	}
+}
+
 func (m *model) loseTokenSecret() {
 	m.loseSecret(token.SecretName(m.cluster.Name), token.SnapshotSecretName(m.cluster.Name))
 }
@@ -168,8 +183,9 @@ func (m *model) makeHostUnsupported() {
 
 // interruptReencryption makes the next requests to rotate the token fail at the same point, as during an outage of the datastore.
 func (m *model) interruptReencryption() {
-	point := putStep(m.random.IntN(int(uninterrupted)))
-	m.tokens.interruptions = slices.Repeat([]putStep{point}, 1+m.random.IntN(2*m.replicas()))
+	// These two points leave a state that a plain retry does not repair. Unreliable clusters also fail at the other points.
+	point := []putStep{afterPasswd, afterCreate}[m.random.IntN(2)]
+	m.tokens.interruptions = slices.Repeat([]putStep{point}, m.replicas()+m.random.IntN(m.replicas()+1))
 	m.logf("the next %d requests to rotate the token fail %s", len(m.tokens.interruptions), point)
 }
 
@@ -218,7 +234,7 @@ func (m *model) endTokenFaults() {
 	for _, s := range m.servers {
 		s.host.podsFailUntil, s.host.unsupported = m.now, ""
 	}
-	if m.tokens.interruptions = nil; m.tokens.gateOff {
+	if m.tokens.gateOff {
 		m.tokens.gateOff, m.controller = false, modelController{awake: true}
 	}
 }
@@ -229,7 +245,10 @@ func (m *model) followTokenAdvice() {
 		return
 	}
 	status := m.controlPlane.Status.Token.Rotation
-	if status.Phase == controlplanev1.TokenRotationRefused {
+	// Before the first rotation, the tokens count as new after a move that is combined with a restore or another initialization.
+	after := m.controlPlane.Spec.Rollout.RotateTokensAfter
+	overlooked := !m.tokens.record.Exists() && !after.IsZero() && after.Before(&m.controlPlane.Status.Token.CreatedAt)
+	if status.Phase == controlplanev1.TokenRotationRefused || overlooked {
 		m.requestTokens()
 	}
 	advises := func(words ...string) bool {
