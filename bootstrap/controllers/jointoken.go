@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/joinsecret"
@@ -43,7 +44,11 @@ func joinTokenIsSupported(s *scope) *refusal.Error {
 func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.Node) (err error) {
 	if s.config.Spec.JoinToken != bootstrapv1.PerMachineJoinToken {
 		serverCA, _ := node.Certs.Pair(certs.ServerCA)
-		node.Token, err = token.Lookup(ctx, r.Client, client.ObjectKeyFromObject(s.cluster), serverCA)
+		lookup, reader := token.Lookup, client.Reader(r.Client)
+		if node.Role == bootdata.RestoredServer {
+			lookup, reader = token.LookupForRestore, r.APIReader
+		}
+		node.Token, err = lookup(ctx, reader, client.ObjectKeyFromObject(s.cluster), serverCA)
 		return err
 	}
 	own, err := r.readMachineToken(ctx, s, node.Certs)

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
@@ -38,6 +39,7 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 		Record:         s.record,
 		RotateCAsAfter: s.ControlPlane.Spec.Rollout.RotateCAsAfter.Time,
 		Rotation:       s.rotation.record,
+		NeedsNewServer: s.needsNewServer(),
 		TokenCopies:    func(ctx context.Context) ([]token.Token, error) { return r.tokensInBootstrapData(ctx, s) },
 		OldestWorker:   func(ctx context.Context) (time.Time, error) { return s.OldestWorker(ctx, r.Client) },
 		Reachable: func(ctx context.Context) error {
@@ -55,6 +57,15 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 		in.OnlySecretsLeft = len(s.Machines) == 0 && len(s.record.Certificates) == 0
 	}
 	return in
+}
+
+// needsNewServer reports whether all servers are deleted while the cluster's data still exists, either in an external datastore or
+// on servers that the pre-terminate hook keeps running.
+func (s *scope) needsNewServer() bool {
+	if !s.embeddedEtcd() {
+		return len(s.Active()) == 0
+	}
+	return len(s.Active().Filter(s.hasJoined)) == 0 && len(s.Deleting().Filter(etcd.HasHook, s.hasJoined)) > 0
 }
 
 func (r *Reconciler) keeper(s *scope) clustersecret.Keeper {

@@ -120,7 +120,7 @@ func TestConditions_StayTrueDuringATokenRotation(t *testing.T) {
 
 func TestCertificatesInput_PostponesACARotationDuringATokenRotation(t *testing.T) {
 	for phase, rotates := range map[controlplanev1.TokenRotationPhase]bool{
-		controlplanev1.TokenRotationStaging: false, controlplanev1.TokenRotationCleaningUp: true,
+		controlplanev1.TokenRotationStaging: false, controlplanev1.TokenRotationCleaningUp: false, controlplanev1.TokenRotationCompleted: true,
 	} {
 		s := rotatingScope(phase)
 		s.ControlPlane.Spec.Rollout.RotateCAsAfter = metav1.NewTime(testTime)

@@ -36,8 +36,8 @@ type Input struct {
 	// token as verified.
 	ServerCA certs.KeyPair
 
-	// Unverifiable is true if no server can check the token, because the cluster is being restored from a snapshot. The token is
-	// then used without a check. If it is wrong, the snapshot restore will fail.
+	// Unverifiable is true if no server can check the token until a new server has started with it, as in a snapshot restore. The
+	// token is then used without a check. If it is wrong, that server fails to start.
 	Unverifiable bool
 
 	// Rotating is true while the servers are switching to a new token. No token is then safe to join with, so Reconcile only

@@ -105,6 +105,21 @@ func TestSecretSet_ChangesOnlyDataFromAProvider(t *testing.T) {
 	}
 }
 
+func TestLookup_GivesTheTokenOfASuspendedRotationOnlyToTheRestoredServer(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	f.create(t, map[string]string{"value": oldToken, "next-value": newToken, "next-agent-token": agentToken}, managed)
+	f.Initialized, f.Unverifiable = true, true
+	_, err := f.reconcile()
+	require.NoError(t, err)
+
+	_, err = f.lookup()
+	f.requireReason(t, err, controlplanev1.TokenUnverifiedReason)
+	restoresWith, err := token.LookupForRestore(t.Context(), env.Client, client.ObjectKeyFromObject(f.Cluster), serverCA)
+	require.NoError(t, err)
+	assert.Equal(t, token.Token{Server: oldToken}, *restoresWith)
+}
+
 func TestReconcile_WithholdsTheTokenDuringARotation(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)

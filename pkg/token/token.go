@@ -72,11 +72,26 @@ func (Token) MarshalJSON() ([]byte, error) { return []byte(`"` + redacted + `"`)
 
 // Lookup returns the token that a cluster's Machines join with, and never writes. If the Secret is missing, the error satisfies
 // apierrors.IsNotFound. It returns a [*refusal.Error] with reason TokenInvalid if the Secret has no usable token, and with
-// reason TokenUnverified if [Reconcile] has not verified the token with serverCA.
+// reason TokenUnverified if [Reconcile] has not verified the token with serverCA, or if a rotation is replacing the token.
 func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair) (*Token, error) {
+	return lookup(ctx, reader, cluster, serverCA, false)
+}
+
+// LookupForRestore is like [Lookup], but for the server that restores a snapshot. It also returns a token that a suspended rotation
+// is replacing. The reader must bypass the cache, because the control plane may have just switched to the snapshot's token.
+func LookupForRestore(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair) (*Token, error) {
+	return lookup(ctx, reader, cluster, serverCA, true)
+}
+
+func lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair, restores bool) (*Token, error) {
 	secret, interpretations, err := read(ctx, reader, cluster)
 	if err != nil {
 		return nil, err
+	}
+	// A restore verifies the token during a rotation. If the previous servers come back, the rotation continues and invalidates it.
+	if !restores && clustersecret.IsMarked(secret) && parseNext(secret) != nil {
+		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
+			"Waiting for the token rotation to finish. See the control plane's status.token.rotation")
 	}
 	signed := signedIndex(interpretations, secret, serverCA)
 	// Accept a missing CA hash annotation, because earlier releases did not set it.

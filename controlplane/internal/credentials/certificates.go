@@ -23,7 +23,7 @@ func (in *Input) CertificatesInput() certs.Input {
 		Unverifiable: in.OnlySecretsLeft,
 		Verify:       in.Memory.verifications.Verify(in.Cluster.UID, in.Now, in.verifyCertificates),
 	}
-	if in.Phase == initialization.Served && !in.RotateCAsAfter.After(in.Now) && !in.Rotation.Exclusive() {
+	if in.Phase == initialization.Served && !in.RotateCAsAfter.After(in.Now) && !in.Rotation.Active() {
 		input.RotateBefore = in.RotateCAsAfter
 	}
 	return input

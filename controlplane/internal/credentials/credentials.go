@@ -41,11 +41,18 @@ type Input struct {
 	// there is nothing to compare them with.
 	OnlySecretsLeft bool
 
+	// NeedsNewServer is true if all servers are deleted, but a new server could bring the cluster's data back. While the cluster is
+	// unreachable, the token is then used without a check, because no server could ever perform one.
+	NeedsNewServer bool
+
 	// SnapshotTokenHash is the token hash of the snapshot that is being restored, or empty if it is unknown.
 	SnapshotTokenHash string
 
 	// Reachable returns an error if the cluster is known to be unreachable. It must not block.
 	Reachable func(ctx context.Context) error
+
+	// TokenServers checks and recovers the token. Nil means the supervisor at the control plane endpoint.
+	TokenServers TokenServers
 
 	// TokenCopies returns the join tokens found in the servers' bootstrap data, oldest first. It is called only if the token
 	// Secret or a CA Secret was lost.

@@ -15,6 +15,19 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
+// TokenServers is the subset of [k3s.Supervisor] methods that check and recover the token.
+type TokenServers interface {
+	AcceptsToken(ctx context.Context, user, token string) (bool, error)
+	ServerBootstrap(ctx context.Context) (k3s.Bootstrap, error)
+}
+
+func (in *Input) tokenServers(set *certs.Set) (TokenServers, error) {
+	if in.TokenServers != nil {
+		return in.TokenServers, nil
+	}
+	return in.Memory.Supervisor(in.Cluster, set, in.Record, in.Now)
+}
+
 // ReconcileToken is the part of [Reconcile] that sets the token fields of r. It needs r.Certificates.
 func (in *Input) ReconcileToken(ctx context.Context, r *Result) {
 	input, set := in.tokenInput(r.Certificates), r.Certificates
@@ -28,6 +41,7 @@ func (in *Input) ReconcileToken(ctx context.Context, r *Result) {
 		return
 	}
 	input.Rotating, input.Secret = r.TokenSecrets.Rotating, &r.TokenSecrets.Secret
+	input.Unverifiable = input.Unverifiable || in.NeedsNewServer && in.Reachable(ctx) != nil
 	r.Token, r.TokenErr = token.Reconcile(ctx, input)
 	if r.Token != nil && (in.Phase == initialization.Served || in.Phase == initialization.Lost) {
 		r.TokenErr = cmp.Or(r.TokenErr, token.KeepForSnapshots(ctx, in.Keeper, r.Token))
@@ -75,7 +89,7 @@ func (in *Input) tokenCandidates(ctx context.Context) ([]token.Token, error) {
 
 // checkToken reports whether the servers accept a token. It sends no request to a cluster that is known to be unreachable.
 func (in *Input) checkToken(ctx context.Context, set *certs.Set, user, candidate string) (bool, error) {
-	supervisor, err := in.Memory.Supervisor(in.Cluster, set, in.Record, in.Now)
+	supervisor, err := in.tokenServers(set)
 	if err != nil {
 		return false, err
 	}
@@ -91,7 +105,7 @@ func (in *Input) checkToken(ctx context.Context, set *certs.Set, user, candidate
 
 // recoverToken reads the token from the password file of a running server. It returns nil if no server provides the file.
 func (in *Input) recoverToken(ctx context.Context, set *certs.Set) (*token.Token, error) {
-	supervisor, err := in.Memory.Supervisor(in.Cluster, set, in.Record, in.Now)
+	supervisor, err := in.tokenServers(set)
 	if err != nil {
 		return nil, nil
 	}

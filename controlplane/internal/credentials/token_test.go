@@ -37,6 +37,32 @@ func TestTokenCandidates_MatchTheSnapshotDuringARestore(t *testing.T) {
 	}
 }
 
+func TestReconcile_ProvidesAnUncheckedTokenOnlyIfANewServerIsNeeded(t *testing.T) {
+	f := newFixture(t)
+	want := f.initialize(t, initialization.Lost).Token
+	f.Reachable = func(context.Context) error { return errors.New("no server is left") }
+	require.NoError(t, f.reconcile(t).TokenErr)
+	f.deleteSecret(t, token.SecretName(f.Cluster.Name))
+	f.TokenServers = rejectingServers{}
+	require.Nil(t, f.reconcile(t).Token)
+
+	f.NeedsNewServer = true
+	assert.Equal(t, want, f.reconcile(t).Token)
+
+	f.Reachable, f.Now = func(context.Context) error { return nil }, f.Now.Add(token.CheckInterval)
+	assert.Nil(t, f.reconcile(t).Token, "a reachable server rejects the token")
+}
+
+type rejectingServers struct{}
+
+func (rejectingServers) AcceptsToken(context.Context, string, string) (bool, error) {
+	return false, nil
+}
+
+func (rejectingServers) ServerBootstrap(context.Context) (k3s.Bootstrap, error) {
+	return nil, errors.New("not found")
+}
+
 // A server with an external datastore does not return its token, and after a rotation all bootstrap data has the previous token.
 func TestTokenCandidates_IncludeTheRotatedTokenWhenNoServerProvidesIt(t *testing.T) {
 	f := newFixture(t)
