@@ -34,6 +34,7 @@ type podRunner struct {
 	podWait time.Duration
 }
 
+// Run implements [Runner].
 func (r *podRunner) Run(ctx context.Context, host Host, task Task) (Status, error) {
 	request, err := runRequest(host.DataDir, task)
 	if err != nil {
@@ -49,6 +50,7 @@ func (r *podRunner) Run(ctx context.Context, host Host, task Task) (Status, erro
 	return status, nil
 }
 
+// Clean implements [Runner].
 func (r *podRunner) Clean(ctx context.Context, host Host) (bool, error) {
 	request, err := newRequest(host.DataDir, "clean")
 	if err != nil {
@@ -64,6 +66,7 @@ func (r *podRunner) Clean(ctx context.Context, host Host) (bool, error) {
 	return status.State == Succeeded, nil
 }
 
+// DeletePods implements [Runner].
 func (r *podRunner) DeletePods(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()

@@ -203,6 +203,9 @@ func (p *planner) planPhase() {
 		// token, it only waits until a server accepts that token.
 		p.enter(cleaningUp, "")
 		r.Stranded = true
+	case p.Unreachable != nil && r.Restarting != "" && p.Now.Sub(r.Since.Time) < maxErrorDelay:
+		// An outage is expected while a sole server restarts.
+		p.wait("Waiting for Machine %s to restart K3s", r.Restarting)
 	case p.waitForNewServer(), p.waitFor(p.Unreachable), p.waitAfterFailure():
 	case r.Phase == staging:
 		p.planStaging()

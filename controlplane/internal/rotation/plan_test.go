@@ -120,6 +120,8 @@ func TestDecide_RestartsOneServerAtATime(t *testing.T) {
 	runPlans(t, map[string]planCase{
 		"the first server":               {in: inputIn(restarting), phase: restarting, steps: []string{"restart/a"}},
 		"the server is restarting":       {in: inputIn(restarting, current("a"), down("a")), phase: restarting, message: "Machine a to restart"},
+		"the only server is restarting":  {in: inputIn(restarting, current("a"), unreachable), phase: restarting, message: "Machine a to restart"},
+		"the outage lasts":               {in: inputIn(restarting, current("a"), unreachable, after(time.Hour)), phase: restarting, message: "an obstacle"},
 		"the server does not come back":  {in: inputIn(restarting, current("a"), down("a"), after(time.Hour)), phase: restarting, message: "delete its Machine"},
 		"the recorded server goes first": {in: inputIn(restarting, current("b")), phase: restarting, steps: []string{"restart/b"}},
 		"the server has restarted":       {in: inputIn(restarting, current("a"), restarted("a")), phase: restarting, steps: []string{"restart/b"}},

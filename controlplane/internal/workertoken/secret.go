@@ -120,9 +120,9 @@ func (r *Reconciler) writeState(ctx context.Context, s *scope, wanted state) err
 func (r *Reconciler) annotateSecret(ctx context.Context, s *scope, key, value string) error {
 	wanted := s.secret.DeepCopy()
 	joinsecret.Adopt(wanted, s.machine)
-	switch {
-	case value == wanted.Annotations[key]:
-	case value == "":
+	switch value {
+	case wanted.Annotations[key]:
+	case "":
 		delete(wanted.Annotations, key)
 	default:
 		metav1.SetMetaDataAnnotation(&wanted.ObjectMeta, key, value)
