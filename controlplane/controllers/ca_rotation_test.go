@@ -73,7 +73,10 @@ func TestDecide_RotatesTheCAsStepByStep(t *testing.T) {
 	assert.Equal(t, slowPoll, p.requeueAfter)
 	assert.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Restart K3s")
 
-	s.workload.PreviousCAs = false
+	s.workload.PreviousCAs, s.staleCAs = false, []string{s.Machines.Oldest().Name}
+	assert.Equal(t, s.staleCAs, decide(s).record.FormerCAs, "a server that the endpoint did not reach is replaced too")
+
+	s.staleCAs = nil
 	p = decide(s)
 	require.NotNil(t, p.record)
 	assert.Empty(t, p.record.FormerCAs)

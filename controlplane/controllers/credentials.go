@@ -137,6 +137,10 @@ func planCARotation(s *scope, p *plan) {
 		record.ClusterUID = s.workload.ClusterUID
 		p.planCAUpload(s, record)
 	case !rotating || len(s.withPreviousCAs()) > 0:
+	case len(s.staleCAs) > 0:
+		// A server that joins while etcd has no quorum gets the CAs from the disk of an older server, so replace it too.
+		p.record = s.draftRecord()
+		p.record.FormerCAs = s.staleCAs
 	case s.workload.PreviousCAs || s.workload.CAsErr != nil:
 		p.requeue(slowPoll)
 	default:

@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -41,6 +42,16 @@ func (s *scope) state() initialization.State {
 func (s *scope) initialized() bool {
 	phase := s.state().Phase
 	return phase == initialization.Served || phase == initialization.Lost
+}
+
+// firstTime returns when the cluster was first initialized. A move resets the Cluster's creation time, and the record of a cluster
+// from cluster-api-k3s may be younger than the Cluster, so the earlier of the two times is used.
+func (s *scope) firstTime() metav1.Time {
+	first := cmp.Or(s.record.FirstTime, s.record.Time)
+	if created := s.Cluster.CreationTimestamp; !created.IsZero() && created.Before(&first) {
+		return created
+	}
+	return first
 }
 
 func (s *scope) initializedInStatus() bool {
@@ -85,6 +96,9 @@ func planInitRole(s *scope, p *plan) {
 		p.initialize, p.record = machine, &initialization.Record{
 			Time: metav1.NewTime(s.now.Truncate(time.Second)), Machine: machine.Name, Reinit: reinit, Network: s.network(),
 			Certificates: credentials.InitialFingerprints(s.credentials.Certificates),
+		}
+		if reinit {
+			p.record.FirstTime = s.firstTime()
 		}
 		if !s.record.Restores() {
 			// Keep the result of the last restore. Its request may still be in spec.restore, and would otherwise be processed

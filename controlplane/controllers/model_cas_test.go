@@ -218,6 +218,14 @@ func (w modelWorkload) CACerts(context.Context) ([]byte, error) {
 	return nil, errNoConnection
 }
 
+// CABundle is GET /cacerts on one server.
+func (v modelSupervisor) CABundle(ctx context.Context) ([]byte, error) {
+	if err := v.Ready(ctx); err != nil {
+		return nil, err
+	}
+	return v.m.pki.serverCAs[v.server.cas.fingerprints[0]], nil
+}
+
 // CAHash is computed from /cacerts. It is empty in a cluster without real CAs.
 func (w modelWorkload) CAHash(ctx context.Context) (string, error) {
 	bundle, err := w.CACerts(ctx)

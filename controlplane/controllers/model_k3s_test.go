@@ -37,7 +37,7 @@ func (s *modelServer) isMember() bool { return s.membership == learner || s.memb
 // modelNode holds the relevant fields of a Node. Its values can be copied and compared.
 type modelNode struct {
 	name string
-	// address is set only in a cluster with real tokens.
+	// address is set only in a cluster with real tokens or CAs.
 	address netip.Addr
 	// placeholder reports whether the Node was created for an etcd member that has none.
 	placeholder bool
@@ -209,7 +209,7 @@ func (m *model) registerNode(s *modelServer) {
 		s.node.member = s.memberName()
 	case s.node == nil && !s.registered && m.now.Sub(s.memberSince) >= kubeletAfter:
 		s.node, s.registered = &modelNode{name: s.name}, true
-		if m.tokens != nil {
+		if m.tokens != nil || m.pki != nil {
 			m.addresses++
 			s.node.address = netip.AddrFrom4([4]byte{192, 0, 2, byte(m.addresses)}) //nolint:gosec // a cluster has few Nodes
 		}

@@ -245,10 +245,7 @@ func (m *model) followTokenAdvice() {
 		return
 	}
 	status := m.controlPlane.Status.Token.Rotation
-	// Before the first rotation, the tokens count as new after a move that is combined with a restore or another initialization.
-	after := m.controlPlane.Spec.Rollout.RotateTokensAfter
-	overlooked := !m.tokens.record.Exists() && !after.IsZero() && after.Before(&m.controlPlane.Status.Token.CreatedAt)
-	if status.Phase == controlplanev1.TokenRotationRefused || overlooked {
+	if status.Phase == controlplanev1.TokenRotationRefused {
 		m.requestTokens()
 	}
 	advises := func(words ...string) bool {

@@ -125,7 +125,7 @@ func (p *plan) startRestore(s *scope, restore initialization.Restore) {
 	// Keep the cluster UID, because the restored cluster will have the same one. Keep the CA state, so that a CA rotation in
 	// progress continues after the restore.
 	p.record = &initialization.Record{
-		Time: restore.DecidedAt, Machine: s.NewName(), ClusterUID: s.record.ClusterUID, Network: s.network(),
+		Time: restore.DecidedAt, FirstTime: s.firstTime(), Machine: s.NewName(), ClusterUID: s.record.ClusterUID, Network: s.network(),
 		Certificates: s.activeFingerprints(), FormerCAs: s.record.FormerCAs, Restore: &restore,
 	}
 	p.endReinit = initialization.ReinitAllowed(s.ControlPlane)

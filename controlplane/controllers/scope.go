@@ -63,6 +63,10 @@ type scope struct {
 	restore     restoreFacts
 	rotation    rotationFacts
 
+	// staleCAs lists the Machines that were created during a CA rotation but use the previous CAs. It is read only when the
+	// rotation has replaced all older Machines.
+	staleCAs []string
+
 	// unreachableSince is when the workload cluster became unreachable, or zero if the last read succeeded.
 	unreachableSince time.Time
 

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"net/netip"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -46,14 +44,9 @@ var mayRotateTokens = []check{certificatesAvailable, apiReachable, membersKnown,
 var mayStartTokenRotation = []check{tokenAvailable, noCARotation, serversSettled, noMemberJoining}
 
 func (s *scope) rotationRequest() rotation.Request {
-	// A move resets the Cluster's creation time, and a restore resets the record's time, so the earlier one is closer.
-	createdAt := s.record.Time.Time
-	if cluster := s.Cluster.CreationTimestamp; !cluster.IsZero() && cluster.Time.Before(createdAt) {
-		createdAt = cluster.Time
-	}
 	return rotation.Request{
 		Now: s.now, Enabled: s.rotation.enabled, After: s.ControlPlane.Spec.Rollout.RotateTokensAfter.Time,
-		Cluster: s.Cluster.Name, ClusterCreatedAt: createdAt, Unsupported: s.rotation.unsupported,
+		Cluster: s.Cluster.Name, ClusterCreatedAt: s.firstTime().Time, Unsupported: s.rotation.unsupported,
 		Record: s.rotation.record, Secrets: &s.credentials.TokenSecrets,
 	}
 }
@@ -61,7 +54,7 @@ func (s *scope) rotationRequest() rotation.Request {
 // readTokenRotation reads the servers and the joining workers if a token rotation needs them.
 func (r *Reconciler) readTokenRotation(ctx context.Context, s *scope) {
 	facts := &s.rotation
-	if !s.ControlPlane.Spec.Rollout.RotateTokensAfter.IsZero() && s.Replicas() > 1 && s.serverConfig("").Effective("egress-selector-mode") == "pod" {
+	if !s.ControlPlane.Spec.Rollout.RotateTokensAfter.IsZero() && !s.reachesEachServer() {
 		facts.unsupported = "The tokens cannot be rotated, because the K3s setting egress-selector-mode is pod. In that mode, the operator " +
 			"cannot reach each server through the control plane endpoint. Rotate the tokens manually; see docs/token-rotation.md"
 	}
@@ -100,38 +93,6 @@ func (s *scope) rotationServers() []rotation.Server {
 		servers = append(servers, server)
 	}
 	return servers
-}
-
-// serverConfig returns the K3s settings of a Machine's server, as far as they are known. If the Machine has no
-// KThreesConfig, it returns the settings in the control plane's spec.
-func (s *scope) serverConfig(machine string) k3s.Config {
-	spec := &s.ControlPlane.Spec.KThreesConfigSpec
-	if config := s.Configs[machine]; config != nil {
-		spec = &config.Spec
-	}
-	spec = s.dropIns.Resolve(spec)
-	config, err := k3s.ServerConfig(k3s.Server{Endpoint: k3s.EndpointOf(s.Cluster)}, spec)
-	if err != nil {
-		config = k3s.Config{}
-	}
-	return config.WithDropIns(spec)
-}
-
-// supervisorAddress returns the address at which the other servers reach a server's supervisor.
-func supervisorAddress(node *corev1.Node, config k3s.Config) (netip.AddrPort, error) {
-	port, err := strconv.ParseUint(config.Effective("https-listen-port"), 10, 16)
-	if err != nil {
-		return netip.AddrPort{}, errors.New("the setting https-listen-port is not a port number")
-	}
-	if bound, err := netip.ParseAddr(config.Effective("bind-address")); err == nil && !bound.IsUnspecified() {
-		return netip.AddrPortFrom(bound, uint16(port)), nil
-	}
-	for _, address := range node.Status.Addresses {
-		if ip, err := netip.ParseAddr(address.Address); err == nil && address.Type == corev1.NodeInternalIP {
-			return netip.AddrPortFrom(ip, uint16(port)), nil
-		}
-	}
-	return netip.AddrPort{}, errors.New("the Node has no internal IP address")
 }
 
 // planTokenRotation plans the next step of a token rotation. It runs after all other planners, because a rotation starts only if

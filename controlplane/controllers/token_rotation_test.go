@@ -19,6 +19,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/snapshot"
@@ -126,6 +127,15 @@ func TestCertificatesInput_PostponesACARotationDuringATokenRotation(t *testing.T
 		s.ControlPlane.Spec.Rollout.RotateCAsAfter = metav1.NewTime(testTime)
 		assert.Equal(t, rotates, !certificatesInput(&Reconciler{}, s).RotateBefore.IsZero(), phase)
 	}
+}
+
+func TestReportToken_KeepsTheAgeThroughAMoveAndARestore(t *testing.T) {
+	s, p, created := rotatingScope(""), plan{}, metav1.NewTime(testTime.AddDate(-1, 0, 0))
+	s.record.Time, s.Cluster.CreationTimestamp = created, metav1.NewTime(testTime)
+	p.startRestore(s, initialization.Restore{})
+	s.record = p.record
+	reportToken(s, &p)
+	assert.Equal(t, created, s.ControlPlane.Status.Token.CreatedAt)
 }
 
 func TestRotationServers_UseTheSettingsOfEachMachine(t *testing.T) {

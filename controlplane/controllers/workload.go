@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/netip"
+	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -54,7 +56,11 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 
 func (r *Reconciler) observe(ctx context.Context, s *scope) {
 	state, w := s.state(), &s.workload
-	*w = workload.Observe(ctx, s.remote, s.query(state.Phase))
+	query := s.query(state.Phase)
+	*w = workload.Observe(ctx, s.remote, query)
+	if query.ServerCA != "" && w.NodesErr == nil && !s.record.Restores() && len(s.Machines) > 1 {
+		s.readServerCAs(ctx, query.ServerCA)
+	}
 	if !w.Ready && state.Machine != "" {
 		w.NodesErr = &bootingError{state: state, late: s.now.Sub(s.record.Time.Time) >= etcd.JoinTimeout, cause: w.NodesErr}
 		w.MembersErr = w.NodesErr
@@ -96,6 +102,75 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 		q.ServerCA = set.Fingerprints()[string(certs.ServerCA)]
 	}
 	return q
+}
+
+// readServerCAs finds the servers that use the previous CAs although they were created during a CA rotation. The check at the
+// endpoint reaches only one server. A server that cannot be reached individually is assumed to have the new CAs.
+func (s *scope) readServerCAs(ctx context.Context, serverCA string) {
+	if !s.reachesEachServer() {
+		return
+	}
+	var stale []string
+	anyCurrent := false
+	for _, server := range s.rotationServers() {
+		if server.Err != nil {
+			continue
+		}
+		client, err := s.remote.Server(server.Address)
+		if err != nil {
+			return
+		}
+		bundle, err := client.CABundle(ctx)
+		client.Close()
+		switch {
+		case err != nil:
+		case certs.CertificateOf(bundle, serverCA) == nil:
+			stale = append(stale, server.Name)
+		default:
+			anyCurrent = true
+		}
+	}
+	// Replacing the servers helps only if the datastore has the new CAs, which a server that uses them proves.
+	if anyCurrent {
+		s.staleCAs = stale
+	}
+}
+
+// reachesEachServer reports whether the endpoint lets the operator open a tunnel to every server.
+func (s *scope) reachesEachServer() bool {
+	return s.Replicas() <= 1 || s.serverConfig("").Effective("egress-selector-mode") != "pod"
+}
+
+// serverConfig returns the K3s settings of a Machine's server, as far as they are known. If the Machine has no
+// KThreesConfig, it returns the settings in the control plane's spec.
+func (s *scope) serverConfig(machine string) k3s.Config {
+	spec := &s.ControlPlane.Spec.KThreesConfigSpec
+	if config := s.Configs[machine]; config != nil {
+		spec = &config.Spec
+	}
+	spec = s.dropIns.Resolve(spec)
+	config, err := k3s.ServerConfig(k3s.Server{Endpoint: k3s.EndpointOf(s.Cluster)}, spec)
+	if err != nil {
+		config = k3s.Config{}
+	}
+	return config.WithDropIns(spec)
+}
+
+// supervisorAddress returns the address at which the other servers reach a server's supervisor.
+func supervisorAddress(node *corev1.Node, config k3s.Config) (netip.AddrPort, error) {
+	port, err := strconv.ParseUint(config.Effective("https-listen-port"), 10, 16)
+	if err != nil {
+		return netip.AddrPort{}, errors.New("the setting https-listen-port is not a port number")
+	}
+	if bound, err := netip.ParseAddr(config.Effective("bind-address")); err == nil && !bound.IsUnspecified() {
+		return netip.AddrPortFrom(bound, uint16(port)), nil
+	}
+	for _, address := range node.Status.Addresses {
+		if ip, err := netip.ParseAddr(address.Address); err == nil && address.Type == corev1.NodeInternalIP {
+			return netip.AddrPortFrom(ip, uint16(port)), nil
+		}
+	}
+	return netip.AddrPort{}, errors.New("the Node has no internal IP address")
 }
 
 // readSnapshots reads the list of etcd snapshots from K3s. If that fails, the scope keeps the list from the snapshots annotation.

@@ -20,9 +20,14 @@ func (s *Supervisor) ReplaceCAs(ctx context.Context, authorities Bootstrap) erro
 // CAHash downloads the cluster's CA bundle over a verified connection, and returns the hash that K3s expects in a full join
 // token.
 func (s *Supervisor) CAHash(ctx context.Context) (string, error) {
-	bundle, err := s.getWithRetry(ctx, s.withCert, "/cacerts", nil)
+	bundle, err := s.CABundle(ctx)
 	if err != nil {
 		return "", err
 	}
 	return CAHash(bundle)
+}
+
+// CABundle downloads the responding server's CA bundle (PEM) over a verified connection.
+func (s *Supervisor) CABundle(ctx context.Context) ([]byte, error) {
+	return s.getWithRetry(ctx, s.withCert, "/cacerts", nil)
 }

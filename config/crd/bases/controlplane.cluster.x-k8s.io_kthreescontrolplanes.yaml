@@ -3161,7 +3161,7 @@ spec:
             - fieldPath: .kthreesConfigSpec.joinToken
               message: joinToken cannot be PerMachine, because servers join with the
                 server token; set it on the workers' KThreesConfigTemplate
-              rule: self.?kthreesConfigSpec.?joinToken.orValue(”) != 'PerMachine'
+              rule: self.?kthreesConfigSpec.?joinToken.orValue('Shared') != 'PerMachine'
           status:
             minProperties: 1
             properties:
@@ -6312,7 +6312,7 @@ spec:
             - fieldPath: .kthreesConfigSpec.joinToken
               message: joinToken cannot be PerMachine, because servers join with the
                 server token; set it on the workers' KThreesConfigTemplate
-              rule: self.?kthreesConfigSpec.?joinToken.orValue(”) != 'PerMachine'
+              rule: self.?kthreesConfigSpec.?joinToken.orValue('Shared') != 'PerMachine'
           status:
             description: status is the observed state of the control plane.
             minProperties: 1

@@ -2574,7 +2574,8 @@ spec:
                     - fieldPath: .kthreesConfigSpec.joinToken
                       message: joinToken cannot be PerMachine, because servers join
                         with the server token; set it on the workers' KThreesConfigTemplate
-                      rule: self.?kthreesConfigSpec.?joinToken.orValue(”) != 'PerMachine'
+                      rule: self.?kthreesConfigSpec.?joinToken.orValue('Shared') !=
+                        'PerMachine'
                 type: object
             required:
             - template
@@ -5222,7 +5223,8 @@ spec:
                     - fieldPath: .kthreesConfigSpec.joinToken
                       message: joinToken cannot be PerMachine, because servers join
                         with the server token; set it on the workers' KThreesConfigTemplate
-                      rule: self.?kthreesConfigSpec.?joinToken.orValue(”) != 'PerMachine'
+                      rule: self.?kthreesConfigSpec.?joinToken.orValue('Shared') !=
+                        'PerMachine'
                 type: object
             required:
             - template

@@ -28,7 +28,7 @@ type KThreesControlPlaneTemplateResource struct {
 // KThreesControlPlaneTemplateResourceSpec is a KThreesControlPlaneSpec without the fields that Cluster API's topology controller
 // sets: replicas, version and the infrastructure template.
 // +kubebuilder:validation:XValidation:rule="!has(self.kthreesConfigSpec) || !has(self.kthreesConfigSpec.agentConfig) || !has(self.kthreesConfigSpec.agentConfig.nodeName) || self.kthreesConfigSpec.agentConfig.nodeName.matches('[{][{%]|[[]{3}|(^|[^{A-Z_$])[A-Z]+_[A-Z]')",message="nodeName must be unique per machine; omit it, or use an expression such as {{ ds.meta_data.local_hostname }}"
-// +kubebuilder:validation:XValidation:rule="self.?kthreesConfigSpec.?joinToken.orValue(”) != 'PerMachine'",message="joinToken cannot be PerMachine, because servers join with the server token; set it on the workers' KThreesConfigTemplate",fieldPath=".kthreesConfigSpec.joinToken"
+// +kubebuilder:validation:XValidation:rule="self.?kthreesConfigSpec.?joinToken.orValue('Shared') != 'PerMachine'",message="joinToken cannot be PerMachine, because servers join with the server token; set it on the workers' KThreesConfigTemplate",fieldPath=".kthreesConfigSpec.joinToken"
 type KThreesControlPlaneTemplateResourceSpec struct {
 	// machineTemplate describes the control plane Machines.
 	// +optional

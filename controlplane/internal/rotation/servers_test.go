@@ -35,6 +35,8 @@ type scriptedServer struct {
 	port uint16
 }
 
+func (scriptedServer) CABundle(context.Context) ([]byte, error) { return nil, errDown }
+
 func (scriptedServer) Ready(context.Context) error { return nil }
 func (scriptedServer) Close()                      {}
 

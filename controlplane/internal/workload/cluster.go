@@ -75,6 +75,7 @@ type Supervisor interface {
 type Server interface {
 	Ready(ctx context.Context) error
 	AcceptsToken(ctx context.Context, user, token string) (bool, error)
+	CABundle(ctx context.Context) ([]byte, error)
 	RotateToken(ctx context.Context, password string) error
 	Close()
 }
