@@ -219,9 +219,9 @@ func (w modelWorkload) CACerts(context.Context) ([]byte, error) {
 }
 
 // CABundle is GET /cacerts on one server.
-func (v modelSupervisor) CABundle(ctx context.Context) ([]byte, error) {
-	if err := v.Ready(ctx); err != nil {
-		return nil, err
+func (v modelSupervisor) CABundle(context.Context) ([]byte, error) {
+	if v.server == nil || !v.m.connected() || !v.m.responds(v.server) {
+		return nil, errNoConnection
 	}
 	return v.m.pki.serverCAs[v.server.cas.fingerprints[0]], nil
 }
