@@ -57,7 +57,13 @@ func busyboxLayer(busybox string) ([]byte, error) {
 		return nil, fmt.Errorf("listing the commands of BusyBox: %w", err)
 	}
 	entries := []entry{
-		{name: "bin/"}, {name: "sbin/"}, {name: "usr/"}, {name: "usr/bin/"}, {name: "usr/sbin/"}, {name: "etc/"}, {name: "tmp/"},
+		{name: "bin/"},
+		{name: "sbin/"},
+		{name: "usr/"},
+		{name: "usr/bin/"},
+		{name: "usr/sbin/"},
+		{name: "etc/"},
+		{name: "tmp/"},
 		{name: "etc/passwd", content: []byte("root:x:0:0:root:/root:/bin/sh\n")},
 		{name: "etc/group", content: []byte("root:x:0:\n")},
 		{name: "bin/busybox", content: binary},
