@@ -99,7 +99,7 @@ func (g *Group) JoiningWorkers(ctx context.Context, reader client.Reader, now ti
 		if since.IsZero() && machine.Spec.Bootstrap.DataSecretName != nil {
 			since = machine.CreationTimestamp.Time
 		}
-		if ownToken := config != nil && config.Spec.JoinToken == bootstrapv1.PerMachineJoinToken; !ownToken && now.Sub(since) < WorkerJoinTimeout {
+		if now.Sub(since) < WorkerJoinTimeout {
 			joining.Insert(machine)
 		}
 	}

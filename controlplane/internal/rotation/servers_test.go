@@ -61,6 +61,7 @@ func TestObserve_RequiresBothNewTokens(t *testing.T) {
 		"the new tokens":            {accepts: next, usesNext: true},
 		"only the new server token": {accepts: &token.Token{Server: next.Server, Agent: previous.Agent}},
 		"only the new agent token":  {accepts: &token.Token{Server: previous.Server, Agent: next.Agent}},
+		"a different agent token":   {accepts: &token.Token{Server: next.Server, Agent: older.Agent}},
 		"different tokens":          {accepts: older},
 	} {
 		in, servers := inputIn(restarting), []Server{{}, {Err: errDown}}
