@@ -130,7 +130,9 @@ func TestReconcile_RefusesTheNameOfAJoinSecret(t *testing.T) {
 func TestReconcile_AnExistingPoolKeepsTheNameOfAJoinSecret(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
-	config := f.poolConfig(f.machinePool("v1.35.1+k3s1"), "p-k3s-join", bootstrapv1.KThreesConfigSpec{})
+	pool := f.machinePool("v1.35.1+k3s1")
+	f.update(pool, func() { pool.Spec.Template.Spec.Bootstrap.ConfigRef.Name = "p-k3s-join" })
+	config := f.poolConfig(pool, "p-k3s-join", bootstrapv1.KThreesConfigSpec{})
 	env.Create(t, withOwner(envtest.Secret(f.cluster, config.Name, map[string]string{"value": "from an earlier release"}), config))
 	f.mustReconcile(config)
 	assert.True(t, conditions.IsTrue(config, bootstrapv1.DataSecretAvailableCondition))

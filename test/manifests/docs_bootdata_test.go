@@ -19,6 +19,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/controllers"
+	"github.com/capk3s/capk3s/internal/joinsecret"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -83,6 +84,9 @@ func bootstrapWithEvents(t *testing.T, recorder events.EventRecorder, cluster *c
 	env.Create(t, machine)
 	config := envtest.Config(machine, func(config *bootstrapv1.KThreesConfig) { config.Spec = spec })
 	env.Create(t, config)
+	if spec.JoinToken == bootstrapv1.PerMachineJoinToken {
+		createJoinSecret(t, cluster, machine)
+	}
 	reconciler := &controllers.Reconciler{Client: env.Client, APIReader: env.Client, Recorder: recorder}
 	for range 2 { // The first pass only sets the Paused condition.
 		_, err := reconciler.Reconcile(context.Background(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(config)})
@@ -95,6 +99,17 @@ func bootstrapWithEvents(t *testing.T, recorder events.EventRecorder, cluster *c
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: config.Status.DataSecretName}}
 	env.Refresh(t, secret)
 	return config, secret.Data["value"]
+}
+
+// createJoinSecret creates the Secret with a Machine's own token, as the control plane provider would.
+func createJoinSecret(t *testing.T, cluster *clusterv1.Cluster, machine *clusterv1.Machine) {
+	t.Helper()
+	authorities, err := certs.Lookup(t.Context(), env.Client, client.ObjectKeyFromObject(cluster))
+	require.NoError(t, err)
+	secret, err := joinsecret.Generate(machine)
+	require.NoError(t, err)
+	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, bootstrapv1.JoinCAHashAnnotation, authorities.CAHash())
+	env.Create(t, secret)
 }
 
 // runningCluster creates an initialized Cluster with a token and CAs, so that Machines get bootstrap data.
