@@ -44,8 +44,8 @@ func (s *scope) initialized() bool {
 	return phase == initialization.Served || phase == initialization.Lost
 }
 
-// firstTime returns when the cluster was first initialized. A move resets the Cluster's creation time, and the record of a cluster
-// from cluster-api-k3s may be younger than the Cluster, so the earlier of the two times is used.
+// firstTime returns the earliest known time at which the cluster existed. The Cluster's creation time alone is not enough, because
+// a move resets it.
 func (s *scope) firstTime() metav1.Time {
 	first := cmp.Or(s.record.FirstTime, s.record.Time)
 	if created := s.Cluster.CreationTimestamp; !created.IsZero() && created.Before(&first) {
@@ -94,11 +94,8 @@ func planInitRole(s *scope, p *plan) {
 	case state.Phase == initialization.NotStarted:
 		_, reinit := s.ControlPlane.Annotations[controlplanev1.InitializedAnnotation]
 		p.initialize, p.record = machine, &initialization.Record{
-			Time: metav1.NewTime(s.now.Truncate(time.Second)), Machine: machine.Name, Reinit: reinit, Network: s.network(),
-			Certificates: credentials.InitialFingerprints(s.credentials.Certificates),
-		}
-		if reinit {
-			p.record.FirstTime = s.firstTime()
+			Time: metav1.NewTime(s.now.Truncate(time.Second)), FirstTime: s.firstTime(), Machine: machine.Name, Reinit: reinit,
+			Network: s.network(), Certificates: credentials.InitialFingerprints(s.credentials.Certificates),
 		}
 		if !s.record.Restores() {
 			// Keep the result of the last restore. Its request may still be in spec.restore, and would otherwise be processed

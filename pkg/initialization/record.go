@@ -19,8 +19,8 @@ type Record struct {
 	// Time is when a Machine was chosen to initialize the cluster.
 	Time metav1.Time `json:"time"`
 
-	// FirstTime is the Time of the cluster's first record. It is zero until a restore or another initialization has replaced that
-	// record.
+	// FirstTime is when the cluster was created. Unlike Time, it is kept through a restore and another initialization. It is zero
+	// if an earlier release wrote the record.
 	FirstTime metav1.Time `json:"firstTime,omitzero"`
 
 	// Machine is the name of the Machine that initializes the cluster. It is empty for a cluster adopted from cluster-api-k3s.
