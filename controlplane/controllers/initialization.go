@@ -48,7 +48,7 @@ func (s *scope) initialized() bool {
 // a move resets it.
 func (s *scope) firstTime() metav1.Time {
 	first := cmp.Or(s.record.FirstTime, s.record.Time)
-	if created := s.Cluster.CreationTimestamp; !created.IsZero() && created.Before(&first) {
+	if created := s.Cluster.CreationTimestamp; first.IsZero() || !created.IsZero() && created.Before(&first) {
 		return created
 	}
 	return first
