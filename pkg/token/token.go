@@ -77,8 +77,9 @@ func Lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey,
 	return lookup(ctx, reader, cluster, serverCA, false)
 }
 
-// LookupForRestore is like [Lookup], but for the server that restores a snapshot. It also returns a token that a suspended rotation
-// is replacing. The reader must bypass the cache, because the control plane may have just switched to the snapshot's token.
+// LookupForRestore is like [Lookup], but for the server that restores a snapshot. Unlike Lookup, it succeeds during a token rotation,
+// because the restore pauses that rotation. The reader must bypass the cache, because the control plane may have just written the
+// snapshot's token to the Secret.
 func LookupForRestore(ctx context.Context, reader client.Reader, cluster client.ObjectKey, serverCA certs.KeyPair) (*Token, error) {
 	return lookup(ctx, reader, cluster, serverCA, true)
 }
