@@ -2548,6 +2548,25 @@ spec:
                             type: string
                           strategy:
                             properties:
+                              inPlace:
+                                minProperties: 1
+                                properties:
+                                  databaseRewind:
+                                    enum:
+                                    - Never
+                                    - IfRequired
+                                    type: string
+                                  fallback:
+                                    enum:
+                                    - Never
+                                    - Replace
+                                    type: string
+                                  timeoutSeconds:
+                                    format: int32
+                                    maximum: 3600
+                                    minimum: 60
+                                    type: integer
+                                type: object
                               rollingUpdate:
                                 properties:
                                   maxSurge:
@@ -2562,8 +2581,14 @@ spec:
                               type:
                                 enum:
                                 - RollingUpdate
+                                - InPlace
                                 type: string
                             type: object
+                            x-kubernetes-validations:
+                            - fieldPath: .inPlace
+                              message: inPlace can only be set when type is InPlace
+                              rule: '!has(self.inPlace) || has(self.type) && self.type
+                                == ''InPlace'''
                         type: object
                     type: object
                     x-kubernetes-validations:
@@ -5091,8 +5116,9 @@ spec:
                         properties:
                           imageRepository:
                             description: |-
-                              imageRepository is the Pods' image without a tag. The tag is the server's K3s version, with "-" in place of "+". Defaults to
-                              rancher/k3s-upgrade, prefixed with the K3s setting system-default-registry if that is set.
+                              imageRepository is the Pods' image without a tag. The tag is the server's K3s version, or the target version of an in-place
+                              update, with "-" in place of "+". Defaults to rancher/k3s-upgrade, prefixed with the K3s setting system-default-registry if
+                              that is set.
                             maxLength: 255
                             minLength: 1
                             type: string
@@ -5143,7 +5169,7 @@ spec:
                                 description: |-
                                   certificatesExpiryDays triggers the replacement of a Machine this many days before its certificates expire. The certificates
                                   expire one year after the Machine was created, and K3s renews them only at startup. The maximum is 300, unless the validation
-                                  field is Relaxed.
+                                  field is Relaxed. The InPlace strategy restarts K3s instead, and treats values above 90 as 90.
                                 format: int32
                                 minimum: 7
                                 type: integer
@@ -5181,18 +5207,53 @@ spec:
                           snapshotPolicy:
                             description: |-
                               snapshotPolicy specifies when an etcd snapshot must be taken before a rollout starts: MinorUpgrade, Always or Never.
-                              MinorUpgrade, the default, takes a snapshot if the rollout changes the minor version of K3s or etcd.
+                              MinorUpgrade, the default, takes a snapshot if the rollout changes the minor version of K3s or etcd, and before
+                              every in-place update.
                             enum:
                             - MinorUpgrade
                             - Always
                             - Never
                             type: string
                           strategy:
-                            description: strategy controls how Machines are replaced.
+                            description: strategy selects whether Machines are replaced
+                              or updated in place.
                             properties:
+                              inPlace:
+                                description: inPlace holds the parameters of the InPlace
+                                  strategy.
+                                minProperties: 1
+                                properties:
+                                  databaseRewind:
+                                    description: |-
+                                      databaseRewind selects whether the rollback of a single server may also rewind its embedded etcd. With IfRequired, the host
+                                      copies the database while K3s is stopped, and uses the copy if the previous K3s version cannot start on the newer data. The
+                                      cluster then loses all writes since K3s stopped; the newer database is kept on the host. With Never, which applies if the
+                                      field is omitted, no copy is made. The field has no effect with several servers or an external datastore.
+                                    enum:
+                                    - Never
+                                    - IfRequired
+                                    type: string
+                                  fallback:
+                                    description: |-
+                                      fallback selects what happens to a change that cannot be made in place, such as a new infrastructure template. With Never,
+                                      which applies if the field is omitted, the rollout waits. With Replace, the Machines are replaced as in a RollingUpdate.
+                                    enum:
+                                    - Never
+                                    - Replace
+                                    type: string
+                                  timeoutSeconds:
+                                    description: |-
+                                      timeoutSeconds is how long K3s may take to become healthy after each start, before the host rolls the update back. If the
+                                      field is omitted, the limit is 300 seconds.
+                                    format: int32
+                                    maximum: 3600
+                                    minimum: 60
+                                    type: integer
+                                type: object
                               rollingUpdate:
                                 description: rollingUpdate holds the parameters of
-                                  the RollingUpdate strategy.
+                                  the RollingUpdate strategy. They also apply to the
+                                  fallback of the InPlace strategy.
                                 properties:
                                   maxSurge:
                                     anyOf:
@@ -5207,12 +5268,19 @@ spec:
                                       rule: self == 0 || self == 1
                                 type: object
                               type:
-                                description: type is the type of rollout strategy.
-                                  Defaults to RollingUpdate.
+                                description: |-
+                                  type is the type of rollout strategy. Defaults to RollingUpdate. InPlace requires the feature gate InPlaceUpdates in this
+                                  provider's manager.
                                 enum:
                                 - RollingUpdate
+                                - InPlace
                                 type: string
                             type: object
+                            x-kubernetes-validations:
+                            - fieldPath: .inPlace
+                              message: inPlace can only be set when type is InPlace
+                              rule: '!has(self.inPlace) || has(self.type) && self.type
+                                == ''InPlace'''
                         type: object
                     type: object
                     x-kubernetes-validations:

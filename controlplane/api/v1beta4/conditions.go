@@ -32,8 +32,12 @@ const (
 	// MachinesUpToDateCondition aggregates the UpToDate conditions of the Machines.
 	MachinesUpToDateCondition = clusterv1.MachinesUpToDateCondition
 
-	// RollingOutCondition is true while Machines are being replaced.
+	// RollingOutCondition is true while Machines are being replaced or updated in place.
 	RollingOutCondition = clusterv1.RollingOutCondition
+
+	// UpdatingInPlaceCondition is true while servers are being updated in place. If it is false, its reason says whether the rollout
+	// has stopped, and why. It is absent if the strategy is not InPlace and no update is left to finish.
+	UpdatingInPlaceCondition = "UpdatingInPlace"
 
 	// ScalingUpCondition is true while there are fewer Machines than replicas.
 	ScalingUpCondition = clusterv1.ScalingUpCondition
@@ -192,6 +196,23 @@ const (
 	RestoringReason = "Restoring"
 	// RestoreRefusedReason means that the requested etcd restore was rejected.
 	RestoreRefusedReason = "RestoreRefused"
+
+	// UpdatingReason means that an in-place update is in progress, or is waiting for the control plane to become stable.
+	UpdatingReason = "Updating"
+	// NotUpdatingReason means that no server needs an in-place update.
+	NotUpdatingReason = "NotUpdating"
+	// ReplacementRequiredReason means that a change cannot be made in place, and that the strategy forbids replacing Machines.
+	ReplacementRequiredReason = "ReplacementRequired"
+	// InPlaceUpdatesDisabledReason means that the feature gate InPlaceUpdates is disabled.
+	InPlaceUpdatesDisabledReason = "InPlaceUpdatesDisabled"
+	// UpdateRefusedReason means that an in-place update failed before K3s was stopped. The operator retries it.
+	UpdateRefusedReason = "UpdateRefused"
+	// RolledBackReason means that K3s failed to start after an in-place update, and runs the previous version and settings again.
+	RolledBackReason = "RolledBack"
+	// UpdateFailedReason means that an in-place update failed and was not rolled back. The host has the new version and settings.
+	UpdateFailedReason = "UpdateFailed"
+	// UpdateOverdueReason means that the result of an in-place update is unknown although its time limit has passed.
+	UpdateOverdueReason = "UpdateOverdue"
 
 	// WaitingForWorkersDeletionReason means that control plane deletion is waiting for the worker Machines to be deleted.
 	WaitingForWorkersDeletionReason = "WaitingForWorkersDeletion"

@@ -2,7 +2,6 @@ package v1beta4
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -41,7 +40,7 @@ type KThreesControlPlaneSpec struct {
 	// +optional
 	KThreesConfigSpec bootstrapv1.KThreesConfigSpec `json:"kthreesConfigSpec,omitempty,omitzero"`
 
-	// rollout controls when and how Machines are replaced.
+	// rollout controls when and how Machines are replaced or updated in place.
 	// +optional
 	Rollout RolloutSpec `json:"rollout,omitempty,omitzero"`
 
@@ -53,7 +52,7 @@ type KThreesControlPlaneSpec struct {
 	// +optional
 	MachineNaming MachineNamingSpec `json:"machineNaming,omitempty,omitzero"`
 
-	// nodeTasks configures the Pods that change running servers, such as for a token rotation.
+	// nodeTasks configures the Pods that change running servers, for a token rotation or an in-place update.
 	// +optional
 	NodeTasks NodeTasksSpec `json:"nodeTasks,omitempty,omitzero"`
 
@@ -121,96 +120,6 @@ type MachineDeletionSpec struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	NodeDeletionTimeoutSeconds *int32 `json:"nodeDeletionTimeoutSeconds,omitempty"`
-}
-
-// RolloutSpec controls when and how Machines are replaced.
-type RolloutSpec struct {
-	// before triggers a rollout before the Machines' certificates expire.
-	// +optional
-	Before RolloutBeforeSpec `json:"before,omitempty,omitzero"`
-
-	// after schedules a rollout. Once this time has passed, all Machines that were created before it are replaced.
-	// +optional
-	After metav1.Time `json:"after,omitempty,omitzero"`
-
-	// rotateCAsAfter schedules a CA rotation. Once this time has passed, all CAs that were created before it are replaced, and then
-	// the servers are rolled out. The join token and existing nodes keep working. The new CAs do not share a root CA, even if the
-	// old ones did.
-	// +optional
-	RotateCAsAfter metav1.Time `json:"rotateCAsAfter,omitempty,omitzero"`
-
-	// rotateTokensAfter schedules a token rotation. Once this time has passed, the server and agent tokens are replaced if they were
-	// created before it. K3s restarts on each server, and no Machine is replaced. The feature gate TokenRotation must be enabled.
-	// +optional
-	RotateTokensAfter metav1.Time `json:"rotateTokensAfter,omitempty,omitzero"`
-
-	// snapshotPolicy specifies when an etcd snapshot must be taken before a rollout starts: MinorUpgrade, Always or Never.
-	// MinorUpgrade, the default, takes a snapshot if the rollout changes the minor version of K3s or etcd.
-	// +optional
-	SnapshotPolicy SnapshotPolicy `json:"snapshotPolicy,omitempty"`
-
-	// strategy controls how Machines are replaced.
-	// +optional
-	Strategy RolloutStrategy `json:"strategy,omitempty,omitzero"`
-}
-
-// SnapshotPolicy specifies when an etcd snapshot is taken before a rollout.
-// +kubebuilder:validation:Enum=MinorUpgrade;Always;Never
-type SnapshotPolicy string
-
-const (
-	// SnapshotMinorUpgrade takes an etcd snapshot before a rollout that changes the K3s or etcd minor version. It is the default.
-	SnapshotMinorUpgrade SnapshotPolicy = "MinorUpgrade"
-
-	// SnapshotAlways takes a snapshot before every rollout.
-	SnapshotAlways SnapshotPolicy = "Always"
-
-	// SnapshotNever takes no etcd snapshot before a rollout. Use it to unblock a rollout if the snapshot keeps failing.
-	SnapshotNever SnapshotPolicy = "Never"
-)
-
-// RolloutBeforeSpec triggers a rollout before the Machines' certificates expire.
-// +kubebuilder:validation:XValidation:rule="!has(self.certificatesExpiryDays) || self.certificatesExpiryDays <= 300 || has(self.validation) && self.validation == 'Relaxed'",message="certificatesExpiryDays must be less than or equal to 300; certificates are valid for one year, so a higher value would replace servers too often",fieldPath=".certificatesExpiryDays"
-type RolloutBeforeSpec struct {
-	// certificatesExpiryDays triggers the replacement of a Machine this many days before its certificates expire. The certificates
-	// expire one year after the Machine was created, and K3s renews them only at startup. The maximum is 300, unless the validation
-	// field is Relaxed.
-	// +optional
-	// +kubebuilder:validation:Minimum=7
-	CertificatesExpiryDays int32 `json:"certificatesExpiryDays,omitempty"`
-
-	// validation selects how strictly certificatesExpiryDays is validated. Strict, the default, allows at most 300 days. Relaxed
-	// allows more, but treats 365 or more as 300, because every new Machine would otherwise be replaced immediately. Conversion
-	// from v1beta3 sets Relaxed if certificatesExpiryDays is above 300.
-	// +optional
-	Validation ValidationMode `json:"validation,omitempty"`
-}
-
-// RolloutStrategyType identifies a strategy for replacing Machines during a rollout.
-// +kubebuilder:validation:Enum=RollingUpdate
-type RolloutStrategyType string
-
-// RollingUpdate replaces Machines one at a time.
-const RollingUpdate RolloutStrategyType = "RollingUpdate"
-
-// RolloutStrategy controls how Machines are replaced.
-type RolloutStrategy struct {
-	// type is the type of rollout strategy. Defaults to RollingUpdate.
-	// +optional
-	Type RolloutStrategyType `json:"type,omitempty"`
-
-	// rollingUpdate holds the parameters of the RollingUpdate strategy.
-	// +optional
-	RollingUpdate RollingUpdateSpec `json:"rollingUpdate,omitempty,omitzero"`
-}
-
-// RollingUpdateSpec holds the parameters of the RollingUpdate strategy.
-type RollingUpdateSpec struct {
-	// maxSurge is the number of extra Machines that can be created during a rollout. It must be 0 or 1, and 1 is the default. With
-	// 0, each Machine is deleted before its replacement is created, which requires at least three replicas.
-	// +optional
-	// +kubebuilder:validation:XValidation:rule="self == 0 || self == 1",message="maxSurge must be the number 0 or 1"
-	MaxSurge *intstr.IntOrString `json:"maxSurge,omitempty"`
 }
 
 // RemediationSpec controls how unhealthy Machines are replaced.

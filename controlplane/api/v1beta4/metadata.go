@@ -43,6 +43,17 @@ const (
 	// tokens only by their hashes.
 	TokenRotationAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-rotation" //nolint:gosec // the name of an annotation
 
+	// InPlaceUpdateAnnotation on a KThreesControlPlane records the running in-place update of a server as JSON, or the failure that
+	// has stopped the rollout.
+	InPlaceUpdateAnnotation = "controlplane.cluster.x-k8s.io/k3s-in-place-update"
+
+	// LastInPlaceUpdateAnnotation on a server's KThreesConfig holds the ID of the last in-place update that its spec reflects.
+	LastInPlaceUpdateAnnotation = "controlplane.cluster.x-k8s.io/k3s-last-in-place-update"
+
+	// RetryInPlaceUpdateAnnotation resumes a rollout that a failed in-place update has stopped. Users set it to "true" on the
+	// KThreesControlPlane, and the operator removes it.
+	RetryInPlaceUpdateAnnotation = "controlplane.cluster.x-k8s.io/k3s-retry-in-place-update"
+
 	// RecordsRevisionAnnotation on a KThreesControlPlane is a revision number that is used to detect lost or outdated state. The
 	// operator keeps its state in annotations, such as InitializedAnnotation, and backs them up in the Secret
 	// <cluster>-k3s-records. It restores them from that Secret if the KThreesControlPlane's revision is missing or lower than the

@@ -5,8 +5,9 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // NodeTasksSpec configures the short-lived Pods through which the operator changes the host of a running server.
 // +kubebuilder:validation:MinProperties=1
 type NodeTasksSpec struct {
-	// imageRepository is the Pods' image without a tag. The tag is the server's K3s version, with "-" in place of "+". Defaults to
-	// rancher/k3s-upgrade, prefixed with the K3s setting system-default-registry if that is set.
+	// imageRepository is the Pods' image without a tag. The tag is the server's K3s version, or the target version of an in-place
+	// update, with "-" in place of "+". Defaults to rancher/k3s-upgrade, prefixed with the K3s setting system-default-registry if
+	// that is set.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
