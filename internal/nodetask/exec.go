@@ -14,10 +14,13 @@ import (
 	"k8s.io/streaming/pkg/httpstream"
 )
 
-// podShell returns a Shell that runs commands in the mount namespace of the Pod's host.
+// enterHost is the command that runs its arguments in the mount namespace of the Pod's host.
+var enterHost = []string{"nsenter", "-t", "1", "-m", "--"}
+
+// podShell returns a Shell that runs commands in the Pod's container.
 func podShell(config *rest.Config, pod *corev1.Pod) Shell {
 	return func(ctx context.Context, command []string, stdin io.Reader, stdout, stderr io.Writer) error {
-		executor, err := newExecutor(config, pod, append([]string{"nsenter", "-t", "1", "-m", "--"}, command...))
+		executor, err := newExecutor(config, pod, command)
 		if err != nil {
 			return err
 		}

@@ -1,5 +1,5 @@
-# The operator sends this script through the Pod, sets $data, and calls one of probe, run and clean. Each line of the standard
-# output is a status, and the last one counts: "Pending MESSAGE", "Running", "Succeeded", "Failed REASON MESSAGE" or "Error MESSAGE".
+# The operator sends this script through the Pod, sets $data, and calls one of probe, run, status, read_files and clean. The last status
+# line of the output counts: "Absent", "Pending MESSAGE", "Running", "Succeeded", "Failed REASON MESSAGE" or "Error MESSAGE".
 : "${data:?}"
 base=$data/capk3s
 task=$base/task
@@ -101,6 +101,22 @@ run() {
 		yield_to_unfinished_task
 		install_task "$@"
 	fi
+	if is_unfinished && [ -e "$task/image-file" ]; then
+		offer_image_file
+	fi
+	await_result
+}
+
+# status ID is like run, but never installs a task.
+status() {
+	if is_supported && lock && [ "$(cat "$task/id" 2>/dev/null)" = "$1" ]; then
+		await_result
+	else
+		report Absent
+	fi
+}
+
+await_result() {
 	if is_unfinished; then
 		report Running
 		start
@@ -116,6 +132,26 @@ run() {
 		remove "$task/inputs"
 	fi
 	cat "$task/result"
+}
+
+# read_files LIMIT PATH... prints a line for each file, and then a status with the checksum of those lines. A line is "-" for a missing
+# file, or "=" and the content in base64.
+read_files() {
+	limit=$1 size=0 lines=
+	shift
+	for path; do
+		line=-
+		if [ -e "$path" ]; then
+			[ -f "$path" ] || fail NotAFile "$path is not a regular file."
+			[ $((size += $(wc -c <"$path"))) -le "$limit" ] || fail TooLarge "Cannot read $path, because the files exceed $limit bytes in total."
+			encoded=$(base64 <"$path") || fail ReadFailed "Cannot read $path."
+			line="=$(printf %s "$encoded" | tr -d '\n')"
+		fi
+		lines="$lines$line
+"
+	done
+	checksum=$(printf %s "$lines" | sha256sum)
+	printf '%sSucceeded %s\n' "$lines" "${checksum%% *}"
 }
 
 clean() {

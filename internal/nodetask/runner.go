@@ -40,14 +40,47 @@ func (r *podRunner) Run(ctx context.Context, host Host, task Task) (Status, erro
 	if err != nil {
 		return Status{}, err
 	}
-	status, pod, err := r.send(ctx, host, request)
-	if err == nil && status.Reason == UnsupportedHostReason {
+	response, pod, err := r.send(ctx, host, request)
+	if err == nil && response.Reason == UnsupportedHostReason {
 		err = r.deletePod(ctx, pod)
 	}
 	if err != nil {
 		return Status{}, fmt.Errorf("running a task on Node %s: %w", host.Node, err)
 	}
-	return status, nil
+	return response.Status, nil
+}
+
+// Status implements [Runner].
+func (r *podRunner) Status(ctx context.Context, host Host, id string) (Status, error) {
+	request, err := statusRequest(host.DataDir, id)
+	if err != nil {
+		return Status{}, err
+	}
+	response, _, err := r.send(ctx, host, request)
+	if err != nil {
+		return Status{}, fmt.Errorf("reading the status of a task on Node %s: %w", host.Node, err)
+	}
+	return response.Status, nil
+}
+
+// Read implements [Runner].
+func (r *podRunner) Read(ctx context.Context, host Host, paths ...string) (map[string][]byte, bool, error) {
+	request, err := readRequest(paths)
+	if err != nil {
+		return nil, false, err
+	}
+	response, _, err := r.send(ctx, host, request)
+	if err != nil {
+		return nil, false, fmt.Errorf("reading files on Node %s: %w", host.Node, err)
+	}
+	if response.State != Succeeded {
+		return nil, false, nil
+	}
+	files, err := response.files(paths)
+	if err != nil {
+		return nil, false, fmt.Errorf("reading files on Node %s: %w", host.Node, err)
+	}
+	return files, true, nil
 }
 
 // Clean implements [Runner].
@@ -56,14 +89,14 @@ func (r *podRunner) Clean(ctx context.Context, host Host) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	status, pod, err := r.send(ctx, host, request)
-	if err == nil && status.State == Succeeded {
+	response, pod, err := r.send(ctx, host, request)
+	if err == nil && response.State == Succeeded {
 		err = r.deletePod(ctx, pod)
 	}
 	if err != nil {
 		return false, fmt.Errorf("removing the task files from Node %s: %w", host.Node, err)
 	}
-	return status.State == Succeeded, nil
+	return response.State == Succeeded, nil
 }
 
 // DeletePods implements [Runner].
@@ -78,28 +111,32 @@ func (r *podRunner) DeletePods(ctx context.Context) error {
 }
 
 // send delivers a request through the host's Pod, and returns that Pod. It deletes the Pod if the request cannot succeed.
-func (r *podRunner) send(ctx context.Context, host Host, request request) (Status, *corev1.Pod, error) {
+func (r *podRunner) send(ctx context.Context, host Host, request request) (response, *corev1.Pod, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	pod, err := r.ensurePod(ctx, host)
 	if err != nil {
-		return Status{}, nil, err
+		return response{}, nil, err
 	}
 	connected, err := r.connect(ctx, host, pod)
 	if err != nil {
-		return Status{}, nil, err
+		return response{}, nil, err
 	}
 	if !connected {
-		return Status{State: Pending, Message: fmt.Sprintf("Waiting for Pod %s to start", client.ObjectKeyFromObject(pod))}, pod, nil
+		return pending("Waiting for Pod %s to start", client.ObjectKeyFromObject(pod)), pod, nil
 	}
-	status, err := r.shell(pod).send(ctx, request)
+	result, err := r.shell(pod).send(ctx, request, enterHost...)
 	switch {
 	case errors.Is(err, errNoStatus):
-		return Status{State: Pending, Message: fmt.Sprintf("Waiting for the kubelet of Node %s: %v", host.Node, err)}, pod, nil
+		return pending("Waiting for the kubelet of Node %s: %v", host.Node, err), pod, nil
 	case err != nil:
-		return Status{}, nil, r.abandon(ctx, pod, err)
+		return response{}, nil, r.abandon(ctx, pod, err)
 	}
-	return status, pod, nil
+	return result, pod, nil
+}
+
+func pending(format string, args ...any) response {
+	return response{Status: Status{State: Pending, Message: fmt.Sprintf(format, args...)}}
 }
 
 // ensurePod returns the host's Pod. It creates the Pod if it is missing, and replaces it if it can no longer be used.
@@ -169,7 +206,7 @@ func (r *podRunner) connect(ctx context.Context, host Host, pod *corev1.Pod) (bo
 	if err != nil {
 		return false, err
 	}
-	if _, err := r.shell(pod).send(ctx, probe); err != nil {
+	if _, err := r.shell(pod).send(ctx, probe, enterHost...); err != nil {
 		if ctx.Err() != nil && !wasRunning {
 			// The Pod's start used up most of this call's time.
 			return false, nil

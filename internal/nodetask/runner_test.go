@@ -227,7 +227,7 @@ func TestPodShell_ReturnsIfTheAPIServerHangs(t *testing.T) {
 	release := make(chan struct{})
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		assert.Equal(t, "/api/v1/namespaces/kube-system/pods/capk3s-task-server/exec", r.URL.Path)
-		assert.Equal(t, []string{"nsenter", "-t", "1", "-m", "--", "true"}, r.URL.Query()["command"])
+		assert.Equal(t, []string{"true"}, r.URL.Query()["command"])
 		if r.Method == http.MethodGet {
 			http.Error(w, "no WebSocket", http.StatusBadRequest)
 			return

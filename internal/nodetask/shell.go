@@ -28,6 +28,8 @@ var FileFunctions string
 var (
 	//go:embed host.sh
 	hostScript string
+	//go:embed image.sh
+	imageFunctions string
 	//go:embed run.sh
 	runScript string
 	//go:embed prelude.sh
@@ -40,7 +42,11 @@ var (
 const loader = `read -r sum; script=$(cat); ` +
 	`[ "$(printf %s "$script" | sha256sum)" = "$sum  -" ] || { echo "the request is incomplete" >&2; exit 1; }; eval "$script"`
 
-// maxOutput limits the bytes that are read from each output stream of a host.
+// opener opens the file $0, if it exists, as descriptor 8, and runs its arguments. The descriptor stays valid in the host's mount
+// namespace, where the Pod's image is not visible.
+const opener = `exec 8<&-; [ ! -f "$0" ] || exec 8<"$0"; exec "$@"`
+
+// maxOutput limits the bytes that are read from each output stream of a host, apart from the content of requested files.
 const maxOutput = 4096
 
 var (
@@ -55,13 +61,38 @@ var errNoStatus = errors.New("the host did not respond")
 // Shell runs a command as root on a host. A Runner uses the exec subresource of a Pod as its Shell.
 type Shell func(ctx context.Context, command []string, stdin io.Reader, stdout, stderr io.Writer) error
 
-// Run is [Runner.Run] without the Pod.
+// Run is [Runner.Run] without the Pod. The task's ImageFile is a path on the host.
 func (s Shell) Run(ctx context.Context, dataDir string, task Task) (Status, error) {
 	request, err := runRequest(dataDir, task)
 	if err != nil {
 		return Status{}, err
 	}
-	return s.send(ctx, request)
+	response, err := s.send(ctx, request)
+	return response.Status, err
+}
+
+// Status is [Runner.Status] without the Pod.
+func (s Shell) Status(ctx context.Context, dataDir, id string) (Status, error) {
+	request, err := statusRequest(dataDir, id)
+	if err != nil {
+		return Status{}, err
+	}
+	response, err := s.send(ctx, request)
+	return response.Status, err
+}
+
+// Read is [Runner.Read] without the Pod.
+func (s Shell) Read(ctx context.Context, paths ...string) (files map[string][]byte, done bool, err error) {
+	request, err := readRequest(paths)
+	if err != nil {
+		return nil, false, err
+	}
+	response, err := s.send(ctx, request)
+	if err != nil {
+		return nil, false, err
+	}
+	files, err = response.files(paths)
+	return files, err == nil, err
 }
 
 // Clean is [Runner.Clean] without the Pod.
@@ -70,41 +101,68 @@ func (s Shell) Clean(ctx context.Context, dataDir string) (done bool, err error)
 	if err != nil {
 		return false, err
 	}
-	status, err := s.send(ctx, request)
-	return status.State == Succeeded, err
+	response, err := s.send(ctx, request)
+	return response.State == Succeeded, err
 }
 
-// request is a script that calls a function of host.sh. It may contain secrets.
-type request string
+// request is a call of a function of host.sh.
+type request struct {
+	// script may contain secrets.
+	script string
+	// imageFile is opened for the script, unless it is empty.
+	imageFile string
+	// maxPayload is the number of bytes that the response may have in addition to maxOutput.
+	maxPayload int
+}
 
-// newRequest returns the request for a function call. The arguments must not contain single quotes.
+// response is the last status that a host reported.
+type response struct {
+	Status
+	// payload is the output before that status. It may contain secrets.
+	payload string
+}
+
+// newRequest returns the request for a function call.
 func newRequest(dataDir, function string, arguments ...string) (request, error) {
 	dataDir = orDefault(dataDir)
 	if !plainPath.MatchString(dataDir) {
-		return "", fmt.Errorf("the data directory %q must be an absolute path of letters, digits, dots, dashes and underscores", dataDir)
+		return request{}, fmt.Errorf("the data directory %q must be an absolute path of letters, digits, dots, dashes and underscores", dataDir)
 	}
 	var script strings.Builder
-	script.WriteString("data=" + dataDir + "\n" + FileFunctions + hostScript + function)
+	script.WriteString("data=" + dataDir + "\n" + FileFunctions + imageFunctions + hostScript + function)
 	for _, argument := range arguments {
-		script.WriteString(" '" + argument + "'")
+		script.WriteString(" '" + strings.ReplaceAll(argument, "'", `'\''`) + "'")
 	}
-	return request(script.String()), nil
+	return request{script: script.String()}, nil
+}
+
+func statusRequest(dataDir, id string) (request, error) {
+	if !plainName.MatchString(id) {
+		return request{}, fmt.Errorf("%q is not a valid task ID", id)
+	}
+	return newRequest(dataDir, "status", id)
 }
 
 func orDefault(dataDir string) string { return cmp.Or(dataDir, k3s.Config{}.DataDir()) }
 
 func runRequest(dataDir string, task Task) (request, error) {
 	if !plainName.MatchString(task.ID) {
-		return "", fmt.Errorf("%q is not a valid task ID", task.ID)
+		return request{}, fmt.Errorf("%q is not a valid task ID", task.ID)
 	}
 	files := map[string][]byte{
 		"id":     []byte(task.ID),
 		"run.sh": []byte(FileFunctions + runScript),
-		"script": append([]byte(FileFunctions+prelude), task.Script...),
+		"script": append([]byte(FileFunctions+imageFunctions+prelude), task.Script...),
+	}
+	if task.ImageFile != "" {
+		if !plainPath.MatchString(task.ImageFile) {
+			return request{}, fmt.Errorf("%q is not a valid path for the image file of task %s", task.ImageFile, task.ID)
+		}
+		files["image-file"] = []byte(task.ImageFile)
 	}
 	for name, content := range task.Inputs {
 		if !plainName.MatchString(name) {
-			return "", fmt.Errorf("%q is not a valid name for an input of task %s", name, task.ID)
+			return request{}, fmt.Errorf("%q is not a valid name for an input of task %s", name, task.ID)
 		}
 		files["inputs/"+name] = content
 	}
@@ -112,43 +170,50 @@ func runRequest(dataDir string, task Task) (request, error) {
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		arguments = append(arguments, name, base64.StdEncoding.EncodeToString(files[name]))
 	}
-	return newRequest(dataDir, "run", arguments...)
+	r, err := newRequest(dataDir, "run", arguments...)
+	r.imageFile = task.ImageFile
+	return r, err
 }
 
 // send runs a request and returns the last status that the host reported. That status is valid even if the connection failed
-// afterwards, as it does when a task restarts K3s.
-func (s Shell) send(ctx context.Context, r request) (Status, error) {
-	var stdout, stderr output
-	stdin := fmt.Sprintf("%x\n%s", sha256.Sum256([]byte(r)), r)
-	err := s(ctx, []string{"/bin/sh", "-c", loader}, strings.NewReader(stdin), &stdout, &stderr)
+// afterwards, as it does when a task restarts K3s. The command enter leads from the Shell to the host, if the two differ.
+func (s Shell) send(ctx context.Context, r request, enter ...string) (response, error) {
+	command := slices.Concat(enter, []string{"/bin/sh", "-c", loader})
+	if r.imageFile != "" {
+		command = slices.Concat([]string{"sh", "-c", opener, r.imageFile}, command)
+	}
+	stdout, stderr := output{limit: maxOutput + r.maxPayload}, output{limit: maxOutput}
+	stdin := fmt.Sprintf("%x\n%s", sha256.Sum256([]byte(r.script)), r.script)
+	err := s(ctx, command, strings.NewReader(stdin), &stdout, &stderr)
 
 	lines := strings.Split(stdout.String(), "\n")
 	// The last element is empty, or an incomplete line.
-	for _, line := range slices.Backward(lines[:len(lines)-1]) {
+	for i, line := range slices.Backward(lines[:len(lines)-1]) {
 		switch word, rest, _ := strings.Cut(line, " "); State(word) {
-		case Pending, Running, Succeeded:
-			return Status{State: State(word), Message: rest}, nil
+		case Absent, Pending, Running, Succeeded:
+			return response{Status: Status{State: State(word), Message: rest}, payload: strings.Join(lines[:i], "\n")}, nil
 		case Failed:
 			reason, message, _ := strings.Cut(rest, " ")
-			return Status{State: Failed, Reason: reason, Message: message}, nil
+			return response{Status: Status{State: Failed, Reason: reason, Message: message}}, nil
 		case "Error":
-			return Status{}, errors.New(rest + stderr.firstLine())
+			return response{}, errors.New(rest + stderr.firstLine())
 		}
 	}
-	return Status{}, fmt.Errorf("%w: %w%s", errNoStatus, cmp.Or(err, io.ErrUnexpectedEOF), stderr.firstLine())
+	return response{}, fmt.Errorf("%w: %w%s", errNoStatus, cmp.Or(err, io.ErrUnexpectedEOF), stderr.firstLine())
 }
 
-// output keeps the first maxOutput bytes of a stream. It is safe for concurrent use, because a Shell that has timed out may still
+// output keeps the first limit bytes of a stream. It is safe for concurrent use, because a Shell that has timed out may still
 // write to it.
 type output struct {
-	mu   sync.Mutex
-	data bytes.Buffer
+	limit int
+	mu    sync.Mutex
+	data  bytes.Buffer
 }
 
 func (o *output) Write(p []byte) (int, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.data.Write(p[:min(len(p), maxOutput-o.data.Len())])
+	o.data.Write(p[:min(len(p), o.limit-o.data.Len())])
 	return len(p), nil
 }
 
@@ -157,7 +222,7 @@ func (o *output) String() string {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	text := strings.ToValidUTF8(o.data.String(), "?")
-	if o.data.Len() == maxOutput {
+	if o.data.Len() == o.limit {
 		text += "\n"
 	}
 	return text

@@ -233,7 +233,7 @@ func TestScriptsAndUnit_PassTheLinters(t *testing.T) {
 	run(t, h, copyTask("a"))
 	request, err := runRequest("", copyTask("a"))
 	require.NoError(t, err)
-	for _, script := range []string{loader, string(request), h.Read(taskDir + "/run.sh"), h.Read(taskDir + "/script"), h.Read("/test/bin/systemctl")} {
+	for _, script := range []string{loader, request.script, h.Read(taskDir + "/run.sh"), h.Read(taskDir + "/script"), h.Read("/test/bin/systemctl")} {
 		taskhost.Shellcheck(t, script)
 	}
 	assert.Empty(t, h.Run("systemd-analyze", "verify", "--man=no", "/etc/systemd/system/capk3s-task.service"))

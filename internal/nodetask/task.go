@@ -12,8 +12,13 @@ import (
 	"strings"
 )
 
-// UnsupportedHostReason is the Reason of a task that failed because its host can never run tasks.
-const UnsupportedHostReason = "UnsupportedHost"
+// These are the reasons of failed tasks.
+const (
+	// UnsupportedHostReason means that the host cannot run the task unless an administrator changes the host.
+	UnsupportedHostReason = "UnsupportedHost"
+	// ImageFileReason means that the task did not get its ImageFile.
+	ImageFileReason = "ImageFileUnavailable"
+)
 
 const defaultRepository = "rancher/k3s-upgrade"
 
@@ -47,10 +52,14 @@ type Task struct {
 	// Script is a POSIX shell script. It must be idempotent, because it starts again if it is interrupted.
 	//
 	// It runs with "set -eu", can call the [FileFunctions], and finds its inputs in the directory $TASK_INPUTS and the K3s data
-	// directory in $TASK_DATA_DIR. "fail REASON MESSAGE" ends it with that Status. Its output goes to the journal.
+	// directory in $TASK_DATA_DIR. "fail REASON MESSAGE" ends it with that Status. An exit status above 128 counts as an interruption.
+	// Its output goes to the journal.
 	Script []byte
 	// Inputs are files for the script, by name. They may be secret, and are deleted from the host when the task ends.
 	Inputs map[string][]byte
+	// ImageFile is the path of a file in the Pod's image, or empty. The script gets it with "copy_image_file DESTINATION", which fails
+	// with ImageFileReason if the image lacks the file. Only a call of Run hands the file over, so poll such a task with Run.
+	ImageFile string
 }
 
 // Format implements fmt.Formatter. It prints the names of the inputs, never their content.
@@ -65,6 +74,8 @@ func (t Task) MarshalText() ([]byte, error) { return fmt.Append(nil, t), nil }
 type State string
 
 const (
+	// Absent means that the host does not have the task. Only [Runner.Status] returns it.
+	Absent State = "Absent"
 	// Pending means that the Pod is starting, that its kubelet is unreachable, or that a different task is running on the host.
 	// An earlier call may have started the task.
 	Pending State = "Pending"
@@ -88,6 +99,13 @@ type Runner interface {
 	// Run starts the task unless the host already has one with that ID, waits a few seconds at most, and returns its status.
 	// If the task cannot start, Run deletes the Pod and returns an error that gives the cause and the remedy.
 	Run(ctx context.Context, host Host, task Task) (Status, error)
+	// Status is like Run, but never installs a task. It returns Absent if the host has no task with that ID, and Pending while the
+	// Pod is starting or its kubelet is unreachable.
+	Status(ctx context.Context, host Host, id string) (Status, error)
+	// Read returns the content of files on the host by path, 1 MiB at most in total. A missing file has no entry. Read returns false
+	// while the Pod is starting or its kubelet is unreachable. The content may be secret, and never appears in an error.
+	// The Pod remains until Clean is called.
+	Read(ctx context.Context, host Host, paths ...string) (files map[string][]byte, done bool, err error)
 	// Clean removes the unit, the task files and the Pod. It returns false while its Pod is starting or a task is running.
 	Clean(ctx context.Context, host Host) (done bool, err error)
 	// DeletePods deletes all task Pods of the cluster.

@@ -1,0 +1,133 @@
+# Checks the host, and puts the new binary and files next to the present ones.
+count=$(input files '[0-9]+')
+bootstrap=/etc/cluster-api/k3s
+
+# each_input COMMAND runs a command for each file of the inputs, with $number, $source and $path set.
+each_input() {
+	number=0
+	while [ $((number += 1)) -le "$count" ]; do
+		source=$TASK_INPUTS/file-$number
+		path=$(input "file-$number-path" '(/[^/[:cntrl:]]*[^/.[:space:][:cntrl:]])+')
+		if [ -e "$source-content" ] && [ -L "$path" ]; then
+			[ -e "$path" ] || unsupported "$path is a broken symbolic link. Remove it."
+			path=$(readlink -f "$path")
+		fi
+		"$1"
+	done
+}
+
+seen=
+check_input() {
+	[ ! -e "$path" ] || [ -f "$path" ] || unsupported "$path is not a regular file."
+	! printf '%s\n' "$binary" "$seen" | grep -Fqx "$path" || fail InvalidInput "The update changes $path twice."
+	seen=$(printf '%s\n' "$seen" "$path")
+	check_replaceable "$path"
+	check_unchanged "$path" "$source-checksum"
+	[ ! -e "$source-content" ] || need "$path" "$(kibibytes "$source-content")"
+}
+
+check_host() {
+	[ ! -e "$bootstrap/bootstrap.sh" ] || [ -e "$bootstrap/done" ] ||
+		fail BootstrapUnfinished "The bootstrap script of the host has not finished. If it has failed, replace the Machine."
+	find_binary
+	check_replaceable "$units/$unit.d/$guard"
+	check_replaceable "$state"
+	[ "$installed" = "$version" ] || check_replaceable "$binary"
+	each_input check_input
+	# The new binary is about as large as the present one.
+	size=$(kibibytes "$binary")
+	need "$state" "$size"
+	if [ "$installed" != "$version" ]; then
+		need "$binary" "$size"
+		need_to_unpack "$binary"
+	fi
+	! $rewind || each_database check_rewindable
+}
+
+# record_file adds $path to the state that is being built.
+record_file() {
+	entry=$state$new/files/$number
+	{
+		mkdir -p "$entry" && printf '%s\n' "$path" >"$entry/path" && printf '%s\n' "$(existing_ancestor "$path")" >"$entry/ancestor" &&
+			{ [ ! -e "$source-checksum" ] || cp "$source-checksum" "$entry/checksum"; } &&
+			{ [ "$number" = binary ] || [ -e "$source-content" ] || true >"$entry/remove"; }
+	} || cannot_write "$state"
+}
+
+# record writes the state before any other file, so that discard finds them all.
+record() {
+	mkdir "$state$new" || cannot_write "$state"
+	for pair in "id=$id" "unit=$unit" "binary=$binary" "version=$version" "previous-version=$installed" phase.staging=; do
+		printf %s "${pair#*=}" >"$state$new/${pair%%=*}" || cannot_write "$state"
+	done
+	each_input record_file
+	if [ "$installed" != "$version" ]; then
+		number=binary source=$TASK_INPUTS/binary path=$binary
+		record_file
+	fi
+	find "$state$new" -exec sync {} + || cannot_write "$state"
+	commit "$state"
+}
+
+# seal gives the new content of $path the owner and mode of the present file, or the mode $1, and syncs it.
+seal() {
+	if [ -e "$path" ]; then
+		chown "$(stat -c %u:%g "$path")" "$path.capk3s-next" && chmod "$(stat -c %a "$path")" "$path.capk3s-next"
+	else
+		chmod "$1" "$path.capk3s-next"
+	fi && sync "$path.capk3s-next" "${path%/*}/" || cannot_write "$path"
+}
+
+stage_input() {
+	[ -e "$source-content" ] || return 0
+	until [ -d "${path%/*}/" ]; do
+		parent=$(existing_ancestor "$path")
+		rest=${path#"${parent%/}"/}
+		(umask 022 && make_directory "${parent%/}/${rest%%/*}")
+	done
+	cat "$source-content" >"$path.capk3s-next" || cannot_write "$path"
+	seal "$(cat "$source-mode")"
+}
+
+stage_binary() {
+	path=$binary
+	copy_image_file "$path.capk3s-next"
+	seal 755
+	found=$(version_of "$path.capk3s-next")
+	[ -n "$found" ] || fail BadBinary "The K3s binary of the task Pod's image does not run on this host. Check the image and its architecture."
+	[ "$found" = "$version" ] || fail BadBinary "The K3s binary of the task Pod's image has version $found instead of $version. Check the image."
+}
+
+# reserve_space takes space that a rollback releases, so that K3s and this task can write on a disk that has filled up meanwhile.
+reserve_space() {
+	fallocate -l "$((size * 1024))" "$state/reserve" 2>/dev/null || head -c "$((size * 1024))" /dev/zero >"$state/reserve" || cannot_write "$state"
+}
+
+install_guard() {
+	write_unit "$units/$unit.d/$guard" "# Managed by capk3s during an in-place update. K3s must not start while its files are being exchanged.
+[Unit]
+StartLimitIntervalSec=0
+
+[Service]
+Restart=always
+ExecStartPre=/bin/sh -c '! ls $state/phase.exchanging* 2>/dev/null'"
+	systemctl daemon-reload
+	check_guard
+}
+
+if is_this_update; then
+	case $(phase) in
+	staging | staged) ;;
+	*) exit 0 ;;
+	esac
+fi
+discard
+check_host
+trap 'discard 3>&2' EXIT
+record
+each_input stage_input
+[ "$installed" = "$version" ] || stage_binary
+reserve_space
+install_guard
+enter staged
+trap - EXIT
