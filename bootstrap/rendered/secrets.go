@@ -12,7 +12,6 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
 // keyMaterialSize is the space that CheckWithSecrets reserves in the bootstrap data Secret for the CAs and the token.
@@ -24,9 +23,7 @@ const keyMaterialSize = 32 << 10
 func CheckWithSecrets(
 	ctx context.Context, reader client.Reader, namespace string, spec *bootstrapv1.KThreesConfigSpec, version string,
 ) (problem, err error) {
-	content, err := nodeconfig.ReadContent(spec, bootdata.RestoredServer, func(name string) (*corev1.Secret, error) {
-		return clustersecret.Read(ctx, client.ObjectKey{Namespace: namespace, Name: name}, reader)
-	})
+	content, err := readContent(ctx, reader, namespace, spec)
 	if problem, found := errors.AsType[*nodeconfig.SpecError](err); found {
 		return problem, nil
 	}

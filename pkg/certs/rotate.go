@@ -97,6 +97,11 @@ func (r *reconciler) rotate(ctx context.Context, secrets map[Purpose]*corev1.Sec
 	return r.renew(ctx, secrets, set, due)
 }
 
+// CreatedBefore reports whether the set has a CA that a rotation requested for the given time would replace.
+func (s *Set) CreatedBefore(before time.Time) bool {
+	return slices.ContainsFunc(profiles, func(p profile) bool { return createdBefore(s.pairs[p.purpose], before) })
+}
+
 // createdBefore reports whether a CA was created before the given time. It derives the creation time from NotBefore, which this
 // operator backdates by a fixed amount. It returns false for the service account key, which has no certificate.
 func createdBefore(pair KeyPair, before time.Time) bool {

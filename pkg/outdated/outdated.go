@@ -1,4 +1,4 @@
-// Package outdated determines whether a control plane Machine is out of date and must be replaced, and why.
+// Package outdated determines whether a control plane Machine is out of date, why, and whether it can be updated in place.
 package outdated
 
 import (
@@ -31,8 +31,8 @@ type Server struct {
 	PreviousCAs bool
 }
 
-// Reasons returns the reasons why a server must be replaced at the given time, or nil. Fields that are updated in place are
-// not compared.
+// Reasons returns the reasons why a server needs a rollout at the given time, or nil. Fields that propagate to a Machine without a
+// rollout, such as labels, are not compared.
 func Reasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now time.Time) []string {
 	var reasons []string
 	if version := server.Machine.Spec.Version; version != spec.Version {
@@ -44,7 +44,7 @@ func Reasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now ti
 	if config := server.Config; config != nil && !configMatches(spec, config) {
 		reasons = append(reasons, "KThreesConfig is not up-to-date")
 	}
-	reasons = append(reasons, dueReasons(spec, server.Machine, now)...)
+	reasons = append(reasons, dueReasons(spec, server, now)...)
 	if server.PreviousCAs {
 		reasons = append(reasons, "the CAs were rotated")
 	}
@@ -64,28 +64,53 @@ func Requests(before, after *controlplanev1.KThreesControlPlane, now time.Time) 
 	return reasons
 }
 
-// configMatches reports whether a server's KThreesConfig is equivalent to the desired one. The network settings inherited from
-// the Cluster are applied to both first, so that setting the same values explicitly does not cause a rollout.
 func configMatches(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstrapv1.KThreesConfig) bool {
+	current, desired := effectiveSpecs(spec, config)
+	return rendered.Equal(current, desired, spec.Version)
+}
+
+// effectiveSpecs returns the spec of a server's KThreesConfig and the desired one, both with the network settings that the server
+// inherited from the Cluster. Setting the same values explicitly therefore does not cause a rollout.
+func effectiveSpecs(spec *controlplanev1.KThreesControlPlaneSpec, config *bootstrapv1.KThreesConfig) (current, desired *bootstrapv1.KThreesConfigSpec) {
 	// Ignore the error: if the cluster network annotation is invalid, the two specs are compared without the Cluster's network
 	// settings.
 	network, _ := clusternetwork.OfConfig(config)
-	return rendered.Equal(clusternetwork.Apply(network, &config.Spec), clusternetwork.Apply(network, &spec.KThreesConfigSpec), spec.Version)
+	return clusternetwork.Apply(network, &config.Spec), clusternetwork.Apply(network, &spec.KThreesConfigSpec)
 }
 
-// dueReasons returns the time-based reasons to replace a Machine: spec.rollout.after and expiring certificates.
-func dueReasons(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1.Machine, now time.Time) []string {
+// dueReasons returns the time-based reasons for a rollout: spec.rollout.after and expiring certificates.
+func dueReasons(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now time.Time) []string {
 	var reasons []string
-	if after := spec.Rollout.After; collections.ShouldRolloutAfter(&metav1.Time{Time: now}, after)(machine) {
-		reasons = append(reasons, fmt.Sprintf("the Machine was created before spec.rollout.after (%s)", after.UTC().Format(time.RFC3339)))
+	if rolloutIsDue(spec, server.Machine, now) {
+		reasons = append(reasons, fmt.Sprintf("the Machine was created before spec.rollout.after (%s)", spec.Rollout.After.UTC().Format(time.RFC3339)))
 	}
-	if renew := RenewalTime(spec, machine); !renew.IsZero() && now.After(renew) {
-		reasons = append(reasons, "the Machine's certificates expire at "+machine.Status.CertificatesExpiryDate.UTC().Format(time.RFC3339))
+	if renewalIsDue(spec, server, now) {
+		reasons = append(reasons, "the Machine's certificates expire at "+server.Machine.Status.CertificatesExpiryDate.UTC().Format(time.RFC3339))
 	}
 	return reasons
 }
 
-// RenewalTime returns when a Machine must be replaced because its certificates expire, or zero if the spec does not request that.
+func rolloutIsDue(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1.Machine, now time.Time) bool {
+	return collections.ShouldRolloutAfter(&metav1.Time{Time: now}, spec.Rollout.After)(machine)
+}
+
+func renewalIsDue(spec *controlplanev1.KThreesControlPlaneSpec, server Server, now time.Time) bool {
+	renew := RenewalTime(spec, server.Machine)
+	if renew.IsZero() || !now.After(renew) {
+		return false
+	}
+	// An in-place update writes the new expiry date to the KThreesConfig. Cluster API copies it to the Machine's status later,
+	// unless the Machine has its own date.
+	const annotation = clusterv1.MachineCertificatesExpiryDateAnnotation
+	if config := server.Config; config != nil && metav1.HasAnnotation(config.ObjectMeta, controlplanev1.LastInPlaceUpdateAnnotation) &&
+		!metav1.HasAnnotation(server.Machine.ObjectMeta, annotation) {
+		expiry, err := time.Parse(time.RFC3339, config.Annotations[annotation])
+		return err != nil || now.After(expiry.AddDate(0, 0, -int(ExpiryDays(spec))))
+	}
+	return true
+}
+
+// RenewalTime returns when a Machine needs a rollout because its certificates expire, or zero if the spec does not request that.
 // K3s renews certificates only when it starts.
 func RenewalTime(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv1.Machine) time.Time {
 	days, expiry := ExpiryDays(spec), machine.Status.CertificatesExpiryDate
@@ -95,10 +120,16 @@ func RenewalTime(spec *controlplanev1.KThreesControlPlaneSpec, machine *clusterv
 	return expiry.AddDate(0, 0, -int(days))
 }
 
-// ExpiryDays returns how many days before its certificates expire a Machine is replaced, or 0 for never. A value that covers the
-// certificates' whole lifetime would cause an endless rollout, so it is reduced to the highest valid value.
+// maxInPlaceExpiryDays is the shortest period before their expiry in which any supported K3s renews certificates at a restart.
+const maxInPlaceExpiryDays = 90
+
+// ExpiryDays returns how many days before its certificates expire a Machine is rolled out, or 0 for never. It reduces a value
+// that would cause an endless rollout: one that covers the certificates' whole lifetime, or one at which a restart renews nothing.
 func ExpiryDays(spec *controlplanev1.KThreesControlPlaneSpec) int32 {
 	days := spec.Rollout.Before.CertificatesExpiryDays
+	if spec.Rollout.Strategy.Type == controlplanev1.InPlace {
+		return min(days, maxInPlaceExpiryDays)
+	}
 	if int64(days) >= int64(k3s.CertificateLifetime/(24*time.Hour)) {
 		return controlplanev1.MaxCertificatesExpiryDays
 	}

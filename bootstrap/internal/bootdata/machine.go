@@ -199,20 +199,11 @@ func (m Machine) generatedFiles() ([]File, error) {
 		return nil, err
 	}
 	files := append([]File{inline(SecretFile(k3s.ConfigPath, config))}, m.SettingsFiles...)
-	if len(m.Registries) > 0 {
-		file, err := registriesFile(m.Config, m.Registries)
-		if err != nil {
-			return nil, err
-		}
-		files = append(files, inline(file))
+	agentFiles, err := m.AgentFiles()
+	if err != nil {
+		return nil, err
 	}
-	if len(m.Kubelet) > 0 {
-		file, err := kubeletFile(m.Config, m.Kubelet)
-		if err != nil {
-			return nil, err
-		}
-		files = append(files, inline(file))
-	}
+	files = append(files, agentFiles...)
 	if m.Hardened {
 		files = append(files, m.hardeningFiles()...)
 	}

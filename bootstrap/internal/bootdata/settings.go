@@ -15,6 +15,31 @@ const (
 	kubeletKind       = "KubeletConfiguration"
 )
 
+// AgentFiles returns the registries file and the kubelet's configuration file, if the machine has them.
+func (m Machine) AgentFiles() ([]File, error) {
+	var files []File
+	if len(m.Registries) > 0 {
+		file, err := registriesFile(m.Config, m.Registries)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, inline(file))
+	}
+	if len(m.Kubelet) > 0 {
+		file, err := kubeletFile(m.Config, m.Kubelet)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, inline(file))
+	}
+	return files, nil
+}
+
+// KubeletPath returns the path of the file that holds agentConfig.kubeletConfiguration.
+func KubeletPath(config k3s.Config) string {
+	return path.Join(config.DataDir(), "agent/etc/kubelet.conf.d/50-kubelet-configuration.conf")
+}
+
 // kubeletFile converts a JSON KubeletConfiguration to a file in the kubelet's drop-in directory.
 func kubeletFile(config k3s.Config, raw []byte) (File, error) {
 	const field = "agentConfig.kubeletConfiguration"
@@ -34,8 +59,5 @@ func kubeletFile(config k3s.Config, raw []byte) (File, error) {
 	if err != nil {
 		return File{}, fmt.Errorf("encoding %s: %w", field, err)
 	}
-	return File{
-		Path:    path.Join(config.DataDir(), "agent/etc/kubelet.conf.d/50-kubelet-configuration.conf"),
-		Content: append(content, '\n'),
-	}, nil
+	return File{Path: KubeletPath(config), Content: append(content, '\n')}, nil
 }

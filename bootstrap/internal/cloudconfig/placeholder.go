@@ -8,6 +8,17 @@ import "regexp"
 // knownPlaceholder matches the placeholders of the Scaleway and Tinkerbell providers, but not a shell variable named PROVIDER_ID.
 var knownPlaceholder = regexp.MustCompile(`\[\[\[[^\n\]]*\.[A-Z][^\n]*?\]\]\]|(?:^|[^\w${])PROVIDER_ID(?:$|[^\w=])`)
 
+// templateStart matches the start of a Jinja expression, statement or comment.
+var templateStart = regexp.MustCompile(`\{[{%#]`)
+
+// IsLiteral reports whether text is known to reach a machine unchanged: it has no Jinja syntax and no known placeholder.
+func IsLiteral(text string) bool {
+	return !templateStart.MatchString(text) && !HasPlaceholder(text)
+}
+
+// HasPlaceholder reports whether text has a placeholder that an infrastructure provider is known to replace.
+func HasPlaceholder(text string) bool { return knownPlaceholder.MatchString(text) }
+
 // settingPlaceholder matches anything that could be a placeholder: text in [[[...]]], or an upper-case word with an underscore,
 // such as PROVIDER_ID. The CRDs accept the same forms in address and node name fields.
 var settingPlaceholder = regexp.MustCompile(`\[\[\[.*?\]\]\]|[A-Z0-9_]*[A-Z]_[A-Z][A-Z0-9_]*`)

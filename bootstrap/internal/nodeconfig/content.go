@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,6 +15,9 @@ import (
 
 // secretDir is the directory on the node for files copied from Secrets, such as the datastore's TLS certificates.
 const secretDir = "/etc/rancher/k3s/secret"
+
+// S3CAPath is the path of the S3 endpoint's CA bundle on a server.
+const S3CAPath = secretDir + "/etcd-s3-ca.crt"
 
 // maxFilesSize limits the total uncompressed size of spec.files. Without a limit, many entries that reference the same large
 // Secret could exhaust the controller's memory.
@@ -151,7 +153,7 @@ func (c *Content) addDatastoreTLS(get SecretGetter) error {
 		{"ca.crt", "datastore-cafile"}, {corev1.TLSCertKey, "datastore-certfile"}, {corev1.TLSPrivateKeyKey, "datastore-keyfile"},
 	} {
 		if data, found := secret.Data[file.key]; found {
-			c.addSettingsFile(file.setting, "datastore-"+file.key, data)
+			c.addSettingsFile(file.setting, secretDir+"/datastore-"+file.key, data)
 		}
 	}
 	return nil
@@ -176,14 +178,14 @@ func (c *Content) addS3(get SecretGetter) error {
 	}
 	maps.Copy(c.settings, credentials.Settings)
 	if credentials.EndpointCA != nil {
-		c.addSettingsFile("etcd-s3-endpoint-ca", "etcd-s3-ca.crt", credentials.EndpointCA)
+		c.addSettingsFile("etcd-s3-endpoint-ca", S3CAPath, credentials.EndpointCA)
 	}
 	return nil
 }
 
 // addSettingsFile adds a file that only root can read, and points a K3s setting at that file.
-func (c *Content) addSettingsFile(setting, name string, data []byte) {
-	file := bootdata.SecretFile(path.Join(secretDir, name), data)
+func (c *Content) addSettingsFile(setting, path string, data []byte) {
+	file := bootdata.SecretFile(path, data)
 	c.settings[setting] = file.Path
 	c.settingsFiles = append(c.settingsFiles, file)
 }

@@ -1,0 +1,106 @@
+package rendered
+
+import (
+	"bytes"
+	"context"
+	"io/fs"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
+	"github.com/capk3s/capk3s/bootstrap/internal/reconfigure"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// s3SecretSettings lists the K3s settings whose values come from the Secret in serverConfig.etcdSnapshots.s3.secret.
+var s3SecretSettings = []string{"etcd-s3-access-key", "etcd-s3-endpoint-ca", "etcd-s3-secret-key", "etcd-s3-session-token"}
+
+// Update describes a change of settings on an existing server. [Compare] must find no field in Replace for the two specs.
+type Update struct {
+	Current, Desired *bootstrapv1.KThreesConfigSpec
+
+	// Endpoint is the control plane endpoint, and Namespace is the namespace of the Secrets that the specs reference.
+	Endpoint  k3s.Endpoint
+	Namespace string
+}
+
+// File is a file that an [Update] writes or removes. Its content may be secret.
+type File struct {
+	Path string
+
+	// Content is nil if the file must be removed.
+	Content []byte
+
+	// Mode is the mode of the file if it does not exist yet.
+	Mode fs.FileMode
+}
+
+// Files returns the files that change on a server whose config.yaml has the given content. Errors never quote a setting's value or
+// the data of a Secret.
+func (u Update) Files(ctx context.Context, reader client.Reader, config []byte) ([]File, error) {
+	// The user may have deleted the Secrets that only the current spec references, so they are not read.
+	current := *u.Current
+	current.AgentConfig.Registries = bootstrapv1.RegistriesSpec{}
+	var overwrite []string
+	if s3 := &current.ServerConfig.EtcdSnapshots.S3; s3.Secret != u.Desired.ServerConfig.EtcdSnapshots.S3.Secret {
+		s3.Secret.Name, overwrite = "", s3SecretSettings
+	}
+	before, err := u.server(ctx, reader, &current)
+	if err != nil {
+		return nil, err
+	}
+	after, err := u.server(ctx, reader, u.Desired)
+	if err != nil {
+		return nil, err
+	}
+	edited, err := reconfigure.Edit(config, before.Config, after.Config, overwrite...)
+	if err != nil {
+		return nil, err
+	}
+	wanted, err := after.AgentFiles()
+	if err != nil {
+		return nil, err
+	}
+
+	files := []File{{Path: k3s.ConfigPath, Content: edited, Mode: 0o600}}
+	add := func(path string, mode fs.FileMode) {
+		file := File{Path: path, Mode: mode}
+		for _, generated := range slices.Concat(wanted, after.SettingsFiles) {
+			if generated.Path == path {
+				file.Content = generated.Content
+			}
+		}
+		files = append(files, file)
+	}
+	if u.Current.AgentConfig.Registries != u.Desired.AgentConfig.Registries {
+		add(after.Config.Effective("private-registry"), 0o600)
+	}
+	if !bytes.Equal(before.Kubelet, after.Kubelet) {
+		add(bootdata.KubeletPath(after.Config), 0o644)
+	}
+	if len(overwrite) > 0 {
+		add(nodeconfig.S3CAPath, 0o600)
+	}
+	return files, nil
+}
+
+func (u Update) server(ctx context.Context, reader client.Reader, spec *bootstrapv1.KThreesConfigSpec) (bootdata.Machine, error) {
+	content, err := readContent(ctx, reader, u.Namespace, spec)
+	if err != nil {
+		return bootdata.Machine{}, err
+	}
+	node := nodeconfig.Node{Role: bootdata.JoiningServer, Endpoint: u.Endpoint, Content: content}
+	return node.Assemble()
+}
+
+// readContent reads the Secrets that a server's spec references.
+func readContent(ctx context.Context, reader client.Reader, namespace string, spec *bootstrapv1.KThreesConfigSpec) (*nodeconfig.Content, error) {
+	return nodeconfig.ReadContent(spec, bootdata.JoiningServer, func(name string) (*corev1.Secret, error) {
+		return clustersecret.Read(ctx, client.ObjectKey{Namespace: namespace, Name: name}, reader)
+	})
+}
