@@ -264,6 +264,7 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 		RemoteConditionsGracePeriod: o.remoteConditionsGracePeriod,
 		RestoreGracePeriod:          o.restoreGracePeriod,
 		TokenRotation:               feature.Gates.Enabled(tokenRotation),
+		InPlaceUpdates:              feature.Gates.Enabled(feature.InPlaceUpdates),
 	}).SetupWithManager(ctx, mgr, controllerOptions)
 	if err != nil {
 		return fmt.Errorf("adding the control plane provider: %w", err)

@@ -68,8 +68,8 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 		return err
 	}
 	r.rotateTokens(ctx, s, p)
+	errs := []error{r.updateInPlace(ctx, s, p)}
 	w := r.writer(s)
-	var errs []error
 	for _, machine := range p.release {
 		errs = append(errs, w.Release(ctx, machine))
 		deleteEtcdProxy(ctx, s, machine)
@@ -115,8 +115,8 @@ func uploadCAs(ctx context.Context, s *scope, p *plan) {
 	p.requeue(slowPoll)
 }
 
-// saveRecords writes the control plane's initialization, token rotation, remediation and snapshots annotations, and backs them up
-// to a Secret. It also persists any annotations that loadRecords restored from that backup.
+// saveRecords writes the control plane's state annotations, and backs them up to a Secret. It also persists any annotations that
+// loadRecords restored from that backup.
 func saveRecords(ctx context.Context, s *scope, p *plan) (err error) {
 	annotations := map[string]string{}
 	maps.Copy(annotations, s.ControlPlane.Annotations)
@@ -129,6 +129,17 @@ func saveRecords(ctx context.Context, s *scope, p *plan) (err error) {
 		if annotations[controlplanev1.TokenRotationAnnotation], err = record.Annotation(); err != nil {
 			return err
 		}
+	}
+	if record := p.update.Record; record != nil {
+		if annotations[controlplanev1.InPlaceUpdateAnnotation], err = record.Annotation(); err != nil {
+			return err
+		}
+		if record.Phase == "" {
+			delete(annotations, controlplanev1.InPlaceUpdateAnnotation)
+		}
+	}
+	if p.endRetry {
+		delete(annotations, controlplanev1.RetryInPlaceUpdateAnnotation)
 	}
 	if p.endReinit {
 		delete(annotations, controlplanev1.AllowInitAnnotation)

@@ -101,13 +101,19 @@ func machinesCondition(s *scope, from, to, issue, unknown, good string) metav1.C
 }
 
 func rollingOutCondition(s *scope, p *plan) metav1.Condition {
-	outdated := s.outdated()
+	outdated, updating := s.outdated(), s.inPlace.record.Active() && p.update.Status.Message != ""
+	if len(outdated) == 0 && updating {
+		return condition(controlplanev1.RollingOutCondition, metav1.ConditionTrue, clusterv1.RollingOutReason, p.update.Status.Message)
+	}
 	if len(outdated) == 0 {
 		return condition(controlplanev1.RollingOutCondition, metav1.ConditionFalse, clusterv1.NotRollingOutReason, "")
 	}
 	var reasons []string
 	for _, name := range machines.Names(outdated) {
 		reasons = append(reasons, fmt.Sprintf("Machine %s: %s", name, strings.Join(s.outdatedReasons(outdated[name]), ", ")))
+	}
+	if p.update.Status.Message != "" {
+		reasons = append(reasons, p.update.Status.Message)
 	}
 	message := fmt.Sprintf("Rolling out %d not up-to-date replicas\n%s", len(outdated), text.Bullets(reasons))
 	return condition(controlplanev1.RollingOutCondition, metav1.ConditionTrue, clusterv1.RollingOutReason, p.withWaits(message, scaleUp, scaleDown))
@@ -236,7 +242,7 @@ func restoredCondition(s *scope, p *plan) (metav1.Condition, bool) {
 }
 
 // machineConditions returns the conditions that the control plane sets on a Machine.
-func machineConditions(s *scope, machine *clusterv1.Machine) []metav1.Condition {
+func machineConditions(s *scope, p *plan, machine *clusterv1.Machine) []metav1.Condition {
 	view, reasons := s.etcd(), s.outdatedReasons(machine)
 	if running := view.RunningVersion(machine); running != "" && running != machine.Spec.Version {
 		reasons = append(reasons, fmt.Sprintf("The Node runs version %s, but the Machine specifies %s", running, machine.Spec.Version))
@@ -244,6 +250,12 @@ func machineConditions(s *scope, machine *clusterv1.Machine) []metav1.Condition 
 	upToDate := condition(controlplanev1.MachineUpToDateCondition, metav1.ConditionTrue, clusterv1.MachineUpToDateReason, "")
 	if len(reasons) > 0 {
 		upToDate = condition(upToDate.Type, metav1.ConditionFalse, clusterv1.MachineNotUpToDateReason, text.Bullets(reasons))
+	}
+	if update := s.inPlace.record; update.Machine == machine.Name && p.update.Status.Message != "" && (len(reasons) > 0 || update.Active()) {
+		upToDate = condition(upToDate.Type, metav1.ConditionFalse, clusterv1.MachineNotUpToDateReason, text.Bullets(append(reasons, p.update.Status.Message)))
+		if update.Active() && p.update.Status.Reason == controlplanev1.UpdatingReason {
+			upToDate.Reason = clusterv1.MachineUpToDateUpdatingReason
+		}
 	}
 	if view.External {
 		return []metav1.Condition{upToDate}

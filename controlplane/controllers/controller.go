@@ -98,6 +98,10 @@ type Reconciler struct {
 	// TokenRotation is false.
 	TokenRotation bool
 
+	// InPlaceUpdates enables the rollout strategy InPlace. An update that has already stopped K3s is finished even if InPlaceUpdates
+	// is false.
+	InPlaceUpdates bool
+
 	controller     capicontrollerutil.Controller
 	machineDeleter capicontrollerutil.ClientWithDeleteResponse
 	states         clusterStates
@@ -170,6 +174,7 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 	err = errors.Join(s.InfraErr, r.reconcileCredentials(ctx, s), r.checkSpec(ctx, s))
 	r.readWorkload(ctx, s)
 	r.readTokenRotation(ctx, s)
+	s.readInPlaceUpdate(ctx)
 	p := decide(s)
 	err = errors.Join(err, r.sync(ctx, s), r.act(ctx, s, &p), r.report(ctx, s, &p))
 	// A token rotation on the servers causes no watch event, so the token is verified periodically.

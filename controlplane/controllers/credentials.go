@@ -37,7 +37,6 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 		Memory:         &s.memory.credentials,
 		Phase:          s.state().Phase,
 		Record:         s.record,
-		RotateCAsAfter: s.ControlPlane.Spec.Rollout.RotateCAsAfter.Time,
 		Rotation:       s.rotation.record,
 		NeedsNewServer: s.needsNewServer(),
 		TokenCopies:    func(ctx context.Context) ([]token.Token, error) { return r.tokensInBootstrapData(ctx, s) },
@@ -46,6 +45,10 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 			_, err := workload.HealthyClient(ctx, r.ClusterCache, client.ObjectKeyFromObject(s.Cluster))
 			return err
 		},
+	}
+	// A CA rotation ends only when all servers are replaced, so it does not start unless that is allowed.
+	if rollout := &s.ControlPlane.Spec.Rollout; rollout.Strategy.ReplacesMachines() && !s.inPlace.record.Active() {
+		in.RotateCAsAfter = rollout.RotateCAsAfter.Time
 	}
 	if s.record.Restores() {
 		in.SnapshotTokenHash = s.catalog().Resolve(s.record.Restore.Snapshot).TokenHash
@@ -122,7 +125,7 @@ func (s *scope) activeFingerprints() map[string]string {
 func planCARotation(s *scope, p *plan) {
 	set, rotating := s.credentials.Certificates, len(s.record.FormerCAs) > 0
 	switch {
-	case p.record != nil || set == nil || !s.workload.Ready || s.rotation.record.Exclusive():
+	case p.record != nil || set == nil || !s.workload.Ready || s.rotation.record.Exclusive() || s.inPlace.record.Exclusive(s.now):
 	case set.Rotates(s.record.Certificates):
 		// Wait until the kubeconfig Secret is updated, because servers with the new CAs may reject the old kubeconfig. Also
 		// verify the cluster's UID, so that the CAs are not uploaded to a different cluster.

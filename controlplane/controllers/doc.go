@@ -24,6 +24,8 @@
 //	restore.go         plans a restore from a snapshot
 //	restore_checks.go  verifies a restore before it starts
 //	token_rotation.go  connects the token rotation to the Machines and to the other changes
+//	in_place.go        plans in-place updates, and orders them with the other changes
+//	in_place_io.go     reads, writes and reports for an in-place update
 //
 //	act.go             writes the plan
 //	status.go          reports the status and events

@@ -39,12 +39,12 @@ type removal struct {
 }
 
 // admit adds a Machine creation, Machine deletion or etcd member removal to the plan. For a restart, it only runs the checks. It
-// returns an error instead if a token rotation forbids the change, if etcd would lose quorum, or if the pre-rollout snapshot has
-// not been taken yet. Call it after all other checks, so that the snapshot is as recent as possible.
+// returns an error instead if a token rotation or an in-place update forbids the change, if etcd would lose quorum, or if the
+// pre-rollout snapshot has not been taken yet. Call it after all other checks, so that the snapshot is as recent as possible.
 //
 // Snapshot restores and control plane deletion bypass admit, because they discard the whole etcd cluster.
 func (p *plan) admit(s *scope, d disruption) *refusal.Error {
-	if blocked := cmp.Or(allowedDuringTokenRotation(s, p, d), keepsQuorum(s, d)); blocked != nil {
+	if blocked := cmp.Or(allowedDuringTokenRotation(s, p, d), allowedDuringInPlaceUpdate(s, d), keepsQuorum(s, d)); blocked != nil {
 		return blocked
 	}
 	if blocked := p.requireSnapshot(s, d); blocked != nil {
@@ -65,7 +65,7 @@ func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 // planCreate adds a new Machine to the plan if the given checks pass and [plan.admit] allows it.
 func (p *plan) planCreate(s *scope, c change, creation machines.Creation, checks ...check) {
 	if !p.waitFor(c, failed(s, checks...)...) {
-		creation.FailureDomain = s.NextFailureDomain(s.outdated())
+		creation.FailureDomain = s.NextFailureDomain(s.toReplace())
 		p.waitFor(c, p.admit(s, disruption{machineChange: machineChange{create: &creation}}))
 	}
 }
@@ -96,7 +96,12 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	if !s.needsSnapshot(d) {
 		return nil
 	}
-	return p.awaitSnapshot(s, "before-"+strings.ReplaceAll(s.ControlPlane.Spec.Version, "+", "-"), "before the rollout")
+	return p.awaitSnapshot(s, snapshotBeforeRollout(s), "before the rollout")
+}
+
+// snapshotBeforeRollout returns the name of the snapshot that precedes a rollout.
+func snapshotBeforeRollout(s *scope) string {
+	return "before-" + strings.ReplaceAll(s.ControlPlane.Spec.Version, "+", "-")
 }
 
 // awaitSnapshot returns an error until a recent etcd snapshot with the given name exists, and adds a request for it to the plan.

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -36,6 +37,12 @@ type plan struct {
 
 	// rotation is the next step of the token rotation.
 	rotation rotation.Plan
+
+	// update is the next step of the in-place update.
+	update inplace.Plan
+
+	// endRetry is true if the annotation that retries a failed in-place update must be removed.
+	endRetry bool
 
 	// endReinit is true if the k3s-allow-init annotation, which permits one re-initialization of the cluster, must be removed.
 	endReinit bool
@@ -82,6 +89,7 @@ const (
 	scaleDown       change = "Scaling down"
 	removeMember    change = "Removing an etcd member"
 	restoreSnapshot change = "Restoring"
+	updateInPlace   change = "Updating in place"
 )
 
 // blockedChange is a change together with the check that blocks it.
@@ -102,6 +110,7 @@ const (
 func decide(s *scope) plan {
 	p := plan{}
 	if planRestore(s, &p) {
+		planInPlaceUpdate(s, &p, true)
 		planTokenRotation(s, &p, true)
 		return p
 	}
@@ -113,6 +122,7 @@ func decide(s *scope) plan {
 	}
 	planCARotation(s, &p)
 	planRecord(s, &p)
+	planInPlaceUpdate(s, &p, false)
 	planTokenRotation(s, &p, false)
 	planRequeue(s, &p)
 	return p

@@ -42,7 +42,7 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 		// of Machines during a rollout. The rollout's surge Machine can raise that number to spec.replicas although the unhealthy
 		// Machine has not been replaced yet.
 		pending := s.PendingRemediation()
-		p.remediated = pending != nil && (s.HasReplacement(pending) || !s.LacksServer() && len(s.outdated()) == 0)
+		p.remediated = pending != nil && (s.HasReplacement(pending) || !s.LacksServer() && len(s.toReplace()) == 0)
 		return false
 	}
 	for _, machine := range byRemediationPriority(s.etcd(), unhealthy) {
@@ -56,7 +56,7 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 			case blocked.Reason == snapshotRequiredReason:
 				p.refused = &blockedRemediation{machine, deferred("Waiting for an etcd snapshot before the Machine is replaced")}
 				return p.waitFor(scaleDown, blocked)
-			case blocked.Reason == tokenRotationReason:
+			case blocked.Reason == tokenRotationReason, blocked.Reason == inPlaceUpdateReason:
 				refused = deferred("%s", blocked.Message)
 			default:
 				refused = impossible("%s", blocked.Message)

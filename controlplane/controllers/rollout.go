@@ -6,25 +6,35 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 
+	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// outdated returns the active Machines that must be replaced.
+// outdated returns the active Machines that must be replaced or updated in place.
 func (s *scope) outdated() collections.Machines { return s.Active().Filter(s.isOutdated) }
 
 func (s *scope) isOutdated(machine *clusterv1.Machine) bool {
 	return len(s.outdatedReasons(machine)) > 0
 }
 
-// outdatedReasons returns the reasons why a Machine must be replaced.
+// outdatedReasons returns the reasons why a Machine needs a rollout.
 func (s *scope) outdatedReasons(machine *clusterv1.Machine) []string {
-	return outdated.Reasons(&s.ControlPlane.Spec, outdated.Server{
+	return outdated.Reasons(&s.ControlPlane.Spec, s.server(machine), s.now)
+}
+
+// difference returns the fields for which a Machine needs a rollout.
+func (s *scope) difference(machine *clusterv1.Machine) rendered.Difference {
+	return outdated.Compare(&s.ControlPlane.Spec, s.server(machine), s.now)
+}
+
+func (s *scope) server(machine *clusterv1.Machine) outdated.Server {
+	return outdated.Server{
 		Machine: machine, Config: s.Configs[machine.Name], Infrastructure: s.InfraMachines[machine.Name],
 		PreviousCAs: slices.Contains(s.record.FormerCAs, machine.Name),
-	}, s.now)
+	}
 }
 
 // topologyVersionSettled fails while spec.version differs from the version in the Cluster's topology, because Cluster API is
@@ -69,10 +79,14 @@ func versionInOrder(s *scope) *refusal.Error {
 		switch running := view.RunningVersion(s.Machines[name]); {
 		case running == "":
 		case k3s.Compare(wanted, running) < 0:
-			return refusal.New(versionReason, "Machine %s runs K3s %s, and cannot be downgraded to %s: set spec.version to %s or newer", name, running, wanted, running)
+			return cannotDowngrade(name, running, wanted)
 		case k3s.SkipsMinor(running, wanted):
 			return refusal.New(versionReason, "Machine %s runs K3s %s, and an upgrade cannot skip a minor version: set spec.version to the next minor version first", name, running)
 		}
 	}
 	return nil
+}
+
+func cannotDowngrade(machine, running, wanted string) *refusal.Error {
+	return refusal.New(versionReason, "Machine %s runs K3s %s, and cannot be downgraded to %s: set spec.version to %s or newer", machine, running, wanted, running)
 }

@@ -15,9 +15,9 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// planReplicas plans the next step of scaling or of a rollout. A step creates or deletes one Machine.
+// planReplicas plans the next step of scaling or of a rollout by replacement. A step creates or deletes one Machine.
 func planReplicas(s *scope, p *plan) {
-	switch outdated := s.outdated(); {
+	switch outdated := s.toReplace(); {
 	case ptr.Deref(s.ControlPlane.Spec.Replicas, 1) <= 0:
 	case len(s.Machines) == 0:
 		planFirstMachine(s, p)

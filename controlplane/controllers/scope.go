@@ -12,6 +12,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/backoff"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
@@ -62,6 +63,7 @@ type scope struct {
 	workload    workload.Observation
 	restore     restoreFacts
 	rotation    rotationFacts
+	inPlace     inPlaceFacts
 
 	// staleCAs lists the Machines that were created during a CA rotation but use the previous CAs. It is read only when the
 	// rotation has replaced all older Machines.
@@ -80,7 +82,7 @@ type scope struct {
 }
 
 // newScope returns a scope for a control plane and its Machines. It loads the cluster's in-memory state and decodes the
-// annotations that record the initialization and the token rotation.
+// annotations that record the initialization, the token rotation and the in-place update.
 func (r *Reconciler) newScope(group machines.Group) *scope {
 	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.of(group.Cluster, group.ControlPlane)}
 	// Read savingSnapshot before retries. The goroutine that saves a snapshot stores its outcome in retries and then clears
@@ -88,6 +90,7 @@ func (r *Reconciler) newScope(group machines.Group) *scope {
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
 	s.retries = s.memory.retries.All(s.now)
 	s.rotation.enabled, s.rotation.results = r.TokenRotation, s.memory.rotationResults
+	s.inPlace.enabled, s.inPlace.result = r.InPlaceUpdates, s.memory.updateResult
 	s.parseRecord()
 	return s
 }
@@ -105,6 +108,7 @@ func (r *Reconciler) readScope(ctx context.Context, cluster *clusterv1.Cluster, 
 
 func (s *scope) parseRecord() {
 	s.rotation.record = rotation.Parse(s.ControlPlane.Annotations[controlplanev1.TokenRotationAnnotation])
+	s.inPlace.record = inplace.Parse(s.ControlPlane.Annotations[controlplanev1.InPlaceUpdateAnnotation])
 	s.parsed = initialization.Parse(s.ControlPlane)
 	if s.record = s.parsed.Record; s.record == nil {
 		s.record = &initialization.Record{Time: s.ControlPlane.CreationTimestamp}
@@ -173,5 +177,9 @@ func (s *scope) catalog() *snapshots.Catalog {
 
 // desired returns a builder for the desired state of the control plane's Machines.
 func (s *scope) desired() *machines.Desired {
-	return &machines.Desired{Group: &s.Group, Etcd: s.etcd(), Record: s.record}
+	desired := &machines.Desired{Group: &s.Group, Etcd: s.etcd(), Record: s.record}
+	if update := s.inPlace.record; update.Exclusive(s.now) {
+		desired.Updating = update.Machine
+	}
+	return desired
 }

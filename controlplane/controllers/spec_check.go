@@ -126,6 +126,10 @@ func expiryDaysProblem(s *scope) []string {
 	if wanted == used {
 		return nil
 	}
+	if s.ControlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace {
+		return []string{fmt.Sprintf("spec.rollout.before.certificatesExpiryDays is %d, but a restart does not renew certificates that early, "+
+			"so %d is used. Set it to at most %[2]d", wanted, used)}
+	}
 	return []string{fmt.Sprintf("spec.rollout.before.certificatesExpiryDays is %d, which would replace every new server at once, "+
 		"so %d is used. Set it to at most %d", wanted, used, controlplanev1.MaxCertificatesExpiryDays)}
 }

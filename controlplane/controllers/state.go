@@ -10,6 +10,7 @@ import (
 
 	"github.com/capk3s/capk3s/controlplane/internal/backoff"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
@@ -42,6 +43,9 @@ type clusterState struct {
 
 	// rotationResults holds the results of the running token rotation's steps, or is nil.
 	rotationResults rotation.Results
+
+	// updateResult is the result of the last action of an in-place update.
+	updateResult inplace.Result
 
 	// recordsRevision is the revision number of this process's latest backup of the control plane's annotations to a Secret.
 	recordsRevision int64

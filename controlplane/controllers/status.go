@@ -43,6 +43,7 @@ func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 		s.setCondition(s.ControlPlane, c)
 	}
 	r.reportRestore(s, p)
+	r.reportInPlaceUpdate(s, p)
 	return err
 }
 
@@ -128,9 +129,9 @@ func reportReplicas(s *scope) {
 // reportVersions sets status.versions to the number of Machines for each K3s version, lowest version first. It sets
 // status.version to the lowest version.
 func reportVersions(s *scope) {
-	view, highest := s.etcd(), ""
+	highest := ""
 	for _, machine := range s.Machines {
-		if version := view.RunningVersion(machine); highest == "" || version != "" && k3s.Compare(version, highest) > 0 {
+		if version := s.settledVersion(machine); highest == "" || version != "" && k3s.Compare(version, highest) > 0 {
 			highest = version
 		}
 	}
@@ -139,7 +140,7 @@ func reportVersions(s *scope) {
 		// Count a Machine that has not joined yet under the highest running version, or under its spec.version if no server is
 		// running. The user cannot lower the control plane's version below a version in status.versions. Listing the new version
 		// too early would therefore prevent reverting an upgrade whose first server never joins.
-		counts[cmp.Or(view.RunningVersion(machine), highest, machine.Spec.Version)]++
+		counts[cmp.Or(s.settledVersion(machine), highest, machine.Spec.Version)]++
 	}
 	delete(counts, "")
 	versions := make([]clusterv1.StatusVersion, 0, len(counts))
@@ -152,6 +153,16 @@ func reportVersions(s *scope) {
 	if len(versions) > 0 {
 		s.ControlPlane.Status.Version = versions[0].Version
 	}
+}
+
+// settledVersion returns the K3s version that a Machine's server runs, but not the version of an in-place update that can still be
+// rolled back. Cluster API would otherwise start to upgrade the workers, and the user could not revert spec.version.
+func (s *scope) settledVersion(machine *clusterv1.Machine) string {
+	running, update := s.etcd().RunningVersion(machine), s.inPlace.record
+	if update.Machine == machine.Name && running == update.Version && machine.Spec.Version != update.Version {
+		return update.From
+	}
+	return running
 }
 
 // reportLastRemediation sets status.lastRemediation. The field keeps its value after the Machines that record it are deleted.
@@ -182,7 +193,7 @@ func (r *Reconciler) reportMachines(ctx context.Context, s *scope, p *plan) erro
 	for _, name := range machines.Names(s.Machines) {
 		machine := s.Machines[name]
 		before := machine.DeepCopy()
-		for _, c := range machineConditions(s, machine) {
+		for _, c := range machineConditions(s, p, machine) {
 			s.setCondition(machine, c)
 		}
 		reportRemediated(p, machine)
@@ -233,7 +244,7 @@ func (r *Reconciler) reportWaits(ctx context.Context, s *scope, p *plan) {
 	for _, blocked := range p.waiting {
 		switch {
 		case slices.Contains(s.memory.waiting, blocked):
-		case blocked.change == removeMember || blocked.reason == tokenRotationReason || p.snapshot != "" || len(s.Machines) == 0 || len(s.Deleting()) > 0 || len(s.Machines.Filter(s.etcd().IsStarting)) > 0:
+		case blocked.change == removeMember || blocked.reason == tokenRotationReason || blocked.reason == inPlaceUpdateReason || p.snapshot != "" || len(s.Machines) == 0 || len(s.Deleting()) > 0 || len(s.Machines.Filter(s.etcd().IsStarting)) > 0:
 			ctrl.LoggerFrom(ctx).V(4).Info("Waiting for a preflight check to pass", "change", blocked.change, "reason", blocked.reason, "message", blocked.message)
 		default:
 			warnings = append(warnings, fmt.Sprintf("%s is blocked: %s", blocked.change, blocked.message))

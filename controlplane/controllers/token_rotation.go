@@ -16,7 +16,6 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/text"
-	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/snapshot"
@@ -86,9 +85,7 @@ func (s *scope) rotationServers() []rotation.Server {
 			server.Err = errors.New("the Node is not ready")
 		default:
 			server.Address, server.Err = supervisorAddress(node, config)
-			server.Host = nodetask.Host{Node: node.Name, DataDir: config.DataDir(), Image: nodetask.Image(
-				s.ControlPlane.Spec.NodeTasks.ImageRepository, config.Effective("system-default-registry"), machine.Spec.Version,
-			)}
+			server.Host = s.taskHost(name, node, machine.Spec.Version)
 		}
 		servers = append(servers, server)
 	}
@@ -152,19 +149,17 @@ func noCARotation(s *scope) *refusal.Error {
 	return refusal.New(tokenRotationReason, "Waiting for the CA rotation to finish")
 }
 
-// serversSettled returns an error unless the control plane has its desired servers, and all of them are healthy.
+// serversSettled returns an error unless the control plane has its desired servers, and all of them are up to date and healthy.
 func serversSettled(s *scope) *refusal.Error {
-	switch unhealthy := s.Unhealthy(); {
-	case len(s.Deleting()) > 0:
-		return waitingForDeletion(s.Deleting())
-	case len(unhealthy) > 0:
-		return refusal.New(serverNotReadyReason, "Waiting for %s to recover or be replaced", text.Machines(unhealthy))
-	case len(s.Machines) != s.Replicas():
-		return refusal.New(tokenRotationReason, "Waiting for the control plane to scale to %d replicas", s.Replicas())
+	switch missing := allServersPresent(s); {
+	case missing != nil:
+		return missing
+	case s.inPlace.record.Active():
+		return waitingForInPlaceUpdate(s)
 	case len(s.outdated()) > 0:
-		return refusal.New(tokenRotationReason, "Waiting for the rollout to replace %s", text.Machines(s.outdated()))
+		return refusal.New(tokenRotationReason, "Waiting for the rollout of %s", text.Machines(s.outdated()))
 	}
-	return cmp.Or(everyServerReady(s), s.etcd().CanAdd())
+	return cmp.Or(everyServerReady(s), everyMemberVotes(s))
 }
 
 // noWorkerJoining returns an error while a worker is booting with a token that a rotation would invalidate.

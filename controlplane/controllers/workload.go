@@ -87,7 +87,7 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 		// The CA hash has not been recorded yet after an operator upgrade or a migration from cluster-api-k3s. Fetch it from a
 		// running server, because the user may have changed the CA Secret since the servers started.
 		CAHash:      s.record.Certificates[certs.CAHashKey] == "",
-		LeaseHolder: len(s.Active()) > s.Replicas() || s.MaxSurge() <= 0 && len(s.outdated()) > 0,
+		LeaseHolder: len(s.Active()) > s.Replicas() || s.MaxSurge() <= 0 && len(s.toReplace()) > 0,
 	}
 	for name, machine := range s.Machines {
 		if member := machine.Annotations[controlplanev1.EtcdMemberAnnotation]; name != s.record.Machine && member != "" {

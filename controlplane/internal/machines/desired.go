@@ -27,6 +27,9 @@ type Desired struct {
 
 	Etcd   *etcd.View
 	Record *initialization.Record
+
+	// Updating is the name of the Machine on which an in-place update may restart K3s, or empty.
+	Updating string
 }
 
 // Creation describes a new Machine.
@@ -107,8 +110,8 @@ func (g *Group) Labels() map[string]string {
 	}
 }
 
-// Annotations returns a Machine's annotations: the user's, the etcd pre-terminate hook, the remediation record, and the name of
-// its etcd member. It does not add the hook again once it was removed from a deleted Machine.
+// Annotations returns a Machine's annotations: the user's, the etcd pre-terminate hook, the remediation record, the name of its
+// etcd member, and skip-remediation during an in-place update. It does not add the hook again once it was removed from a deleted Machine.
 func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 	annotations := copyMap(d.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
 	if !d.Etcd.External {
@@ -125,6 +128,10 @@ func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 	}
 	if _, held := machine.Annotations[controlplanev1.PreTerminateHookAnnotation]; !held && !machine.DeletionTimestamp.IsZero() {
 		delete(annotations, controlplanev1.PreTerminateHookAnnotation)
+	}
+	// The annotation also stops external remediation, such as a reboot. One that the user has set is left to the user.
+	if value, set := machine.Annotations[clusterv1.MachineSkipRemediationAnnotation]; machine.Name == d.Updating && (!set || value == skipRemediationValue) {
+		annotations[clusterv1.MachineSkipRemediationAnnotation] = skipRemediationValue
 	}
 	member := d.Etcd.MemberNameOf(machine)
 	if d.Record.Restores() && machine.Name != d.Record.Machine {

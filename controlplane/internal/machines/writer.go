@@ -30,7 +30,7 @@ type Writer struct {
 	Deleter   capicontrollerutil.ClientWithDeleteResponse
 	Recorder  events.EventRecorder
 
-	// Written is called after a Machine is created or deleted, with the resourceVersion of that write.
+	// Written is called after a Machine is created, deleted or given a new version, with the resourceVersion of that write.
 	Written func(resourceVersion string)
 }
 

@@ -1,5 +1,5 @@
 // Package records stores the state that a control plane must not lose: its initialization, its known snapshots, its pending
-// remediation and its token rotation. Each of these records is an annotation on the control plane and is backed up in a Secret,
+// remediation, its token rotation and its in-place update. Each of these records is an annotation on the control plane and is backed up in a Secret,
 // because kubectl replace can remove annotations or revert them to old values.
 //
 // All readers use the annotations. [Store.Load] repairs them in memory at the start of a reconcile, and [Store.Save] writes both
@@ -38,6 +38,7 @@ var kinds = []kind{
 	{annotation: controlplanev1.SnapshotsAnnotation, key: "snapshots"},
 	{annotation: controlplanev1.RemediationInProgressAnnotation, key: "remediation"},
 	{annotation: controlplanev1.TokenRotationAnnotation, key: "token-rotation", compare: rotation.Compare},
+	{annotation: controlplanev1.InPlaceUpdateAnnotation, key: "in-place-update"},
 }
 
 // revisionKey is the data key under which the backup Secret stores its revision number.

@@ -1,0 +1,291 @@
+package controllers
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/collections"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/outdated"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+// inPlaceFacts holds what a reconcile knows about the in-place update of a server.
+type inPlaceFacts struct {
+	// enabled is the state of the feature gate.
+	enabled bool
+
+	record inplace.Record
+	result inplace.Result
+
+	// notServing says which server does not respond. The servers are probed only while K3s may be about to stop.
+	notServing *refusal.Error
+}
+
+// mayReachHost lists the checks that must pass before a task is sent to a server.
+var mayReachHost = []check{apiReachable, membersKnown, clusterUIDKnown, dataKept}
+
+// mayRestartServer lists the checks that must pass before an in-place update begins, and again before it stops K3s. They include
+// the token, because K3s does not start if its token has been changed in the datastore.
+var mayRestartServer = slices.Concat(mayReachHost, []check{
+	tokenAvailable, certificatesAvailable, specValid, upgradePathSafe, topologyVersionSettled, noTokenRotation, noCARotation,
+	allServersPresent, everyServerReady, membersMatchMachines, everyMemberVotes, notTwoVoters, everyServerResponds,
+})
+
+// planInPlaceUpdate plans the next step of an in-place update. It runs after the planners that create and delete Machines, because
+// those changes take precedence until K3s is stopped. restoring is true if a restore blocks all other changes.
+func planInPlaceUpdate(s *scope, p *plan, restoring bool) {
+	record := s.inPlace.record
+	machine := s.Machines[record.Machine]
+	// A retry that is requested during the cleanup applies afterwards, because the failure is already visible.
+	p.endRetry = metav1.HasAnnotation(s.ControlPlane.ObjectMeta, controlplanev1.RetryInPlaceUpdateAnnotation) && record.Phase != inplace.CleaningUp
+	switch {
+	case record.Phase != "" && (s.record.Restores() || machine == nil || !machine.DeletionTimestamp.IsZero() && record.Phase != inplace.Switching):
+		// A deleted Machine keeps its record only while K3s may be restarting, which its Node does not show.
+		p.update = inplace.Plan{Record: &inplace.Record{}, RequeueAfter: fastPoll}
+	case record.Active():
+		p.update = inplace.Decide(p.describeUpdate(s, machine, restoring))
+	default:
+		p.planNextUpdate(s, restoring)
+	}
+	p.requeue(p.update.RequeueAfter)
+}
+
+// planNextUpdate begins the update of the oldest outdated server, unless a failure has stopped the rollout.
+func (p *plan) planNextUpdate(s *scope, restoring bool) {
+	last, strategy := s.inPlace.record, &s.ControlPlane.Spec.Rollout.Strategy
+	if last.Phase == inplace.Stopped {
+		retryAt := last.RetryAt()
+		retries := !retryAt.IsZero()
+		switch requested := s.ControlPlane.Annotations[controlplanev1.RetryInPlaceUpdateAnnotation] == "true"; {
+		case requested, strategy.Type != controlplanev1.InPlace, last.Target != inplace.Digest(&s.ControlPlane.Spec),
+			retries && !s.isOutdated(s.Machines[last.Machine]):
+			p.update.Record, last = &inplace.Record{}, inplace.Record{}
+		case !retries || s.now.Before(retryAt):
+			p.update.Status = last.Failure
+			p.requeue(retryAt.Sub(s.now))
+			return
+		}
+	}
+	if strategy.Type != controlplanev1.InPlace || !s.initialized() {
+		return
+	}
+	machine := s.outdated().Filter(s.updatesInPlace).Oldest()
+	if required := replacementRequired(s); required != nil || machine == nil {
+		p.blockUpdate(required)
+		return
+	}
+	if !s.inPlace.enabled {
+		p.blockUpdate(refusal.New(controlplanev1.InPlaceUpdatesDisabledReason, "The servers are not updated, because the feature gate InPlaceUpdates "+
+			"is disabled. Enable it in the control plane provider, or set spec.rollout.strategy.type to RollingUpdate"))
+		return
+	}
+	if blocked := cmp.Or(p.otherChangeFirst(s, restoring), p.mayRestart(s, machine)); blocked != nil {
+		p.waitFor(updateInPlace, blocked)
+		p.update.Status = inplace.Status{Reason: controlplanev1.UpdatingReason, Message: "Updating Machine " + machine.Name + ". " + blocked.Message}
+		return
+	}
+	p.update = inplace.Begin(s.newUpdate(machine), last, s.now)
+}
+
+// blockUpdate reports why the user must act before a rollout continues. It does nothing if blocked is nil.
+func (p *plan) blockUpdate(blocked *refusal.Error) {
+	if blocked != nil {
+		p.update.Status = inplace.Status{Reason: blocked.Reason, Message: blocked.Message}
+	}
+}
+
+// newUpdate describes the update that brings a Machine up to date.
+func (s *scope) newUpdate(machine *clusterv1.Machine) inplace.Record {
+	spec := &s.ControlPlane.Spec
+	record := inplace.Record{
+		Machine: machine.Name, Target: inplace.Digest(spec), From: cmp.Or(s.nodeVersion(machine), machine.Spec.Version), Version: spec.Version,
+		TimeoutSeconds: spec.Rollout.Strategy.InPlace.TimeoutSeconds, Rewind: s.mayRewind(),
+	}
+	if slices.ContainsFunc(s.difference(machine).Restart, func(field string) bool { return strings.HasPrefix(field, outdated.ConfigField) }) {
+		record.Settings = &inplace.Settings{ServerConfig: spec.KThreesConfigSpec.ServerConfig, AgentConfig: spec.KThreesConfigSpec.AgentConfig}
+	}
+	return record
+}
+
+// mayRewind reports whether the user allows a rollback to rewind the database, and no other etcd member would be affected.
+func (s *scope) mayRewind() bool {
+	return s.ControlPlane.Spec.Rollout.Strategy.InPlace.DatabaseRewind == controlplanev1.RewindIfRequired && s.embeddedEtcd() && len(s.Machines) == 1
+}
+
+// nodeVersion returns the K3s version in a Machine's Node, or "". The Machine's status shows a new version later.
+func (s *scope) nodeVersion(machine *clusterv1.Machine) string {
+	if node := s.etcd().NodeOf(machine); node != nil {
+		return node.Status.NodeInfo.KubeletVersion
+	}
+	return ""
+}
+
+// describeUpdate returns the state of the cluster as the input for the running update.
+func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine, restoring bool) inplace.Input {
+	record, spec := s.inPlace.record, &s.ControlPlane.Spec
+	sameSpec := record.Target == inplace.Digest(spec)
+	in := inplace.Input{Now: s.now, Record: record, Result: s.inPlace.result, Committed: s.Reflects(machine, record)}
+	in.Wanted = sameSpec && s.inPlace.enabled && spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.updatesInPlace(machine) &&
+		record.Rewind == s.mayRewind() && replacementBlocksUpdate(s) == nil && p.otherChangeFirst(s, restoring) == nil
+	if sameSpec && in.Committed {
+		in.Remaining = s.difference(machine).Restart
+	}
+	if in.Unreachable = cmp.Or(failed(s, mayReachHost...)...); in.Unreachable == nil && s.etcd().NodeOf(machine) == nil {
+		in.Unreachable = refusal.New(serverNotReadyReason, "Waiting for Machine %s to have a Node", machine.Name)
+	}
+	in.Unstable, in.Unverified = p.mayRestart(s, machine), updateVerified(s, machine)
+	if !annotations.HasSkipRemediation(machine) {
+		in.Unprotected = refusal.New(inPlaceUpdateReason, "Waiting for the Machine to be excluded from remediation")
+	}
+	if s.embeddedEtcd() && spec.Rollout.SnapshotPolicy != controlplanev1.SnapshotNever {
+		// The digest keeps a recent snapshot from before a different change from being reused.
+		in.Snapshot = func() *refusal.Error {
+			return p.awaitSnapshot(s, snapshotBeforeRollout(s)+"-"+record.Target, "before the update")
+		}
+	}
+	return in
+}
+
+// updatesInPlace reports whether a Machine is outdated, and needs no replacement.
+func (s *scope) updatesInPlace(machine *clusterv1.Machine) bool {
+	return s.difference(machine).InPlace()
+}
+
+// toReplace returns the active Machines that a rollout replaces.
+func (s *scope) toReplace() collections.Machines {
+	switch strategy := &s.ControlPlane.Spec.Rollout.Strategy; {
+	case strategy.Type != controlplanev1.InPlace:
+		return s.outdated()
+	case !strategy.ReplacesMachines():
+		return nil
+	}
+	return s.Active().Filter(func(machine *clusterv1.Machine) bool { return len(s.difference(machine).Replace) > 0 })
+}
+
+// replacementRequired returns an error if the strategy forbids a replacement that the spec requires. A CA rotation is reported
+// only after the servers are up to date, because it does not start and therefore blocks nothing.
+func replacementRequired(s *scope) *refusal.Error {
+	if blocked := replacementBlocksUpdate(s); blocked != nil {
+		return blocked
+	}
+	rollout, set := &s.ControlPlane.Spec.Rollout, s.credentials.Certificates
+	if after := rollout.RotateCAsAfter.Time; !rollout.Strategy.ReplacesMachines() && !after.After(s.now) && set != nil && set.CreatedBefore(after) &&
+		len(s.outdated()) == 0 {
+		return waitingForFallback(s.Active(), []string{outdated.CARotationField})
+	}
+	return nil
+}
+
+// replacementBlocksUpdate returns an error if an outdated Machine needs a replacement that the strategy forbids. No other server is
+// updated then, because the rollout could not finish.
+func replacementBlocksUpdate(s *scope) *refusal.Error {
+	if s.ControlPlane.Spec.Rollout.Strategy.ReplacesMachines() {
+		return nil
+	}
+	var fields []string
+	blocked := collections.New()
+	for _, name := range machines.Names(s.Active()) {
+		if replace := s.difference(s.Machines[name]).Replace; len(replace) > 0 {
+			fields = append(fields, replace...)
+			blocked.Insert(s.Machines[name])
+		}
+	}
+	if len(blocked) == 0 {
+		return nil
+	}
+	return waitingForFallback(blocked, slices.Compact(slices.Sorted(slices.Values(fields))))
+}
+
+func waitingForFallback(blocked collections.Machines, fields []string) *refusal.Error {
+	return refusal.New(controlplanev1.ReplacementRequiredReason, "%s must be replaced, because a change of %s cannot be made in place. Revert the "+
+		"change, or set spec.rollout.strategy.inPlace.fallback to Replace", text.Machines(blocked), strings.Join(fields, ", "))
+}
+
+// otherChangeFirst returns an error if the set of servers must change before an update stops K3s.
+func (p *plan) otherChangeFirst(s *scope, restoring bool) *refusal.Error {
+	switch replaced := s.toReplace(); {
+	case restoring:
+		return refusal.New(inPlaceUpdateReason, "Waiting for the restore to finish")
+	case len(replaced) > 0:
+		return refusal.New(inPlaceUpdateReason, "Waiting for the rollout to replace %s", text.Machines(replaced))
+	case p.machineChange != machineChange{} || len(s.Deleting()) > 0 || len(s.Machines) != s.Replicas():
+		return refusal.New(inPlaceUpdateReason, "Waiting for the control plane to scale to %d replicas", s.Replicas())
+	}
+	return nil
+}
+
+// mayRestart returns an error if it is unsafe to stop K3s on a Machine.
+func (p *plan) mayRestart(s *scope, machine *clusterv1.Machine) *refusal.Error {
+	if blocked := cmp.Or(failed(s, mayRestartServer...)...); blocked != nil {
+		return blocked
+	}
+	if running, wanted := s.nodeVersion(machine), s.ControlPlane.Spec.Version; running != "" && k3s.Compare(wanted, running) < 0 {
+		return cannotDowngrade(machine.Name, running, wanted)
+	}
+	if p.record != nil {
+		return refusal.New(inPlaceUpdateReason, "Waiting for other changes to the control plane to finish")
+	}
+	return p.admit(s, disruption{restart: machine})
+}
+
+func noTokenRotation(s *scope) *refusal.Error {
+	if s.rotation.record.Active() {
+		return waitingForTokenRotation()
+	}
+	return nil
+}
+
+// notTwoVoters fails if etcd has two voters. Stopping one costs the quorum, after which the other K3s exits too.
+func notTwoVoters(s *scope) *refusal.Error {
+	if s.embeddedEtcd() && s.etcd().Voters() == 2 {
+		return refusal.New(inPlaceUpdateReason, "etcd has two voters, so restarting one would stop both. Set spec.replicas to 1 or 3")
+	}
+	return nil
+}
+
+func everyServerResponds(s *scope) *refusal.Error { return s.inPlace.notServing }
+
+// updateVerified returns an error until a Machine's server is healthy with the version of the update.
+func updateVerified(s *scope, machine *clusterv1.Machine) *refusal.Error {
+	if blocked := cmp.Or(failed(s, mayReachHost...)...); blocked != nil {
+		return blocked
+	}
+	if version := s.inPlace.record.Version; s.nodeVersion(machine) != version {
+		return refusal.New(serverNotReadyReason, "Waiting for the Node to report K3s %s", version)
+	}
+	if !s.etcd().IsHealthy(machine) {
+		return refusal.New(serverNotReadyReason, "Waiting for the Node and its etcd member to become healthy")
+	}
+	return nil
+}
+
+// allowedDuringInPlaceUpdate returns an error if an in-place update forbids a disruption. The updated server's Node can look ready
+// while K3s is stopped, so the quorum checks cannot be trusted.
+func allowedDuringInPlaceUpdate(s *scope, d disruption) *refusal.Error {
+	record := s.inPlace.record
+	machine := s.Machines[record.Machine]
+	switch {
+	case machine == nil, d.restart == machine, d.remove != nil && d.remove.machine == machine, d.create != nil && d.create.Snapshot != "":
+		return nil
+	case record.Exclusive(s.now):
+	case d.create != nil && record.Rewind && record.Phase == inplace.Switching && machine.DeletionTimestamp.IsZero():
+		// Even an overdue host may still rewind its database, which would corrupt a cluster of several members.
+	default:
+		return nil
+	}
+	return waitingForInPlaceUpdate(s)
+}
+
+func waitingForInPlaceUpdate(s *scope) *refusal.Error {
+	return refusal.New(inPlaceUpdateReason, "Waiting for the in-place update of Machine %s to finish", s.inPlace.record.Machine)
+}

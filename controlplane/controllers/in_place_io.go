@@ -1,0 +1,137 @@
+package controllers
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/capk3s/capk3s/bootstrap/rendered"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+// readInPlaceUpdate probes each server while an update may be about to stop K3s. The Nodes' conditions are not enough, because they
+// stay unchanged for most of a minute after a server has failed.
+func (s *scope) readInPlaceUpdate(ctx context.Context) {
+	phase := s.inPlace.record.Phase
+	if phase != inplace.Staging && phase != inplace.Switching || len(s.Machines) < 2 || !s.reachesEachServer() || len(failed(s, mayRestartServer...)) > 0 {
+		return
+	}
+	names := machines.Names(s.Machines)
+	failures := make([]*refusal.Error, len(names))
+	var group sync.WaitGroup
+	for i, name := range names {
+		address, err := supervisorAddress(s.etcd().NodeOf(s.Machines[name]), s.serverConfig(name))
+		notServing := func(err error) {
+			if err != nil {
+				failures[i] = refusal.New(serverNotReadyReason, "Waiting for the server of Machine %s to respond: %v", name, err)
+			}
+		}
+		if notServing(err); err != nil {
+			continue
+		}
+		server, err := s.remote.Server(address)
+		if notServing(err); err == nil {
+			group.Go(func() {
+				defer server.Close()
+				notServing(server.Ready(ctx))
+			})
+		}
+	}
+	group.Wait()
+	s.inPlace.notServing = cmp.Or(failures...)
+}
+
+// updateInPlace carries out the in-place update's part of a plan whose records have been saved.
+func (r *Reconciler) updateInPlace(ctx context.Context, s *scope, p *plan) error {
+	if p.update.Record != nil {
+		r.reportUpdatePhase(s, *p.update.Record)
+		s.inPlace.record = *p.update.Record
+	}
+	record := s.inPlace.record
+	machine := s.Machines[record.Machine]
+	switch {
+	case p.update.Commit:
+		return r.writer(s).Commit(ctx, machine, record)
+	case p.update.Action == "":
+		return nil
+	}
+	node := s.etcd().NodeOf(machine)
+	executor := inplace.Executor{Runner: s.remote.Tasks, Host: s.taskHost(machine.Name, node, record.Version)}
+	executor.Files = func(ctx context.Context, hostConfig []byte) ([]rendered.File, error) {
+		config := s.Configs[machine.Name]
+		if config == nil {
+			return nil, fmt.Errorf("the KThreesConfig of Machine %s does not exist", machine.Name)
+		}
+		update := rendered.Update{
+			Current: &config.Spec, Desired: record.Settings.Apply(&config.Spec), Endpoint: k3s.EndpointOf(s.Cluster), Namespace: config.Namespace,
+		}
+		// The cache holds only labeled Secrets, so the user's Secrets are read from the API server.
+		return update.Files(ctx, r.APIReader, hostConfig)
+	}
+	s.memory.updateResult = executor.Run(ctx, record, p.update.Action, s.memory.updateResult, s.now)
+	return nil
+}
+
+// taskHost describes the host of a Machine's server. version selects the image of the task Pod.
+func (s *scope) taskHost(machine string, node *corev1.Node, version string) nodetask.Host {
+	config := s.serverConfig(machine)
+	image := nodetask.Image(s.ControlPlane.Spec.NodeTasks.ImageRepository, config.Effective("system-default-registry"), version)
+	return nodetask.Host{Node: node.Name, DataDir: config.DataDir(), Image: image}
+}
+
+// reportUpdatePhase records an event when an update restarts K3s, and when the result is written to the Machine.
+func (r *Reconciler) reportUpdatePhase(s *scope, next inplace.Record) {
+	switch last := s.inPlace.record; {
+	case next.Phase == last.Phase:
+	case next.Phase == inplace.Switching:
+		r.writer(s).Event(next.Machine, corev1.EventTypeNormal, "UpdatingInPlace", "Update", "Restarting Machine %s with %s", next.Machine, next.Describe())
+	case next.Phase == inplace.CleaningUp && last.Phase == inplace.Committing && next.Failure == inplace.Status{}:
+		r.writer(s).Event(next.Machine, corev1.EventTypeNormal, "UpdatedInPlace", "Update", "Updated Machine %s to %s", next.Machine, next.Describe())
+	}
+}
+
+// reportInPlaceUpdate sets the UpdatingInPlace condition. It records a warning event when the rollout stops.
+func (r *Reconciler) reportInPlaceUpdate(s *scope, p *plan) {
+	c := updatingCondition(s, p)
+	if c.Reason == controlplanev1.NotUpdatingReason && s.ControlPlane.Spec.Rollout.Strategy.Type != controlplanev1.InPlace {
+		conditions.Delete(s.ControlPlane, c.Type)
+		return
+	}
+	if c.Status != metav1.ConditionTrue && c.Reason != controlplanev1.NotUpdatingReason && conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
+		r.event(s, corev1.EventTypeWarning, c.Reason, "Update", "%s", c.Message)
+	}
+	c.Message = truncate(c.Message, maxMessageLength)
+	conditions.Set(s.ControlPlane, c)
+}
+
+func updatingCondition(s *scope, p *plan) metav1.Condition {
+	const updating = controlplanev1.UpdatingInPlaceCondition
+	switch status := p.update.Status; status.Reason {
+	case "":
+		if s.ControlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.initialized() && len(s.outdated().Filter(s.updatesInPlace)) > 0 {
+			return condition(updating, metav1.ConditionTrue, controlplanev1.UpdatingReason, "")
+		}
+		return condition(updating, metav1.ConditionFalse, controlplanev1.NotUpdatingReason, "")
+	case controlplanev1.UpdatingReason:
+		return condition(updating, metav1.ConditionTrue, status.Reason, status.Message)
+	case controlplanev1.UpdateOverdueReason:
+		return condition(updating, metav1.ConditionUnknown, status.Reason, status.Message)
+	case controlplanev1.UpdateRefusedReason:
+		return condition(updating, metav1.ConditionFalse, status.Reason, status.Message+" The operator will try again")
+	case controlplanev1.RolledBackReason, controlplanev1.UpdateFailedReason:
+		return condition(updating, metav1.ConditionFalse, status.Reason, status.Message+" The rollout has stopped. Change the spec, or set the annotation "+
+			controlplanev1.RetryInPlaceUpdateAnnotation+"=true on the KThreesControlPlane to continue")
+	default:
+		return condition(updating, metav1.ConditionFalse, status.Reason, status.Message)
+	}
+}

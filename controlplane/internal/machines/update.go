@@ -1,0 +1,53 @@
+package machines
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+)
+
+// skipRemediationValue distinguishes the skip-remediation annotation of an in-place update from one that a user has set.
+const skipRemediationValue = "in-place-update"
+
+// Reflects reports whether [Writer.Commit] has written an in-place update to a Machine and its KThreesConfig.
+func (g *Group) Reflects(machine *clusterv1.Machine, update inplace.Record) bool {
+	config := g.Configs[machine.Name]
+	return machine.Spec.Version == update.Version && (config == nil || config.Annotations[controlplanev1.LastInPlaceUpdateAnnotation] == update.ID)
+}
+
+// Commit writes the settings and the certificate expiry of an in-place update to a Machine's KThreesConfig, and then the version to
+// the Machine. The bootstrap data is not generated again.
+func (w *Writer) Commit(ctx context.Context, machine *clusterv1.Machine, update inplace.Record) error {
+	if before := w.Configs[machine.Name]; before != nil && before.Annotations[controlplanev1.LastInPlaceUpdateAnnotation] != update.ID {
+		config := before.DeepCopy()
+		metav1.SetMetaDataAnnotation(&config.ObjectMeta, controlplanev1.LastInPlaceUpdateAnnotation, update.ID)
+		if expiry := update.CertificatesExpiry; !expiry.IsZero() {
+			config.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation] = expiry.UTC().Format(time.RFC3339)
+		}
+		if update.Settings != nil {
+			config.Spec = *update.Settings.Apply(&config.Spec).DeepCopy()
+		}
+		if err := w.Client.Patch(ctx, config, client.MergeFrom(before)); err != nil {
+			return fmt.Errorf("writing the in-place update to KThreesConfig %s: %w", config.Name, err)
+		}
+	}
+	if machine.Spec.Version == update.Version {
+		return nil
+	}
+	desired := w.Machine(machine)
+	desired.Spec.Version = update.Version
+	if err := w.applyMachine(ctx, desired); err != nil {
+		return err
+	}
+	*machine = *desired
+	// A later apply from a stale cache would write the previous version again.
+	w.Written(machine.ResourceVersion)
+	return nil
+}
