@@ -136,7 +136,7 @@ func TestComputeConditions_KeepLastStatusDuringGracePeriod(t *testing.T) {
 		for _, c := range computeConditions(s, &p) {
 			s.setCondition(s.ControlPlane, c)
 		}
-		s.setCondition(s.Machines["m0"], machineConditions(s, s.Machines["m0"])[1])
+		s.setCondition(s.Machines["m0"], machineConditions(s, &plan{}, s.Machines["m0"])[1])
 		available := conditions.Get(s.ControlPlane, controlplanev1.AvailableCondition).Status
 		assert.Equal(t, available, conditions.Get(s.ControlPlane, controlplanev1.EtcdClusterHealthyCondition).Status)
 		assert.Equal(t, available, conditions.Get(s.Machines["m0"], controlplanev1.MachineEtcdMemberHealthyCondition).Status)
@@ -362,7 +362,7 @@ func TestMachineConditions_NameTheProblem(t *testing.T) {
 			if tc.change != nil {
 				tc.change(s)
 			}
-			got := machineConditions(s, s.Machines["m0"])
+			got := machineConditions(s, &plan{}, s.Machines["m0"])
 			require.Len(t, got, 2)
 			assert.Equal(t, tc.upToDate, got[0].Status)
 			assert.Equal(t, tc.member, got[1].Status)
