@@ -28,7 +28,8 @@ find_binary() {
 	[ "$(property LoadState)" = loaded ] || unsupported "The host has no $unit. In-place updates require the unit of K3s' install script."
 	program=$(property ExecStart | sed -n '1s/^{ path=\([^;]*\) ; .*/\1/p')
 	case $program in
-	/*/k3s) binary=$(readlink -f "$program") && [ -f "$binary" ] && [ "$(head -c 2 "$binary" | tr -d '\0')" != '#!' ] ;;
+	# Replacing a wrapper script would lose its flags and variables.
+	/*/k3s) binary=$(readlink -f "$program") && [ -f "$binary" ] && ! head -c 2 "$binary" | grep -q '#!' ;;
 	*) false ;;
 	esac || unsupported "$unit does not run a k3s binary directly. Set ExecStart to the absolute path of the binary."
 	installed=$(version_of "$binary")

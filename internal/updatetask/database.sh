@@ -12,7 +12,9 @@ each_database() {
 }
 
 discard_copy() {
-	[ ! -e "$copy" ] && [ ! -e "$copy$old" ] || remove "$copy"
+	if [ -e "$copy" ] || [ -e "$copy$old" ]; then
+		remove "$copy"
+	fi
 }
 
 # copy_directory keeps the modification times, which K3s compares with those in the datastore.

@@ -1,13 +1,15 @@
 # Checks the host, and puts the new binary and files next to the present ones.
 count=$(input files '[0-9]+')
 bootstrap=/etc/cluster-api/k3s
+# etcd allocates a file of this many kibibytes when it starts.
+reserve=65536
 
 # each_input COMMAND runs a command for each file of the inputs, with $number, $source and $path set.
 each_input() {
 	number=0
 	while [ $((number += 1)) -le "$count" ]; do
 		source=$TASK_INPUTS/file-$number
-		path=$(input "file-$number-path" '(/[^/[:cntrl:]]*[^/.[:space:][:cntrl:]])+')
+		path=$(input "file-$number-path" '(/[^/[:cntrl:]]*[^/.[:space:][:cntrl:]]){2,}')
 		if [ -e "$source-content" ] && [ -L "$path" ]; then
 			[ -e "$path" ] || unsupported "$path is a broken symbolic link. Remove it."
 			path=$(readlink -f "$path")
@@ -34,11 +36,10 @@ check_host() {
 	check_replaceable "$state"
 	[ "$installed" = "$version" ] || check_replaceable "$binary"
 	each_input check_input
-	# The new binary is about as large as the present one.
-	size=$(kibibytes "$binary")
-	need "$state" "$size"
+	need "$state" "$reserve"
 	if [ "$installed" != "$version" ]; then
-		need "$binary" "$size"
+		# The new binary is about as large as the present one.
+		need "$binary" "$(kibibytes "$binary")"
 		need_to_unpack "$binary"
 	fi
 	! $rewind || each_database check_rewindable
@@ -75,15 +76,16 @@ seal() {
 		chown "$(stat -c %u:%g "$path")" "$path.capk3s-next" && chmod "$(stat -c %a "$path")" "$path.capk3s-next"
 	else
 		chmod "$1" "$path.capk3s-next"
-	fi && sync "$path.capk3s-next" "${path%/*}/" || cannot_write "$path"
+	fi || cannot_write "$path"
+	sync "$path.capk3s-next" "${path%/*}" || cannot_write "$path"
 }
 
 stage_input() {
 	[ -e "$source-content" ] || return 0
-	until [ -d "${path%/*}/" ]; do
+	until [ -d "${path%/*}" ]; do
 		parent=$(existing_ancestor "$path")
 		rest=${path#"${parent%/}"/}
-		(umask 022 && make_directory "${parent%/}/${rest%%/*}")
+		{ mkdir -m 755 "${parent%/}/${rest%%/*}" && sync "$parent"; } || cannot_write "$path"
 	done
 	cat "$source-content" >"$path.capk3s-next" || cannot_write "$path"
 	seal "$(cat "$source-mode")"
@@ -100,7 +102,7 @@ stage_binary() {
 
 # reserve_space takes space that a rollback releases, so that K3s and this task can write on a disk that has filled up meanwhile.
 reserve_space() {
-	fallocate -l "$((size * 1024))" "$state/reserve" 2>/dev/null || head -c "$((size * 1024))" /dev/zero >"$state/reserve" || cannot_write "$state"
+	fallocate -l "$((reserve * 1024))" "$state/reserve" 2>/dev/null || head -c "$((reserve * 1024))" /dev/zero >"$state/reserve" || cannot_write "$state"
 }
 
 install_guard() {

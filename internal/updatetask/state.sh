@@ -27,7 +27,7 @@ exists() {
 
 # rename FROM TO renames a file or directory within its directory. Unlike a write, it works on a full disk.
 rename() {
-	{ mv -fT "$1" "$2" && sync "${2%/*}/"; } || cannot_write "$2"
+	{ mv -fT "$1" "$2" && sync "${2%/*}"; } || cannot_write "$2"
 }
 
 # phase prints the progress of the update, or nothing if there is no update. The phase is the name of an empty file, so that it can
@@ -57,7 +57,7 @@ each_file() {
 }
 
 discard_file() {
-	[ -d "${path%/*}/" ] || return 0
+	[ -d "${path%/*}" ] || return 0
 	for suffix in next previous switch revert; do
 		! exists "$path.capk3s-$suffix" || remove "$path.capk3s-$suffix"
 	done

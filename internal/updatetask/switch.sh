@@ -15,11 +15,13 @@ check_file() {
 
 # link_file creates every name that the later phases need, so that they need no free space.
 link_file() {
-	[ -d "${path%/*}/" ] || return 0
-	rm -f "$path.capk3s-switch" "$path.capk3s-previous" "$path.capk3s-revert" &&
-		{ [ -e "$entry/remove" ] || ln "$path.capk3s-next" "$path.capk3s-switch"; } &&
-		{ ! exists "$path" || { ln "$path" "$path.capk3s-previous" && ln "$path" "$path.capk3s-revert"; }; } &&
-		sync "${path%/*}/" || cannot_write "$path"
+	[ -d "${path%/*}" ] || return 0
+	{
+		rm -f "$path.capk3s-switch" "$path.capk3s-previous" "$path.capk3s-revert" &&
+			{ [ -e "$entry/remove" ] || ln "$path.capk3s-next" "$path.capk3s-switch"; } &&
+			{ ! exists "$path" || { ln "$path" "$path.capk3s-previous" && ln "$path" "$path.capk3s-revert"; }; } &&
+			sync "${path%/*}"
+	} || cannot_write "$path"
 }
 
 # each_unpacked COMMAND runs a command for each directory that K3s has unpacked since the list of directories was recorded.
@@ -53,14 +55,9 @@ prepare() {
 	[ "$installed" = "$version" ] || [ -e "$state/unpacking" ] || need_to_unpack "$binary"
 	! $rewind || each_database check_rewindable
 	[ "$installed" = "$version" ] || unpack
-	# After a power cut, K3s is still starting.
-	read_clock
-	deadline=$((now + timeout))
-	until read_unit && is_serving; do
-		read_clock
-		[ "$now" -lt "$deadline" ] || fail NotHealthy "K3s was not stopped, because it is not healthy before the update: $problem."
-		sleep 1
-	done
+	# This check does not wait, because the operator must confirm again that the cluster can spare a server that was unhealthy.
+	read_unit
+	is_serving || fail NotHealthy "K3s was not stopped, because it is not healthy before the update: $problem."
 	each_file check_file
 	each_file link_file
 }
@@ -138,10 +135,14 @@ attempt() {
 	: "${failure:=A command exited with status $status.}"
 }
 
+release_reserve() {
+	(remove "$state/reserve") 3>&2 || true
+}
+
 # give_up PHASE TEXT enters the next phase after a failure. TEXT is for the result, and may be lost on a full disk.
 give_up() {
 	echo "$2"
-	rm -f "$state/reserve" || true
+	release_reserve
 	(write "$state/failure.$current" "$2") 3>&2 || true
 	enter "$1"
 }
@@ -156,7 +157,9 @@ finish() {
 	fail "$1" "${causes:-The update failed. }$2 For details, run journalctl -u ${unit%.service} -u capk3s-task on the host."
 }
 
-is_this_update && [ "$(phase)" != staging ] || fail NotStaged "The update is not staged on this host."
+if ! is_this_update || [ "$(phase)" = staging ]; then
+	fail NotStaged "The update is not staged on this host."
+fi
 resumed=true
 if [ "$(phase)" = staged ]; then
 	[ "$(cat "$state/unit") $(cat "$state/version")" = "$unit $version" ] || fail NotStaged "The host has staged a different version."
@@ -210,7 +213,7 @@ while current=$(phase); do
 		;;
 	"done")
 		# The result must be written even if the disk is full.
-		rm -f "$state/reserve"
+		release_reserve
 		trap - EXIT
 		exit 0
 		;;

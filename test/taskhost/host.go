@@ -40,6 +40,9 @@ const (
 // Shells lists the programs that distributions use as /bin/sh. BusyBox also replaces the utilities.
 var Shells = []string{"dash", "bash", "busybox"}
 
+// busyboxUtilities are the programs that the shell "busybox" replaces.
+const busyboxUtilities = "base64 cat chmod chown cp cut du find grep head ln ls mkdir mv readlink rm rmdir sed sha256sum sort stat tail timeout touch tr wc"
+
 // timeout ends a script that waits forever.
 const timeout = 2 * time.Minute
 
@@ -55,13 +58,15 @@ type Host struct {
 
 	t    *testing.T
 	root string
+	// create returns a new host of the same kind.
+	create func() *Host
 }
 
 // New returns a server on which K3s runs with the password "old".
 func New(t *testing.T) *Host {
 	t.Helper()
 	programs.Skip(t, programs.Installed("bwrap", "dash", "bash", "busybox", "shellcheck", "systemd-analyze"))
-	h := &Host{t: t, root: t.TempDir()}
+	h := &Host{t: t, root: t.TempDir(), create: func() *Host { return New(t) }}
 	for path, content := range map[string]string{
 		Config:                          "token: old\n",
 		DataDir + "/server/token":       "K10abc::server:old\n",
@@ -135,7 +140,7 @@ func shellMounts(name string) ([]string, error) {
 	}
 	mounts := []string{"--ro-bind", program, shell}
 	if name == "busybox" {
-		for _, utility := range strings.Fields("base64 cat cp find grep mkdir mv rm rmdir sed sha256sum sort tail timeout touch tr") {
+		for _, utility := range strings.Fields(busyboxUtilities) {
 			mounts = append(mounts, "--symlink", program, "/usr/local/bin/"+utility)
 		}
 	}

@@ -39,7 +39,7 @@ func (h *Host) PowerCuts(run func(), dirs ...string) []*Host {
 			continue
 		}
 		seen[state] = true
-		host := New(h.t)
+		host := h.create()
 		host.Remove("/etc")
 		host.Remove("/var")
 		host.Write(Datastore, h.Read(Datastore))
@@ -54,17 +54,36 @@ func (h *Host) PowerCuts(run func(), dirs ...string) []*Host {
 func (h *Host) assertSynced(trace []string) {
 	h.t.Helper()
 	syncs := func(i int, file string) bool {
-		return i >= 0 && i < len(trace) && strings.HasPrefix(trace[i], "sync ") && slices.Contains(strings.Fields(trace[i]), file)
+		return i >= 0 && i < len(trace) && isSyncOf(trace[i], file)
 	}
 	for i, line := range trace {
-		words := slices.DeleteFunc(strings.Fields(line), func(word string) bool { return word[0] == '-' })
+		words := slices.DeleteFunc(strings.Split(line, "\t"), func(word string) bool { return word[0] == '-' })
 		// Temporary files have no effect, so their removal need not be durable.
 		isTemporary := strings.Contains(path.Base(words[1]), ".capk3s-")
-		if words[0] == "mv" && isTemporary {
+		if strings.HasPrefix(words[1], "/run/") {
+			continue
+		}
+		if words[0] == "mv" && strings.HasSuffix(words[1], ".capk3s-new") {
 			assert.True(h.t, syncs(i-1, words[1]), "no sync before %q", line)
 		}
 		if words[0] == "mv" || words[0] == "rm" && !isTemporary {
 			assert.True(h.t, syncs(i+1, path.Dir(words[1])), "no sync after %q", line)
 		}
 	}
+}
+
+// AssertSyncedBefore checks that PowerCuts saw a sync of each file before the first call that contains the given text.
+func (h *Host) AssertSyncedBefore(text string, files ...string) {
+	h.t.Helper()
+	before, _, found := strings.Cut(h.Read("/test/trace"), text)
+	require.True(h.t, found, "no call contains %s", text)
+	for _, file := range files {
+		synced := slices.ContainsFunc(strings.Split(before, "\n"), func(line string) bool { return isSyncOf(line, file) })
+		assert.True(h.t, synced, "%s is not synced before %s", file, text)
+	}
+}
+
+func isSyncOf(line, file string) bool {
+	words := strings.Split(line, "\t")
+	return words[0] == "sync" && slices.Contains(words[1:], file)
 }

@@ -4,9 +4,11 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"os"
 	"path/filepath"
 	"sync"
 	"syscall"
+	"time"
 )
 
 // attempt starts the service once, finishes the job when it is up, and returns
@@ -17,7 +19,10 @@ func (s *service) attempt(ctx context.Context, attempt *job) error {
 	if err != nil {
 		return s.failed(err)
 	}
-	s.update(func(st *State) { st.Active, st.Sub, st.Result = "activating", "start-pre", "success" })
+	s.update(func(st *State) {
+		st.Active, st.Sub, st.Result = "activating", "start-pre", "success"
+		st.ExitCode, st.ExitStatus = 0, 0
+	})
 	if err := s.runCommands(ctx, "start-pre", unit.StartPre, env); err != nil {
 		return s.failed(err)
 	}
@@ -75,7 +80,7 @@ func (s *service) runMain(ctx context.Context, attempt *job, env map[string]stri
 	var listener sync.WaitGroup
 	cmd := s.command(unit.Start[0], env)
 	err := s.waitStarted(mainCtx, cmd, func() {
-		s.update(func(st *State) { st.MainPID = cmd.Process.Pid })
+		s.update(func(st *State) { st.MainPID, st.MainStarted = cmd.Process.Pid, time.Now() })
 		if socket == nil {
 			up()
 			return
@@ -85,7 +90,10 @@ func (s *service) runMain(ctx context.Context, attempt *job, env map[string]stri
 	if cmd.Process != nil && s.loaded().KillMode != "process" {
 		s.signal(cmd, syscall.SIGTERM) // Its children end with it.
 	}
-	s.update(func(st *State) { st.MainPID = 0 })
+	s.update(func(st *State) {
+		st.MainPID = 0
+		st.ExitCode, st.ExitStatus = mainExit(cmd.ProcessState)
+	})
 	if socket != nil {
 		socket.Close()
 		listener.Wait()
@@ -101,4 +109,16 @@ func (s *service) runMain(ctx context.Context, attempt *job, env map[string]stri
 		return errProtocol
 	}
 	return nil
+}
+
+// mainExit returns the ExitCode and the ExitStatus of a main process. process is nil if the program could not be executed.
+func mainExit(process *os.ProcessState) (code, status int) {
+	const cannotExecute = 203 // EXIT_EXEC of systemd.exec(5)
+	if process == nil {
+		return exited, cannotExecute
+	}
+	if wait, _ := process.Sys().(syscall.WaitStatus); wait.Signaled() {
+		return killed, int(wait.Signal())
+	}
+	return exited, process.ExitCode()
 }

@@ -24,9 +24,19 @@ type State struct {
 	Restarts int
 	// Result is "success", "exit-code", "signal" or "protocol".
 	Result string
-	// ExitStatus is the last exit code, or the signal's number.
+	// MainStarted is the start time of the present or last main process.
+	MainStarted time.Time
+	// ExitCode is 0 until the main process of the present attempt ends, and then exited or killed.
+	ExitCode int
+	// ExitStatus is the exit code of that process, or the signal's number.
 	ExitStatus int
 }
+
+// These are the values of State.ExitCode: CLD_EXITED and CLD_KILLED of waitid(2).
+const (
+	exited = 1
+	killed = 2
+)
 
 // errFirstAttempt says why a start job failed, with the sentence of systemctl.
 var (
@@ -206,13 +216,9 @@ func (s *service) finish(ctx context.Context, err error) {
 func (s *service) failed(err error) error {
 	var exit *exec.ExitError
 	s.update(func(st *State) {
-		st.Result, st.ExitStatus = "exit-code", 1
-		if errors.As(err, &exit) {
-			status, _ := exit.Sys().(syscall.WaitStatus)
-			st.ExitStatus = status.ExitStatus()
-			if status.Signaled() {
-				st.Result, st.ExitStatus = "signal", int(status.Signal())
-			}
+		st.Result = "exit-code"
+		if errors.As(err, &exit) && !exit.Exited() {
+			st.Result = "signal"
 		}
 	})
 	s.log(fmt.Sprintf("%s: %v", s.loaded().Name, err))

@@ -31,7 +31,12 @@ func (m *Manager) properties(name string) map[string][]string {
 	properties := map[string][]string{
 		"Id": {name}, "ActiveState": {state.Active}, "SubState": {state.Sub}, "Result": {state.Result},
 		"MainPID": {strconv.Itoa(state.MainPID)}, "NRestarts": {strconv.Itoa(state.Restarts)},
-		"ExecMainStatus": {strconv.Itoa(state.ExitStatus)}, "LoadState": {"not-found"},
+		"ExecMainStatus": {strconv.Itoa(state.ExitStatus)}, "ExecMainCode": {strconv.Itoa(state.ExitCode)},
+		"ExecMainStartTimestamp": {""}, "LoadState": {"not-found"},
+	}
+	if !state.MainStarted.IsZero() {
+		// systemctl uses its caller's time zone, which is always UTC in the sandbox.
+		properties["ExecMainStartTimestamp"] = []string{state.MainStarted.UTC().Format("Mon 2006-01-02 15:04:05 MST")}
 	}
 	s, err := m.get(name)
 	if err != nil {
@@ -46,14 +51,20 @@ func (m *Manager) properties(name string) map[string][]string {
 		path, optional := strings.CutPrefix(path, "-")
 		properties["EnvironmentFiles"] = append(properties["EnvironmentFiles"], fmt.Sprintf("%s (ignore_errors=%s)", path, yesNo(optional)))
 	}
-	for _, command := range unit.Start {
-		// systemd also prints the times and the status of the command's last run.
+	properties["ExecStartPre"] = commandLines(unit.StartPre)
+	properties["ExecStart"] = commandLines(unit.Start)
+	return properties
+}
+
+// commandLines returns a line for each command. systemd also prints the times and the status of the command's last run.
+func commandLines(commands []Command) []string {
+	var lines []string
+	for _, command := range commands {
 		line := strings.Join(command.Words, " ")
 		program, _, _ := strings.Cut(line, " ")
-		properties["ExecStart"] = append(properties["ExecStart"],
-			fmt.Sprintf("{ path=%s ; argv[]=%s ; ignore_errors=%s }", program, line, yesNo(command.MayFail)))
+		lines = append(lines, fmt.Sprintf("{ path=%s ; argv[]=%s ; ignore_errors=%s }", program, line, yesNo(command.MayFail)))
 	}
-	return properties
+	return lines
 }
 
 func yesNo(b bool) string {

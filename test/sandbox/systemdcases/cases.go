@@ -174,6 +174,33 @@ var cases = []struct{ name, script, output string }{
 			"/etc/systemd/system/shown.service.d/10.conf /etc/systemd/system/shown.service.d/z.conf\nnot-found\n1",
 	},
 	{
+		"show prints how the main process ended, until the next one starts",
+		`ended() { systemctl show --property=MainPID,ExecMainCode,ExecMainStatus ends | sed 's/PID=[1-9].*/PID=set/' | sort | xargs; }
+		unit ends 'ExecStart=/bin/sh /tmp/ends.sh'
+		for script in 'exit 7' 'kill -KILL $$'; do
+			echo "$script" >/tmp/ends.sh; systemctl start ends; await has ends ActiveState failed; ended
+		done
+		echo 'exec sleep 600' >/tmp/ends.sh; systemctl start ends; ended; systemctl stop ends`,
+		"ExecMainCode=1 ExecMainStatus=7 MainPID=0\nExecMainCode=2 ExecMainStatus=9 MainPID=0\nExecMainCode=0 ExecMainStatus=0 MainPID=set",
+	},
+	{
+		"show prints the start time of the main process, and the commands of ExecStartPre",
+		`unit timed "ExecStartPre=/bin/sh -c '! ls /tmp/timed.* 2>/dev/null'" 'ExecStart=/bin/sleep 600'
+		systemctl show --value --property=ExecStartPre timed | sed 's/ ; start_time=.*/ }/'
+		before=$(date +%s); systemctl start timed; started=$(TZ=UTC systemctl show --value --property=ExecMainStartTimestamp timed)
+		echo "$started" | sed 's/^[A-Z][a-z][a-z] /Day /; s/[0-9]/0/g'; result test "$(date -d "$started" +%s)" -ge "$before"
+		systemctl stop timed`,
+		"{ path=/bin/sh ; argv[]=/bin/sh -c ! ls /tmp/timed.* 2>/dev/null ; ignore_errors=no }\nDay 0000-00-00 00:00:00 UTC\nok",
+	},
+	{
+		"stop cancels a pending restart, and start resets the number of restarts",
+		`unit pending Restart=always RestartSec=1s 'ExecStart=/bin/sh -c "test -e /tmp/pending && exec sleep 600"'
+		restarted() { [ "$(systemctl show --value --property=NRestarts pending)" -gt 0 ] && has pending SubState auto-restart; }
+		systemctl start --no-block pending; await restarted; result systemctl stop pending; result has pending ActiveState activating
+		touch /tmp/pending; systemctl start pending; systemctl show --value --property=NRestarts pending; systemctl stop pending`,
+		"ok\nfails\n0",
+	},
+	{
 		"journal has the last lines of a unit",
 		`unit talks Type=oneshot 'ExecStart=/bin/sh -c "echo first; echo second >&2; sleep 1"'
 		systemctl start talks; await sh -c 'journalctl -u talks | grep second'
