@@ -41,7 +41,7 @@ func TestPods_ReachTheHostAndOutliveK3s(t *testing.T) {
 		host.requireNewContainerAfter("a power cut", host.machine.Kill)
 		host.requireNewContainerAfter("a shutdown", host.machine.Shutdown)
 	}
-	c.requireNoImagePull(c.servers()[0].Status.NodeRef.Name)
+	c.requireNoImagePull(c.servers()[0].Status.NodeRef.Name, "registry.invalid/absent:1")
 	assert.Equal(t, before, hostKernelState(t))
 }
 
@@ -65,13 +65,10 @@ func (c *cluster) startHostPod(m *clusterv1.Machine) *hostPod {
 	pod.Spec.Containers[0].SecurityContext = &corev1.SecurityContext{Privileged: ptr.To(true)}
 	c.runPod(pod)
 
-	h := &hostPod{cluster: c, pod: pod, unit: "k3s-agent"}
+	h := &hostPod{cluster: c, pod: pod, machine: c.sandboxOf(m), unit: "k3s-agent"}
 	if isServer(m) {
 		h.unit = "k3s"
 	}
-	var err error
-	h.machine, err = c.at.Host.Open(c.namespace, m.Spec.InfrastructureRef.Name)
-	require.NoError(c.t, err)
 	return h
 }
 
@@ -181,11 +178,11 @@ func (h *hostPod) pidOf(name string) string {
 	return strings.TrimSpace(out)
 }
 
-// requireNoImagePull checks that a Pod with an image that is not preloaded fails as it does in an air gap.
-func (c *cluster) requireNoImagePull(node string) {
+// requireNoImagePull checks that the kubelet cannot pull an image.
+func (c *cluster) requireNoImagePull(node, image string) {
 	c.t.Helper()
 	pod := c.sleepingPod("no-image", node)
-	pod.Spec.Containers[0].Image = "registry.invalid/absent:1"
+	pod.Spec.Containers[0].Image = image
 	require.NoError(c.t, c.workload.Client.Create(c.t.Context(), pod))
 	c.eventually("a failed pull", func(ctx context.Context) error {
 		if err := c.workload.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod); err != nil {

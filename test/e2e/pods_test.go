@@ -6,7 +6,11 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"io"
+	"net"
+	"net/http"
 	"strings"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -15,10 +19,12 @@ import (
 	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/programs"
+	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
 // withPods is an option of newCluster, newClusterAt and newOlderCluster: all machines of the cluster run a real kubelet.
@@ -26,6 +32,7 @@ import (
 func withPods(c *cluster) {
 	c.pods = true
 	c.requirePodBinaries()
+	c.publish(c.version, release.Good)
 }
 
 // requirePodBinaries ends the test unless machines can run pods.
@@ -37,7 +44,7 @@ func (c *cluster) requirePodBinaries() {
 	programs.Skip(c.t, environment.CheckPods())
 }
 
-// sleepingPod returns a Pod for a Node. Its image is the only one that the machines have, and contains only BusyBox.
+// sleepingPod returns a Pod for a Node. Its image is the upgrade image of the cluster's first version, which has BusyBox.
 func (c *cluster) sleepingPod(name, node string) *corev1.Pod {
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name},
@@ -71,6 +78,57 @@ func (c *cluster) checkPodReady(ctx context.Context, pod *corev1.Pod) error {
 		}
 	}
 	return fmt.Errorf("Pod %s is not ready: %s", pod.Name, &pod.Status)
+}
+
+// httpService is a web server in a Pod, which a test can reach without the API server.
+type httpService struct {
+	url string
+	// instance is the first response. The container generates it when it starts.
+	instance string
+}
+
+// serveHTTP runs a web server on a Machine's own address, and waits for its first response.
+func (c *cluster) serveHTTP(m *clusterv1.Machine) *httpService {
+	c.t.Helper()
+	const port = "8000"
+	pod := c.sleepingPod("http-"+m.Name, m.Status.NodeRef.Name)
+	pod.Spec.HostNetwork = true
+	pod.Spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
+	pod.Spec.Containers[0].Command = []string{"sh", "-ec", "cat /proc/sys/kernel/random/uuid >/tmp/index.html; exec httpd -f -h /tmp -p " + port}
+	c.runPod(pod)
+	s := &httpService{url: "http://" + net.JoinHostPort(c.sandboxOf(m).Address().String(), port)}
+	c.eventually("a response from Pod "+pod.Name, func(ctx context.Context) (err error) {
+		s.instance, err = s.get(ctx)
+		return err
+	})
+	return s
+}
+
+// check sends one request. It returns an error if the request fails, or if the container has been restarted.
+func (s *httpService) check(ctx context.Context) error {
+	instance, err := s.get(ctx)
+	if err == nil && instance != s.instance {
+		return fmt.Errorf("the container at %s was restarted", s.url)
+	}
+	return err
+}
+
+func (s *httpService) get(ctx context.Context) (string, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, s.url, nil)
+	if err != nil {
+		return "", err
+	}
+	direct := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 30 * time.Second}
+	response, err := direct.Do(request)
+	if err != nil {
+		return "", err
+	}
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		return "", fmt.Errorf("GET %s returned %s", s.url, response.Status)
+	}
+	body, err := io.ReadAll(response.Body)
+	return string(body), err
 }
 
 // execProtocol is a protocol of "kubectl exec".

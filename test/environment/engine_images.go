@@ -54,7 +54,7 @@ func (e *Engine) buildImages(ctx context.Context) error {
 			return err
 		}
 		images = append(images, image{tag: loadBalancerImage, dockerfile: "haproxy"}, image{
-			tag: NodeImage, dockerfile: "node", binaries: []string{"bin/k3s-emulator", "bin/kube-apiserver", "bin/kubectl"},
+			tag: NodeImage, dockerfile: "node", binaries: []string{"bin/k3s-launcher", "bin/k3s-emulator", "bin/kube-apiserver", "bin/kubectl"},
 			files: map[string][]byte{
 				"ca.crt":   ca,
 				"curlrc":   []byte("connect-to " + installScriptHost + ":443:" + address + "\n"),

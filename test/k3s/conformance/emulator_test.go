@@ -100,10 +100,10 @@ func TestEmulatorNodes(t *testing.T) {
 		assert.Contains(t, s1.read(t, s1.path("var", "log", "k3s", "etcd-members.jsonl")), `"event":"start"`)
 	})
 	basis.Run(t, "older version", basis.Derived("Matching Machines to Nodes", "pkg/server/server.go"), func(t *testing.T) {
-		p := s1.startWithEnv(t, []string{"K3S_VERSION=v1.33.5+k3s1"}, "server")
+		p := s1.startWithEnv(t, []string{"K3S_VERSION=v1.33.13+k3s1"}, "server")
 		p.waitUp(t)
 		waitNode(t, kube, "e21", func(node *corev1.Node) error {
-			if node.Labels["node-role.kubernetes.io/master"] != "true" || node.Status.NodeInfo.KubeletVersion != "v1.33.5+k3s1" {
+			if node.Labels["node-role.kubernetes.io/master"] != "true" || node.Status.NodeInfo.KubeletVersion != "v1.33.13+k3s1" {
 				return fmt.Errorf("labels %v, version %s", node.Labels, node.Status.NodeInfo.KubeletVersion)
 			}
 			return nil

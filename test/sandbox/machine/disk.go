@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/capk3s/capk3s/test/sandbox/guest"
+	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
 const (
@@ -66,25 +67,32 @@ var notCopied = map[string]bool{
 
 // writable maps the machine's writable folders to those in its own folder.
 var writable = map[string]string{
-	"/etc": "etc", "/var": "var", "/run": "run", "/root": "root", "/opt": "opt", "/usr/local/bin": "bin",
+	"/etc": "disk/etc", "/var": "disk/var", "/run": "run", "/root": "disk/root", "/opt": "disk/opt", "/usr/local/bin": "disk/bin",
 }
 
 // makeDisk lays out the machine's writable folders.
 func (m *Machine) makeDisk(userData []byte) error {
-	dir := m.dir()
-	if err := os.RemoveAll(dir); err != nil { // half made by a crashed provider
+	if err := m.removeFiles(); err != nil { // half made by a crashed provider
 		return err
 	}
+	if m.record.Pods {
+		if err := m.mountDisk(); err != nil {
+			return err
+		}
+	}
+	dir := m.disk()
 	for _, sub := range []string{
-		"run", "root", "opt", "bin", "etc/cloud/cloud.cfg.d", "etc/systemd/system",
+		"root", "opt", "bin", "etc/cloud/cloud.cfg.d", "etc/systemd/system",
 		"var/lib/cloud/seed/nocloud", "var/lib/sandbox/bin", "var/log", "var/tmp", "var/cache",
 	} {
 		if err := os.MkdirAll(filepath.Join(dir, sub), 0o755); err != nil {
 			return err
 		}
 	}
-	if err := os.MkdirAll(m.LogDir(), 0o755); err != nil {
-		return err
+	for _, outside := range []string{m.LogDir(), m.Path("/run"), m.host.releasesDir(m.record.Namespace)} {
+		if err := os.MkdirAll(outside, 0o755); err != nil {
+			return err
+		}
 	}
 	if err := copyEtc("/etc", filepath.Join(dir, "etc")); err != nil {
 		return err
@@ -104,7 +112,9 @@ func (m *Machine) makeDisk(userData []byte) error {
 	}
 	if m.record.Preinstalled != "" {
 		files["opt/install.sh"] = string(guest.Script)
-		files["bin/k3s.version"] = m.record.Preinstalled + "\n"
+		if err := m.InstallK3s(m.record.Preinstalled, release.Good); err != nil {
+			return err
+		}
 	}
 	for name, text := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
@@ -128,18 +138,15 @@ func (m *Machine) makeLinks() error {
 		"bin/journalctl": guest.BinDir + "/sandbox-machine",
 		"bin/curl":       guest.BinDir + "/sandbox-machine",
 	}
-	if m.record.Preinstalled != "" {
-		links["bin/k3s"] = guest.BinDir + "/k3s-emulator"
-	}
 	for name, target := range links {
-		if err := os.Symlink(target, filepath.Join(m.dir(), name)); err != nil {
+		if err := os.Symlink(target, filepath.Join(m.disk(), name)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// inVar turns a path under the machine's /var into one in the machine's folder.
+// inVar turns a path under the machine's /var into one on the machine's disk.
 func inVar(path string) string { return strings.TrimPrefix(path, "/") }
 
 // copyEtc copies what can be read of the host's /etc.

@@ -1,6 +1,7 @@
 package machine_test
 
 import (
+	"bytes"
 	"context"
 	"net"
 	"net/netip"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/sandbox/machine"
+	"github.com/capk3s/capk3s/test/sandbox/release"
 
 	"github.com/capk3s/capk3s/test/programs"
 )
@@ -26,7 +28,7 @@ var here *environment.Env
 const patience = 5 * time.Minute
 
 func TestMain(m *testing.M) {
-	programs.SkipAll(environment.CheckPrograms("sandbox-machine"))
+	programs.SkipAll(environment.CheckPrograms("sandbox-machine", "k3s-launcher"))
 	here = environment.Enter()
 	os.Exit(m.Run())
 }
@@ -66,11 +68,12 @@ func newHost(t *testing.T) *machine.Host {
 	t.Helper()
 	host, err := here.Host()
 	require.NoError(t, err)
-	program := programs.Require(t, "sandbox-machine")
 	host.BinDir, host.AssetsDir, host.K3sBinary = t.TempDir(), "", ""
-	data, err := os.ReadFile(program)
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(filepath.Join(host.BinDir, "sandbox-machine"), data, 0o755))
+	for _, name := range []string{"sandbox-machine", "k3s-launcher"} {
+		data, err := os.ReadFile(programs.Require(t, name))
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(host.BinDir, name), data, 0o755))
+	}
 	require.NoError(t, os.WriteFile(filepath.Join(host.BinDir, "k3s-emulator"), []byte(placeholder), 0o755))
 	return host
 }
@@ -146,7 +149,12 @@ func TestMachine_RunsBootstrapDataWithRealCloudInit(t *testing.T) {
 
 	log, err := m.ReadFile("/var/log/k3s.log")
 	require.NoError(t, err)
-	require.Contains(t, string(log), "/usr/local/bin/k3s server K3S_VERSION=v1.36.3+k3s1 KUBE=/var/lib/sandbox/bin/kube-apiserver")
+	require.Contains(t, string(log), "k3s-emulator server K3S_VERSION=v1.36.3+k3s1 KUBE=/var/lib/sandbox/bin/kube-apiserver")
+	binary, err := m.ReadFile("/usr/local/bin/k3s")
+	require.NoError(t, err)
+	published, err := release.Binary(programs.Require(t, "k3s-launcher"), "v1.36.3+k3s1", release.Good)
+	require.NoError(t, err)
+	require.True(t, bytes.Equal(published, binary), "the install script must install the same binary as the upgrade image has")
 
 	host, err := m.Exec(t.Context(), "hostname")
 	require.NoError(t, err)
@@ -292,7 +300,7 @@ func TestMachine_InstallCapturesEnvironmentAndArguments(t *testing.T) {
 	require.Equal(t, "active\n", state)
 	log, err := m.ReadFile("/var/log/k3s-agent.log")
 	require.NoError(t, err)
-	require.Contains(t, string(log), "/usr/local/bin/k3s agent --node-label a=b --flag it's two")
+	require.Contains(t, string(log), "k3s-emulator agent --node-label a=b --flag it's two")
 	environment, err := m.ReadFile("/etc/systemd/system/k3s-agent.service.env")
 	require.NoError(t, err)
 	require.Equal(t, "K3S_TOKEN='a b'\nK3S_URL='https://x:6443'\n", string(environment))
@@ -313,7 +321,7 @@ func TestMachine_RunsARealServerBesideAnEmulatedNode(t *testing.T) {
 	require.Contains(t, string(server), "/var/lib/sandbox/k3s server --disable-agent")
 	eventually(t, func() bool {
 		node, err := m.ReadFile("/var/log/k3s-node.log")
-		return err == nil && strings.Contains(string(node), "/usr/local/bin/k3s node K3S_VERSION=v1.36.3+k3s1")
+		return err == nil && strings.Contains(string(node), "k3s-emulator node K3S_VERSION=v1.36.3+k3s1")
 	})
 }
 
@@ -328,7 +336,9 @@ func TestMachine_BringsK3sAlongInItsImage(t *testing.T) {
 	out, err := m.Exec(t.Context(), "sh", "-c", "INSTALL_K3S_SKIP_DOWNLOAD=true INSTALL_K3S_SKIP_START=true sh /opt/install.sh")
 	require.NoError(t, err)
 	require.Contains(t, out, "Skipping k3s download and verify")
-	unit, err := m.ReadFile("/etc/systemd/system/k3s.service")
+	_, err = m.Exec(t.Context(), "systemctl", "start", "k3s")
 	require.NoError(t, err)
-	require.Contains(t, string(unit), "Environment=K3S_VERSION=v1.36.3+k3s1\n")
+	log, err := m.ReadFile("/var/log/k3s.log")
+	require.NoError(t, err)
+	require.Contains(t, string(log), "k3s-emulator server K3S_VERSION=v1.36.3+k3s1")
 }

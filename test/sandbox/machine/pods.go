@@ -3,6 +3,8 @@ package machine
 import (
 	"os"
 	"path/filepath"
+
+	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
 // podsDir is where a machine that runs pods has the kubelet and the container runtime. The K3s emulator starts them
@@ -39,6 +41,7 @@ func (m *Machine) writeSysctls() error {
 func (m *Machine) podMounts() []string {
 	// The kubelet does not start without /dev/kmsg, and the host's kernel log is not the machine's.
 	args := []string{"--ro-bind", m.host.PodsDir, podsDir, "--symlink", "null", "/dev/kmsg"}
+	args = append(args, "--ro-bind", m.host.releasesDir(m.record.Namespace), release.Dir)
 	for name := range kubeletSysctls {
 		args = append(args, "--ro-bind", m.sysctlFile(name), filepath.Join("/proc/sys", name))
 	}

@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/signal"
@@ -18,6 +19,7 @@ import (
 	"github.com/capk3s/capk3s/test/k3s/internal/node"
 	"github.com/capk3s/capk3s/test/k3s/internal/server"
 	"github.com/capk3s/capk3s/test/k3s/internal/version"
+	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
 const usage = `k3s-emulator plays K3s for tests.
@@ -44,7 +46,7 @@ func run(ctx context.Context, args []string) error {
 		return nil
 	}
 	switch args[0] {
-	case "--version", "-v", "version":
+	case "--version", "-v":
 		fmt.Printf("k3s version %s (emulator)\ngo version %s\n", version.Current(), runtime.Version())
 		return nil
 	case "--help", "-h", "help":
@@ -55,6 +57,14 @@ func run(ctx context.Context, args []string) error {
 	case config.CommandServer, config.CommandAgent, config.CommandNode:
 	default:
 		return fmt.Errorf("No help topic for '%s'", args[0]) //nolint:staticcheck // K3s' text
+	}
+	switch defect := version.Defect(); {
+	case defect == release.ExitsAtStart, defect == release.UpgradesEtcdAndExits && args[0] != config.CommandServer:
+		return errors.New("this release is broken")
+	case defect == release.NeverReady:
+		logrus.Infof("Starting k3s %s, which never becomes ready", version.Current())
+		<-ctx.Done()
+		return nil
 	}
 	cfg, err := config.Load(args[0], args[1:])
 	if err != nil {

@@ -75,7 +75,7 @@ func (a *Agent) handshake() (*config.Control, error) {
 			return nil, err
 		}
 	}
-	return control, nil
+	return control, a.writeKubeconfigs()
 }
 
 func getConfig(supervisor *client.Client) (*config.Control, error) {

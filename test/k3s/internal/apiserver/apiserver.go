@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -224,7 +223,7 @@ func forward(stderr io.Reader) {
 	}
 }
 
-// WaitReady returns when kube-apiserver says that it is ready.
+// WaitReady returns when kube-apiserver is ready or the context ends.
 func (s *Server) WaitReady(ctx context.Context) error {
 	for {
 		if s.ready() {
@@ -233,8 +232,6 @@ func (s *Server) WaitReady(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-s.stopped:
-			return errors.New("apiserver exited")
 		case <-time.After(200 * time.Millisecond):
 		}
 	}

@@ -96,7 +96,7 @@ func (s *Server) manageOnce(ctx context.Context) error {
 	if s.opts.Report != nil {
 		s.opts.Report(ctx, statuses)
 	}
-	return nil
+	return s.raiseClusterVersion(ctx)
 }
 
 // appliedIndex asks a member itself how far it is.

@@ -274,6 +274,9 @@ func (s *Server) run(ctx context.Context, cluster, state string) error {
 	s.mu.Lock()
 	s.running = running
 	s.mu.Unlock()
+	if err := s.detectDowngrade(ctx); err != nil {
+		return fmt.Errorf("read etcd cluster version: %w", err)
+	}
 	s.log(Event{Event: EventStart})
 	go s.supervise(ctx, running)
 	go s.watch(ctx, running)

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"bytes"
 	"context"
 	_ "embed" // for the runc wrapper
 	"fmt"
@@ -11,13 +10,12 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
-
-	"github.com/capk3s/capk3s/test/k3s/internal/version"
 )
 
 const (
 	containerdState  = "/run/k3s/containerd"
 	containerdSocket = containerdState + "/containerd.sock"
+	pauseImage       = "docker.io/" + pauseRepository + ":3.6"
 	// snapshotter copies layers. Unlike overlayfs, it works on every file system and in a user namespace.
 	snapshotter = "native"
 )
@@ -46,6 +44,9 @@ restrict_oom_score_adj = true
 bin_dir = %[5]q
 conf_dir = %[6]q
 
+[plugins."io.containerd.grpc.v1.cri".registry]
+config_path = %[9]q
+
 [plugins."io.containerd.grpc.v1.cri".containerd]
 snapshotter = %[7]q
 
@@ -65,37 +66,28 @@ const cniConfig = `{
 }
 `
 
-// startContainerd starts containerd and imports the machine's images. Containers outlive containerd, as they do in K3s.
+// startContainerd starts containerd and the registry that it pulls from. Containers outlive containerd, as they do in K3s.
 func startContainerd(ctx context.Context, spec *Spec) error {
 	// Mount propagation needs shared mounts. On a real machine, systemd sets this up.
 	if err := syscall.Mount("", "/", "", syscall.MS_REC|syscall.MS_SHARED, ""); err != nil {
 		return fmt.Errorf("sharing the machine's mounts: %w", err)
 	}
-	config, err := writeContainerdConfig(spec)
+	registryURL, err := startRegistry(ctx)
+	if err != nil {
+		return fmt.Errorf("starting the registry: %w", err)
+	}
+	config, err := writeContainerdConfig(spec, registryURL)
 	if err != nil {
 		return fmt.Errorf("configuring containerd: %w", err)
 	}
 	if err := startComponent(ctx, runtimeDir+"/containerd", "--config", config); err != nil {
 		return err
 	}
-	images, err := imageArchive(runtimeDir+"/busybox", version.Current())
-	if err != nil {
-		return fmt.Errorf("building the images: %w", err)
-	}
-	if err := awaitSocket(ctx, containerdSocket); err != nil {
-		return err
-	}
-	load := command(ctx, runtimeDir+"/ctr", "--address", containerdSocket, "--namespace", "k8s.io",
-		"images", "import", "--snapshotter", snapshotter, "-")
-	load.Stdin = bytes.NewReader(images)
-	if err := load.Run(); err != nil {
-		return fmt.Errorf("importing the images: %w", err)
-	}
-	return nil
+	return awaitSocket(ctx, containerdSocket)
 }
 
 // writeContainerdConfig writes the files that containerd needs, and returns the path of its configuration.
-func writeContainerdConfig(spec *Spec) (string, error) {
+func writeContainerdConfig(spec *Spec, registryURL string) (string, error) {
 	wrapper := filepath.Join(spec.agentDir, "etc/containerd/runc.sh")
 	if err := writeFile(wrapper, runcWrapper, 0o755); err != nil {
 		return "", err
@@ -105,9 +97,14 @@ func writeContainerdConfig(spec *Spec) (string, error) {
 	if err := writeFile(filepath.Join(cniDir, "10-bridge.conflist"), fmt.Sprintf(cniConfig, address[len(address)-1]), 0o644); err != nil {
 		return "", err
 	}
+	// The registry is the server and not a mirror, so containerd never falls back to the real Docker Hub.
+	hostsDir := filepath.Join(spec.agentDir, "etc/containerd/certs.d")
+	if err := writeFile(filepath.Join(hostsDir, "docker.io/hosts.toml"), fmt.Sprintf("server = %[1]q\n[host.%[1]q]\n", registryURL), 0o644); err != nil {
+		return "", err
+	}
 	path := filepath.Join(spec.agentDir, "etc/containerd/config.toml")
 	return path, writeFile(path, fmt.Sprintf(containerdConfig, filepath.Join(spec.agentDir, "containerd"), containerdState,
-		containerdSocket, pauseImage, runtimeDir, cniDir, snapshotter, wrapper), 0o644)
+		containerdSocket, pauseImage, runtimeDir, cniDir, snapshotter, wrapper, hostsDir), 0o644)
 }
 
 func awaitSocket(ctx context.Context, path string) error {

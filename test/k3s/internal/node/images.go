@@ -8,20 +8,20 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"strconv"
 	"strings"
 )
 
 const (
-	pauseImage = "docker.io/rancher/mirrored-pause:3.6"
-	// upgradeImage is the repository of K3s' upgrade image. The real image is based on Alpine, so its tools are BusyBox's.
-	upgradeImage = "docker.io/rancher/k3s-upgrade"
+	manifestType = "application/vnd.oci.image.manifest.v1+json"
+	configType   = "application/vnd.oci.image.config.v1+json"
+	layerType    = "application/vnd.oci.image.layer.v1.tar"
 )
 
-const imageConfig = `{"os": "linux", "architecture": %q, "rootfs": {"type": "layers", "diff_ids": ["sha256:%x"]},
+const imageConfig = `{"os": "linux", "architecture": %q, "rootfs": {"type": "layers", "diff_ids": [%s]},
 "config": {"Env": ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"], "Entrypoint": %s}}`
 
-const imageManifest = `[{"Config": "pause.json", "RepoTags": [%q], "Layers": ["layer.tar"]},
-{"Config": "upgrade.json", "RepoTags": [%q], "Layers": ["layer.tar"]}]`
+const imageManifest = `{"schemaVersion": 2, "mediaType": %q, "config": %s, "layers": [%s]}`
 
 // entry is a member of a tar archive: a directory if its name ends with a slash, else a symbolic link or a file.
 type entry struct {
@@ -29,24 +29,27 @@ type entry struct {
 	content    []byte
 }
 
-// imageArchive returns the pause image and the upgrade image of a K3s version, in the format of "docker save".
-// Both contain only BusyBox.
-func imageArchive(busybox, k3sVersion string) ([]byte, error) {
-	layer, err := busyboxLayer(busybox)
-	if err != nil {
-		return nil, err
+// addImage adds the parts of an image to the blobs, and returns its manifest. The entrypoint is a JSON array.
+func addImage(blobs map[string][]byte, entrypoint string, layers ...[]byte) []byte {
+	add := func(mediaType string, blob []byte) (descriptor string) {
+		blobs[digest(blob)] = blob
+		return fmt.Sprintf(`{"mediaType": %q, "digest": %q, "size": %d}`, mediaType, digest(blob), len(blob))
 	}
-	digest := sha256.Sum256(layer)
-	return archive([]entry{
-		{name: "layer.tar", content: layer},
-		{name: "pause.json", content: fmt.Appendf(nil, imageConfig, runtime.GOARCH, digest, `["/bin/sleep", "inf"]`)},
-		// The script is missing here, so a Pod must set its own command.
-		{name: "upgrade.json", content: fmt.Appendf(nil, imageConfig, runtime.GOARCH, digest, `["/bin/upgrade.sh"]`)},
-		{name: "manifest.json", content: fmt.Appendf(nil, imageManifest, pauseImage, upgradeImage+":"+strings.ReplaceAll(k3sVersion, "+", "-"))},
-	})
+	var digests, descriptors []string
+	for _, layer := range layers {
+		digests = append(digests, strconv.Quote(digest(layer)))
+		descriptors = append(descriptors, add(layerType, layer))
+	}
+	config := add(configType, fmt.Appendf(nil, imageConfig, runtime.GOARCH, strings.Join(digests, ","), entrypoint))
+	manifest := fmt.Appendf(nil, imageManifest, manifestType, config, strings.Join(descriptors, ","))
+	add(manifestType, manifest)
+	return manifest
 }
 
-// busyboxLayer returns a root file system with a static BusyBox and a link for each of its commands.
+func digest(blob []byte) string { return fmt.Sprintf("sha256:%x", sha256.Sum256(blob)) }
+
+// busyboxLayer returns a root file system with a static BusyBox and a link for each of its commands. The real upgrade image is
+// based on Alpine, so its tools are also BusyBox's.
 func busyboxLayer(busybox string) ([]byte, error) {
 	binary, err := os.ReadFile(busybox)
 	if err != nil {

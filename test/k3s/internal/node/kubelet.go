@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net"
 	"time"
@@ -16,6 +17,9 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/connrotation"
+
+	"github.com/capk3s/capk3s/test/k3s/internal/version"
+	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
 // The kubelet's defaults.
@@ -27,12 +31,16 @@ const (
 	registrationBackoff = time.Second
 )
 
+// brokenKubeletLifetime is how long the kubelet of a broken release runs. It is long enough for a health check to see a ready K3s.
+const brokenKubeletLifetime = 3 * time.Second
+
 // Kubelet registers a Node and keeps it alive.
 type Kubelet struct {
 	spec   *Spec
-	access *rest.Config
 	kube   kubernetes.Interface
 	dialer *connrotation.Dialer
+	// broken is set if the release has a kubelet that exits before it reports anything.
+	broken bool
 	// reported is when the status was last written.
 	reported time.Time
 }
@@ -49,15 +57,21 @@ func NewKubelet(spec *Spec, cfg *rest.Config) (*Kubelet, error) {
 	if err != nil {
 		return nil, fmt.Errorf("kubelet client: %w", err)
 	}
-	return &Kubelet{spec: spec, access: cfg, kube: kube, dialer: dialer}, nil
+	return &Kubelet{spec: spec, kube: kube, dialer: dialer}, nil
 }
 
 // Register creates the Node, or takes up the one that is there, and returns
 // when that has worked. A real kubelet keeps running until the context ends.
 func (k *Kubelet) Register(ctx context.Context) error {
+	if version.Defect() == release.KubeletExits {
+		// K3s does not wait for the kubelet before it notifies systemd, so an agent reports that it is ready first.
+		time.AfterFunc(brokenKubeletLifetime, func() { requestShutdown(errors.New("kubelet exited: this release is broken")) })
+		k.broken = true
+		return nil
+	}
 	register := k.register
 	if k.spec.realKubelet {
-		if err := startRealKubelet(ctx, k.spec, k.access); err != nil {
+		if err := startRealKubelet(ctx, k.spec); err != nil {
 			return err
 		}
 		register = k.completeNode
@@ -112,7 +126,7 @@ func (k *Kubelet) patch(ctx context.Context, change map[string]any, subresources
 // Run sends heartbeats until the context ends. A Node that was deleted isn't
 // made again: a kubelet doesn't either. Run returns at once if a real kubelet sends the heartbeats.
 func (k *Kubelet) Run(ctx context.Context) {
-	if k.spec.realKubelet {
+	if k.spec.realKubelet || k.broken {
 		return
 	}
 	ticker := time.NewTicker(heartbeatInterval)

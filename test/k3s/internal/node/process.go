@@ -53,13 +53,19 @@ func startComponent(ctx context.Context, path string, args ...string) error {
 			return
 		}
 		if err := cmd.Wait(); ctx.Err() == nil {
-			logrus.Fatalf("%s exited: %v", name, err)
+			requestShutdown(fmt.Errorf("%s exited: %w", name, err))
 		}
 	}()
 	if err := <-started; err != nil {
 		return fmt.Errorf("starting %s: %w", name, err)
 	}
 	return nil
+}
+
+// requestShutdown ends K3s as a signal does, so the exit code is 0. It follows K3s' pkg/signals/signals.go.
+func requestShutdown(reason error) {
+	logrus.Errorf("Shutdown request received: %q", reason)
+	_ = syscall.Kill(os.Getpid(), syscall.SIGTERM)
 }
 
 // writeFile writes a file and creates its directory.

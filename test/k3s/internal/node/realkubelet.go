@@ -4,14 +4,12 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
-	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
 // kubeletConfig has K3s' settings first. The others let the kubelet run in a sandbox without changing the host: it
@@ -28,7 +26,7 @@ volumePluginDir: /var/lib/kubelet/volumeplugins
 
 cgroupDriver: cgroupfs
 cgroupsPerQOS: false
-enforceNodeAllocatable: []
+enforceNodeAllocatable: [none]
 evictionHard: {memory.available: "0%%"}
 failCgroupV1: false
 featureGates: {KubeletInUserNamespace: true}
@@ -39,27 +37,22 @@ protectKernelDefaults: true
 resolvConf: ""
 `
 
-// startRealKubelet starts containerd and the kubelet, which reaches kube-apiserver with the files that access names.
-func startRealKubelet(ctx context.Context, spec *Spec, access *rest.Config) error {
+// startRealKubelet starts containerd and the kubelet. The agent must have written the kubelet's kubeconfig.
+func startRealKubelet(ctx context.Context, spec *Spec) error {
 	if err := startContainerd(ctx, spec); err != nil {
 		return err
 	}
 	path := func(name string) string { return filepath.Join(spec.agentDir, name) }
-	config, kubeconfig := path("etc/kubelet.conf"), path("kubelet.kubeconfig")
+	config, dropIns := path("etc/kubelet.conf"), path("etc/kubelet.conf.d")
 	content := fmt.Sprintf(kubeletConfig, path("client-ca.crt"), path("serving-kubelet.crt"), path("serving-kubelet.key"), containerdSocket)
 	if err := writeFile(config, content, 0o600); err != nil {
 		return fmt.Errorf("configuring the kubelet: %w", err)
 	}
-	err := clientcmd.WriteToFile(clientcmdapi.Config{
-		Clusters:       map[string]*clientcmdapi.Cluster{"local": {Server: access.Host, CertificateAuthority: access.CAFile}},
-		AuthInfos:      map[string]*clientcmdapi.AuthInfo{"user": {ClientCertificate: access.CertFile, ClientKey: access.KeyFile}},
-		Contexts:       map[string]*clientcmdapi.Context{"default": {Cluster: "local", AuthInfo: "user"}},
-		CurrentContext: "default",
-	}, kubeconfig)
-	if err != nil {
-		return fmt.Errorf("writing the kubelet's kubeconfig: %w", err)
+	if err := os.MkdirAll(dropIns, 0o700); err != nil {
+		return fmt.Errorf("configuring the kubelet: %w", err)
 	}
-	return startComponent(ctx, podsDir+"/kubelet", append([]string{"--config=" + config, "--kubeconfig=" + kubeconfig}, spec.flags()...)...)
+	flags := []string{"--config=" + config, "--config-dir=" + dropIns, "--kubeconfig=" + path("kubelet.kubeconfig")}
+	return startComponent(ctx, podsDir+"/kubelet", append(flags, spec.flags()...)...)
 }
 
 // flags returns the kubelet's flags that describe the Node. The user's flags come last, so they take precedence.

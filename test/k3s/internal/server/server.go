@@ -30,6 +30,7 @@ import (
 	"github.com/capk3s/capk3s/test/k3s/internal/supervisor"
 	"github.com/capk3s/capk3s/test/k3s/internal/token"
 	"github.com/capk3s/capk3s/test/k3s/internal/version"
+	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
 // LearnerTickEnv sets how often the etcd leader looks at learners. Real K3s does
@@ -230,6 +231,10 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 	if err := s.waitForEtcd(ctx); err != nil {
 		return err
 	}
+	if version.Defect() == release.UpgradesEtcdAndExits {
+		cancel(&fatalError{errors.New("this release is broken")})
+		return nil
+	}
 	if !s.standalone {
 		if err := s.saveBootstrap(ctx); err != nil {
 			// K3s requests an orderly shutdown, so the exit code is 0. A stale token that a peer still accepts ends here.
@@ -244,7 +249,7 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 	s.api = api
 	go func() {
 		if err := api.Run(ctx); err != nil {
-			cancel(&fatalError{err})
+			shutdown(cancel, err)
 		}
 	}()
 	if err := api.WaitReady(ctx); err != nil {
@@ -275,6 +280,9 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 func (s *server) waitForEtcd(ctx context.Context) error {
 	for {
 		err := s.etcd.Test(ctx)
+		if err == nil {
+			err = s.etcd.PublishVersion(ctx)
+		}
 		if err == nil {
 			logrus.Infof("Connected to etcd cluster")
 			return nil

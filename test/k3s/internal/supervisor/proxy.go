@@ -1,13 +1,20 @@
 package supervisor
 
 import (
+	"bytes"
 	"crypto/tls"
+	"encoding/json"
+	"io"
 	"net/http"
 	"net/http/httputil"
 	"net/url"
+	"strconv"
 	"strings"
 
+	apiversion "k8s.io/apimachinery/pkg/version"
+
 	"github.com/capk3s/capk3s/test/k3s/internal/pki"
+	"github.com/capk3s/capk3s/test/k3s/internal/version"
 )
 
 // apiProxy passes requests on to kube-apiserver, and tells it who the client
@@ -44,13 +51,34 @@ func newAPIProxy(address string, files pki.Files, identify func(*http.Request) (
 
 func reverseProxy(target *url.URL, tlsConfig *tls.Config) *httputil.ReverseProxy {
 	return &httputil.ReverseProxy{
-		Rewrite:       func(pr *httputil.ProxyRequest) { pr.SetURL(target) },
-		Transport:     newSwitch(tlsConfig),
-		FlushInterval: -1,
+		Rewrite:        func(pr *httputil.ProxyRequest) { pr.SetURL(target) },
+		Transport:      newSwitch(tlsConfig),
+		FlushInterval:  -1,
+		ModifyResponse: reportK3sVersion,
 		ErrorHandler: func(w http.ResponseWriter, r *http.Request, _ error) {
 			sendError(w, r, http.StatusServiceUnavailable, errAPINotReady)
 		},
 	}
+}
+
+// reportK3sVersion replaces the version in kube-apiserver's response to /version, because one kube-apiserver serves every release.
+func reportK3sVersion(resp *http.Response) error {
+	if strings.TrimSuffix(resp.Request.URL.Path, "/") != "/version" || resp.Request.Method != http.MethodGet || resp.StatusCode != http.StatusOK {
+		return nil
+	}
+	var info apiversion.Info
+	err := json.NewDecoder(resp.Body).Decode(&info)
+	_ = resp.Body.Close()
+	if err != nil {
+		return err
+	}
+	minor := version.Minor(version.Current())
+	info.GitVersion, info.Minor = version.Current(), strconv.Itoa(minor)
+	info.EmulationMinor, info.MinCompatibilityMinor = info.Minor, strconv.Itoa(minor-1)
+	body, err := json.MarshalIndent(info, "", "  ")
+	resp.Body, resp.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
+	resp.Header.Set("Content-Length", strconv.Itoa(len(body)))
+	return err
 }
 
 // switchTransport uses HTTP/2, except for connections that are upgraded.

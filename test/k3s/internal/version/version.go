@@ -1,42 +1,47 @@
-// Package version tells which K3s version the emulator plays.
+// Package version describes the K3s release that the emulator runs as.
 package version
 
 import (
+	"cmp"
+	"fmt"
 	"os"
-	"strings"
+
+	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
-// File holds the version when the environment doesn't; the install script
-// writes it.
-const File = "/usr/local/bin/k3s.version"
-
-// fallback is played when nobody says otherwise.
+// fallback is the version of an emulator that was started without a launcher.
 const fallback = "v1.36.3+k3s1"
 
-// Current returns the version to play: K3S_VERSION, else the content of File,
-// else the default.
-func Current() string {
-	if version := strings.TrimSpace(os.Getenv("K3S_VERSION")); version != "" {
-		return version
-	}
-	if raw, err := os.ReadFile(File); err == nil && len(strings.TrimSpace(string(raw))) > 0 {
-		return strings.TrimSpace(string(raw))
-	}
-	return fallback
+// Current returns the version that the launcher passed.
+func Current() string { return cmp.Or(os.Getenv(release.VersionVariable), fallback) }
+
+// Defect returns the defect that the launcher passed.
+func Defect() release.Defect { return release.Defect(os.Getenv(release.DefectVariable)) }
+
+// Minor returns the minor version, such as 36 for v1.36.3+k3s1, or 0 if there is none.
+func Minor(version string) int {
+	minor, _ := parse(version)
+	return minor
 }
 
-// Minor returns the minor version, e.g. 36 of v1.36.3+k3s1; 0 if there is none.
-func Minor(version string) int {
-	parts := strings.Split(strings.TrimPrefix(version, "v"), ".")
-	if len(parts) < 2 {
-		return 0
+// parse returns 0 for a number that is missing.
+func parse(version string) (minor, patch int) {
+	_, _ = fmt.Sscanf(version, "v1.%d.%d", &minor, &patch)
+	return minor, patch
+}
+
+// EtcdMinor returns the minor version of the etcd 3 that the current release contains. K3s moved to etcd 3.6 between v1.33.9
+// and v1.33.13. The exact release is unknown, so the emulator uses the latest.
+func EtcdMinor() int {
+	etcd := 6
+	switch minor, patch := parse(Current()); {
+	case minor < 33, minor == 33 && patch < 13:
+		etcd = 5
+	case minor >= 37:
+		etcd = 7
 	}
-	minor := 0
-	for _, digit := range parts[1] {
-		if digit < '0' || digit > '9' {
-			return 0
-		}
-		minor = minor*10 + int(digit-'0')
+	if Defect() == release.UpgradesEtcdAndExits {
+		etcd++
 	}
-	return minor
+	return etcd
 }
