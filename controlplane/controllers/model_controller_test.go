@@ -90,6 +90,7 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 	m.reconcileToken(ctx, r, s)
 	r.readWorkload(ctx, s)
 	r.readTokenRotation(ctx, s)
+	s.readInPlaceUpdate(ctx)
 
 	c.plan = decide(s)
 	c.reportsLostData = dataKept(s) != nil

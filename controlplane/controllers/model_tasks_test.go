@@ -269,6 +269,22 @@ func (r modelRunner) Run(_ context.Context, host nodetask.Host, task nodetask.Ta
 	return started.status, s.link.wrote(fmt.Sprintf("starts task %s on %s", started.kind, s.name))
 }
 
+func (r modelRunner) Status(_ context.Context, host nodetask.Host, id string) (nodetask.Status, error) {
+	s, err := r.exec(host)
+	switch {
+	case s == nil:
+		return nodetask.Status{State: nodetask.Pending}, err
+	case s.host.task == nil || s.host.task.id != id:
+		return nodetask.Status{State: nodetask.Absent}, nil
+	}
+	return s.host.task.status, nil
+}
+
+func (r modelRunner) Read(_ context.Context, host nodetask.Host, _ ...string) (map[string][]byte, bool, error) {
+	s, err := r.exec(host)
+	return nil, s != nil, err
+}
+
 func (r modelRunner) Clean(_ context.Context, host nodetask.Host) (bool, error) {
 	s, err := r.exec(host)
 	if s == nil || s.host.task != nil && s.host.task.status.State == nodetask.Running {
