@@ -29,10 +29,12 @@ func realK3s() bool { return management.Host.K3sBinary != "" }
 
 func TestMain(m *testing.M) {
 	ctrl.SetLogger(logr.Discard())
-	// clusterctl reads this variable when it installs the operator.
-	if err := os.Setenv("EXP_K3S_TOKEN_ROTATION", "true"); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
+	// clusterctl reads these variables when it installs the operator.
+	for _, gate := range []string{"EXP_K3S_TOKEN_ROTATION", "EXP_K3S_IN_PLACE_UPDATES"} {
+		if err := os.Setenv(gate, "true"); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
 	}
 	here, management = environment.EnterWithManagement()
 	if err := guard.Watch(context.Background(), management.Config); err != nil {

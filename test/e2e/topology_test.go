@@ -72,11 +72,14 @@ func TestTopology_RunsTheReleasedClusterClass(t *testing.T) {
 }
 
 // newTopology creates the ClusterClass, and a cluster of one server and one worker with a value for each variable.
-func newTopology(t testing.TB, name, version string) *cluster {
+func newTopology(t testing.TB, name, version string, before ...func(*cluster)) *cluster {
 	t.Helper()
 	ctx := context.Background()
 	c := &cluster{t: t, at: management, namespace: "e2e-" + name, name: name, version: version}
 	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	for _, do := range before {
+		do(c)
+	}
 	c.create(ctx, &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "mirrors"},
 		StringData: map[string]string{"registries.yaml": "mirrors: {docker.io: {endpoint: [\"https://mirror.test\"]}}\n"},

@@ -194,14 +194,15 @@ func TestManifests_HaveVariablesWithDefaults(t *testing.T) {
 				return deploymentOf(t, components(t, provider.file, variables)).Spec.Template.Spec.Containers[0].Args
 			}
 			assert.Subset(t, args(nil), []string{
-				"--concurrency=10", "--v=0", "--feature-gates=MachinePool=true,MachineTaintPropagation=false,TokenRotation=false",
+				"--concurrency=10", "--v=0", "--feature-gates=MachinePool=true,MachineTaintPropagation=false,TokenRotation=false,InPlaceUpdates=false",
 				"--diagnostics-address=:8443", "--insecure-diagnostics=false",
 			})
 			assert.Subset(t, args(map[string]string{
 				"CAPK3S_CONCURRENCY": "50", "CAPK3S_LOG_LEVEL": "5", "EXP_MACHINE_POOL": "false", "EXP_MACHINE_TAINT_PROPAGATION": "true",
 				"CAPI_DIAGNOSTICS_ADDRESS": "localhost:8080", "CAPI_INSECURE_DIAGNOSTICS": "true", "EXP_K3S_TOKEN_ROTATION": "true",
+				"EXP_K3S_IN_PLACE_UPDATES": "true",
 			}), []string{
-				"--concurrency=50", "--v=5", "--feature-gates=MachinePool=false,MachineTaintPropagation=true,TokenRotation=true",
+				"--concurrency=50", "--v=5", "--feature-gates=MachinePool=false,MachineTaintPropagation=true,TokenRotation=true,InPlaceUpdates=true",
 				"--diagnostics-address=localhost:8080", "--insecure-diagnostics=true",
 			})
 		})

@@ -70,8 +70,10 @@ download() {
 	info "Downloading binary for $INSTALL_K3S_VERSION"
 	info "Verifying binary download"
 	info "Installing k3s to $bin_dir/k3s"
-	ln -sf "$sandbox/bin/k3s-emulator" "$bin_dir/k3s"
-	echo "$INSTALL_K3S_VERSION" >"$bin_dir/k3s.version"
+	# Package test/sandbox/release describes the format.
+	{ cat "$sandbox/bin/k3s-launcher" && echo && echo "$INSTALL_K3S_VERSION"; } >"$bin_dir/k3s.new"
+	chmod 755 "$bin_dir/k3s.new"
+	mv -f "$bin_dir/k3s.new" "$bin_dir/k3s"
 }
 
 link_tools() {
@@ -136,7 +138,7 @@ units() {
 
 # Prints a checksum that changes with the binary, the unit or its environment.
 installed_state() {
-	cat "$bin_dir/k3s.version" "$unit_dir/$name.service" "$unit_dir/$name.service.env" 2>/dev/null | cksum
+	cat "$bin_dir/k3s" "$unit_dir/$name.service" "$unit_dir/$name.service.env" 2>/dev/null | cksum
 }
 
 # shellcheck disable=SC2086 # INSTALL_K3S_EXEC must be split into words.
