@@ -39,6 +39,11 @@ var controlPlaneCases = []controlPlaneCase{
 	{"surge in percent", surge(3, intstr.FromString("50%")), refusal{maxSurgePath, "must be the number 0 or 1"}},
 	{"surge as text", surge(3, intstr.FromString("1")), refusal{maxSurgePath, "must be the number 0 or 1"}},
 
+	{"in place", inPlace(controlplanev1.InPlace, 60), refusal{}},
+	{"in place with a short timeout", inPlace(controlplanev1.InPlace, 59), refusal{inPlacePath + ".timeoutSeconds", "greater than or equal to 60"}},
+	{"inPlace without its type", inPlace("", 60), refusal{inPlacePath, "only be set when type is InPlace"}},
+	{"inPlace with a rolling update", inPlace(controlplanev1.RollingUpdate, 60), refusal{inPlacePath, "only be set when type is InPlace"}},
+
 	{"version", version("v1.36.3+k3s1"), refusal{}},
 	{"release candidate", version("v1.37.0-rc2+k3s1"), refusal{}},
 	{"version without v", version("1.36.3+k3s1"), refusal{"spec.version", versionForm}},
@@ -124,6 +129,14 @@ func naming(template string) func(*controlplanev1.KThreesControlPlane) {
 	return func(c *controlplanev1.KThreesControlPlane) { c.Spec.MachineNaming.Template = template }
 }
 
+const inPlacePath = "spec.rollout.strategy.inPlace"
+
+func inPlace(strategy controlplanev1.RolloutStrategyType, timeoutSeconds int32) func(*controlplanev1.KThreesControlPlane) {
+	return func(c *controlplanev1.KThreesControlPlane) {
+		c.Spec.Rollout.Strategy = controlplanev1.RolloutStrategy{Type: strategy, InPlace: controlplanev1.InPlaceSpec{TimeoutSeconds: timeoutSeconds}}
+	}
+}
+
 const taskImagePath = "spec.nodeTasks.imageRepository"
 
 func taskImage(repository string) func(*controlplanev1.KThreesControlPlane) {
@@ -206,6 +219,9 @@ var templateCases = []struct {
 	{"surge of two", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.Rollout.Strategy.RollingUpdate.MaxSurge = ptr.To(intstr.FromInt32(2))
 	}, refusal{"spec.template." + maxSurgePath, "must be the number 0 or 1"}},
+	{"inPlace without its type", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
+		s.Rollout.Strategy.InPlace.Fallback = controlplanev1.FallbackReplace
+	}, refusal{"spec.template." + inPlacePath, "only be set when type is InPlace"}},
 	{"task image with a tag", func(s *controlplanev1.KThreesControlPlaneTemplateResourceSpec) {
 		s.NodeTasks.ImageRepository = "rancher/k3s-upgrade:latest"
 	}, refusal{"spec.template." + taskImagePath, "without a tag or digest"}},
