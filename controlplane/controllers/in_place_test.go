@@ -14,6 +14,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	"github.com/capk3s/capk3s/pkg/certs"
 )
 
 const nextPatch = "v1.36.4+k3s1"
@@ -186,6 +187,21 @@ func TestReportVersions_OmitsAVersionThatCanStillBeRolledBack(t *testing.T) {
 	s.Machines["m0"].Spec.Version = nextPatch
 	reportVersions(s)
 	assert.Equal(t, nextPatch, s.ControlPlane.Status.Version)
+}
+
+func TestDecide_ReportsACARotationThatNeedsTheFallback(t *testing.T) {
+	s := inPlaceScope(1)
+	s.ControlPlane.Spec.Version, s.now = testVersion, testTime.Add(time.Hour)
+	set, err := certs.Reconcile(t.Context(), newCertificatesInput(t))
+	require.NoError(t, err)
+	s.credentials.Certificates = set
+	for after, want := range map[time.Duration]string{
+		-time.Minute: controlplanev1.NotUpdatingReason, time.Minute: controlplanev1.ReplacementRequiredReason, 2 * time.Hour: controlplanev1.NotUpdatingReason,
+	} {
+		s.ControlPlane.Spec.Rollout.RotateCAsAfter = metav1.NewTime(testTime.Add(after))
+		p := decide(s)
+		assert.Equal(t, want, updatingCondition(s, &p).Reason, "%s after the CAs were created", after)
+	}
 }
 
 func TestCredentialsInput_StartsNoCARotationThatCouldNotReplaceTheServers(t *testing.T) {
