@@ -2,7 +2,9 @@ package nodetask
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -40,6 +42,8 @@ type cluster struct {
 	// response is the host's output for requests other than the probe. execErr ends those requests, and probeErr the probe.
 	response          string
 	execErr, probeErr error
+	// command is the last command that ran in the Pod.
+	command []string
 }
 
 func newCluster(t *testing.T) *cluster {
@@ -56,7 +60,8 @@ func newCluster(t *testing.T) *cluster {
 		}
 		return api.Create(ctx, object, options...)
 	}
-	shell := func(_ context.Context, _ []string, stdin io.Reader, stdout, _ io.Writer) error {
+	shell := func(_ context.Context, command []string, stdin io.Reader, stdout, _ io.Writer) error {
+		c.command = command
 		request, err := io.ReadAll(stdin)
 		require.NoError(t, err)
 		response, err := c.response, c.execErr
@@ -105,6 +110,50 @@ func (c *cluster) changePod(change func(*corev1.Pod)) {
 func waiting(reason, message string) corev1.PodStatus {
 	state := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason, Message: message}}
 	return corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{{State: state}}}
+}
+
+func TestRunner_OpensTheImageFileBeforeItEntersTheHost(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t)
+	onHost := []string{"nsenter", "-t", "1", "-m", "--", "/bin/sh", "-c", loader}
+	c.mustRun()
+	assert.Equal(t, onHost, c.command)
+	_, err := c.Run(t.Context(), host, imageTask)
+	require.NoError(t, err)
+	assert.Equal(t, append([]string{"sh", "-c", opener, imageTask.ImageFile}, onHost...), c.command)
+}
+
+func TestRunner_DistinguishesAnAbsentTaskFromAnUnreachableHost(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t)
+	for response, want := range map[string]State{"Absent\n": Absent, "Abs": Pending, "Running\n": Running} {
+		c.response, c.execErr = response, io.EOF
+		status, err := c.Status(t.Context(), host, "a")
+		require.NoError(t, err)
+		assert.Equal(t, want, status.State)
+	}
+}
+
+func TestRunner_ReadsFilesOnceTheResponseIsComplete(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t)
+	const payload = "=dGV4dA==\n-\n"
+	c.response, c.execErr = payload, io.EOF
+	files, done, err := c.Read(t.Context(), host, "/a", "/b")
+	require.NoError(t, err)
+	assert.False(t, done)
+	assert.Empty(t, files)
+
+	c.response += fmt.Sprintf("Succeeded %x\n", sha256.Sum256([]byte(payload)))
+	files, done, err = c.Read(t.Context(), host, "/a", "/b")
+	require.NoError(t, err)
+	assert.True(t, done)
+	assert.Equal(t, map[string][]byte{"/a": []byte("text")}, files)
+
+	c.response = strings.Replace(c.response, "dGV4", "", 1)
+	_, done, err = c.Read(t.Context(), host, "/a", "/b")
+	require.EqualError(t, err, "reading files on Node server: the host's response is incomplete")
+	assert.False(t, done)
 }
 
 func TestRunner_KeepsOnePodUntilClean(t *testing.T) {

@@ -111,6 +111,25 @@ func TestShell_AdmitsOneTask(t *testing.T) {
 	assert.Equal(t, Status{State: Succeeded}, run(t, h, copyTask("a")), "a stopped unit is started again")
 }
 
+func TestShell_ReportsAStatusWithoutInstallingATask(t *testing.T) {
+	t.Parallel()
+	h := taskhost.New(t)
+	state := func(id string) State {
+		status, err := Shell(h.Exec).Status(t.Context(), "", id)
+		require.NoError(t, err)
+		return status.State
+	}
+	before := h.Files("/etc", "/var")
+	assert.Equal(t, Absent, state("a"))
+	assert.Equal(t, before, h.Files("/etc", "/var"))
+
+	h.Write(taskhost.Hold, "")
+	run(t, h, copyTask("a"))
+	assert.Equal(t, []State{Running, Absent}, []State{state("a"), state("b")})
+	h.Remove(taskhost.Hold)
+	assert.Equal(t, Succeeded, state("a"), "a stopped unit is started again")
+}
+
 func TestShell_ResumesAfterAPowerCutAtEveryStep(t *testing.T) {
 	t.Parallel()
 	h := taskhost.New(t)
@@ -233,7 +252,7 @@ func TestScriptsAndUnit_PassTheLinters(t *testing.T) {
 	run(t, h, copyTask("a"))
 	request, err := runRequest("", copyTask("a"))
 	require.NoError(t, err)
-	for _, script := range []string{loader, request.script, h.Read(taskDir + "/run.sh"), h.Read(taskDir + "/script"), h.Read("/test/bin/systemctl")} {
+	for _, script := range []string{loader, opener, request.script, h.Read(taskDir + "/run.sh"), h.Read(taskDir + "/script"), h.Read("/test/bin/systemctl")} {
 		taskhost.Shellcheck(t, script)
 	}
 	assert.Empty(t, h.Run("systemd-analyze", "verify", "--man=no", "/etc/systemd/system/capk3s-task.service"))

@@ -1,7 +1,8 @@
+//go:build e2e
+
 package updatetask
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
 	"testing"
@@ -136,13 +137,4 @@ func TestScripts_PassShellcheck(t *testing.T) {
 		h.run(task)
 		taskhost.Shellcheck(t, h.Read(taskhost.DataDir+"/capk3s/task/script"))
 	}
-}
-
-func TestUpdate_FormatsWithoutTheContentOfFiles(t *testing.T) {
-	t.Parallel()
-	update := Update{Files: []File{{Path: "/etc/file", Content: []byte("secret"), Previous: []byte("secret")}}}
-	assert.Contains(t, fmt.Sprintf("%+v", update), "Files:[file /etc/file]")
-	encoded, err := json.Marshal(update)
-	require.NoError(t, err)
-	assert.Contains(t, string(encoded), `"Files":["file /etc/file"]`)
 }

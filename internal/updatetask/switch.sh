@@ -31,7 +31,8 @@ each_unpacked() {
 	done
 }
 
-sync_tree() {
+seal_unpacked() {
+	relabel -R "$1"
 	find "$1" "${1%/*}" ! -type l -exec sync {} + || cannot_write "$1"
 }
 
@@ -40,9 +41,9 @@ sync_tree() {
 unpack() {
 	[ ! -e "$state/unpacking" ] || each_unpacked remove
 	write "$state/unpacking" "$(ls "$TASK_DATA_DIR/data" 2>/dev/null)"
-	timeout 600 "$binary.capk3s-next" kubectl version --client >/dev/null ||
+	(umask 022 && timeout 600 "$binary.capk3s-next" kubectl version --client >/dev/null) ||
 		fail BadBinary "K3s $version cannot unpack and run its programs. For details, run journalctl -u capk3s-task on the host."
-	each_unpacked sync_tree
+	each_unpacked seal_unpacked
 	remove "$state/unpacking"
 }
 

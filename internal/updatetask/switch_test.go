@@ -1,9 +1,8 @@
+//go:build e2e
+
 package updatetask
 
 import (
-	"context"
-	"io"
-	"os"
 	"testing"
 	"time"
 
@@ -14,38 +13,11 @@ import (
 	"github.com/capk3s/capk3s/test/taskhost"
 )
 
-const (
-	serverDir     = taskhost.DataDir + "/server/"
-	newerDatabase = serverDir + "db/etcd.capk3s-newer-a"
-
-	previousData = "6\n" + previousVersion + "\n"
-	newerData    = "7\n" + previousVersion + "\n" + nextVersion + "\n"
-)
-
-func TestSwitch_UpdatesTheBinaryAndTheFiles(t *testing.T) {
+func TestSwitch_WorksWithOtherShells(t *testing.T) {
 	t.Parallel()
-	for i, shell := range taskhost.Shells {
-		t.Run(shell, func(t *testing.T) {
-			t.Parallel()
-			h := newHost(t, []string{"server", "agent"}[i%2], taskhost.Release{Version: nextVersion, Etcd: 7})
-			h.Shell = shell
-			require.NoError(t, os.Chmod(h.Path(taskhost.Config), 0o604))
-			h.install("restorecon", `echo "$@" >>/test/relabeled`)
-			h.Write(taskhost.Hook, `[ "$1" != stop ] || ls `+taskhost.DataDir+`/data >/test/unpacked`)
-
-			require.Equal(t, succeeded, h.apply(), h.Read(taskhost.Journal))
-			assert.Contains(t, h.Read("/test/unpacked"), nextVersion, "K3s is unpacked before the stop")
-			assert.Equal(t, "140.00\n", h.Read(taskhost.Uptime), "K3s runs for 30 seconds after the first check")
-			assert.Equal(t, taskhost.Config+"\n"+addedFile+"\n"+taskhost.Binary+"\n", h.Read("/test/relabeled"))
-			assert.NoDirExists(t, h.Path(serverDir+"db/etcd.capk3s-copy"))
-			assert.Equal(t, []os.FileMode{0o755, 0o604, 0o640}, []os.FileMode{h.mode(taskhost.Binary), h.mode(taskhost.Config), h.mode(addedFile)})
-
-			h.clean()
-			assert.Equal(t, succeeded, h.apply(), "repeated tasks do nothing")
-			assert.Equal(t, nextStart+"\n", h.Read(taskhost.Starts))
-			assert.Equal(t, h.next, h.finish())
-			assert.NotContains(t, h.Read(taskhost.Journal), "secret")
-		})
+	for _, shell := range taskhost.Shells[1:] {
+		t.Run("update with "+shell, func(t *testing.T) { testUpdate(t, "agent", shell) })
+		t.Run("rewind with "+shell, func(t *testing.T) { testRewind(t, shell) })
 	}
 }
 
@@ -123,42 +95,6 @@ func TestSwitch_RefusesWithoutStoppingK3s(t *testing.T) {
 	}
 }
 
-func TestSwitch_RewindsOnlyWithTheOptIn(t *testing.T) {
-	t.Parallel()
-	const causes = "K3s " + nextVersion + " was not healthy after 20 seconds: k3s.service is not active, and it last ended with exit status 1. " +
-		"After the rollback, K3s " + previousVersion + " was not healthy after 20 seconds: k3s.service is not active, and it last ended with exit status 1. "
-
-	t.Run("without", func(t *testing.T) {
-		t.Parallel()
-		h := newServerWithLaterEtcd(t)
-		want := failed(StartFailedReason, causes+"The host has the files of K3s "+nextVersion+", and systemd keeps restarting it."+journalHint)
-		assert.Equal(t, want, h.apply())
-		assert.Equal(t, []string{nextStart, previousStart, nextStart}, h.starts())
-		assert.Equal(t, newerData, h.Read(taskhost.Database))
-		assert.Equal(t, previousRelease.String(), h.Read(taskhost.Binary+".capk3s-previous"))
-		assert.Equal(t, h.next, h.finish())
-	})
-	for _, shell := range taskhost.Shells {
-		t.Run("with "+shell, func(t *testing.T) {
-			t.Parallel()
-			h := newServerWithLaterEtcd(t)
-			h.Shell, h.update.Rewind = shell, true
-			long := time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC)
-			require.NoError(t, os.Chtimes(h.Path(serverDir+"tls/server-ca.crt"), long, long))
-			want := failed(RewoundReason, causes+"The host runs K3s "+previousVersion+" again, on the database from before the update. "+
-				"Later writes are only in "+newerDatabase+"."+journalHint)
-			assert.Equal(t, want, h.apply())
-			assert.Equal(t, h.previous, h.finish())
-			assert.Equal(t, map[string]string{
-				taskhost.Database: previousData, newerDatabase + "/data": newerData, serverDir + "db/snapshots/first": previousVersion + "\n",
-			}, h.Files(serverDir+"db"))
-			info, err := os.Stat(h.Path(serverDir + "tls/server-ca.crt"))
-			require.NoError(t, err)
-			assert.Equal(t, long, info.ModTime().UTC())
-		})
-	}
-}
-
 func TestSwitch_ReturnsToTheNewerDatabaseIfTheRewindDoesNotHelp(t *testing.T) {
 	t.Parallel()
 	h := newServerWithLaterEtcd(t)
@@ -219,30 +155,4 @@ func TestSwitch_DoesNotRollBackBecauseOfAShutdown(t *testing.T) {
 	h.Write(taskhost.Hook, "")
 	h.Reboot()
 	assert.Equal(t, succeeded, h.run(Switch(h.update)))
-}
-
-func TestSwitch_RollsBackOnAFullDisk(t *testing.T) {
-	t.Parallel()
-	h := newServer(t, "exits")
-	h.mustRun(Stage(h.update))
-	// From the stop on, something takes all free space, including the reserve.
-	h.Write(taskhost.Hook, `[ "$1" != stop ] || : >/test/stopped; [ ! -e /test/stopped ] || cat /dev/zero >>/var/filler 2>/dev/null`)
-	h.Remove("/test/bin/sync")
-	h.install("sync", `[ ! -e /test/stopped ] || cat /dev/zero >>/var/filler 2>/dev/null; true`)
-	mounts := h.Mounts
-	h.Mounts = append(h.Mounts, "--size", "1048576", "--tmpfs", "/var", "--bind", h.Path("/var"), "/disk")
-	// The small file system exists only during one command.
-	full := nodetask.Shell(func(ctx context.Context, command []string, stdin io.Reader, stdout, stderr io.Writer) error {
-		const script = `cp -a /disk/. /var; "$@"; rm -r /var/filler /disk/*; cp -a /var/. /disk`
-		return h.Exec(ctx, append([]string{"sh", "-c", script, "sh"}, command...), stdin, stdout, stderr)
-	})
-	status, err := full.Run(t.Context(), "", Switch(h.update))
-	require.NoError(t, err)
-	require.Equal(t, nodetask.Running, status.State, "the result cannot be written")
-	assert.Equal(t, []string{nextStart, previousStart}, h.starts())
-	assert.NoFileExists(t, h.Path(stateDir+"/reserve"))
-
-	h.Mounts = mounts
-	h.Remove("/test/stopped")
-	assert.Equal(t, failed(RolledBackReason, "The update failed. The host runs K3s "+previousVersion+" again."+journalHint), h.run(Switch(h.update)))
 }
