@@ -37,6 +37,8 @@ type ManagementOptions struct {
 	Address string
 	// OperatorArgs are added to the operator's command line.
 	OperatorArgs []string
+	// CoreArgs are added to the command line of Cluster API core.
+	CoreArgs []string
 	// NoOperator leaves the operator's process to the caller. Its components
 	// are installed all the same.
 	NoOperator bool

@@ -233,11 +233,11 @@ func (m *Management) startCore(ctx context.Context) error {
 	health := net.JoinHostPort(m.options.Address, "9440")
 	m.Core, err = m.start(ctx, "cluster-api-core", "cluster-api-core",
 		[]string{"POD_NAMESPACE=capi-system", "POD_NAME=capi-controller-manager", "POD_UID=00000000-0000-0000-0000-000000000000"},
-		[]string{
+		append([]string{
 			"--kubeconfig=" + kubeconfig, "--leader-elect=false", "--feature-gates=ClusterTopology=true,MachinePool=true",
 			"--webhook-port=" + m.webhookPort(), "--webhook-cert-dir=" + m.path("webhook"),
 			"--health-addr=" + health, "--diagnostics-address=" + net.JoinHostPort(m.options.Address, "8081"), "--insecure-diagnostics",
-		},
+		}, m.options.CoreArgs...),
 		func(ctx context.Context) error {
 			return errors.Join(getOK(ctx, "http://"+health+"/readyz"), getOK(ctx, "http://"+health+"/healthz"))
 		})
