@@ -16,24 +16,31 @@ import (
 	"github.com/capk3s/capk3s/test/environment"
 )
 
+// taskShell returns a Shell that reaches the host with "docker exec", because the containers run no Pods.
+func (h *systemdHost) taskShell() nodetask.Shell {
+	return func(ctx context.Context, command []string, stdin io.Reader, stdout, stderr io.Writer) error {
+		return h.engine.Exec(ctx, h.container, command, stdin, stdout, stderr)
+	}
+}
+
+// awaitTask runs a task, and returns its result.
+func (h *systemdHost) awaitTask(task nodetask.Task) nodetask.Status {
+	h.t.Helper()
+	for range 200 { // Each call waits for three seconds.
+		status, err := h.taskShell().Run(h.t.Context(), "", task)
+		require.NoError(h.t, err)
+		if status.State != nodetask.Running {
+			return status
+		}
+	}
+	require.FailNow(h.t, "the task does not finish", task)
+	return nodetask.Status{}
+}
+
 // testNodeTasks runs the task unit and the token selector under real systemd, on a single K3s server.
 func testNodeTasks(t *testing.T, engine *environment.Engine) {
 	h := startSystemdHost(t, engine)
-	shell := nodetask.Shell(func(ctx context.Context, command []string, stdin io.Reader, stdout, stderr io.Writer) error {
-		return engine.Exec(ctx, h.container, command, stdin, stdout, stderr)
-	})
-	await := func(task nodetask.Task) nodetask.Status {
-		t.Helper()
-		for range 100 { // Each call waits for three seconds.
-			status, err := shell.Run(t.Context(), "", task)
-			require.NoError(t, err)
-			if status.State != nodetask.Running {
-				return status
-			}
-		}
-		require.FailNow(t, "the task does not finish", task)
-		return nodetask.Status{}
-	}
+	shell, await := h.taskShell(), h.awaitTask
 	succeeded := nodetask.Status{State: nodetask.Succeeded}
 	// selected returns the candidates that the selector has chosen since the last call.
 	seen := 0

@@ -20,6 +20,7 @@ func TestDocker(t *testing.T) {
 	t.Cleanup(func() { assert.NoError(t, engine.Stop()) })
 	t.Run("systemd behaves as recorded", func(t *testing.T) { testSystemd(t, engine) })
 	t.Run("node tasks", func(t *testing.T) { testNodeTasks(t, engine) })
+	t.Run("in-place update", func(t *testing.T) { testInPlaceUpdate(t, engine) })
 	t.Run("clusters", func(t *testing.T) { testClusters(t, engine) })
 }
 

@@ -70,8 +70,10 @@ download() {
 	info "Downloading binary for $INSTALL_K3S_VERSION"
 	info "Verifying binary download"
 	info "Installing k3s to $bin_dir/k3s"
-	ln -sf "$sandbox/bin/k3s-emulator" "$bin_dir/k3s"
-	echo "$INSTALL_K3S_VERSION" >"$bin_dir/k3s.version"
+	# Package test/sandbox/release describes the format.
+	{ cat "$sandbox/bin/k3s-launcher" && echo && echo "$INSTALL_K3S_VERSION"; } >"$bin_dir/k3s.new"
+	chmod 755 "$bin_dir/k3s.new"
+	mv -f "$bin_dir/k3s.new" "$bin_dir/k3s"
 }
 
 link_tools() {
@@ -105,7 +107,6 @@ WantedBy=multi-user.target
 [Service]
 Type=${INSTALL_K3S_TYPE:-notify}
 Environment=K3S_KUBE_APISERVER=$sandbox/bin/kube-apiserver
-Environment=K3S_VERSION=$version
 EnvironmentFile=-/etc/default/%N
 EnvironmentFile=-/etc/sysconfig/%N
 EnvironmentFile=-$unit_dir/$name.service.env
@@ -136,7 +137,7 @@ units() {
 
 # Prints a checksum that changes with the binary, the unit or its environment.
 installed_state() {
-	cat "$bin_dir/k3s.version" "$unit_dir/$name.service" "$unit_dir/$name.service.env" 2>/dev/null | cksum
+	cat "$bin_dir/k3s" "$unit_dir/$name.service" "$unit_dir/$name.service.env" 2>/dev/null | cksum
 }
 
 # shellcheck disable=SC2086 # INSTALL_K3S_EXEC must be split into words.
@@ -158,7 +159,6 @@ true | binary)
 	;;
 *) download ;;
 esac
-version=$(cat "$bin_dir/k3s.version" 2>/dev/null || echo "$INSTALL_K3S_VERSION")
 link_tools
 mkdir -p "$unit_dir"
 write_env_file "$unit_dir/$name.service.env"

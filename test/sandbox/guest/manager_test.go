@@ -47,7 +47,7 @@ func TestStart_FailsWhenFirstAttemptExitsAndRetriesAllTheSame(t *testing.T) {
 	require.Equal(t, 1, response.Code)
 	require.Contains(t, response.Stderr, "Job for k3s.service failed because the control process exited with error code.")
 	require.Eventually(t, func() bool { return m.do("is-active k3s").Code == 0 }, patience, 10*time.Millisecond)
-	require.Equal(t, "1\n3\n", m.do("show k3s -p NRestarts,ExecMainStatus --value").Stdout)
+	require.Equal(t, "1\n0\n", m.do("show k3s -p NRestarts,ExecMainStatus --value").Stdout, "a new main process resets the status")
 }
 
 func TestStart_ExitZeroBeforeReadyIsAProtocolFailure(t *testing.T) {
