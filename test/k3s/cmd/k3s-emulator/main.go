@@ -1,5 +1,5 @@
 // Command k3s-emulator plays the parts of K3s that joining, running and leaving
-// a cluster are made of. It is installed as `k3s` on the machines of the tests.
+// a cluster are made of. On the machines of the tests, k3s-launcher executes it.
 package main
 
 import (
@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"runtime"
 	"syscall"
 
@@ -47,7 +48,7 @@ func run(ctx context.Context, args []string) error {
 	}
 	switch args[0] {
 	case "--version", "-v":
-		fmt.Printf("k3s version %s (emulator)\ngo version %s\n", version.Current(), runtime.Version())
+		fmt.Printf("%s version %s (emulator)\ngo version %s\n", filepath.Base(os.Args[0]), version.Current(), runtime.Version())
 		return nil
 	case "--help", "-h", "help":
 		fmt.Print(usage)

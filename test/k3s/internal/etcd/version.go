@@ -3,7 +3,7 @@ package etcd
 import (
 	"context"
 	"fmt"
-	"math"
+	"slices"
 	"strconv"
 
 	"github.com/sirupsen/logrus"
@@ -65,8 +65,16 @@ func (s *Server) PublishVersion(ctx context.Context) error {
 	return s.raiseClusterVersion(ctx)
 }
 
-// raiseClusterVersion sets the cluster version to the lowest version of all members, if that is the next minor version. It
-// changes nothing while a member is unreachable.
+// decideClusterVersion returns the lowest version of the members if that is the next minor version, or else the current cluster
+// version. Zero means that a version is unknown.
+func decideClusterVersion(cluster int, members []int) int {
+	if lowest := slices.Min(members); cluster == 0 || lowest == cluster+1 {
+		return lowest
+	}
+	return cluster
+}
+
+// raiseClusterVersion updates the cluster version. It changes nothing while a member is unreachable.
 func (s *Server) raiseClusterVersion(ctx context.Context) error {
 	cluster, err := s.localVersion(ctx, clusterVersionKey)
 	if err != nil || cluster >= version.EtcdMinor() {
@@ -76,15 +84,14 @@ func (s *Server) raiseClusterVersion(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	lowest := math.MaxInt
-	for _, member := range list.Members {
-		minor, err := s.localVersion(ctx, memberVersionPrefix+member.Name)
-		if err != nil {
+	members := make([]int, len(list.Members))
+	for i, member := range list.Members {
+		if members[i], err = s.localVersion(ctx, memberVersionPrefix+member.Name); err != nil {
 			return err
 		}
-		lowest = min(lowest, minor)
 	}
-	if lowest == 0 || cluster != 0 && lowest != cluster+1 {
+	next := decideClusterVersion(cluster, members)
+	if next == cluster {
 		return nil
 	}
 	for _, member := range list.Members {
@@ -92,7 +99,7 @@ func (s *Server) raiseClusterVersion(ctx context.Context) error {
 			return nil //nolint:nilerr // The leader tries again.
 		}
 	}
-	logrus.Infof("Updating etcd cluster version to 3.%d", lowest)
-	_, err = s.client.Put(ctx, clusterVersionKey, strconv.Itoa(lowest))
+	logrus.Infof("Updating etcd cluster version to 3.%d", next)
+	_, err = s.client.Put(ctx, clusterVersionKey, strconv.Itoa(next))
 	return err
 }

@@ -78,8 +78,8 @@ func (ca *CA) Sign(req Request, key crypto.PublicKey) ([]byte, error) {
 	return encode(append([]*x509.Certificate{cert}, ca.Chain...)), nil
 }
 
-// ensureLeaf issues a certificate into files, unless the one that is there was
-// signed by the same CA, has the same names and is good for 120 days more.
+// ensureLeaf issues a certificate with a new key, unless the existing one was signed by the same CA, has all the names, and is
+// valid for 120 more days. It follows createClientCertKey in K3s' pkg/daemons/control/deps/deps.go.
 func ensureLeaf(ca *CA, req Request, certPath, keyPath string) error {
 	key, err := LoadOrCreateKey(keyPath)
 	if err != nil {
@@ -88,6 +88,12 @@ func ensureLeaf(ca *CA, req Request, certPath, keyPath string) error {
 	if current(ca, req, certPath, key) {
 		return nil
 	}
+	if err := os.Remove(keyPath); err != nil {
+		return err
+	}
+	if key, err = LoadOrCreateKey(keyPath); err != nil {
+		return err
+	}
 	content, err := ca.Sign(req, key.Public())
 	if err != nil {
 		return err
@@ -95,16 +101,37 @@ func ensureLeaf(ca *CA, req Request, certPath, keyPath string) error {
 	return write(certPath, content, 0o644)
 }
 
-func current(ca *CA, req Request, certPath string, key crypto.Signer) bool {
-	raw, err := os.ReadFile(certPath)
+// readLeaf returns the first certificate in a file, or nil if there is none.
+func readLeaf(path string) *x509.Certificate {
+	raw, err := os.ReadFile(path)
 	if err != nil {
-		return false
+		return nil
 	}
 	certs, err := token.ParseBundle(raw)
 	if err != nil {
+		return nil
+	}
+	return certs[0]
+}
+
+// listenerNames adds the names that the listener's certificate already has, because K3s' dynamiclistener never removes one.
+func listenerNames(f Files, configured []string) []string {
+	names := slices.Clone(configured)
+	path, _ := f.Leaf("k3s-serving")
+	if cert := readLeaf(path); cert != nil {
+		names = append(names, cert.DNSNames...)
+		for _, ip := range cert.IPAddresses {
+			names = append(names, ip.String())
+		}
+	}
+	return names
+}
+
+func current(ca *CA, req Request, certPath string, key crypto.Signer) bool {
+	cert := readLeaf(certPath)
+	if cert == nil {
 		return false
 	}
-	cert := certs[0]
 	public, ok := key.Public().(interface{ Equal(crypto.PublicKey) bool })
 	if !ok || !public.Equal(cert.PublicKey) {
 		return false
@@ -145,7 +172,7 @@ func EnsureLeaves(f Files, names Names) error {
 		{f.ClientCA, f.ClientCAKey, "client-supervisor", Request{CommonName: "system:k3s-supervisor", Organization: []string{"system:masters"}, Usages: client}},
 		{f.RequestHeaderCA, f.RequestHeaderCAKey, "client-auth-proxy", Request{CommonName: "system:auth-proxy", Usages: client}},
 		{f.ServerCA, f.ServerCAKey, "serving-kube-apiserver", Request{CommonName: "kube-apiserver", Names: slices.Concat(node, names.Service), Usages: server}},
-		{f.ServerCA, f.ServerCAKey, "k3s-serving", Request{CommonName: "k3s", Organization: []string{"k3s"}, Names: names.Supervisor, Usages: server}},
+		{f.ServerCA, f.ServerCAKey, "k3s-serving", Request{CommonName: "k3s", Organization: []string{"k3s"}, Names: listenerNames(f, names.Supervisor), Usages: server}},
 		{f.ETCDServerCA, f.ETCDServerCAKey, "etcd/server-client", Request{CommonName: "etcd-server", Names: slices.Concat(node, []string{"kine.sock"}), Usages: both}},
 		{f.ETCDPeerCA, f.ETCDPeerCAKey, "etcd/peer-server-client", Request{CommonName: "etcd-peer", Names: node, Usages: both}},
 		{f.ETCDServerCA, f.ETCDServerCAKey, "etcd/client", Request{CommonName: "etcd-client", Usages: client}},

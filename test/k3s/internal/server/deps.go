@@ -33,6 +33,9 @@ func (s *server) generateFiles() error {
 	if err := pki.EnsureLeaves(s.files, names); err != nil {
 		return err
 	}
+	if err := s.writeLocalKubeconfig(); err != nil {
+		return err
+	}
 	passwords, err := s.preparePasswords()
 	if err != nil {
 		return err
@@ -82,6 +85,13 @@ func (s *server) encryptionConfig() error {
 	return os.WriteFile(s.files.EncryptionConfig, content, 0o600)
 }
 
+// writeLocalKubeconfig writes cred/admin.kubeconfig, which bypasses the supervisor and refers to the certificates by their paths.
+func (s *server) writeLocalKubeconfig() error {
+	cert, key := s.files.Leaf("client-admin")
+	url := fmt.Sprintf("https://127.0.0.1:%d", s.cfg.Server.Control.APIServerPort)
+	return pki.WriteKubeconfig(filepath.Join(s.files.CredDir, "admin.kubeconfig"), url, s.files.ServerCA, cert, key)
+}
+
 // writeKubeconfig writes the administrator's kubeconfig.
 func (s *server) writeKubeconfig() error {
 	certFile, keyFile := s.files.Leaf("client-admin")
@@ -103,9 +113,6 @@ func (s *server) writeKubeconfig() error {
 	kubeconfig.CurrentContext = "default"
 	raw, err := clientcmd.Write(*kubeconfig)
 	if err != nil {
-		return err
-	}
-	if err := os.WriteFile(filepath.Join(s.files.CredDir, "admin.kubeconfig"), raw, 0o600); err != nil {
 		return err
 	}
 	path := s.cfg.Server.KubeconfigPath
