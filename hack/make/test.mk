@@ -135,7 +135,12 @@ chaos: deps test-binaries ## Run random operations on a cluster (OPS=20; SEED=0 
 	$(GO_TEST_E2E) -count=1 -timeout 0 -v -run '^TestChaos_' $(GO_TEST_FLAGS) ./test/e2e/... -chaos.operations $(OPS) -chaos.seed $(SEED)
 
 # Like PROGRAMS_CHECKSUM, K3S_CHECKSUM invalidates cached test results when the binaries change.
-K3S_CHECKSUM = $$(cat $(BIN)/s3-server $(or $(K3S_BINARY),$(BIN)/k3s-emulator $(KUBEBUILDER_ASSETS)/kube-apiserver) | sha256sum)
+EMULATOR_BINARIES = $(BIN)/k3s-launcher $(BIN)/k3s-emulator $(KUBEBUILDER_ASSETS)/kube-apiserver
+K3S_CHECKSUM = $$(cat $(BIN)/s3-server $(or $(K3S_BINARY),$(EMULATOR_BINARIES)) $(K3S_PREVIOUS_BINARY) $(K3S_OLDER_ETCD_BINARY) | sha256sum)
+
+# The conformance cases that replace a real K3s binary start with these older releases. See docs/testing.md.
+export override K3S_PREVIOUS_BINARY := $(abspath $(K3S_PREVIOUS_BINARY))
+export override K3S_OLDER_ETCD_BINARY := $(abspath $(K3S_OLDER_ETCD_BINARY))
 
 .PHONY: conformance
 conformance: deps test-binaries ## Run the conformance cases against the K3s emulator, or K3S_BINARY=/path/to/k3s

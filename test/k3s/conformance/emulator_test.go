@@ -76,6 +76,8 @@ func TestEmulatorNodes(t *testing.T) {
 		assert.Equal(t, 403, worker.Get(t, s1.url("/v1-k3s/server-bootstrap")).Code)
 		assert.Equal(t, 403, worker.Get(t, s1.url("/db/info")).Code)
 	})
+	basis.Run(t, "kubectl", basis.Derived("In-place updates", "pkg/agent/config/config.go", "pkg/kubectl/main.go"),
+		func(t *testing.T) { kubectlOnAgent(t, w1) })
 	basis.Run(t, "deleted pod", basis.Derived("Draining and deleting Machines", "kubernetes/pkg/kubelet/status/status_manager.go"),
 		func(t *testing.T) { deletedPod(t, kube, "e22") })
 	basis.Run(t, "duplicate name", basis.Derived("Joining workers", "pkg/agent/config/config.go", "pkg/nodepassword/validate.go"), func(t *testing.T) {

@@ -22,6 +22,8 @@ type machine struct {
 	name string
 	ip   string
 	dir  string
+	// binary is the K3s that the machine starts.
+	binary string
 	// owner is the test that the machine's processes live as long as.
 	owner *testing.T
 }
@@ -40,10 +42,11 @@ exec "$@"`
 func newMachine(t *testing.T, prefix string, number int) *machine {
 	t.Helper()
 	m := &machine{
-		name:  fmt.Sprintf("%s%d", prefix, number),
-		ip:    fmt.Sprintf("10.99.0.%d", number),
-		dir:   t.TempDir(),
-		owner: t,
+		name:   fmt.Sprintf("%s%d", prefix, number),
+		ip:     fmt.Sprintf("10.99.0.%d", number),
+		dir:    t.TempDir(),
+		binary: binary,
+		owner:  t,
 	}
 	link := fmt.Sprintf("v%d", number)
 	for _, command := range [][]string{
@@ -134,6 +137,11 @@ func (m *machine) writeConfig(t *testing.T, content settings) {
 	require.NoError(t, os.WriteFile(m.path("etc", "rancher", "k3s", "config.yaml"), raw, 0o600))
 }
 
+// enter returns the arguments with which ip runs a command on the machine.
+func (m *machine) enter(command ...string) []string {
+	return append([]string{"netns", "exec", m.name, "unshare", "--mount", "--uts", "sh", "-c", inside, "sh", m.name, m.dir}, command...)
+}
+
 // process is a running K3s.
 type process struct {
 	cmd    *exec.Cmd
@@ -153,8 +161,7 @@ func (m *machine) startWithEnv(t *testing.T, env []string, args ...string) *proc
 	output, err := os.Create(logFile)
 	require.NoError(t, err)
 	defer func() { _ = output.Close() }()
-	command := append([]string{"netns", "exec", m.name, "unshare", "--mount", "--uts", "sh", "-c", inside, "sh", m.name, m.dir, binary}, args...)
-	cmd := exec.Command("ip", command...)
+	cmd := exec.Command("ip", m.enter(append([]string{m.binary}, args...)...)...)
 	cmd.Stdout, cmd.Stderr = output, output
 	// As in the machines of the test environment.
 	cmd.Env = append(append(os.Environ(), "GOMAXPROCS=1"), env...)

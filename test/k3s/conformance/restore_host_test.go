@@ -64,7 +64,7 @@ func runRestoreScript(t *testing.T, m *machine, snapshot string, config settings
 	require.NoError(t, os.Symlink(binary, m.path("var", "k3s")))
 	m.put(t, "environment", "INSTALL_K3S_BIN_DIR=/var\n")
 	script := m.put(t, "restore.sh", m.read(t, filepath.Join(checkout.Root(), "bootstrap", "internal", "bootdata", "restore.sh")))
-	out, err := exec.CommandContext(t.Context(), "ip", "netns", "exec", m.name, "unshare", "--mount", "--uts", "sh", "-c", inside, "sh", m.name, m.dir,
-		"sh", script, "/var/lib/rancher/k3s", m.put(t, "snapshot", snapshot), m.url("")).CombinedOutput()
+	out, err := exec.CommandContext(t.Context(), "ip",
+		m.enter("sh", script, "/var/lib/rancher/k3s", m.put(t, "snapshot", snapshot), m.url(""))...).CombinedOutput()
 	require.NoError(t, err, tail(string(out), 20))
 }

@@ -31,7 +31,8 @@ func Observed(on Observation, fact string) Mark {
 }
 
 // Derived marks a case with at least one assertion that was only read from source. The feature is the part of the product
-// that depends on the case. Files are paths in k3s-io/k3s, or in kubernetes/kubernetes if they begin with "kubernetes/".
+// that depends on the case. Files are paths in k3s-io/k3s, unless they begin with the name of a different repository:
+// kubernetes, etcd or dynamiclistener.
 func Derived(feature string, files ...string) Mark {
 	return Mark{"derived from " + strings.Join(files, ", ") + "; needed for: " + feature}
 }

@@ -113,7 +113,7 @@ func (s *scan) walk(root ast.Node, path string, inCase bool, stack []*ast.FuncDe
 	})
 }
 
-var sourceFile = regexp.MustCompile(`^(kubernetes/)?(pkg|cmd)/[\w/]+\.go$`)
+var sourceFile = regexp.MustCompile(`^((kubernetes/)?(pkg|cmd)|etcd/server|dynamiclistener)/[\w/]+\.go$`)
 
 func (s *scan) readCase(run *ast.CallExpr, path string) markedCase {
 	found := markedCase{name: path + "/" + s.literal(run.Args[1])}
