@@ -168,7 +168,7 @@ func TestReleases_ReplaceK3sOnAMachineWhileContainersRun(t *testing.T) {
 		{release.ExitsAtStart, "Error: this release is broken"},
 		{release.NeverReady, "never becomes ready"},
 		{release.KubeletExits, "kubelet exited: this release is broken"},
-		{release.UpgradesEtcdAndExits, "Updating etcd cluster version to 3.7"},
+		{release.UpgradesEtcdAndExits, "Updated etcd cluster version to 3.7"},
 		{release.Good, "invalid downgrade"},
 	} {
 		h.install(newer, step.defect)

@@ -99,7 +99,9 @@ func (s *Server) raiseClusterVersion(ctx context.Context) error {
 			return nil //nolint:nilerr // The leader tries again.
 		}
 	}
-	logrus.Infof("Updating etcd cluster version to 3.%d", next)
-	_, err = s.client.Put(ctx, clusterVersionKey, strconv.Itoa(next))
-	return err
+	if _, err := s.client.Put(ctx, clusterVersionKey, strconv.Itoa(next)); err != nil {
+		return err
+	}
+	logrus.Infof("Updated etcd cluster version to 3.%d", next)
+	return nil
 }
