@@ -107,7 +107,6 @@ WantedBy=multi-user.target
 [Service]
 Type=${INSTALL_K3S_TYPE:-notify}
 Environment=K3S_KUBE_APISERVER=$sandbox/bin/kube-apiserver
-Environment=K3S_VERSION=$version
 EnvironmentFile=-/etc/default/%N
 EnvironmentFile=-/etc/sysconfig/%N
 EnvironmentFile=-$unit_dir/$name.service.env
@@ -160,7 +159,6 @@ true | binary)
 	;;
 *) download ;;
 esac
-version=$(cat "$bin_dir/k3s.version" 2>/dev/null || echo "$INSTALL_K3S_VERSION")
 link_tools
 mkdir -p "$unit_dir"
 write_env_file "$unit_dir/$name.service.env"
