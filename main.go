@@ -111,6 +111,9 @@ func run() error {
 	if err != nil {
 		return err
 	}
+	if err := addHooks(ctx, mgr, opts); err != nil {
+		return err
+	}
 	if err := addVersions(ctx, mgr, opts, addControllers); err != nil {
 		return err
 	}
@@ -134,7 +137,7 @@ func parseFlags(args []string) (*options, error) {
 	fs.StringVar(&o.namespace, "namespace", "", "The namespace to watch. If empty, all namespaces are watched.")
 	fs.StringVar(&o.watchFilter, "watch-filter", "", "Reconcile only objects whose cluster.x-k8s.io/watch-filter label has this value. If empty, all objects are reconciled.")
 	fs.StringVar(&o.healthAddr, "health-addr", ":9440", "The address that the health and readiness endpoints bind to.")
-	fs.IntVar(&o.webhookPort, "webhook-port", 9443, "The port of the conversion webhook. Set to 0 to disable the webhook if the CRDs have only the current API version.")
+	fs.IntVar(&o.webhookPort, "webhook-port", 9443, "The port of the conversion webhook and the in-place update hooks. Set to 0 to disable both if the CRDs have only the current API version.")
 	fs.StringVar(&o.webhookCertDir, "webhook-cert-dir", "/tmp/k8s-webhook-server/serving-certs/",
 		"The directory with the webhook's tls.crt and tls.key. The webhook starts when both files exist.")
 	fs.IntVar(&o.concurrency, "concurrency", 10, "The maximum number of objects of each kind to reconcile at the same time.")
@@ -269,13 +272,39 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if err != nil {
 		return fmt.Errorf("adding the control plane provider: %w", err)
 	}
-	return (&controlplanecontrollers.WorkerTokenReconciler{
+	return addWorkerControllers(ctx, mgr, o, clusterCache)
+}
+
+// addWorkerControllers adds the controllers of the control plane provider that act on worker Machines.
+func addWorkerControllers(ctx context.Context, mgr ctrl.Manager, o *options, clusterCache clustercache.ClusterCache) error {
+	controllerOptions := controller.Options{MaxConcurrentReconciles: o.concurrency}
+	err := (&controlplanecontrollers.WorkerTokenReconciler{
 		Client:           mgr.GetClient(),
 		APIReader:        mgr.GetAPIReader(),
 		ClusterCache:     clusterCache,
 		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("workertoken"), mgr.GetLogger()),
 		WatchFilterValue: o.watchFilter,
 	}).SetupWithManager(ctx, mgr, controllerOptions)
+	if err != nil || !feature.Gates.Enabled(feature.InPlaceUpdates) {
+		return err
+	}
+	return (&controlplanecontrollers.WorkerUpdateReconciler{
+		Client:           mgr.GetClient(),
+		APIReader:        mgr.GetAPIReader(),
+		ClusterCache:     clusterCache,
+		Recorder:         eventlog.Recorder(mgr.GetEventRecorder("workerupdate"), mgr.GetLogger()),
+		WatchFilterValue: o.watchFilter,
+	}).SetupWithManager(ctx, mgr, controllerOptions)
+}
+
+// addHooks serves Cluster API's in-place update hooks on the webhook's port, if the control plane provider runs with the feature
+// gate InPlaceUpdates. Every replica serves them, because the Service selects all replicas.
+func addHooks(ctx context.Context, mgr ctrl.Manager, o *options) error {
+	if o.webhookPort == 0 || !o.runs(controlPlaneControllers) || !feature.Gates.Enabled(feature.InPlaceUpdates) {
+		return nil
+	}
+	hooks := &controlplanecontrollers.WorkerUpdateHooks{APIReader: mgr.GetAPIReader(), Namespace: o.namespace, WatchFilterValue: o.watchFilter}
+	return hooks.Register(ctx, mgr.GetWebhookServer())
 }
 
 // newClusterCache returns a ClusterCache for the workload clusters that use a KThreesControlPlane.
