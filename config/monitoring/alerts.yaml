@@ -94,7 +94,17 @@ spec:
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: The rollout of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has not replaced a server for an hour.
+        summary: The rollout of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has not replaced or updated a server for an hour.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+    # The sum omits the reason label, so that a change of reason does not reset the alert's timer.
+    - alert: CAPK3sInPlaceUpdateStopped
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="UpdatingInPlace", status!="True", reason!="NotUpdating"}) > 0
+        unless on (namespace, name) capi_kthreescontrolplane_status_condition{type="Deleting", status="True"} == 1
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: The in-place update of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has failed, is blocked or is overdue.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sOperatorDown
       expr: |

@@ -21,6 +21,7 @@ import (
 func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 	rules := alerts(t)
 	fired := map[string]bool{}
+	stopped := []string{"CAPK3sInPlaceUpdateStopped"}
 	for name, tt := range map[string]struct {
 		// was is the state until ten minutes ago, if that was another one.
 		was, is func(*state)
@@ -78,6 +79,19 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 		"a rollout goes on":            {was: rollingOut(1), is: rollingOut(2)},
 		"a provider doesn't answer":    {is: func(s *state) { s.up["bootstrap-k3s"] = 0 }, want: []string{"CAPK3sOperatorDown"}},
 		"a provider isn't there":       {is: func(s *state) { delete(s.up, "control-plane-k3s") }, want: []string{"CAPK3sOperatorDown"}},
+
+		"no server needs an update":   {is: updatingInPlace(metav1.ConditionFalse, controlplanev1.NotUpdatingReason)},
+		"an update is running":        {is: updatingInPlace(metav1.ConditionTrue, controlplanev1.UpdatingReason)},
+		"an update was rolled back":   {is: updatingInPlace(metav1.ConditionFalse, controlplanev1.RolledBackReason), want: stopped},
+		"an update has failed":        {is: updatingInPlace(metav1.ConditionFalse, controlplanev1.UpdateFailedReason), want: stopped},
+		"an update was refused":       {is: updatingInPlace(metav1.ConditionFalse, controlplanev1.UpdateRefusedReason), want: stopped},
+		"an update is overdue":        {is: updatingInPlace(metav1.ConditionUnknown, controlplanev1.UpdateOverdueReason), want: stopped},
+		"an update needs new servers": {is: updatingInPlace(metav1.ConditionFalse, controlplanev1.ReplacementRequiredReason), want: stopped},
+		"updates are disabled":        {is: updatingInPlace(metav1.ConditionFalse, controlplanev1.InPlaceUpdatesDisabledReason), want: stopped},
+		"a cluster is deleted after a failed update": {is: func(s *state) {
+			updatingInPlace(metav1.ConditionFalse, controlplanev1.UpdateFailedReason)(s)
+			condition(controlplanev1.DeletingCondition, metav1.ConditionTrue, controlplanev1.WaitingForWorkersDeletionReason)(s)
+		}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			is := healthy(tt.is)

@@ -97,3 +97,11 @@ func rollingOut(upToDate int32) func(*state) {
 func rotationPhase(phase controlplanev1.TokenRotationPhase) func(*state) {
 	return func(s *state) { s.controlPlane.Status.Token.Rotation.Phase = phase }
 }
+
+// updatingInPlace adds the UpdatingInPlace condition, which only a control plane with the strategy InPlace has.
+func updatingInPlace(status metav1.ConditionStatus, reason string) func(*state) {
+	return func(s *state) {
+		conditions := &s.controlPlane.Status.Conditions
+		*conditions = append(*conditions, metav1.Condition{Type: controlplanev1.UpdatingInPlaceCondition, Status: status, Reason: reason})
+	}
+}
