@@ -143,7 +143,7 @@ func (s *clusterScope) backUp(ctx context.Context, file string, key *backupKey) 
 		return nil, err
 	}
 	result := newBackup(file, objects)
-	result.Warnings = slices.Concat(warnings, s.rotationWarnings(objects), key.unusedForBackup())
+	result.Warnings = slices.Concat(warnings, s.rotationWarnings(objects), s.updateWarnings(), key.unusedForBackup())
 	if len(encrypted) > input.MaxBackup || len(objects) > input.MaxObjects {
 		result.Warnings = append(result.Warnings, "The backup exceeds the size limit of --restore. Restore it with: age --decrypt FILE | kubectl create --filename=-")
 	}

@@ -257,15 +257,20 @@ func create(ctx context.Context, m *management, object *unstructured.Unstructure
 	return nil
 }
 
-// restoreRecords copies the annotations that record the initialization, the snapshots and the token rotation from the backup to an
-// existing control plane, unless they are already set. A control plane that was recreated from Git lacks these annotations.
+// restoreRecords copies the annotations that record the initialization, the snapshots, the token rotation and the in-place update
+// from the backup to an existing control plane, unless they are already set. A control plane that was recreated from Git lacks them.
 func restoreRecords(ctx context.Context, m *management, object *unstructured.Unstructured) error {
 	controlPlane := &controlplanev1.KThreesControlPlane{}
 	if err := m.Get(ctx, client.ObjectKeyFromObject(object), controlPlane); err != nil {
 		return fmt.Errorf("reading %s: %w", nameOf(object), err)
 	}
 	before := controlPlane.DeepCopy()
-	for _, name := range []string{controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation, controlplanev1.TokenRotationAnnotation} {
+	names := []string{controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation, controlplanev1.TokenRotationAnnotation}
+	// The operator removes the record of an update that has ended. If the control plane has kept its records, do not revive it.
+	if !metav1.HasAnnotation(controlPlane.ObjectMeta, controlplanev1.RecordsRevisionAnnotation) {
+		names = append(names, controlplanev1.InPlaceUpdateAnnotation)
+	}
+	for _, name := range names {
 		if value := object.GetAnnotations()[name]; value != "" && controlPlane.Annotations[name] == "" {
 			metav1.SetMetaDataAnnotation(&controlPlane.ObjectMeta, name, value)
 		}

@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -23,13 +25,17 @@ const (
 	nextTokenKey   = "next-value"
 )
 
-// collectAttempts limits how often a backup reads the objects while a token rotation is advancing.
+// collectAttempts limits how often a backup reads the objects while a token rotation or an in-place update is advancing.
 const collectAttempts = 5
 
 // consistentObjects returns the cluster's objects, with Secrets and a token rotation record that belong together. The kinds are
 // listed one after another, so a rotation can advance in between. The record could then require tokens that the backup lacks.
+// Likewise, the record of an in-place update must belong to the Machines and KThreesConfigs.
 func (s *clusterScope) consistentObjects(ctx context.Context) ([]unstructured.Unstructured, error) {
-	record := func() string { return s.controlPlane.Annotations[controlplanev1.TokenRotationAnnotation] }
+	record := func() [2]string {
+		annotations := s.controlPlane.Annotations
+		return [2]string{annotations[controlplanev1.TokenRotationAnnotation], annotations[controlplanev1.InPlaceUpdateAnnotation]}
+	}
 	for range collectAttempts {
 		before := record()
 		objects, err := s.objects(ctx)
@@ -43,7 +49,7 @@ func (s *clusterScope) consistentObjects(ctx context.Context) ([]unstructured.Un
 			return objects, nil
 		}
 	}
-	return nil, fmt.Errorf("nothing was backed up: the token rotation of Cluster %s advanced during each of %d attempts. Run the command again",
+	return nil, fmt.Errorf("nothing was backed up: a token rotation or an in-place update of Cluster %s advanced during each of %d attempts. Run the command again",
 		s.cluster.Name, collectAttempts)
 }
 
@@ -59,6 +65,14 @@ func (s *clusterScope) rotationWarnings(objects []unstructured.Unstructured) []s
 		return []string{"A token rotation is about to replace the tokens in this backup. Create a new backup when the rotation has ended."}
 	}
 	return nil
+}
+
+// updateWarnings returns a warning if an in-place update will soon make the versions and settings in a new backup outdated.
+func (s *clusterScope) updateWarnings() []string {
+	if c := conditions.Get(s.controlPlane, controlplanev1.UpdatingInPlaceCondition); c == nil || c.Status == metav1.ConditionFalse {
+		return nil
+	}
+	return []string{"The servers are being updated in place. Create a new backup when the rollout has ended."}
 }
 
 func hasNextTokens(secret *corev1.Secret) bool { return len(secret.Data[nextTokenKey]) > 0 }

@@ -110,3 +110,49 @@ func TestBackup_RejectsAFileThatARotationHasOutdated(t *testing.T) {
 		})
 	}
 }
+
+func TestBackup_DuringAnInPlaceUpdateRestoresItsRecord(t *testing.T) {
+	t.Parallel()
+	record := updateRecord(envtest.Version, "")
+	b := newBackupFixture(t)
+	require.NoError(t, os.Remove(b.file))
+	// The update begins after the backup has listed the Secrets, and before it lists the control plane.
+	var begin sync.Once
+	b.kubeconfig = interceptedKubeconfig(t, func(w http.ResponseWriter, r *http.Request, proxy httputil.ReverseProxy) {
+		if strings.HasSuffix(r.URL.Path, "/configmaps") {
+			begin.Do(func() {
+				env.Create(t, envtest.Secret(b.cluster, "c-k3s-records", map[string]string{"in-place-update": record}))
+				b.annotate(t, controlplanev1.InPlaceUpdateAnnotation, record)
+				b.reportUpdate(t, controlplanev1.UpdatingReason, "True")
+			})
+		}
+		proxy.ServeHTTP(w, r)
+	})
+	r := b.run(t, "backup", "c", "--file", b.file, "--recipient", b.recipient)
+	require.Zero(t, r.code, r.err)
+	assert.Contains(t, r.err, "The servers are being updated in place")
+
+	for name, tc := range map[string]struct {
+		exists      bool
+		annotations map[string]string
+		want        string
+	}{
+		"the control plane is lost":  {want: record},
+		"it was recreated from Git":  {exists: true, want: record},
+		"it has finished the update": {exists: true, annotations: map[string]string{controlplanev1.RecordsRevisionAnnotation: "2"}},
+	} {
+		b.lose(t)
+		if tc.exists {
+			cluster := envtest.Cluster(b.cluster.Namespace, "c")
+			cluster.Spec.Paused = ptr.To(true)
+			env.Create(t, cluster, envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) { cp.Annotations = tc.annotations }))
+		}
+		r = b.restore(t)
+		require.Zero(t, r.code, r.err)
+		controlPlane, records := envtest.ControlPlane(b.cluster), envtest.Secret(b.cluster, "c-k3s-records", nil)
+		env.Refresh(t, controlPlane)
+		env.Refresh(t, records)
+		assert.Equal(t, tc.want, controlPlane.Annotations[controlplanev1.InPlaceUpdateAnnotation], name)
+		assert.Equal(t, record, string(records.Data["in-place-update"]), name)
+	}
+}

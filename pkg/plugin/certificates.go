@@ -24,7 +24,8 @@ releases up to v0.6.0 created them, the rotation makes them independent of each 
 The join token does not change. Restart or replace the workers before the previous CAs expire. Kubeconfig files that were
 downloaded before the rotation may stop working.
 
-The command refuses to rotate CAs that you provided. Rotate those with "k3s certificate rotate-ca" on a server.`,
+The command refuses to rotate CAs that you provided. Rotate those with "k3s certificate rotate-ca" on a server. It also
+refuses if the rollout strategy is InPlace, unless the fallback is Replace.`,
 		func(ctx context.Context, s *clusterScope) error { return c.report(s.rotateCertificates(ctx, c.now())) })
 	cmd.Example = `  # Rotate the certificate authorities, and wait for the new servers
   clusterctl k3s certificates rotate my-cluster

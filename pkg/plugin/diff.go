@@ -16,7 +16,7 @@ func (c *command) diff() *cobra.Command {
 	var paths pathsFlag
 	var recursive bool
 	var manifests *manifest.Set
-	cmd := c.controlPlaneCommand("diff", "Show which machines a change would replace, and why",
+	cmd := c.controlPlaneCommand("diff", "Show which machines a change would replace or restart, and why",
 		`Show which machines of a cluster would be replaced or deleted if you applied the manifests. Nothing is changed. The API
 server checks the manifests in a dry run, so you need permission to update the objects. Clusters with a topology are not
 supported.
@@ -29,11 +29,20 @@ the changed fields, the affected machines, SpecValid warnings and missing templa
 only new machines. A different controlPlaneRef in the Cluster replaces all servers. A changed
 spec.rollout.rotateTokensAfter restarts K3s on the servers but replaces no machine, so it does not affect the exit code.
 
+With the rollout strategy InPlace, the command names the fields that restart K3s and the fields that require a new server (in
+JSON: "restartFields" and "replaceFields"). Each outdated server is listed under "machinesToRestart", "machinesToReplace" or
+"machinesWaiting". If the fallback is not Replace and one server would need a replacement, all servers wait. A CA rotation
+then does not start. The command does not check the feature gate InPlaceUpdates or the hosts.
+
+Outdated workers are always listed as replaced. If only their version changes and an ExtensionConfig offers in-place updates,
+the command adds that Cluster API may update them in place instead (in JSON: "mayUpdateInPlace").
+
 All other objects are listed as "Not compared" (in JSON: "skipped"), each with a reason. The list also includes any existing
 control plane, MachineDeployment or MachinePool that is missing from the input, because pruning it would delete its machines.
 
-The exit code is 0 if no machine would be replaced or deleted, and 1 if some would. It is 2 if the command failed, nothing
-was compared, or the API server or the operator would reject the change. It is also 2 if the effect cannot be determined:
+The exit code is 0 if no machine would be replaced or deleted, and 1 if some would. A restart does not count. It is 2 if
+the command failed, nothing was compared, the API server or the operator would reject the change, or the change would wait
+for the fallback. It is also 2 if the effect cannot be determined:
 
   - a possible rename of the control plane or of a group of workers;
   - a changed MachinePool, MachineSet or Machine;
@@ -49,6 +58,9 @@ was compared, or the API server or the operator would reject the change. It is a
 			}
 			if undetermined := result.undetermined(); len(undetermined) > 0 {
 				return fmt.Errorf("cannot determine which machines would be replaced: %s", summarize(undetermined))
+			}
+			if err := result.blockedError(); err != nil {
+				return err
 			}
 			if result.removes() {
 				return errNegativeResult

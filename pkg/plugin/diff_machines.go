@@ -45,15 +45,27 @@ func (c *comparison) compareControlPlane(ctx context.Context, source manifest.Ob
 		return err
 	}
 	o.TokenRotation = tokenRotationEffect(c.controlPlane, changed.controlPlane, c.now)
-	ofAll := outdated.Requests(c.controlPlane, changed.controlPlane, c.now)
-	for i := range machines {
-		reasons, err := changed.outdatedReasons(ctx, &machines[i], c.now)
+	compare := c.compareRollingUpdate
+	if changed.updatesInPlace() {
+		compare = c.compareInPlace
+	}
+	if err := compare(ctx, &o, changed.controlPlane, machines); err != nil {
+		return err
+	}
+	return c.addWithTemplates(ctx, o, spec.MachineTemplate.Spec.InfrastructureRef)
+}
+
+// compareRollingUpdate records which servers the RollingUpdate strategy of the changed control plane would replace.
+func (c *comparison) compareRollingUpdate(ctx context.Context, o *objectDiff, changed *controlplanev1.KThreesControlPlane, servers []clusterv1.Machine) error {
+	ofAll := c.requests(changed, servers)
+	for i := range servers {
+		server, err := c.readServer(ctx, &servers[i])
 		if err != nil {
 			return err
 		}
-		o.replace(&machines[i], append(reasons, ofAll...))
+		o.replace(&servers[i], append(outdated.Reasons(&changed.Spec, server, c.now), ofAll...))
 	}
-	return c.addWithTemplates(ctx, o, spec.MachineTemplate.Spec.InfrastructureRef)
+	return nil
 }
 
 func asControlPlane(object *unstructured.Unstructured) (*controlplanev1.KThreesControlPlane, error) {
@@ -125,13 +137,16 @@ func (c *comparison) compareDeployment(ctx context.Context, source manifest.Obje
 	if err != nil {
 		return err
 	}
+	onlyVersion := len(result.ConditionMessages) == 1 && old.Spec.Template.Spec.Version != changed.Spec.Template.Spec.Version
 	for i := range machines {
 		reasons := result.ConditionMessages
 		if rolloutAfter(&machines[i]) {
+			onlyVersion = false
 			reasons = append(slices.Clone(reasons), "the Machine was created before spec.rollout.after")
 		}
 		o.replace(&machines[i], reasons)
 	}
+	o.MayUpdateInPlace = onlyVersion && len(o.Replaced) > 0 && c.mayUpdateWorkersInPlace(ctx, &changed)
 	return c.addWithTemplates(ctx, o, changed.Spec.Template.Spec.InfrastructureRef, changed.Spec.Template.Spec.Bootstrap.ConfigRef)
 }
 

@@ -26,7 +26,7 @@ import (
 
 func newObjectDiff(source manifest.Object, before, after *unstructured.Unstructured) objectDiff {
 	return objectDiff{
-		Kind: source.Kind, Name: source.Name, Source: source.Source.String(), Replaced: []replacedMachine{},
+		Kind: source.Kind, Name: source.Name, Source: source.Source.String(), Replaced: []affectedMachine{},
 		Changed: changedFields("spec", before.Object["spec"], after.Object["spec"]),
 	}
 }

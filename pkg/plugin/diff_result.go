@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/capk3s/capk3s/pkg/outdated"
 )
 
 // specDiff is the result of "diff": the effect that applying the manifests would have on a cluster.
@@ -37,7 +39,19 @@ type objectDiff struct {
 	// Ignored lists warnings about K3s settings in the manifest that would be ignored or would not work as intended.
 	Ignored  []string          `json:"ignoredSettings,omitempty"`
 	Warnings []string          `json:"warnings,omitempty"`
-	Replaced []replacedMachine `json:"machinesToReplace"`
+	Replaced []affectedMachine `json:"machinesToReplace"`
+
+	// MayUpdateInPlace is true if Cluster API might update the workers in Replaced in place instead.
+	MayUpdateInPlace bool `json:"mayUpdateInPlace,omitempty"`
+
+	// Restarted lists the servers that would be updated in place. Outage describes the API outage that this causes, if any.
+	Restarted []affectedMachine `json:"machinesToRestart,omitempty"`
+	Outage    string            `json:"apiOutage,omitempty"`
+
+	// BlockedFields lists the fields that require a replacement which the strategy forbids. Waiting lists the servers that would
+	// stay outdated as a result. A blocked CA rotation makes no server wait.
+	BlockedFields []string          `json:"blockedFields,omitempty"`
+	Waiting       []affectedMachine `json:"machinesWaiting,omitempty"`
 
 	// Deleted is the number of Machines that a lower spec.replicas would delete.
 	Deleted int64 `json:"machinesToDelete,omitempty"`
@@ -46,9 +60,44 @@ type objectDiff struct {
 	TokenRotation string `json:"tokenRotation,omitempty"`
 }
 
-type replacedMachine struct {
+type affectedMachine struct {
 	Machine string   `json:"machine"`
 	Reasons []string `json:"reasons"`
+
+	// RestartFields lists the outdated fields that a restart of K3s can apply, and ReplaceFields those that require a new Machine.
+	// Both are set only for the servers of a control plane with the strategy InPlace.
+	RestartFields []string `json:"restartFields,omitempty"`
+	ReplaceFields []string `json:"replaceFields,omitempty"`
+}
+
+// printMachines prints the effect on each Machine, followed by the effect of its outdated fields.
+func printMachines(w io.Writer, effect string, machines []affectedMachine) {
+	for _, machine := range machines {
+		fmt.Fprintf(w, "Machine %s would %s: %s.\n", machine.Machine, effect, strings.Join(machine.Reasons, ", "))
+		if len(machine.RestartFields) > 0 {
+			fmt.Fprintf(w, "  Requires a restart of K3s: %s\n", strings.Join(machine.RestartFields, ", "))
+		}
+		if len(machine.ReplaceFields) > 0 {
+			fmt.Fprintf(w, "  Requires a new Machine: %s\n", strings.Join(machine.ReplaceFields, ", "))
+		}
+	}
+}
+
+// inPlaceText prints the notes that qualify the lists of Machines.
+func (o *objectDiff) inPlaceText(w io.Writer) {
+	if o.Outage != "" {
+		fmt.Fprintf(w, "%s.\n", o.Outage)
+	}
+	if len(o.Waiting) > 0 {
+		fmt.Fprintln(w, "No server would be updated, because the rollout strategy forbids replacing Machines.")
+	}
+	if slices.Contains(o.BlockedFields, outdated.CARotationField) {
+		fmt.Fprintln(w, "The CA rotation would wait, because the rollout strategy forbids replacing Machines.")
+	}
+	if o.MayUpdateInPlace {
+		fmt.Fprintln(w, "Only the version changes, so Cluster API may update these machines in place instead. That requires a matching "+
+			"ExtensionConfig whose extension accepts the change, and a maxSurge above 0 can still create new machines.")
+	}
 }
 
 // skippedObject is an object, file or directory that "diff" lists under "Not compared". Source is its location in the input, or
@@ -97,9 +146,10 @@ func (d *specDiff) text(to io.Writer) error {
 		for _, ignored := range o.Ignored {
 			fmt.Fprintf(w, "Ignored: %s.\n", ignored)
 		}
-		for _, machine := range o.Replaced {
-			fmt.Fprintf(w, "Machine %s would be replaced: %s.\n", machine.Machine, strings.Join(machine.Reasons, ", "))
-		}
+		printMachines(w, "be replaced", o.Replaced)
+		printMachines(w, "be updated in place", o.Restarted)
+		printMachines(w, "wait", o.Waiting)
+		o.inPlaceText(w)
 		if o.Deleted > 0 {
 			fmt.Fprintf(w, "Machines to delete: %d.\n", o.Deleted)
 		}
@@ -114,7 +164,7 @@ func (d *specDiff) text(to io.Writer) error {
 		fmt.Fprintf(w, "Not compared: %s.\n", o)
 	}
 	switch {
-	case d.removes() || len(d.undetermined()) > 0:
+	case d.removes() || len(d.undetermined()) > 0 || d.blockedError() != nil:
 	case len(d.Skipped) > 0:
 		fmt.Fprintf(w, "The compared objects would not replace any machine. Objects that were not compared: %d (listed above).\n", len(d.Skipped))
 	default:
@@ -133,7 +183,7 @@ func (d *specDiff) undetermined() []skippedObject {
 
 func (o *objectDiff) replace(machine *clusterv1.Machine, reasons []string) {
 	if len(reasons) > 0 && machine.DeletionTimestamp.IsZero() {
-		o.Replaced = append(o.Replaced, replacedMachine{Machine: machine.Name, Reasons: reasons})
+		o.Replaced = append(o.Replaced, affectedMachine{Machine: machine.Name, Reasons: reasons})
 	}
 }
 

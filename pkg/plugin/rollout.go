@@ -57,7 +57,7 @@ func (c *command) restart() *cobra.Command {
 		Long: `Replace every Machine of a control plane or a MachineDeployment in a rolling update, by setting spec.rollout.after to the
 current time. Servers are replaced one at a time, and workers according to their rollout strategy. The join token and the
 certificate authorities do not change. The command fails if the object is paused, is being deleted, or has a rollout.after in
-the future.
+the future. It also fails for a control plane with the rollout strategy InPlace, unless the fallback is Replace.
 
 If the Cluster uses a ClusterClass, rollout.after is set where the topology controller will not revert it:
 
@@ -82,7 +82,8 @@ func (c *command) pause() *cobra.Command {
 	return c.changeRollouts(&cobra.Command{
 		Use: "pause", Short: "Pause a control plane or a MachineDeployment",
 		Long: `Pause a control plane by adding the cluster.x-k8s.io/paused annotation. The servers keep running, but the operator
-will not replace them, scale them or restore deleted Secrets until you resume the control plane.
+will not replace, update or scale them, or restore deleted Secrets, until you resume the control plane. A host that has begun
+to restart K3s for an in-place update finishes or rolls back that update.
 
 Pause a MachineDeployment by setting spec.paused. A paused MachineDeployment still scales, but does not roll out changes.`,
 		Example: `  ROLLOUT pause kthreescontrolplane/my-cluster-control-plane

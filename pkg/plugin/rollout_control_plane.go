@@ -67,13 +67,16 @@ func (s *clusterScope) checkRestart(now time.Time) error {
 	return s.checkServersReplaceable()
 }
 
-// checkServersReplaceable returns an error if the control plane is paused or being deleted, because no server would be replaced.
+// checkServersReplaceable returns an error if the control plane is paused or being deleted, or if its strategy forbids replacements.
 func (s *clusterScope) checkServersReplaceable() error {
 	switch {
 	case !s.controlPlane.DeletionTimestamp.IsZero():
 		return fmt.Errorf("%s %s is being deleted, so its servers cannot be replaced", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
 	case s.whyPaused() != "":
 		return fmt.Errorf("nothing would be replaced, because %s", s.whyPaused())
+	case !s.controlPlane.Spec.Rollout.Strategy.ReplacesMachines():
+		return fmt.Errorf("nothing was changed. This command replaces all servers, which the rollout strategy InPlace of %s %s forbids. To allow it, %s",
+			controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), s.fallbackAdvice())
 	}
 	return nil
 }
@@ -96,6 +99,9 @@ func (s *clusterScope) pause(ctx context.Context) (*change, error) {
 	result := &change{
 		Action: "pause", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation, Value: "true",
 		Note: "The servers keep running, but the operator will not replace them, scale them or restore deleted Secrets. To resume, run: " + s.rolloutCommand("resume"),
+	}
+	if s.updatesInPlace() {
+		result.Note = "A host that has begun to restart K3s finishes or rolls back its update. No other server is updated. " + result.Note
 	}
 	return result, patch(ctx, s.client, s.controlPlane, result, func() {
 		metav1.SetMetaDataAnnotation(&s.controlPlane.ObjectMeta, clusterv1.PausedAnnotation, result.Value)
@@ -146,6 +152,9 @@ func (s *clusterScope) readRollout(ctx context.Context) (*rolloutState, error) {
 		reported: []*int32{cp.Status.Replicas, cp.Status.UpToDateReplicas, cp.Status.AvailableReplicas},
 
 		observedGeneration: cp.Status.ObservedGeneration,
+	}
+	if state.paused == "" {
+		state.stopped = describeCondition(s.stoppedRollout())
 	}
 	// A CA rotation replaces all servers, so treat Machines created before rotateCAsAfter as outdated once that time has passed.
 	// Otherwise the rollout would look complete before the operator has started the rotation.

@@ -40,6 +40,9 @@ type rolloutState struct {
 	// paused is a message that names the paused object, or empty if neither the object nor its Cluster is paused.
 	paused string
 
+	// stopped says why an in-place rollout needs the user's attention, or is empty.
+	stopped string
+
 	// after is the effective rollout.after time, or zero if it is not set. Machines created before this time must be replaced.
 	// The time may be in the future.
 	after time.Time
@@ -106,7 +109,7 @@ func revisionOf(set clusterv1.MachineSet) int {
 
 // waitsFor returns a message that explains what the rollout is waiting for, or "" if the rollout is complete.
 func (r *rolloutState) waitsFor(now time.Time) string {
-	if reason := cmp.Or(r.paused, r.waitsForTopology()); reason != "" {
+	if reason := cmp.Or(r.paused, r.stopped, r.waitsForTopology()); reason != "" {
 		return reason
 	}
 	rollingOut := conditions.Get(r.object, clusterv1.RollingOutCondition)
@@ -173,6 +176,9 @@ var detailConditions = []metav1.Condition{
 func (r *rolloutState) details() []string {
 	if r.paused != "" {
 		return nil // The conditions are not updated during a pause.
+	}
+	if r.stopped != "" {
+		return nil // The other conditions repeat the cause.
 	}
 	seen := seenMessages{}
 	var details []string

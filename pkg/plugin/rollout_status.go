@@ -25,6 +25,9 @@ type rolloutProgress struct {
 	Complete  bool          `json:"complete"`
 	Machines  rolloutCounts `json:"machines"`
 
+	// Stopped is true if an in-place rollout needs the user's attention. Message then has the reason.
+	Stopped bool `json:"stopped,omitempty"`
+
 	// Message explains why the rollout is not complete. Details lists related condition messages, such as a failed preflight
 	// check.
 	Message string   `json:"message,omitempty"`
@@ -41,6 +44,9 @@ func (p *rolloutProgress) changesSince(previous *rolloutProgress) string {
 	name := fmt.Sprintf("%s %q", strings.ToLower(p.Kind), p.Name)
 	if p.Complete {
 		return name + " successfully rolled out\n"
+	}
+	if p.Stopped {
+		return fmt.Sprintf("%s rollout has stopped: %s\n", name, p.Message)
 	}
 	lines := &strings.Builder{}
 	if p.Message != previous.Message {
@@ -70,7 +76,8 @@ The command keeps waiting while:
   - the CAs are being rotated, or a snapshot is being restored;
   - the management cluster is unreachable after the first successful request.
 
-The exit code is 0 when the rollout is complete, and 1 after --timeout. It is 2 if the object does not exist or is being
+The exit code is 0 when the rollout is complete, and 1 after --timeout. It is also 1 as soon as the condition UpdatingInPlace
+reports RolledBack, UpdateFailed, UpdateOverdue, ReplacementRequired or InPlaceUpdatesDisabled (in JSON: "stopped"). It is 2 if the object does not exist or is being
 deleted, the first request fails, or you interrupt the command. With --watch=false it is 0 even if the rollout is incomplete,
 as in kubectl. To check for completion in that case, use -o json and read the "complete" key.`,
 		Example: `  # Wait for the servers, for at most 30 minutes
@@ -157,14 +164,14 @@ func (w *rolloutWatcher) read(ctx context.Context, r reference) (*rolloutProgres
 	if !state.object.GetDeletionTimestamp().IsZero() {
 		return nil, fmt.Errorf("%s %s/%s %w", progress.Kind, progress.Namespace, progress.Name, errBeingDeleted)
 	}
-	progress.Machines, progress.Message = state.count(), state.waitsFor(w.now())
+	progress.Machines, progress.Message, progress.Stopped = state.count(), state.waitsFor(w.now()), state.stopped != ""
 	if progress.Complete = progress.Message == ""; !progress.Complete {
 		progress.Details = state.details()
 	}
 	return progress, nil
 }
 
-// wait prints the progress until all rollouts are complete. A timeout of zero means no limit.
+// wait prints the progress until all rollouts are complete, or one has stopped. A timeout of zero means no limit.
 func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error {
 	for i, progress := range w.progress {
 		if err := progress.text(w.out); err != nil {
@@ -172,8 +179,8 @@ func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error 
 		}
 		w.printed = i
 	}
-	if w.complete() {
-		return nil
+	if done, err := w.done(); done {
+		return err
 	}
 	limited := ctx
 	if timeout > 0 {
@@ -182,8 +189,8 @@ func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error 
 		defer cancel()
 	}
 	switch err := wait.PollUntilContextCancel(limited, pollInterval, false, w.poll); {
-	case err == nil:
-		return nil
+	case err == nil, errors.Is(err, errNegativeResult):
+		return err
 	case ctx.Err() != nil:
 		return errors.New("interrupted: the rollout continues")
 	case limited.Err() != nil:
@@ -194,8 +201,8 @@ func (w *rolloutWatcher) wait(ctx context.Context, timeout time.Duration) error 
 }
 
 // poll refreshes the incomplete rollouts, and returns true if all rollouts are complete. It returns an error only if the context
-// is cancelled or an object is deleted. All other errors are retried, including Forbidden, which an API server can return while
-// it starts.
+// is cancelled, an object is deleted or a rollout has stopped. All other errors are retried, including Forbidden, which an API
+// server can return while it starts.
 func (w *rolloutWatcher) poll(ctx context.Context) (bool, error) {
 	for i, r := range w.references {
 		if w.progress[i].Complete {
@@ -216,7 +223,7 @@ func (w *rolloutWatcher) poll(ctx context.Context) (bool, error) {
 		}
 	}
 	w.failing = false
-	return w.complete(), nil
+	return w.done()
 }
 
 // update stores the new progress of rollout i and prints what changed. If the preceding output was about a different rollout, it
@@ -234,8 +241,12 @@ func (w *rolloutWatcher) update(i int, progress *rolloutProgress) {
 	w.printed = i
 }
 
-func (w *rolloutWatcher) complete() bool {
-	return !slices.ContainsFunc(w.progress, func(p *rolloutProgress) bool { return !p.Complete })
+// done reports whether the wait is over. The error is [errNegativeResult] if a rollout has stopped.
+func (w *rolloutWatcher) done() (bool, error) {
+	if slices.ContainsFunc(w.progress, func(p *rolloutProgress) bool { return p.Stopped }) {
+		return true, errNegativeResult
+	}
+	return !slices.ContainsFunc(w.progress, func(p *rolloutProgress) bool { return !p.Complete }), nil
 }
 
 // pending describes the rollouts that are not complete.

@@ -32,6 +32,9 @@ type status struct {
 	Secrets      []secretStatus     `json:"secrets"`
 	Conditions   []metav1.Condition `json:"conditions"`
 
+	// RolloutStopped says why an in-place rollout needs the user's attention. It is omitted otherwise.
+	RolloutStopped string `json:"rolloutStopped,omitempty"`
+
 	// Token is the control plane's status.token: the creation time of the join tokens, and their running or most recent rotation.
 	Token controlplanev1.TokenStatus `json:"token,omitzero"`
 
@@ -87,6 +90,8 @@ func (c *command) status() *cobra.Command {
 and the conditions of the control plane. For each Secret, the command prints the controlling owner and the expiry date, but
 never the data. It does not contact the workload cluster.
 
+If an in-place rollout has stopped, the reason is printed above the tables (in JSON: "rolloutStopped").
+
 With -o json, the Secrets are listed under "secrets", and again under the deprecated key "custody".`,
 		func(ctx context.Context, s *clusterScope) error { return c.report(s.status(ctx, c.now())) })
 	cmd.Example = `  clusterctl k3s status my-cluster -n my-namespace
@@ -121,7 +126,7 @@ func (s *clusterScope) status(ctx context.Context, now time.Time) (*status, erro
 		Servers: servers, Etcd: etcdOf(s.controlPlane, servers, external), Secrets: secrets, Custody: secrets,
 		Conditions: append([]metav1.Condition{}, s.controlPlane.Status.Conditions...),
 		Token:      s.controlPlane.Status.Token, RotateTokensAfter: scheduled,
-		now: now,
+		RolloutStopped: describeCondition(s.stoppedRollout()), now: now,
 	}, nil
 }
 

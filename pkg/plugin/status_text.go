@@ -32,6 +32,9 @@ func (s *status) text(w io.Writer) error {
 	if s.Deleting {
 		fmt.Fprint(t, "Being deleted:\tyes\n")
 	}
+	if s.RolloutStopped != "" {
+		fmt.Fprintf(t, "Rollout stopped:\t%s\n", s.RolloutStopped)
+	}
 	// Until the control plane is initialized, several conditions carry the same message. Print that message once, above the
 	// tables.
 	if c := meta.FindStatusCondition(s.Conditions, controlplanev1.InitializedCondition); c != nil && c.Status != metav1.ConditionTrue {

@@ -49,14 +49,11 @@ func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*cluste
 			continue
 		}
 		result.Servers++
-		reasons, err := s.outdatedReasons(ctx, machine, now)
+		server, err := s.readServer(ctx, machine)
 		if err != nil {
 			return nil, err
 		}
-		if len(reasons) > 0 {
-			result.Replaced = append(result.Replaced, machine.Name)
-			result.addFinding("Machine "+machine.Name, strings.Join(reasons, ", "), "would replace the Machine because it is out of date. Newer releases of cluster-api-k3s would also replace it")
-		}
+		result.findOutdated(&s.controlPlane.Spec, server, now)
 	}
 	if desired := int(ptr.Deref(s.controlPlane.Spec.Replicas, 1)); desired != result.Servers {
 		result.addFinding("KThreesControlPlane "+s.controlPlane.Name, fmt.Sprintf("the control plane has %d servers, but spec.replicas is %d", result.Servers, desired), "would scale the control plane to match spec.replicas")
@@ -67,6 +64,21 @@ func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*cluste
 	}
 	s.findWrongSecrets(ctx, result, now)
 	return result, nil
+}
+
+// findOutdated adds a finding if a server needs a rollout. The strategy can be InPlace only if the cluster was already taken over.
+func (t *clusterTakeover) findOutdated(spec *controlplanev1.KThreesControlPlaneSpec, server outdated.Server, now time.Time) {
+	about, reasons := "Machine "+server.Machine.Name, strings.Join(outdated.Reasons(spec, server, now), ", ")
+	switch strategy := &spec.Rollout.Strategy; {
+	case reasons == "":
+	case strategy.Type == controlplanev1.InPlace && outdated.Compare(spec, server, now).InPlace():
+		t.addFinding(about, reasons, "would update the Machine in place, which restarts K3s")
+	case !strategy.ReplacesMachines():
+		t.addFinding(about, reasons, "would update no server until you revert the change or "+allowReplacement)
+	default:
+		t.Replaced = append(t.Replaced, server.Machine.Name)
+		t.addFinding(about, reasons, "would replace the Machine because it is out of date. Newer releases of cluster-api-k3s would also replace it")
+	}
 }
 
 // findUnsafeUpgrade adds a finding if spec.version requests an upgrade that is unsafe for etcd. The operator would block that
@@ -125,20 +137,17 @@ func (s *clusterScope) getConverted(ctx context.Context, ref clusterv1.ContractV
 	return runtime.DefaultUnstructuredConverter.FromUnstructured(converted.Object, into)
 }
 
-// outdatedReasons returns why the operator would replace a server. The result is empty if the server is up to date.
-func (s *clusterScope) outdatedReasons(ctx context.Context, machine *clusterv1.Machine, now time.Time) ([]string, error) {
+// readServer reads the objects that a control plane Machine references. It omits those that do not exist.
+func (s *clusterScope) readServer(ctx context.Context, machine *clusterv1.Machine) (outdated.Server, error) {
 	server := outdated.Server{Machine: machine, Config: &bootstrapv1.KThreesConfig{}}
 	if err := s.getConverted(ctx, machine.Spec.Bootstrap.ConfigRef, server.Config); apierrors.IsNotFound(err) {
 		server.Config = nil
 	} else if err != nil {
-		return nil, err
+		return server, err
 	}
-	if infrastructure, err := s.getReferenced(ctx, machine.Spec.InfrastructureRef); err == nil {
-		server.Infrastructure = infrastructure
-	} else if !apierrors.IsNotFound(err) {
-		return nil, err
-	}
-	return outdated.Reasons(&s.controlPlane.Spec, server, now), nil
+	var err error
+	server.Infrastructure, err = s.getReferenced(ctx, machine.Spec.InfrastructureRef)
+	return server, client.IgnoreNotFound(err)
 }
 
 // findWrongSecrets compares the token Secret and the etcd CA Secret with the values that the servers use, and adds each mismatch

@@ -34,6 +34,9 @@ func (s *clusterScope) checkRotation(ctx context.Context, p *rotationPlan, machi
 	}
 	s.checkRotationRequest(p)
 	p.Delays = append(p.Delays, rotationDelays(s.controlPlane, machines)...)
+	if stopped := s.stoppedRollout(); stopped != nil && conditions.IsTrue(s.controlPlane, controlplanev1.RollingOutCondition) {
+		p.Warnings = append(p.Warnings, "The rotation waits for a rollout that has stopped. "+describeCondition(stopped))
+	}
 	if last := s.controlPlane.Status.Token.Rotation; last.Phase == controlplanev1.TokenRotationRefused {
 		p.Warnings = append(p.Warnings, "The operator refused the previous request: "+last.Message)
 	}

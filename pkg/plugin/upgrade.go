@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,13 +45,20 @@ type clusterUpgrade struct {
 
 	// Message says why the cluster is not upgraded, or what the upgrade is waiting for.
 	Message string `json:"message,omitempty"`
+
+	// Note describes the effect of an in-place upgrade. It is empty if the servers are replaced, or need no upgrade.
+	Note string `json:"note,omitempty"`
 }
 
 func (u *fleetUpgrade) text(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprint(table, "CLUSTER\tFROM\tTO\tSTATE\tMESSAGE\n")
 	for _, c := range u.Clusters {
-		row(table, c.Namespace+"/"+c.Cluster, c.From, u.Version, c.State, c.Message)
+		message := c.Message
+		if c.State == upgradePending {
+			message = cmp.Or(message, c.Note)
+		}
+		row(table, c.Namespace+"/"+c.Cluster, c.From, u.Version, c.State, message)
 	}
 	return table.Flush()
 }
@@ -74,9 +82,14 @@ func (c *command) upgrade() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "upgrade (NAME... | --selector LABELS) --version VERSION", Short: "Upgrade one or more clusters, a few at a time",
 		Long: `Upgrade the named clusters, or the clusters that match --selector. The command sets the version of the control plane, waits
-until the servers are replaced, and then sets the version of the MachineDeployments and MachinePools. For a Cluster with a
+until the servers run it, and then sets the version of the MachineDeployments and MachinePools. For a Cluster with a
 topology, it sets spec.topology.version instead. The next upgrade starts when the previous cluster is healthy again. No
 more upgrades are started once the number of failed clusters reaches --stop-after.
+
+With the rollout strategy InPlace, K3s restarts on one server at a time, and the command prints each step. With a single
+server, the Kubernetes API is unavailable during the restart. A cluster fails without waiting for --timeout if its condition
+UpdatingInPlace reports RolledBack, UpdateFailed, UpdateOverdue, ReplacementRequired or InPlaceUpdatesDisabled. After
+UpdateRefused, the command keeps waiting, because the operator tries again.
 
 You can interrupt the command at any time: rollouts that have started continue, and the same command resumes the upgrade.
 

@@ -146,12 +146,14 @@ func (m *management) planClusterUpgrade(ctx context.Context, key client.ObjectKe
 		for _, v := range slices.Concat(steps...) {
 			waitsFor = cmp.Or(waitsFor, v.waitsFor(version))
 		}
-		if waitsFor == "" {
+		if waitsFor == "" && s.stoppedUpdates() == nil {
 			plan.State = upgradeDone
 			return plan
 		}
 		if *steps[0][0].version == version {
-			plan.State, plan.Message = upgradeRunning, waitsFor
+			plan.State, plan.Message = upgradeRunning, cmp.Or(s.updateProgress(), waitsFor)
+		} else {
+			plan.Note = s.upgradeNote()
 		}
 		err = s.checkUpgrade(ctx, steps, version, false)
 	}
@@ -174,8 +176,8 @@ func (c *clusterUpgrade) markRefused(refused *refusal.Error, started bool) {
 	}
 }
 
-// checkUpgrade returns a [*refusal.Error] if the cluster cannot be upgraded, for example because it is paused or being deleted.
-// Before an upgrade starts, it also checks control plane availability and etcd compatibility, and dry-runs the version change.
+// checkUpgrade returns a [*refusal.Error] if the cluster cannot be upgraded, for example because it is paused or its rollout has
+// stopped. Before an upgrade starts, it also checks control plane availability and etcd compatibility, and dry-runs the version change.
 func (s *clusterScope) checkUpgrade(ctx context.Context, steps [][]*versionedObject, version string, started bool) error {
 	switch {
 	case !s.cluster.DeletionTimestamp.IsZero():
@@ -183,9 +185,15 @@ func (s *clusterScope) checkUpgrade(ctx context.Context, steps [][]*versionedObj
 	case annotations.IsPaused(s.cluster, s.controlPlane):
 		return refusal.New(upgradeRefused, "the Cluster or its control plane is paused")
 	case started || *steps[0][0].version == version:
+		if stopped := s.stoppedUpdates(); stopped != nil {
+			return refusal.New(upgradeRefused, "%s", describeCondition(stopped))
+		}
 		return nil
 	case !conditions.IsTrue(s.controlPlane, controlplanev1.AvailableCondition):
 		return refusal.New(upgradeRefused, "the control plane is not available. For details, run: %s", s.command("status"))
+	}
+	if err := s.checkInPlaceUpgrade(); err != nil {
+		return err
 	}
 	if err := s.checkEtcdUpgrade(ctx, version); err != nil {
 		return err
@@ -233,12 +241,19 @@ func (m *management) upgradeCluster(ctx context.Context, c *clusterUpgrade, o up
 	key := client.ObjectKey{Namespace: c.Namespace, Name: c.Cluster}
 	started := c.State == upgradeRunning
 	c.State, c.Message = upgradeRunning, "from "+c.From+" to "+o.version
+	if c.Note != "" {
+		c.Message += ". " + c.Note
+	}
 	report(c)
 	limited, cancel := context.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	upgraded := map[string]bool{}
 	err := upgradeBackoff.DelayFunc().Until(limited, true, true, func(ctx context.Context) (bool, error) {
-		waitsFor, err := m.continueUpgrade(ctx, key, o.version, upgraded)
+		var waitsFor string
+		s, steps, err := m.readUpgrade(ctx, key)
+		if err == nil {
+			waitsFor, err = s.continueUpgrade(ctx, steps, o.version, upgraded)
+		}
 		switch {
 		case isTerminal(err):
 			return false, err
@@ -251,7 +266,13 @@ func (m *management) upgradeCluster(ctx context.Context, c *clusterUpgrade, o up
 			}
 			return false, nil
 		}
-		c.Message = waitsFor
+		switch update := s.updateProgress(); {
+		case update == "" || waitsFor == "":
+			c.Message = waitsFor
+		case update != c.Message:
+			c.Message = update
+			report(c)
+		}
 		return waitsFor == "", nil
 	})
 	switch {
@@ -271,11 +292,7 @@ func (m *management) upgradeCluster(ctx context.Context, c *clusterUpgrade, o up
 // continueUpgrade advances a cluster's upgrade without blocking. It sets the version on the next objects to upgrade, and records
 // them in the upgraded map so that each is changed only once. It returns a progress message, or "" if the whole cluster is
 // upgraded and healthy.
-func (m *management) continueUpgrade(ctx context.Context, key client.ObjectKey, version string, upgraded map[string]bool) (string, error) {
-	s, steps, err := m.readUpgrade(ctx, key)
-	if err != nil {
-		return "", err
-	}
+func (s *clusterScope) continueUpgrade(ctx context.Context, steps [][]*versionedObject, version string, upgraded map[string]bool) (string, error) {
 	// Check again, because the cluster may have changed since the upgrade was planned.
 	if err := s.checkUpgrade(ctx, steps, version, len(upgraded) > 0); err != nil {
 		return "", err
@@ -288,7 +305,7 @@ func (m *management) continueUpgrade(ctx context.Context, key client.ObjectKey, 
 				if upgraded[name] {
 					return "", fmt.Errorf("%s: %w", name, errVersionReverted)
 				}
-				if err := v.setVersion(ctx, m, version); err != nil {
+				if err := v.setVersion(ctx, s.client, version); err != nil {
 					return "", err
 				}
 			}
