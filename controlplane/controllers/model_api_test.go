@@ -100,21 +100,26 @@ func (a *modelAPI) Create(_ context.Context, object client.Object, _ ...client.C
 	return nil
 }
 
-// Apply creates a Machine.
+// Apply creates a Machine, or changes its version.
 func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
 	m, machine := a.m, &clusterv1.Machine{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.(runtime.Unstructured).UnstructuredContent(), machine); err != nil {
 		return err
 	}
-	if machine.Kind != "Machine" || m.server(machine.Name) != nil && m.server(machine.Name).machine != nil {
-		panic("the model cannot update " + machine.Kind + " " + machine.Name)
+	if machine.Kind != "Machine" {
+		panic("the model cannot apply a " + machine.Kind)
+	}
+	if s := m.server(machine.Name); s != nil && s.machine != nil {
+		return m.applyVersion(s, machine.Spec.Version, object.(runtime.Unstructured))
 	}
 	m.checkCreation()
+	m.checkDisruption(nil)
 	machine.CreationTimestamp, machine.Spec.FailureDomain = metav1.NewTime(m.now), m.place(machine.Spec.FailureDomain)
 	if machine.Annotations == nil {
 		machine.Annotations = map[string]string{}
 	}
 	server := &modelServer{name: machine.Name, machine: machine, config: a.newConfig, defect: m.brokenVersions[machine.Spec.Version]}
+	m.installBuild(server)
 	if server.defect == "" && m.unreliable && m.chance(8) {
 		server.defect = m.anyDefect()
 	}
@@ -140,8 +145,7 @@ func (a *modelAPI) Patch(_ context.Context, object client.Object, _ client.Patch
 	case *controlplanev1.KThreesControlPlane:
 		a.m.writeAnnotations(o)
 	case *bootstrapv1.KThreesConfig:
-		a.m.server(o.Name).config = o.DeepCopy()
-		a.m.recordWrite("assigns the role %s to Machine %s", o.Annotations[bootstrapv1.BootstrapRoleAnnotation], o.Name)
+		a.m.patchConfig(o)
 	case *clusterv1.Machine:
 		// The scope shares its Machines with the model, so the change is already there.
 		a.m.recordWrite("removes the hook from Machine %s", o.Name)
@@ -164,7 +168,7 @@ func (a *modelAPI) writeSecret(secret *corev1.Secret) {
 	switch secret.Name {
 	case clustersecret.RecordsSecretName(m.cluster.Name):
 		m.noteEndedRestore()
-		if m.tokens != nil {
+		if m.runsTasks() {
 			m.recordWrite("backs up its records")
 		}
 	case token.SecretName(m.cluster.Name):
@@ -223,8 +227,12 @@ func (d modelDeleter) Delete(_ context.Context, object client.Object, _ ...clien
 		verb = "discards"
 	case p.remediate != nil:
 		verb = "remediates"
+		m.checkRemediation(server)
+		m.checkDisruption(server)
 		m.checkDeletion(server)
 	default:
+		m.checkRolloutDeletion()
+		m.checkDisruption(nil)
 		m.checkSpreadAfterScaleDown(server)
 		m.checkDeletion(server)
 	}

@@ -41,6 +41,7 @@ func (m *model) stepClusterAPI() {
 		}
 		m.provision(s)
 		m.setNodeRef(s)
+		m.copyToMachineStatus(s)
 		if !s.isActive() {
 			m.finishDeletion(s)
 		}
@@ -169,13 +170,17 @@ func (m *model) stop(s *modelServer) {
 	}
 }
 
-// checkHealth simulates a MachineHealthCheck or, if the cluster has none, a user who deletes unhealthy Machines.
+// checkHealth simulates a MachineHealthCheck or, if the cluster has none, a user who deletes unhealthy Machines. A
+// MachineHealthCheck leaves the conditions of a Machine with the annotation skip-remediation unchanged.
 func (m *model) checkHealth() {
 	for _, s := range m.servers {
-		if !s.isActive() {
+		if !s.isActive() || annotations.HasSkipRemediation(s.machine) {
 			continue
 		}
 		healthy := m.health(s)
+		if healthy == metav1.ConditionFalse {
+			m.checkRemediation(s)
+		}
 		switch {
 		case healthy == metav1.ConditionUnknown:
 		case m.healthCheck:

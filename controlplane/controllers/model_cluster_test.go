@@ -62,6 +62,12 @@ type model struct {
 	pki *modelPKI
 	// tokens is nil in a cluster whose tokens are never rotated. Otherwise pki is set too.
 	tokens *modelTokens
+	// updates is nil in a cluster that is never updated in place.
+	updates *modelUpdates
+
+	// link carries the writes to the workload cluster's API. stopsAtRandom reports whether the links' stops were drawn from the seed.
+	link          modelLink
+	stopsAtRandom bool
 
 	// The management cluster. Without a MachineHealthCheck, the user deletes unhealthy Machines.
 	cluster       *clusterv1.Cluster
@@ -112,8 +118,9 @@ type modelServer struct {
 	// bootstrapCAs are the CAs from which the bootstrap data was rendered, and cas are those that K3s loaded at its last start.
 	bootstrapCAs, cas modelCAs
 
-	// These fields are used only in a cluster with real tokens.
+	// These fields are used only in a cluster that runs node tasks.
 	tokens serverTokens
+	files  modelDisk
 	host   modelHost
 	link   modelLink
 
@@ -145,8 +152,12 @@ const (
 	keepsFailing defect = "votes, but K3s keeps crashing"
 )
 
-// rotatesTokensEvery selects the seeds whose clusters have real tokens. They take several times as long to simulate.
-const rotatesTokensEvery = 16
+// These divisors select the seeds whose clusters have real tokens, and those whose clusters are updated in place. Both kinds take
+// several times as long to simulate.
+const (
+	rotatesTokensEvery  = 16
+	updatesInPlaceEvery = 11
+)
 
 // newModel returns the cluster of a seed, before its first server is created.
 func newModel(seed int) *model {
@@ -175,6 +186,9 @@ func newModel(seed int) *model {
 		m.addCAFaults()
 	}
 	m.virtualIP = m.chance(3)
+	if seed%updatesInPlaceEvery == 0 {
+		m.addUpdateFaults()
+	}
 	return m
 }
 
@@ -213,6 +227,9 @@ func (m *model) step() {
 	m.stepController()
 	m.checkTokens()
 }
+
+// runsTasks reports whether the cluster's hosts and the links to them are simulated.
+func (m *model) runsTasks() bool { return m.tokens != nil || m.updates != nil }
 
 // runs reports whether K3s runs on a server.
 func (m *model) runs(s *modelServer) bool {

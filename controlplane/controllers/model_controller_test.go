@@ -68,7 +68,7 @@ func (m *model) stepController() {
 	if c.reconciler == nil {
 		c.reconciler = &Reconciler{
 			Client: modelCache{m.api}, APIReader: m.api, Recorder: &events.FakeRecorder{}, Clock: m, TokenRotation: m.tokens != nil && !m.tokens.gateOff,
-			controller: capicontrollerutil.NewFakeController(), machineDeleter: modelDeleter{m},
+			InPlaceUpdates: m.updates != nil && !m.updates.gateOff, controller: capicontrollerutil.NewFakeController(), machineDeleter: modelDeleter{m},
 		}
 	}
 	m.reconcile(context.Background(), c.reconciler)
@@ -87,6 +87,9 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 	m.controlPlane.Annotations = maps.Clone(s.ControlPlane.Annotations)
 	utilruntime.Must(r.confirmNotStarted(ctx, s))
 	m.reconcileCAs(r, s)
+	if m.runsTasks() {
+		m.drawLinkFaults()
+	}
 	m.reconcileToken(ctx, r, s)
 	r.readWorkload(ctx, s)
 	r.readTokenRotation(ctx, s)
@@ -98,8 +101,10 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 	m.checkNoEtcdWork(&c.plan)
 
 	desired := s.desired()
-	for _, machine := range s.Machines {
-		maps.Copy(machine.Annotations, desired.Annotations(machine))
+	for _, server := range m.servers {
+		if server.machine != nil {
+			m.syncAnnotations(server.machine, desired.Annotations(server.machine))
+		}
 	}
 	if err := m.act(ctx, r, s); errors.Is(err, errNoConnection) {
 		c.wake()
@@ -110,6 +115,7 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 	for _, machine := range s.Machines {
 		reportRemediated(&c.plan, machine)
 	}
+	m.reportUpdate(s)
 	r.reportInitialized(s, &c.plan)
 	m.controlPlane.Status.Initialization = s.ControlPlane.Status.Initialization
 	if m.tokens != nil {
@@ -124,7 +130,7 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 func (m *model) act(ctx context.Context, r *Reconciler, s *scope) error {
 	m.acting.Lock()
 	defer func() {
-		stops := m.tokens != nil && m.logRemoteWrites()
+		stops := m.runsTasks() && m.logRemoteWrites()
 		m.acting.Unlock()
 		s.memory.background.Wait()
 		if stops {
@@ -226,6 +232,9 @@ func (c *modelController) waitsFor() []string {
 	}
 	if wait := c.plan.rotation.Wait; wait != "" {
 		reasons = append(reasons, "Rotating the tokens: "+wait)
+	}
+	if status := c.plan.update.Status; status.Reason != "" {
+		reasons = append(reasons, status.Reason+": "+status.Message)
 	}
 	if c.tokenErr != nil {
 		reasons = append(reasons, "Providing the token: "+c.tokenErr.Error())

@@ -39,7 +39,8 @@ func (o *originalCluster) hasData(s *modelServer) bool {
 // replaceDiskOfFirstServer simulates a power failure after which only the first server starts, with an empty disk. Its bootstrap
 // data still has cluster-init, so K3s creates an empty cluster with the same token and CAs at the same endpoint.
 //
-// The fault spares clusters with real tokens, because the bootstrap data of their first server may have a previous token.
+// The fault spares clusters with real tokens, because the bootstrap data of their first server may have a previous token. It
+// spares a server that an in-place update has changed for the same reason.
 func (m *model) replaceDiskOfFirstServer() {
 	if m.tokens != nil {
 		return
@@ -49,6 +50,9 @@ func (m *model) replaceDiskOfFirstServer() {
 		return
 	}
 	first := m.servers[i]
+	if first.files.update != nil || first.files.installed != first.files.bootstrapped {
+		return
+	}
 	if voters, _ := m.voters(); voters > 1 && !m.canLose(first) {
 		return
 	}

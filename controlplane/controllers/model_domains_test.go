@@ -64,7 +64,11 @@ func (m *model) domainLoads() map[string]domainLoad {
 	return loads
 }
 
+// isUpToDate reports whether no rollout will replace a server.
 func (m *model) isUpToDate(s *modelServer) bool {
+	if m.updates != nil {
+		return m.staysInRollout(s)
+	}
 	return s.machine.Spec.Version == m.controlPlane.Spec.Version && !slices.Contains(m.record().FormerCAs, s.name)
 }
 

@@ -65,6 +65,9 @@ func (m *model) endFaults() {
 	if m.tokens != nil {
 		m.endTokenFaults()
 	}
+	if m.updates != nil {
+		m.endUpdateFaults()
+	}
 	if m.brokenVersions[m.controlPlane.Spec.Version] != "" {
 		m.upgrade()
 	}
@@ -136,6 +139,7 @@ func (m *model) reboot(s *modelServer) {
 // powerCycle boots a host again after the given time. A node task then starts again from its beginning.
 func (m *model) powerCycle(s *modelServer, downtime time.Duration) {
 	s.restart(m.now.Add(downtime))
+	s.host.bootsAt = s.bootsAt
 	if s.host.task != nil {
 		s.host.task.restarted = false
 	}
@@ -308,6 +312,7 @@ func (m *model) followAdvice() {
 	m.recoverFromEmptyCluster()
 	m.deleteDeadServersOfDatastore()
 	m.followTokenAdvice()
+	m.followUpdateAdvice()
 	advises := m.controller.advises
 	for _, s := range m.servers {
 		if s.isActive() && (!s.lostAt.IsZero() || s.defect != "") && m.isRestoring() && advises(serverOverdueReason, s.name) {

@@ -37,8 +37,9 @@ func (s *modelServer) isMember() bool { return s.membership == learner || s.memb
 // modelNode holds the relevant fields of a Node. Its values can be copied and compared.
 type modelNode struct {
 	name string
-	// address is set only in a cluster with real tokens or CAs.
+	// address is set only in a cluster with real CAs or node tasks, and version only in one with in-place updates.
 	address netip.Addr
+	version string
 	// placeholder reports whether the Node was created for an etcd member that has none.
 	placeholder bool
 
@@ -90,6 +91,11 @@ func (m *model) runsAPIServer(s *modelServer) bool {
 	return s.hasDatastore() && s.defect == "" && m.runs(s)
 }
 
+// isServing reports whether a server's kube-apiserver has finished its start.
+func (m *model) isServing(s *modelServer) bool {
+	return m.runsAPIServer(s) && (m.tokens == nil || s.isReady())
+}
+
 // hasDatastore reports whether a server votes in etcd or has started on the external datastore.
 func (s *modelServer) hasDatastore() bool {
 	return s.membership == voter || s.membership == onDatastore
@@ -97,6 +103,7 @@ func (s *modelServer) hasDatastore() bool {
 
 // stepK3s simulates one step of K3s on every server.
 func (m *model) stepK3s() {
+	m.stepUpdates()
 	m.stepTokens()
 	for _, s := range m.servers {
 		switch {
@@ -209,7 +216,7 @@ func (m *model) registerNode(s *modelServer) {
 		s.node.member = s.memberName()
 	case s.node == nil && !s.registered && m.now.Sub(s.memberSince) >= kubeletAfter:
 		s.node, s.registered = &modelNode{name: s.name}, true
-		if m.tokens != nil || m.pki != nil {
+		if m.runsTasks() || m.pki != nil {
 			m.addresses++
 			s.node.address = netip.AddrFrom4([4]byte{192, 0, 2, byte(m.addresses)}) //nolint:gosec // a cluster has few Nodes
 		}
@@ -224,7 +231,7 @@ func (m *model) reportNode(s *modelServer) {
 	}
 	runs := m.runsAPIServer(s)
 	if runs {
-		s.node.kubeletSeen = m.now
+		s.node.kubeletSeen, s.node.version = m.now, s.files.installed.version
 	}
 	switch {
 	case runs && m.now.Before(s.kubeletBackAt):

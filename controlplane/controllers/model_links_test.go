@@ -10,8 +10,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// modelLink carries the operator's writes to one destination, in a cluster with real tokens. The controller sends requests to several
-// servers concurrently. To keep a seed reproducible, each link draws its faults before a reconcile, and logs its writes afterwards.
+// modelLink carries the operator's writes to one destination, in a cluster that runs node tasks. The controller sends requests to
+// several servers concurrently. To keep a seed reproducible, each link draws its faults before a reconcile, and logs its writes afterwards.
 type modelLink struct {
 	// refuses fails every request. losesResponse performs each write, and then fails.
 	refuses, losesResponse bool
@@ -21,6 +21,7 @@ type modelLink struct {
 	cut               bool
 
 	unlogged []string
+	lastRead string
 }
 
 func (l *modelLink) failsRequest() bool { return l.refuses || l.cut }
@@ -35,9 +36,22 @@ func (l *modelLink) wrote(description string) error {
 	return nil
 }
 
+// read notes a response, and returns the error that the operator sees. A response that differs from the previous one counts as a
+// write, so that the operator can stop before it has acted on it.
+func (l *modelLink) read(description string) error {
+	if description != l.lastRead {
+		l.lastRead = description
+		return l.wrote(description)
+	}
+	if l.losesResponse {
+		return errNoConnection
+	}
+	return nil
+}
+
 // links returns the link to the workload cluster's API, and then the link to each server.
 func (m *model) links() []*modelLink {
-	links := []*modelLink{&m.tokens.link}
+	links := []*modelLink{&m.link}
 	for _, s := range m.servers {
 		links = append(links, &s.link)
 	}
@@ -50,11 +64,11 @@ func (m *model) drawLinkFaults() {
 		link.refuses, link.losesResponse, link.cut = m.unreliable && m.chance(20), m.unreliable && m.chance(20), false
 		if m.unreliable && m.chance(40) {
 			link.stopAfter = link.writes + 1
-		} else if m.tokens.stopsAtRandom {
+		} else if m.stopsAtRandom {
 			link.stopAfter = 0
 		}
 	}
-	m.tokens.stopsAtRandom = m.unreliable
+	m.stopsAtRandom = m.unreliable
 }
 
 // logRemoteWrites adds the writes of a reconcile to the history, and reports whether the operator stopped at one of them.
@@ -87,7 +101,7 @@ func (w modelWorkload) Server(address netip.AddrPort) (workload.Server, error) {
 func (modelSupervisor) Close() {}
 
 func (v modelSupervisor) Ready(context.Context) error {
-	if s := v.server; s == nil || s.link.failsRequest() || !v.m.connected() || !v.m.runsAPIServer(s) || !s.isReady() {
+	if s := v.server; s == nil || s.link.failsRequest() || !v.m.connected() || !v.m.isServing(s) {
 		return errNoConnection
 	}
 	return nil

@@ -59,10 +59,12 @@ func (m *model) storedAnnotations() map[string]string {
 	if manifest == nil {
 		return m.controlPlane.Annotations
 	}
-	// The user's own annotation is in the manifest for as long as the user wants it.
-	delete(manifest, controlplanev1.AllowInitAnnotation)
-	if initialization.ReinitAllowed(m.controlPlane) {
-		manifest[controlplanev1.AllowInitAnnotation] = "true"
+	// The user's own annotations are in the manifest for as long as the user wants them.
+	for _, key := range []string{controlplanev1.AllowInitAnnotation, controlplanev1.RetryInPlaceUpdateAnnotation} {
+		delete(manifest, key)
+		if value, set := m.controlPlane.Annotations[key]; set {
+			manifest[key] = value
+		}
 	}
 	m.records.manifest = nil
 	return manifest
@@ -75,6 +77,7 @@ func (m *model) writeAnnotations(written *controlplanev1.KThreesControlPlane) {
 	m.checkRestoreNotRepeated(&next)
 	m.controlPlane.Annotations = maps.Clone(written.Annotations)
 	m.noteRotationRecord(written.Annotations[controlplanev1.TokenRotationAnnotation])
+	m.noteUpdateRecord(written.Annotations[controlplanev1.InPlaceUpdateAnnotation])
 	m.records.exports = append(m.records.exports, maps.Clone(written.Annotations))
 	m.recordWrite("records: first Machine %q, served %t, abandoned %t, cluster %q, previous CAs on %v, remediation %s",
 		next.Machine, next.Served, next.Abandoned, next.ClusterUID, next.FormerCAs, written.Annotations[controlplanev1.RemediationInProgressAnnotation])

@@ -115,7 +115,7 @@ func (m *model) checkJoin(s *modelServer) {
 	}
 }
 
-// checkCreation checks that a token rotation is never the reason for a new Machine.
+// checkCreation checks that neither a token rotation nor an in-place update is the reason for a new Machine.
 func (m *model) checkCreation() {
 	upToDate := 0
 	for _, s := range m.servers {
@@ -125,7 +125,7 @@ func (m *model) checkCreation() {
 			upToDate++
 		}
 	}
-	if m.tokens != nil && upToDate >= m.replicas() && !m.isRestoring() {
+	if m.runsTasks() && upToDate >= m.replicas() && !m.isRestoring() {
 		m.fail(needlessMachine)
 	}
 }
@@ -137,6 +137,9 @@ func (m *model) whyNotRestart(chosen *modelServer) string {
 	for _, s := range m.servers {
 		if s == chosen {
 			continue
+		}
+		if s.needsToken() && s.isSwitching() {
+			return twoRestarts
 		}
 		if task := s.host.task; s.needsToken() && task != nil && task.kind == restartTask && task.status.State == nodetask.Running &&
 			!(s.isReady() && s.host.current.name == task.next.name) {
@@ -167,8 +170,8 @@ func (m *model) checkCompletedRotation() {
 		case k3s.TokenHash(s.tokens.configured.Server) != m.tokens.record.Next || s.isReady() && s.tokens.process.started != s.tokens.configured:
 			m.logf("%s uses a previous token", s.name)
 			m.fail(previousAccepted)
-		case len(h.candidates) > 0 || h.task != nil || h.hasPod:
-			m.logf("%s has %d candidates, a task: %t, a Pod: %t", s.name, len(h.candidates), h.task != nil, h.hasPod)
+		case len(h.candidates) > 0 || h.task != nil || h.podImage != "":
+			m.logf("%s has %d candidates, a task: %t, a Pod: %t", s.name, len(h.candidates), h.task != nil, h.podImage != "")
 			m.fail(leftOnHost)
 		}
 	}

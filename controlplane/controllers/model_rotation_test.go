@@ -45,9 +45,6 @@ type modelTokens struct {
 	// gateOff reports whether the operator runs without the feature gate.
 	gateOff bool
 
-	// link carries the writes to the workload cluster's API. stopsAtRandom reports whether the links' stops were drawn from the seed.
-	link          modelLink
-	stopsAtRandom bool
 	// interruptions are the points at which the next requests to rotate the token fail.
 	interruptions []putStep
 
@@ -142,7 +139,6 @@ func (m *model) reconcileToken(ctx context.Context, r *Reconciler, s *scope) {
 	if m.tokens == nil {
 		return
 	}
-	m.drawLinkFaults()
 	m.noteIf(m.tokens.record.Exclusive() && m.pki.retired[m.pki.inSecrets.fingerprints[0]], caRotationWaitedForTokens)
 	in, last := r.credentialsInput(s), &m.controller.lastToken
 	input := tokenInput{

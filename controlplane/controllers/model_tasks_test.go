@@ -1,9 +1,6 @@
 package controllers
 
 import (
-	"context"
-	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -11,19 +8,24 @@ import (
 
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/tokentask"
+	"github.com/capk3s/capk3s/internal/updatetask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// This file models a server's host during a token rotation. It follows internal/nodetask and the scripts in internal/tokentask.
+// This file models a server's host during a token rotation. It follows the scripts in internal/tokentask.
 
 // configCandidate is the name of the tokens in config.yaml. Every other candidate is named by its hash.
 const configCandidate = ""
 
 // modelHost holds the node task and the token selector of one server.
 type modelHost struct {
-	hasPod bool
-	task   *modelTask
+	// podImage is the image of the task Pod, or empty if there is no Pod.
+	podImage string
+	task     *modelTask
+
+	// bootsAt is when the host runs again after a power cut.
+	bootsAt time.Time
 
 	// podsFailUntil is the time until which the task Pod cannot start, for example because its image cannot be pulled.
 	podsFailUntil time.Time
@@ -96,7 +98,7 @@ func (m *model) prepareStart(s *modelServer) token.Token {
 	return s.host.current.tokens
 }
 
-// taskKind identifies one of the scripts of package tokentask.
+// taskKind identifies one of the scripts of the packages tokentask and updatetask.
 type taskKind string
 
 const (
@@ -104,6 +106,10 @@ const (
 	restartTask taskKind = "restart"
 	finishTask  taskKind = "finish"
 	unstageTask taskKind = "unstage"
+
+	stageUpdateTask  taskKind = "stage-update"
+	switchTask       taskKind = "switch"
+	finishUpdateTask taskKind = "finish-update"
 )
 
 var taskKinds = map[string]taskKind{
@@ -111,6 +117,10 @@ var taskKinds = map[string]taskKind{
 	string(tokentask.Restart("", tokentask.Pair{}).Script):                   restartTask,
 	string(tokentask.Finish("", tokentask.Pair{}).Script):                    finishTask,
 	string(tokentask.Unstage("", tokentask.Pair{}, tokentask.Pair{}).Script): unstageTask,
+
+	string(updatetask.Stage(updatetask.Update{}).Script):  stageUpdateTask,
+	string(updatetask.Switch(updatetask.Update{}).Script): switchTask,
+	string(updatetask.Finish("").Script):                  finishUpdateTask,
 }
 
 // modelTask is a task on a host.
@@ -124,6 +134,9 @@ type modelTask struct {
 	restarted bool
 	// unsafe is the invariant that a restart would violate, given the state of the cluster when the task was started.
 	unsafe string
+
+	// update is nil unless the task belongs to an in-place update.
+	update *updateTask
 }
 
 func candidateOf(task nodetask.Task, role string) tokenCandidate {
@@ -138,7 +151,7 @@ func candidateOf(task nodetask.Task, role string) tokenCandidate {
 // stepTask advances the task on a host. A task needs neither its Pod nor the operator.
 func (m *model) stepTask(s *modelServer) {
 	task := s.host.task
-	if task == nil || task.status.State != nodetask.Running || !m.runs(s) || task.kind != stageTask && !s.isReady() {
+	if task == nil || task.update != nil || task.status.State != nodetask.Running || !m.runs(s) || task.kind != stageTask && !s.isReady() {
 		return
 	}
 	var failure string
@@ -166,6 +179,12 @@ func (m *model) stepTask(s *modelServer) {
 			return
 		}
 	}
+	m.endTask(s, failure)
+}
+
+// endTask writes the result of the task on a host. failure is the reason, or empty if the task has succeeded.
+func (m *model) endTask(s *modelServer, failure string) {
+	task := s.host.task
 	task.status = nodetask.Status{State: nodetask.Succeeded}
 	if failure != "" {
 		task.status = nodetask.Status{State: nodetask.Failed, Reason: failure, Message: failure}
@@ -214,94 +233,4 @@ func (s *modelServer) unstage(task *modelTask) string {
 		h.removeSelector()
 	}
 	return ""
-}
-
-// modelRunner implements [nodetask.Runner]. The controller calls it concurrently for different hosts, so a call changes only its own
-// server.
-type modelRunner struct{ m *model }
-
-func (w modelWorkload) Tasks(context.Context) (nodetask.Runner, error) {
-	return modelRunner(w), w.reach()
-}
-
-// exec reaches a host through its Pod, which it creates if needed. It returns no server while the Pod is starting.
-func (r modelRunner) exec(host nodetask.Host) (*modelServer, error) {
-	m, s := r.m, r.m.server(host.Node)
-	switch {
-	case s == nil || s.node == nil:
-		return nil, fmt.Errorf("the Node %s does not exist", host.Node)
-	case s.link.failsRequest():
-		return nil, errNoConnection
-	case !s.host.hasPod:
-		s.host.hasPod = true
-		return nil, s.link.wrote("creates the task Pod on " + s.name)
-	case !m.runsAPIServer(s) || m.now.Before(s.kubeletBackAt):
-		return nil, nil
-	case m.now.Before(s.host.podsFailUntil):
-		s.host.hasPod = false
-		return nil, errors.New("the task Pod cannot start")
-	}
-	return s, nil
-}
-
-func (r modelRunner) Run(_ context.Context, host nodetask.Host, task nodetask.Task) (nodetask.Status, error) {
-	s, err := r.exec(host)
-	if s == nil {
-		return nodetask.Status{State: nodetask.Pending}, err
-	}
-	switch h := &s.host; {
-	case h.unsupported == nodetask.UnsupportedHostReason:
-		h.hasPod = false
-		return nodetask.Status{State: nodetask.Failed, Reason: h.unsupported, Message: "The host has no systemd"}, nil
-	case h.task != nil && h.task.id == task.ID:
-		return h.task.status, nil
-	case h.task != nil && h.task.status.State == nodetask.Running:
-		return nodetask.Status{State: nodetask.Pending}, nil
-	}
-	started := &modelTask{
-		id: task.ID, kind: taskKinds[string(task.Script)], previous: candidateOf(task, "previous"), next: candidateOf(task, "next"),
-		status: nodetask.Status{State: nodetask.Running},
-	}
-	if started.kind == restartTask {
-		started.unsafe = r.m.whyNotRestart(s)
-	}
-	s.host.task = started
-	return started.status, s.link.wrote(fmt.Sprintf("starts task %s on %s", started.kind, s.name))
-}
-
-func (r modelRunner) Status(_ context.Context, host nodetask.Host, id string) (nodetask.Status, error) {
-	s, err := r.exec(host)
-	switch {
-	case s == nil:
-		return nodetask.Status{State: nodetask.Pending}, err
-	case s.host.task == nil || s.host.task.id != id:
-		return nodetask.Status{State: nodetask.Absent}, nil
-	}
-	return s.host.task.status, nil
-}
-
-func (r modelRunner) Read(_ context.Context, host nodetask.Host, _ ...string) (map[string][]byte, bool, error) {
-	s, err := r.exec(host)
-	return nil, s != nil, err
-}
-
-func (r modelRunner) Clean(_ context.Context, host nodetask.Host) (bool, error) {
-	s, err := r.exec(host)
-	if s == nil || s.host.task != nil && s.host.task.status.State == nodetask.Running {
-		return false, err
-	}
-	s.host.task, s.host.hasPod = nil, false
-	err = s.link.wrote("removes the task and its Pod from " + s.name)
-	return err == nil, err
-}
-
-func (r modelRunner) DeletePods(context.Context) error {
-	link := &r.m.tokens.link
-	if link.failsRequest() {
-		return errNoConnection
-	}
-	for _, s := range r.m.servers {
-		s.host.hasPod = false
-	}
-	return link.wrote("deletes all task Pods")
 }

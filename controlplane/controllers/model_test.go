@@ -90,7 +90,8 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 	faults, reinits, restores := 0, 0, 0
 	reached := map[situation]int{}
 	reported := map[string]bool{"": seeds.runs > 1}
-	for seed := seeds.first; seed < seeds.first+seeds.runs; seed++ {
+	for i := range seeds.runs {
+		seed := seeds.first + i*seeds.stride
 		m := simulate(seed)
 		faults, reinits, restores = faults+m.faults, reinits+m.reinits, restores+m.restores
 		for s := range m.reached {
@@ -108,8 +109,8 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 		seeds.runs, seeds.first, faults, reinits, restores)
 
 	// A shorter run may miss a rare situation by chance.
-	if seeds.runs >= defaultModelRuns {
-		for _, s := range slices.Concat(situations, tokenSituations) {
+	if seeds.runs >= defaultModelRuns && seeds.stride == 1 {
+		for _, s := range slices.Concat(situations, tokenSituations, updateSituations) {
 			t.Logf("%5d clusters: %s", reached[s], s)
 			assert.Positive(t, reached[s], "no cluster reached this situation: %s", s)
 		}
@@ -155,16 +156,21 @@ func (m *model) run() {
 	faults := 1 + m.random.IntN(6)
 	if m.tokens != nil {
 		m.saveScheduledSnapshot()
+	}
+	if m.runsTasks() {
 		faults = (faults + 2) / 3
 	}
 	for i := range faults {
+		if m.updates != nil {
+			m.updateAmongFaults()
+		}
 		if m.tokens != nil && (i == 0 || m.chance(3)) {
 			m.rotateAmongFaults()
 		}
 		m.injectFault()
 		pause := m.within(30 * time.Minute)
-		if m.tokens != nil {
-			// A rotation that waits is polled, so long pauses are slow to simulate.
+		if m.runsTasks() {
+			// A rotation or an update that waits is polled, so long pauses are slow to simulate.
 			pause /= 3
 		}
 		if m.chance(2) {
@@ -174,6 +180,7 @@ func (m *model) run() {
 	}
 	m.endFaults()
 	m.settle()
+	m.checkRest()
 }
 
 // pause lets time pass without new faults.
@@ -214,7 +221,7 @@ func (m *model) isSettled() bool {
 		}
 		servers++
 	}
-	return servers == m.replicas() && m.hasRecordedCluster() && m.hasRequestedCAs() && m.hasRequestedTokens()
+	return servers == m.replicas() && m.hasRecordedCluster() && m.hasRequestedCAs() && m.hasRequestedTokens() && m.hasRequestedBuild()
 }
 
 func (m *model) fail(reason string) {

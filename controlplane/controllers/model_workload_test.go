@@ -112,6 +112,7 @@ func (w modelWorkload) PatchNode(_ context.Context, _, after *corev1.Node) error
 		return nil
 	}
 	w.m.checkRemoval(server)
+	w.m.checkDisruption(server)
 	w.m.recordWrite("requests the removal of the member of %s", server.name)
 	return nil
 }
@@ -183,6 +184,7 @@ func nodeObjects(nodes []modelNode) []corev1.Node {
 
 func (n *modelNode) writeTo(node *corev1.Node) {
 	node.Name, node.Spec.ProviderID = n.name, "sandbox:///"+n.name
+	node.Status.NodeInfo.KubeletVersion = n.version
 	node.Labels, node.Annotations = map[string]string{k3s.ControlPlaneLabel: "true"}, map[string]string{}
 	for _, c := range []struct {
 		conditionType corev1.NodeConditionType
