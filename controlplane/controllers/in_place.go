@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/collections"
 
+	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
@@ -26,6 +27,9 @@ type inPlaceFacts struct {
 
 	record inplace.Record
 	result inplace.Result
+
+	// differences holds the result of [scope.difference] by Machine name, because each comparison renders the settings several times.
+	differences map[string]rendered.Difference
 
 	// notServing says which server does not respond. The servers are probed only while K3s may be about to stop.
 	notServing *refusal.Error
@@ -111,7 +115,7 @@ func (s *scope) newUpdate(machine *clusterv1.Machine) inplace.Record {
 		Machine: machine.Name, Target: inplace.Digest(spec), From: cmp.Or(s.nodeVersion(machine), machine.Spec.Version), Version: spec.Version,
 		TimeoutSeconds: spec.Rollout.Strategy.InPlace.TimeoutSeconds, Rewind: s.mayRewind(),
 	}
-	if slices.ContainsFunc(s.difference(machine).Restart, func(field string) bool { return strings.HasPrefix(field, outdated.ConfigField) }) {
+	if slices.ContainsFunc(s.changesOf(machine).Restart, func(field string) bool { return strings.HasPrefix(field, outdated.ConfigField) }) {
 		record.Settings = &inplace.Settings{ServerConfig: spec.KThreesConfigSpec.ServerConfig, AgentConfig: spec.KThreesConfigSpec.AgentConfig}
 	}
 	return record
@@ -138,7 +142,7 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine, restoring bo
 	in.Wanted = sameSpec && s.inPlace.enabled && spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.updatesInPlace(machine) &&
 		record.Rewind == s.mayRewind() && replacementBlocksUpdate(s) == nil && p.otherChangeFirst(s, restoring) == nil
 	if sameSpec && in.Committed {
-		in.Remaining = s.difference(machine).Restart
+		in.Remaining = s.changesOf(machine).Restart
 	}
 	if in.Unreachable = cmp.Or(failed(s, mayReachHost...)...); in.Unreachable == nil && s.etcd().NodeOf(machine) == nil {
 		in.Unreachable = refusal.New(serverNotReadyReason, "Waiting for Machine %s to have a Node", machine.Name)
@@ -156,9 +160,17 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine, restoring bo
 	return in
 }
 
+// changesOf returns the fields for which a Machine needs a rollout. It reuses the result of [scope.readInPlaceUpdate].
+func (s *scope) changesOf(machine *clusterv1.Machine) rendered.Difference {
+	if difference, known := s.inPlace.differences[machine.Name]; known {
+		return difference
+	}
+	return s.difference(machine)
+}
+
 // updatesInPlace reports whether a Machine is outdated, and needs no replacement.
 func (s *scope) updatesInPlace(machine *clusterv1.Machine) bool {
-	return s.difference(machine).InPlace()
+	return s.changesOf(machine).InPlace()
 }
 
 // toReplace returns the active Machines that a rollout replaces.
@@ -169,7 +181,7 @@ func (s *scope) toReplace() collections.Machines {
 	case !strategy.ReplacesMachines():
 		return nil
 	}
-	return s.Active().Filter(func(machine *clusterv1.Machine) bool { return len(s.difference(machine).Replace) > 0 })
+	return s.Active().Filter(func(machine *clusterv1.Machine) bool { return len(s.changesOf(machine).Replace) > 0 })
 }
 
 // replacementRequired returns an error if the strategy forbids a replacement that the spec requires. A CA rotation is reported
@@ -195,7 +207,7 @@ func replacementBlocksUpdate(s *scope) *refusal.Error {
 	var fields []string
 	blocked := collections.New()
 	for _, name := range machines.Names(s.Active()) {
-		if replace := s.difference(s.Machines[name]).Replace; len(replace) > 0 {
+		if replace := s.changesOf(s.Machines[name]).Replace; len(replace) > 0 {
 			fields = append(fields, replace...)
 			blocked.Insert(s.Machines[name])
 		}

@@ -19,9 +19,20 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// readInPlaceUpdate probes each server while an update may be about to stop K3s. The Nodes' conditions are not enough, because they
-// stay unchanged for most of a minute after a server has failed.
+// readInPlaceUpdate completes [inPlaceFacts].
 func (s *scope) readInPlaceUpdate(ctx context.Context) {
+	if s.ControlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace {
+		s.inPlace.differences = make(map[string]rendered.Difference, len(s.Machines))
+		for name, machine := range s.Machines {
+			s.inPlace.differences[name] = s.difference(machine)
+		}
+	}
+	s.probeServers(ctx)
+}
+
+// probeServers probes each server while an update may be about to stop K3s. The Nodes' conditions are not enough, because they stay
+// unchanged for most of a minute after a server has failed.
+func (s *scope) probeServers(ctx context.Context) {
 	phase := s.inPlace.record.Phase
 	if phase != inplace.Staging && phase != inplace.Switching || len(s.Machines) < 2 || !s.reachesEachServer() || len(failed(s, mayRestartServer...)) > 0 {
 		return
