@@ -22,6 +22,10 @@ const (
 	// errorDelay is the delay after each of those errors.
 	errorDelay = 3 * time.Second
 
+	// startWindow is how long after the beginning of its phase a switch may start. The host needs the remaining time until
+	// [Record.Deadline], after which other servers may be disrupted.
+	startWindow = time.Minute
+
 	// cleanupTimeout is how long the cleanup is tried. The next update of the host removes any files that are left.
 	cleanupTimeout = 10 * time.Minute
 
@@ -154,7 +158,7 @@ func (in Input) stage() Plan {
 }
 
 func (in Input) switchOver() Plan {
-	mayStart := in.Wanted && in.Unstable == nil
+	mayStart := in.Wanted && in.Unstable == nil && in.Now.Sub(in.Record.Since.Time) <= startWindow
 	switch state := in.Result.State; {
 	case state == nodetask.Succeeded:
 		return in.enter(Verifying)
@@ -164,13 +168,10 @@ func (in Input) switchOver() Plan {
 		return in.cancel()
 	case state == nodetask.Absent && !mayStart:
 		return in.enter(Staging)
-	case mayStart && in.Unprotected != nil && in.Record.Exclusive(in.Now):
+	case mayStart && in.Unprotected != nil:
 		return in.wait(in.Unprotected.Message)
-	case mayStart && in.Record.Exclusive(in.Now):
+	case mayStart:
 		return in.run(Switch, "Waiting for the host to start %s", in.Record.Describe())
-	case state == nodetask.Absent:
-		// The update is overdue although it never started. It must become exclusive again before it does.
-		return in.enter(Staging)
 	}
 	// The checks fail while K3s restarts, but also if a different server failed before the host received the task. So only ask.
 	return in.run(Poll, "Waiting for the host to start %s", in.Record.Describe())
