@@ -53,8 +53,8 @@ func planInPlaceUpdate(s *scope, p *plan, restoring bool) {
 	// A retry that is requested during the cleanup applies afterwards, because the failure is already visible.
 	p.endRetry = metav1.HasAnnotation(s.ControlPlane.ObjectMeta, controlplanev1.RetryInPlaceUpdateAnnotation) && record.Phase != inplace.CleaningUp
 	switch {
-	case record.Phase != "" && (s.record.Restores() || machine == nil || !machine.DeletionTimestamp.IsZero() && record.Phase != inplace.Switching):
-		// A deleted Machine keeps its record only while K3s may be restarting, which its Node does not show.
+	case record.Phase != "" && (s.record.Restores() || machine == nil || !machine.DeletionTimestamp.IsZero() && !record.Started()):
+		// A deleted Machine keeps its record while K3s may be restarting, which its Node does not show, and until it reflects its host.
 		p.update = inplace.Plan{Record: &inplace.Record{}, RequeueAfter: fastPoll}
 	case record.Active():
 		p.update = inplace.Decide(p.describeUpdate(s, machine, restoring))
@@ -139,6 +139,7 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine, restoring bo
 	record, spec := s.inPlace.record, &s.ControlPlane.Spec
 	sameSpec := record.Target == inplace.Digest(spec)
 	in := inplace.Input{Now: s.now, Record: record, Result: s.inPlace.result, Committed: s.Reflects(machine, record)}
+	in.Deleted = !machine.DeletionTimestamp.IsZero()
 	in.Wanted = sameSpec && s.inPlace.enabled && spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.updatesInPlace(machine) &&
 		record.Rewind == s.mayRewind() && replacementBlocksUpdate(s) == nil && p.otherChangeFirst(s, restoring) == nil
 	if sameSpec && in.Committed {

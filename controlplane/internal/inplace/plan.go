@@ -60,6 +60,9 @@ type Input struct {
 	// Unverified says why the Node is not known to be healthy with the new version.
 	Unverified *refusal.Error
 
+	// Deleted is true if the Machine is being deleted. Its update is not verified, because that would delay its replacement.
+	Deleted bool
+
 	// Committed is true if the Machine and its KThreesConfig reflect the update. Remaining then lists the fields that the update
 	// should have applied, but for which the Machine is still outdated.
 	Committed bool
@@ -197,6 +200,7 @@ func (in Input) switchFailed() Plan {
 
 func (in Input) verify() Plan {
 	switch {
+	case in.Deleted:
 	case in.Result.State != nodetask.Succeeded:
 		// Without the system images of the new release, K3s runs but no new Pod starts.
 		return in.run(Inspect, "Waiting for a new Pod to start with %s", in.Record.Describe())
