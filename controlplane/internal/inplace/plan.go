@@ -60,6 +60,9 @@ type Input struct {
 	// Unverified says why the Node is not known to be healthy with the new version.
 	Unverified *refusal.Error
 
+	// Misreported is true while the Machine's status shows a version that the host has rolled back.
+	Misreported bool
+
 	// Deleted is true if the Machine is being deleted. Its update is not verified, because that would delay its replacement.
 	Deleted bool
 
@@ -230,6 +233,9 @@ func (in Input) cleanUp() Plan {
 	switch {
 	case !in.Result.ended() && in.Result.Errors < maxErrors && !timedOut:
 		return in.run(Finish, "Waiting for the host to remove the files of the update")
+	case in.Misreported && !timedOut:
+		// Only the record keeps that version out of the control plane's status.
+		return in.wait("Waiting for the Machine's status.nodeInfo to show K3s " + in.Record.From)
 	case in.Record.Failure != Status{}:
 		return in.enter(Stopped)
 	}
