@@ -139,7 +139,7 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine, restoring bo
 	record, spec := s.inPlace.record, &s.ControlPlane.Spec
 	sameSpec := record.Target == inplace.Digest(spec)
 	in := inplace.Input{Now: s.now, Record: record, Result: s.inPlace.result, Committed: s.Reflects(machine, record)}
-	in.Deleted = !machine.DeletionTimestamp.IsZero()
+	in.Deleted, in.Reconnecting = !machine.DeletionTimestamp.IsZero(), s.inGracePeriod() || clusterUIDKnown(s) != nil
 	in.Misreported = s.settledVersion(machine) != s.etcd().RunningVersion(machine)
 	in.Wanted = sameSpec && s.inPlace.enabled && spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.updatesInPlace(machine) &&
 		record.Rewind == s.mayRewind() && replacementBlocksUpdate(s) == nil && p.otherChangeFirst(s, restoring) == nil

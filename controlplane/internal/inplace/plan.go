@@ -45,8 +45,9 @@ type Input struct {
 	// Wanted is true if the spec still requests this update, and no other change takes precedence.
 	Wanted bool
 
-	// Unreachable says why the operator cannot run a task on the host.
-	Unreachable *refusal.Error
+	// Unreachable says why the operator cannot run a task on the host. Reconnecting is true if the cause may pass in a moment.
+	Unreachable  *refusal.Error
+	Reconnecting bool
 
 	// Unstable says why K3s must not be stopped now.
 	Unstable *refusal.Error
@@ -228,9 +229,12 @@ func (in Input) commit() Plan {
 }
 
 func (in Input) cleanUp() Plan {
-	// The operator itself may have been down, so the time limit applies only after an attempt.
-	timedOut := in.Now.Sub(in.Record.Since.Time) > cleanupTimeout && (in.Unreachable != nil || !in.Result.At.IsZero())
+	// The operator itself may have been down. It then waits for its connection, and the time limit begins again.
+	elapsed, attempted := in.Now.Sub(in.Record.Since.Time), !in.Result.At.IsZero()
+	timedOut := elapsed > cleanupTimeout && (attempted || in.Unreachable != nil && !in.Reconnecting)
 	switch {
+	case elapsed > cleanupTimeout/2 && !attempted && in.Unreachable == nil:
+		return in.enter(CleaningUp)
 	case !in.Result.ended() && in.Result.Errors < maxErrors && !timedOut:
 		return in.run(Finish, "Waiting for the host to remove the files of the update")
 	case in.Misreported && !timedOut:
