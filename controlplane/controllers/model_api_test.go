@@ -119,6 +119,7 @@ func (a *modelAPI) Apply(_ context.Context, object runtime.ApplyConfiguration, _
 		machine.Annotations = map[string]string{}
 	}
 	server := &modelServer{name: machine.Name, machine: machine, config: a.newConfig, defect: m.brokenVersions[machine.Spec.Version]}
+	server.createdUnchecked = !m.connected()
 	m.installBuild(server)
 	if server.defect == "" && m.unreliable && m.chance(8) {
 		server.defect = m.anyDefect()

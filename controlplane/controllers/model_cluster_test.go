@@ -131,6 +131,8 @@ type modelServer struct {
 	registered bool
 	// abandoned reports whether the user deleted this voter during a restore. Quorum checks do not block such a deletion.
 	abandoned bool
+	// createdUnchecked reports whether the Machine was created while the cluster was unreachable, as a replacement for held servers.
+	createdUnchecked bool
 }
 
 // serverRole is the way in which the bootstrap data starts K3s.

@@ -2,7 +2,12 @@ package controllers
 
 import (
 	"slices"
+	"testing"
 	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 )
 
 // peersTriedFor is how long the bootstrap script tries the addresses of other servers.
@@ -40,4 +45,25 @@ func (m *model) followAdviceOnHeldServers() {
 			m.deleteByUser(s)
 		}
 	}
+}
+
+// repairCrashingReplacement simulates a user whose replacement for held servers has become a second crashing voter. The cluster is
+// reachable whenever one of the two runs, but the control plane cannot know which one the quorum needs, and must remove neither.
+func (m *model) repairCrashingReplacement() {
+	voters, _ := m.voters()
+	crashing := slices.DeleteFunc(slices.Clone(m.servers), func(s *modelServer) bool { return s.membership != voter || s.defect != keepsFailing })
+	i := slices.IndexFunc(crashing, func(s *modelServer) bool { return s.createdUnchecked })
+	if i < 0 || 2*len(crashing) <= voters || !m.controller.advises(etcd.QuorumReason, "healthy voters") {
+		return
+	}
+	m.logf("the user repairs K3s on %s, because most voters are unhealthy", crashing[i].name)
+	crashing[i].defect, m.reached[crashingMajorityRepaired] = "", true
+}
+
+// In this cluster, the user deletes a working and a crashing voter. The replacement has the same broken spec.
+func TestSimulate_RecoversFromAMajorityOfCrashingVoters(t *testing.T) {
+	const seed = 9187
+	m := simulate(seed)
+	require.Empty(t, m.broken, m.report(seed))
+	require.True(t, m.reached[crashingMajorityRepaired], "the seed no longer reaches this situation: %s", crashingMajorityRepaired)
 }

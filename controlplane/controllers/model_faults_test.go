@@ -311,6 +311,7 @@ func (m *model) requestRestore(name string) {
 func (m *model) followAdvice() {
 	m.recoverFromEmptyCluster()
 	m.deleteDeadServersOfDatastore()
+	m.repairCrashingReplacement()
 	m.followTokenAdvice()
 	m.followUpdateAdvice()
 	advises := m.controller.advises
