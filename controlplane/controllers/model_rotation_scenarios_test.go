@@ -19,10 +19,15 @@ import (
 // The tests in this file run one token rotation with one chosen fault, and check the simulation's invariants at every step. Like
 // the simulation, they must not run in parallel.
 
-// rotationScenario is a simulated cluster without random faults.
-type rotationScenario struct {
+// scenario is a simulated cluster without random faults.
+type scenario struct {
 	*model
 	t *testing.T
+}
+
+// rotationScenario is a scenario with real tokens.
+type rotationScenario struct {
+	scenario
 
 	// original are the servers, and previous are the tokens, from before the rotation.
 	original []*modelServer
@@ -63,7 +68,7 @@ func inEachPhase(t *testing.T, fault func(*model)) {
 // requestRotationOf returns a running cluster whose user has just requested new tokens.
 func requestRotationOf(t *testing.T, shape topology) *rotationScenario {
 	t.Helper()
-	c := &rotationScenario{model: newPlainModel(1), t: t}
+	c := &rotationScenario{scenario: scenario{model: newPlainModel(1), t: t}}
 	if shape.external {
 		c.useExternalDatastore()
 	}
@@ -76,7 +81,7 @@ func requestRotationOf(t *testing.T, shape topology) *rotationScenario {
 }
 
 // await runs the cluster until a condition holds. It fails the test after an hour, or if an invariant is violated.
-func (c *rotationScenario) await(what string, condition func() bool) {
+func (c *scenario) await(what string, condition func() bool) {
 	c.t.Helper()
 	for end := c.now.Add(time.Hour); c.broken == "" && !condition(); c.step() {
 		if c.now.After(end) {

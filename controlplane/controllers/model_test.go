@@ -68,6 +68,9 @@ const (
 	revertedAfterRestore          situation = "annotations from before a restore completed are applied again"
 )
 
+// crashingMajorityRepaired is too rare to be required of a run. It has a test with its own seed.
+const crashingMajorityRepaired situation = "the user repairs a replacement that has made most voters unhealthy"
+
 var situations = []situation{
 	emptyClusterWithDataElsewhere, remediationInEmptyCluster, deletionInEmptyCluster, originalClusterRecovered, emptyClusterAccepted,
 	rotationCompleted, rotationRetried, snapshotWithPreviousCAs,
@@ -87,13 +90,16 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 	// The heap is small and short-lived, so the default setting spends a fifth of the time on garbage collection.
 	defer debug.SetGCPercent(debug.SetGCPercent(800))
 
-	faults, reinits, restores := 0, 0, 0
+	faults, reinits, restores, updated := 0, 0, 0, 0
 	reached := map[situation]int{}
 	reported := map[string]bool{"": seeds.runs > 1}
 	for i := range seeds.runs {
 		seed := seeds.first + i*seeds.stride
 		m := simulate(seed)
 		faults, reinits, restores = faults+m.faults, reinits+m.reinits, restores+m.restores
+		if m.updates != nil {
+			updated++
+		}
 		for s := range m.reached {
 			reached[s]++
 		}
@@ -109,11 +115,16 @@ func TestDecide_KeepsSimulatedClustersAlive(t *testing.T) {
 		seeds.runs, seeds.first, faults, reinits, restores)
 
 	// A shorter run may miss a rare situation by chance.
+	var expected []situation
 	if seeds.runs >= defaultModelRuns && seeds.stride == 1 {
-		for _, s := range slices.Concat(situations, tokenSituations, updateSituations) {
-			t.Logf("%5d clusters: %s", reached[s], s)
-			assert.Positive(t, reached[s], "no cluster reached this situation: %s", s)
-		}
+		expected = slices.Concat(situations, tokenSituations)
+	}
+	if updated >= enoughUpdatedClusters {
+		expected = append(expected, updateSituations...)
+	}
+	for _, s := range expected {
+		t.Logf("%5d clusters: %s", reached[s], s)
+		assert.Positive(t, reached[s], "no cluster reached this situation: %s", s)
 	}
 }
 

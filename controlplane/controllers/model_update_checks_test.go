@@ -47,6 +47,9 @@ const (
 	deletedDuringSwitch  situation = "a Machine is deleted during its switch"
 )
 
+// enoughUpdatedClusters is the number of clusters with in-place updates among which each of the situations must occur.
+const enoughUpdatedClusters = 300
+
 var updateSituations = []situation{
 	versionUpdated, settingsUpdated, certificatesRenewed, updatedOnDatastore, updateRolledBack, databaseRewound, rollbackFailed, updateRefused,
 	updateCanceled, updateOverdue, powerCutDuringSwitch, switchedUnattended, specChangedInSwitch, deletedDuringSwitch,
