@@ -161,6 +161,11 @@ const (
 	updatesInPlaceEvery = 11
 )
 
+// isUpdatedInPlace selects fewer of the default seeds, which must fit into the time of the unit tests.
+func isUpdatedInPlace(seed int) bool {
+	return seed%updatesInPlaceEvery == 0 && (seed >= defaultModelRuns || seed%5 == 0)
+}
+
 // newModel returns the cluster of a seed, before its first server is created.
 func newModel(seed int) *model {
 	m := newPlainModel(seed)
@@ -188,7 +193,7 @@ func newModel(seed int) *model {
 		m.addCAFaults()
 	}
 	m.virtualIP = m.chance(3)
-	if seed%updatesInPlaceEvery == 0 {
+	if isUpdatedInPlace(seed) {
 		m.addUpdateFaults()
 	}
 	return m

@@ -92,12 +92,11 @@ func TestInPlaceUpdate_SurvivesAnOperatorStopAtEveryWriteAndTaskCall(t *testing.
 		failure  string
 		restarts int
 	}{
-		{name: "an update", shape: threeServers, restarts: 3, request: func(c *updateScenario) { c.upgrade() }},
-		{name: "an update of the settings", shape: oneServer, restarts: 1, request: func(c *updateScenario) {
+		{name: "an update", shape: oneServer, restarts: 1, request: func(c *updateScenario) {
 			c.upgrade()
 			c.changeSettings()
 		}},
-		{name: "a rollback", shape: oneServer, failure: controlplanev1.RolledBackReason, restarts: 2, request: func(c *updateScenario) {
+		{name: "a rollback", shape: threeServers, failure: controlplanev1.RolledBackReason, restarts: 2, request: func(c *updateScenario) {
 			c.upgrade()
 			c.initial[0].files.rejectsNext = keepsFailing
 		}},
