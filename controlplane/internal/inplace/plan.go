@@ -22,6 +22,10 @@ const (
 	// errorDelay is the delay after each of those errors.
 	errorDelay = 3 * time.Second
 
+	// startWindow is how long after the beginning of its phase a switch may start. The host needs the remaining time until
+	// [Record.Deadline], after which other servers may be disrupted.
+	startWindow = time.Minute
+
 	// cleanupTimeout is how long the cleanup is tried. The next update of the host removes any files that are left.
 	cleanupTimeout = 10 * time.Minute
 
@@ -41,8 +45,9 @@ type Input struct {
 	// Wanted is true if the spec still requests this update, and no other change takes precedence.
 	Wanted bool
 
-	// Unreachable says why the operator cannot run a task on the host.
-	Unreachable *refusal.Error
+	// Unreachable says why the operator cannot run a task on the host. Reconnecting is true if the cause may pass in a moment.
+	Unreachable  *refusal.Error
+	Reconnecting bool
 
 	// Unstable says why K3s must not be stopped now.
 	Unstable *refusal.Error
@@ -55,6 +60,12 @@ type Input struct {
 
 	// Unverified says why the Node is not known to be healthy with the new version.
 	Unverified *refusal.Error
+
+	// Misreported is true while the Machine's status shows a version that the host has rolled back.
+	Misreported bool
+
+	// Deleted is true if the Machine is being deleted. Its update is not verified, because that would delay its replacement.
+	Deleted bool
 
 	// Committed is true if the Machine and its KThreesConfig reflect the update. Remaining then lists the fields that the update
 	// should have applied, but for which the Machine is still outdated.
@@ -154,7 +165,7 @@ func (in Input) stage() Plan {
 }
 
 func (in Input) switchOver() Plan {
-	mayStart := in.Wanted && in.Unstable == nil
+	mayStart := in.Wanted && in.Unstable == nil && in.Now.Sub(in.Record.Since.Time) <= startWindow
 	switch state := in.Result.State; {
 	case state == nodetask.Succeeded:
 		return in.enter(Verifying)
@@ -164,13 +175,10 @@ func (in Input) switchOver() Plan {
 		return in.cancel()
 	case state == nodetask.Absent && !mayStart:
 		return in.enter(Staging)
-	case mayStart && in.Unprotected != nil && in.Record.Exclusive(in.Now):
+	case mayStart && in.Unprotected != nil:
 		return in.wait(in.Unprotected.Message)
-	case mayStart && in.Record.Exclusive(in.Now):
+	case mayStart:
 		return in.run(Switch, "Waiting for the host to start %s", in.Record.Describe())
-	case state == nodetask.Absent:
-		// The update is overdue although it never started. It must become exclusive again before it does.
-		return in.enter(Staging)
 	}
 	// The checks fail while K3s restarts, but also if a different server failed before the host received the task. So only ask.
 	return in.run(Poll, "Waiting for the host to start %s", in.Record.Describe())
@@ -196,6 +204,7 @@ func (in Input) switchFailed() Plan {
 
 func (in Input) verify() Plan {
 	switch {
+	case in.Deleted:
 	case in.Result.State != nodetask.Succeeded:
 		// Without the system images of the new release, K3s runs but no new Pod starts.
 		return in.run(Inspect, "Waiting for a new Pod to start with %s", in.Record.Describe())
@@ -220,11 +229,17 @@ func (in Input) commit() Plan {
 }
 
 func (in Input) cleanUp() Plan {
-	// The operator itself may have been down, so the time limit applies only after an attempt.
-	timedOut := in.Now.Sub(in.Record.Since.Time) > cleanupTimeout && (in.Unreachable != nil || !in.Result.At.IsZero())
+	// The operator itself may have been down. It then waits for its connection, and the time limit begins again.
+	elapsed, attempted := in.Now.Sub(in.Record.Since.Time), !in.Result.At.IsZero()
+	timedOut := elapsed > cleanupTimeout && (attempted || in.Unreachable != nil && !in.Reconnecting)
 	switch {
+	case elapsed > cleanupTimeout/2 && !attempted && in.Unreachable == nil:
+		return in.enter(CleaningUp)
 	case !in.Result.ended() && in.Result.Errors < maxErrors && !timedOut:
 		return in.run(Finish, "Waiting for the host to remove the files of the update")
+	case in.Misreported && !timedOut:
+		// Only the record keeps that version out of the control plane's status.
+		return in.wait("Waiting for the Machine's status.nodeInfo to show K3s " + in.Record.From)
 	case in.Record.Failure != Status{}:
 		return in.enter(Stopped)
 	}
