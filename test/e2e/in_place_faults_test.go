@@ -107,7 +107,7 @@ func TestInPlace_SurvivesAPowerCutInEveryHostState(t *testing.T) {
 	c.awaitUpdated(patchRelease)
 
 	c.patch(c.controlPlane(), `{"spec":{"rollout":{"strategy":{"inPlace":{"databaseRewind":"IfRequired"}}}}}`)
-	c.requestRelease(minorRelease, release.UpgradesEtcdAndExits)
+	c.requestRelease("v1.36.5+k3s1", release.UpgradesEtcdAndExits)
 	c.cutPowerInEachPhase(host, "exchanging-next", "exchanging-previous", "trying-previous", "exchanging-copy", "trying-copy", "rewound")
 	c.awaitUpdate(controlplanev1.RolledBackReason, "runs K3s "+patchRelease, "database was rewound")
 	c.requireServersRun(patchRelease)

@@ -115,6 +115,19 @@ func (c *cluster) requireCertificateRenewal(server *clusterv1.Machine) {
 	awaitExpiry(renewed)
 }
 
+func TestInPlace_UpgradesThreeServersAndAWorker(t *testing.T) {
+	parallel(t, 9)
+	c := newClusterAt(t, startManagement(t, 12, "in-place", withInPlaceGates), "in-place-three", version, 3, 1, withPods, withWorkerUpdates)
+	c.updateInPlace()
+	c.withoutSpareWorker()
+	c.awaitSettled(3, 1)
+	stop := c.startWitness(c.tokenSecret().Data["value"])
+	c.upgradeByPatchAndMinor(3, 1)
+	most, fewest := stop()
+	assert.Equal(t, []int{3, 3}, []int{most, fewest})
+	c.requireQuorumAllAlong()
+}
+
 // The release runs for a few seconds before it fails, so the Node reports a version that is then rolled back.
 func TestInPlace_HoldsAClusterClassUpgradeUntilTheServerIsUpdated(t *testing.T) {
 	parallel(t, 5)

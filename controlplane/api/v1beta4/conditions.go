@@ -36,7 +36,8 @@ const (
 	RollingOutCondition = clusterv1.RollingOutCondition
 
 	// UpdatingInPlaceCondition is true while servers are being updated in place. If it is false, its reason says whether the rollout
-	// has stopped, and why. It is absent if the strategy is not InPlace and no update is left to finish.
+	// has stopped, and why. It is absent if the strategy is not InPlace and no update is left to finish. A worker Machine has
+	// this condition during its own in-place update.
 	UpdatingInPlaceCondition = "UpdatingInPlace"
 
 	// ScalingUpCondition is true while there are fewer Machines than replicas.

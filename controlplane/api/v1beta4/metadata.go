@@ -44,14 +44,14 @@ const (
 	TokenRotationAnnotation = "controlplane.cluster.x-k8s.io/k3s-token-rotation" //nolint:gosec // the name of an annotation
 
 	// InPlaceUpdateAnnotation on a KThreesControlPlane records the running in-place update of a server as JSON, or the failure that
-	// has stopped the rollout.
+	// has stopped the rollout. On a worker Machine, it records that worker's update.
 	InPlaceUpdateAnnotation = "controlplane.cluster.x-k8s.io/k3s-in-place-update"
 
 	// LastInPlaceUpdateAnnotation on a server's KThreesConfig holds the ID of the last in-place update that its spec reflects.
 	LastInPlaceUpdateAnnotation = "controlplane.cluster.x-k8s.io/k3s-last-in-place-update"
 
 	// RetryInPlaceUpdateAnnotation resumes a rollout that a failed in-place update has stopped. Users set it to "true" on the
-	// KThreesControlPlane, and the operator removes it.
+	// KThreesControlPlane or on a worker Machine, and the operator removes it.
 	RetryInPlaceUpdateAnnotation = "controlplane.cluster.x-k8s.io/k3s-retry-in-place-update"
 
 	// RecordsRevisionAnnotation on a KThreesControlPlane is a revision number that is used to detect lost or outdated state. The

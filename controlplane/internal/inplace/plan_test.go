@@ -92,7 +92,7 @@ func TestDecide_TakesTheNextStep(t *testing.T) {
 		"cleaned up":                   {CleaningUp, changes{succeeded}, ended, "", "", ""},
 		"cleaned up after a failure":   {CleaningUp, changes{succeeded, rolledBack}, Stopped, "", controlplanev1.RolledBackReason, ""},
 		"cannot clean up":              {CleaningUp, changes{unreachable, after(time.Hour)}, ended, "", "", ""},
-		"cleans up after a long pause": {CleaningUp, changes{after(time.Hour)}, "", Finish, updating, ""},
+		"cleans up after a long pause": {CleaningUp, changes{after(time.Hour)}, CleaningUp, Finish, updating, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := Input{Now: testTime, Record: recordIn(tc.phase), Wanted: true, Result: Result{id: "id", phase: tc.phase, since: testTime}}
