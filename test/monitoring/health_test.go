@@ -32,6 +32,17 @@ func TestHealthChecks_SayWhatTheControlPlaneDoes(t *testing.T) {
 			argo: "Progressing", flux: "InProgress",
 		},
 		"replacing servers": {is: rollingOut(1), argo: "Progressing", flux: "InProgress"},
+		"no update in place": {
+			is:   condition(controlplanev1.UpdatingInPlaceCondition, metav1.ConditionFalse, controlplanev1.NotUpdatingReason),
+			argo: "Healthy", flux: "Current",
+		},
+		"rolled back": {
+			is: func(s *state) {
+				rollingOut(1)(s)
+				condition(controlplanev1.UpdatingInPlaceCondition, metav1.ConditionFalse, controlplanev1.RolledBackReason)(s)
+			},
+			argo: "Degraded", flux: "InProgress",
+		},
 		"a change that wasn't seen yet": {
 			is:   func(s *state) { s.controlPlane.Generation++ },
 			argo: "Progressing", flux: "InProgress",
