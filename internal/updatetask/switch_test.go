@@ -100,11 +100,13 @@ func TestSwitch_ReturnsToTheNewerDatabaseIfTheRewindDoesNotHelp(t *testing.T) {
 	h := newServerWithLaterEtcd(t)
 	h.update.Rewind = true
 	h.Break(previousVersion, "hangs")
+	const laterWrite = taskhost.Database + ".later"
+	h.Write(taskhost.Hook, "[ ! -e "+stateDir+"/phase.trying-next ] || : >"+laterWrite)
 	status := h.apply()
 	assert.Equal(t, StartFailedReason, status.Reason)
 	assert.Contains(t, status.Message, "On the copy of the database, it was not healthy")
 	assert.Equal(t, h.next, h.finish())
-	assert.Equal(t, newerData, h.Read(taskhost.Database))
+	assert.Equal(t, map[string]string{taskhost.Database: newerData, laterWrite: ""}, h.Files(serverDir+"db/etcd"))
 	assert.Equal(t, nextVersion+"\n", h.Read(serverDir+"cred/passwd"))
 }
 
