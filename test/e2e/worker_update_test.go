@@ -29,14 +29,16 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/hack/checkout"
+	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
 func TestWorkerUpdate_ChangesTheVersionThroughClusterAPIsHooks(t *testing.T) {
-	parallel(t, 6)
+	parallel(t, 8)
 	at := startManagement(t, 14, "worker-update", withInPlaceGates)
 	t.Run("own worker", func(t *testing.T) { testOwnWorkerUpdate(t, at) })
+	t.Run("topology", func(t *testing.T) { testTopologyWorkerUpdate(t, at) })
 	t.Run("foreign worker", func(t *testing.T) { testForeignWorkerUpdate(t, at) })
 }
 
@@ -53,7 +55,7 @@ func testOwnWorkerUpdate(t *testing.T, at *environment.Management) {
 	c.setWorkerVersion(previous)
 	c.scale(1, 1)
 	c.awaitSettled(1, 1)
-	worker := &slices.DeleteFunc(c.machines(), func(m clusterv1.Machine) bool { return isServer(&m) })[0]
+	worker := c.onlyWorker()
 	c.awaitJoinToken(worker, bootstrapv1.JoinTokenRevokedReason)
 	c.awaitBootstrapTokenRejected(worker)
 	worker = getNamed(c, worker.Name, &clusterv1.Machine{})
@@ -97,6 +99,27 @@ func testOwnWorkerUpdate(t *testing.T, at *environment.Management) {
 	c.awaitMachineDeletion(worker.Name)
 }
 
+// testTopologyWorkerUpdate upgrades a cluster of the released ClusterClass, whose server is replaced.
+func testTopologyWorkerUpdate(t *testing.T, at *environment.Management) {
+	const next = "v1.36.4+k3s1"
+	onOwnManagement := func(c *cluster) {
+		c.at = at
+		c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	}
+	c := newTopology(t, "topology-update", version, onOwnManagement, withPods, withWorkerUpdates)
+	c.publish(next, release.Good)
+	c.patchTopology(`{"workers":{"machineDeployments":[{"class":"worker","name":"md-0","replicas":1,` +
+		`"rollout":{"strategy":{"type":"RollingUpdate","rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}]}}`)
+	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: version})
+	worker := c.onlyWorker()
+
+	c.patchTopology(`{"version":"` + next + `"}`)
+
+	c.awaitWorkerUpdated(worker.Name, next)
+	require.Equal(t, next, c.binaryVersion(worker))
+	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: next})
+}
+
 // testForeignWorkerUpdate uses a MachineDeployment without a KThreesConfig. Its worker joins with a copy of bootstrap data.
 func testForeignWorkerUpdate(t *testing.T, at *environment.Management) {
 	const previous = "v1.36.2+k3s1"
@@ -109,8 +132,9 @@ func testForeignWorkerUpdate(t *testing.T, at *environment.Management) {
 		Data: map[string][]byte{"value": c.workerData(), "format": []byte("cloud-config")},
 	})
 	c.withoutSpareWorker()
-	deployment := get(c, &clusterv1.MachineDeployment{})
-	c.patch(deployment, `{"spec":{"template":{"spec":{"bootstrap":{"configRef":null,"dataSecretName":"foreign"}}}}}`)
+	c.renameMachineTemplate("own", c.onlyWorker().Name)
+
+	c.patch(get(c, &clusterv1.MachineDeployment{}), `{"spec":{"template":{"spec":{"bootstrap":{"configRef":null,"dataSecretName":"foreign"}}}}}`)
 	var worker string
 	c.eventually("a foreign worker", func(context.Context) error {
 		for _, m := range c.machines() {
@@ -122,20 +146,33 @@ func testForeignWorkerUpdate(t *testing.T, at *environment.Management) {
 		return errors.New("no such Machine is available")
 	})
 
-	// Cluster API needs no patch to move a Machine to a renamed template, and then waits for the hook.
-	set := metav1.GetControllerOf(getNamed(c, worker, &clusterv1.Machine{})).Name
-	c.create(t.Context(), c.machineTemplate("renamed", ""))
-	c.patch(deployment, `{"spec":{"template":{"spec":{"infrastructureRef":{"name":"renamed"}}}}}`)
+	c.renameMachineTemplate("foreign", worker)
+
+	c.setWorkerVersion(version)
+	c.awaitMachineDeletion(worker)
+}
+
+// renameMachineTemplate gives the MachineDeployment a copy of its infrastructure template, and waits until a worker is up to date
+// again. Cluster API needs no patch to update the worker in place, and then waits for the UpdateMachine hook.
+func (c *cluster) renameMachineTemplate(name, worker string) {
+	c.t.Helper()
+	before := getNamed(c, worker, &clusterv1.Machine{})
+	c.create(c.t.Context(), c.machineTemplate(name, ""))
+	c.patch(get(c, &clusterv1.MachineDeployment{}), `{"spec":{"template":{"spec":{"infrastructureRef":{"name":"`+name+`"}}}}}`)
 	c.eventually("a different MachineSet", func(context.Context) error {
-		if metav1.GetControllerOf(getNamed(c, worker, &clusterv1.Machine{})).Name == set {
+		if metav1.GetControllerOf(getNamed(c, worker, &clusterv1.Machine{})).Name == metav1.GetControllerOf(before).Name {
 			return errors.New("the Machine has not been moved")
 		}
 		return nil
 	})
-	c.awaitWorkerUpdated(worker, previous)
+	c.awaitWorkerUpdated(worker, before.Spec.Version)
+}
 
-	c.setWorkerVersion(version)
-	c.awaitMachineDeletion(worker)
+func (c *cluster) onlyWorker() *clusterv1.Machine {
+	c.t.Helper()
+	workers := slices.DeleteFunc(c.machines(), func(m clusterv1.Machine) bool { return isServer(&m) })
+	require.Len(c.t, workers, 1)
+	return &workers[0]
 }
 
 // withInPlaceGates is an option of startManagement. It enables the feature gates that worker updates need.
