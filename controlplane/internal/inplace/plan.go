@@ -237,7 +237,7 @@ func (in Input) cleanUp() Plan {
 		return in.enter(CleaningUp)
 	case !in.Result.ended() && in.Result.Errors < maxErrors && !timedOut:
 		return in.run(Finish, "Waiting for the host to remove the files of the update")
-	case in.Misreported && !timedOut:
+	case in.Misreported:
 		// Only the record keeps that version out of the control plane's status.
 		return in.wait("Waiting for the Machine's status.nodeInfo to show K3s " + in.Record.From)
 	case in.Record.Failure != Status{}:
