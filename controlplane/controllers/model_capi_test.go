@@ -118,6 +118,9 @@ func (m *model) chooseRole(s *modelServer) serverRole {
 func (m *model) startDeletion(s *modelServer) {
 	if s.isActive() {
 		m.noteIf(m.isPastStaging() && s.hasDatastore(), serverDeletedAfterPUT)
+		if m.updates != nil && m.updates.failedOn == s {
+			m.updates.failedOn = nil
+		}
 		s.machine.DeletionTimestamp = ptr.To(metav1.NewTime(m.now))
 		m.controller.wake()
 	}

@@ -100,24 +100,28 @@ func (m *model) checkSwitch(chosen *modelServer, task *updateTask) {
 		m.fail(switchWithoutSnapshot)
 	case u.gateOff || u.request.strategy != controlplanev1.InPlace || update.next != u.request.build:
 		m.fail(unwantedSwitch)
-	case !m.isSafeVersion(update.next.version):
+	case isOlder(update.next.version, update.previous.version) || m.skipsRelease(update.next.version):
 		m.fail(unsafeVersionStep)
 	case task.rewind && (u.request.options.DatabaseRewind != controlplanev1.RewindIfRequired || m.external || servers > 1):
 		m.fail(unwantedRewind)
-	case u.failedOn != nil && u.failedOn.isActive() && u.failedRequest == u.requests:
+	case u.failedOn != nil && u.failedRequest == u.requests:
 		m.fail(failureRepeated)
 	}
 }
 
-// isSafeVersion reports whether every server could be upgraded to a version in one step. etcd 3.7 requires the etcd of K3s 1.36.2.
+// isSafeVersion reports whether every server could be upgraded to a version in one step.
 func (m *model) isSafeVersion(version string) bool {
-	return !slices.ContainsFunc(m.servers, func(s *modelServer) bool {
-		if s.machine == nil || !s.hasDatastore() {
-			return false
-		}
+	return !m.skipsRelease(version) && !slices.ContainsFunc(m.servers, func(s *modelServer) bool {
+		return s.machine != nil && s.hasDatastore() && isOlder(version, s.files.installed.version)
+	})
+}
+
+// skipsRelease reports whether a server is too old for a version. etcd 3.7 requires the etcd of K3s 1.36.2.
+func (m *model) skipsRelease(version string) bool {
+	nextMinor, _ := release(version)
+	return slices.ContainsFunc(m.servers, func(s *modelServer) bool {
 		minor, patch := release(s.files.installed.version)
-		nextMinor, _ := release(version)
-		return isOlder(version, s.files.installed.version) || nextMinor > minor+1 || !m.external && nextMinor == 37 && minor == 36 && patch < 2
+		return s.machine != nil && s.hasDatastore() && (nextMinor > minor+1 || !m.external && nextMinor == 37 && minor == 36 && patch < 2)
 	})
 }
 
@@ -175,7 +179,7 @@ func (m *model) checkReportedVersion() {
 	reported := m.controlPlane.Status.Version
 	for _, s := range m.servers {
 		switch update := s.files.update; {
-		case reported == "" || !s.isActive() || !s.hasDatastore() || !s.machine.Status.NodeRef.IsDefined():
+		case reported == "" || m.isRestoring() || !s.isActive() || !s.hasDatastore() || !s.machine.Status.NodeRef.IsDefined():
 		case s.isSwitching() && update != nil:
 			update.reported = update.reported || isOlder(update.previous.version, reported)
 		case isOlder(s.files.installed.version, reported):

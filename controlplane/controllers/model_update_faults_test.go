@@ -3,6 +3,7 @@ package controllers
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -107,13 +108,17 @@ func (m *model) setVersion(minor int) {
 	m.controller.wake()
 }
 
-// highestMinor returns the highest minor version that a host has.
+// highestMinor returns the highest minor version that a host has, or that its Machine shows.
 func (m *model) highestMinor() int {
 	highest := 36
 	for _, s := range m.servers {
 		if s.machine != nil && (s.hasDatastore() || s.machine.Status.NodeRef.IsDefined()) {
 			minor, _ := release(s.files.installed.version)
 			highest = max(highest, minor)
+			if info := s.machine.Status.NodeInfo; info != nil {
+				minor, _ = release(info.KubeletVersion)
+				highest = max(highest, minor)
+			}
 		}
 	}
 	return highest
@@ -260,7 +265,7 @@ func (m *model) followUpdateAdvice() {
 		}
 	}
 	switch reason := m.controller.plan.update.Status.Reason; {
-	case !m.isSafeVersion(m.controlPlane.Spec.Version):
+	case !m.isSafeVersion(m.controlPlane.Spec.Version), strings.Contains(strings.Join(m.controller.waitsFor(), ""), "set spec.version to"):
 		m.setVersion(m.highestMinor())
 	case reason == controlplanev1.RolledBackReason, reason == controlplanev1.UpdateFailedReason:
 		m.retryUpdate()

@@ -46,6 +46,7 @@ type modelUpdates struct {
 	brokenLevels map[int]defect
 
 	// failedOn is the server of the last switch that failed after it had stopped K3s, and failedRequest is the request behind it.
+	// The deletion of that Machine lets the rollout continue, and sets failedOn to nil.
 	failedOn      *modelServer
 	failedRequest int
 
