@@ -114,6 +114,10 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 
 	for _, machine := range s.Machines {
 		reportRemediated(&c.plan, machine)
+		if machine.Annotations == nil {
+			// The response to an apply omits an empty map, but the model writes to it.
+			machine.Annotations = map[string]string{}
+		}
 	}
 	m.reportUpdate(s)
 	r.reportInitialized(s, &c.plan)
