@@ -97,6 +97,7 @@ test-e2e-core: test-deps demo-binaries ## Run the core end-to-end scenarios
 
 test-e2e: ENVIRONMENT_INPUTS += $(PODS_DIR)
 test-e2e: deps test-binaries pod-binaries ## Run all end-to-end tests (K3S_BINARY=/path/to/k3s uses a real K3s)
+	$(GO_TEST_E2E) ./internal/updatetask
 	$(call e2e)
 	$(show_totals)
 
