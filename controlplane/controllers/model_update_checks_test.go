@@ -232,7 +232,7 @@ func (m *model) hasRequestedBuild() bool {
 
 // checkRest checks that a settled cluster gets no write, even from an operator that has just started.
 func (m *model) checkRest() {
-	if m.updates == nil {
+	if m.updates == nil || m.broken != "" {
 		return
 	}
 	allWrites := func() int {

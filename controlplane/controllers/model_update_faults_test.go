@@ -6,6 +6,9 @@ import (
 	"strings"
 	"time"
 
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
@@ -262,6 +265,10 @@ func (m *model) followUpdateAdvice() {
 		if s.files.failure != "" && !s.isSwitching() && s.lostAt.IsZero() && m.chance(3) {
 			s.files.failure = ""
 			m.logf("the user repairs %s, which then runs %s", s.name, s.files.installed)
+		}
+		if s.isActive() && annotations.HasRemediateMachine(s.machine) && m.replicas() == 1 && m.controller.advises(serverNotReadyReason, "to recover or be replaced") {
+			delete(s.machine.Annotations, clusterv1.RemediateMachineAnnotation)
+			m.logf("the user withdraws the remediation of %s, which is the only server", s.name)
 		}
 	}
 	switch reason := m.controller.plan.update.Status.Reason; {
