@@ -213,14 +213,14 @@ func (m *model) noteSwitchResult(s *modelServer, task *updateTask) {
 }
 
 // hasRequestedBuild reports whether the spec, each Machine, its KThreesConfig and its host agree, and no update has left a record or
-// an annotation.
+// an annotation. A stopped operator may still have work to do, so the cluster is not at rest then.
 func (m *model) hasRequestedBuild() bool {
 	if m.updates == nil {
 		return true
 	}
 	request, meta := m.updates.request, m.controlPlane.ObjectMeta
 	if metav1.HasAnnotation(meta, controlplanev1.InPlaceUpdateAnnotation) || metav1.HasAnnotation(meta, controlplanev1.RetryInPlaceUpdateAnnotation) ||
-		m.controlPlane.Status.Version != request.build.version {
+		m.controlPlane.Status.Version != request.build.version || m.now.Before(m.controller.stoppedUntil) {
 		return false
 	}
 	return !slices.ContainsFunc(m.servers, func(s *modelServer) bool {
