@@ -48,7 +48,7 @@ const (
 )
 
 // enoughUpdatedClusters is the number of clusters with in-place updates among which each of the situations must occur.
-const enoughUpdatedClusters = 300
+const enoughUpdatedClusters = 800
 
 var updateSituations = []situation{
 	versionUpdated, settingsUpdated, certificatesRenewed, updatedOnDatastore, updateRolledBack, databaseRewound, rollbackFailed, updateRefused,
