@@ -271,7 +271,10 @@ func (m *management) upgradeCluster(ctx context.Context, c *clusterUpgrade, o up
 			c.Message = waitsFor
 		case update != c.Message:
 			c.Message = update
-			report(c)
+			// The progress line appends the message to the state, which is Upgrading.
+			line := *c
+			line.Message = "in place. " + update
+			report(&line)
 		}
 		return waitsFor == "", nil
 	})

@@ -95,7 +95,8 @@ func TestUpgrade_DoesNotCountAFailedUpdateAsUpToDate(t *testing.T) {
 func TestUpgrade_PrintsTheProgressOfAnInPlaceUpdate(t *testing.T) {
 	t.Parallel()
 	for reason, says := range map[string]string{
-		controlplanev1.UpdatingReason: "c1: Upgrading because of Updating\n", controlplanev1.UpdateRefusedReason: "c1: Upgrading UpdateRefused: because of",
+		controlplanev1.UpdatingReason:      "c1: Upgrading in place. because of Updating\n",
+		controlplanev1.UpdateRefusedReason: "c1: Upgrading in place. UpdateRefused: because of",
 	} {
 		t.Run(reason, func(t *testing.T) {
 			t.Parallel()
