@@ -126,23 +126,15 @@ func (r *Reconciler) reportInPlaceUpdate(s *scope, p *plan) {
 }
 
 func updatingCondition(s *scope, p *plan) metav1.Condition {
-	const updating = controlplanev1.UpdatingInPlaceCondition
-	switch status := p.update.Status; status.Reason {
-	case "":
-		if s.ControlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.initialized() && len(s.outdated().Filter(s.updatesInPlace)) > 0 {
-			return condition(updating, metav1.ConditionTrue, controlplanev1.UpdatingReason, "")
-		}
-		return condition(updating, metav1.ConditionFalse, controlplanev1.NotUpdatingReason, "")
-	case controlplanev1.UpdatingReason:
-		return condition(updating, metav1.ConditionTrue, status.Reason, status.Message)
-	case controlplanev1.UpdateOverdueReason:
-		return condition(updating, metav1.ConditionUnknown, status.Reason, status.Message)
-	case controlplanev1.UpdateRefusedReason:
-		return condition(updating, metav1.ConditionFalse, status.Reason, status.Message+" The operator will try again")
-	case controlplanev1.RolledBackReason, controlplanev1.UpdateFailedReason:
-		return condition(updating, metav1.ConditionFalse, status.Reason, status.Message+" The rollout has stopped. Change the spec, or set the annotation "+
-			controlplanev1.RetryInPlaceUpdateAnnotation+"=true on the KThreesControlPlane to continue")
+	status := p.update.Status
+	switch {
+	case status.Reason != "":
+	case s.ControlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.initialized() && len(s.outdated().Filter(s.updatesInPlace)) > 0:
+		// One server has just been updated, and the next reconcile begins with the next one.
+		status.Reason = controlplanev1.UpdatingReason
 	default:
-		return condition(updating, metav1.ConditionFalse, status.Reason, status.Message)
+		status.Reason = controlplanev1.NotUpdatingReason
 	}
+	return status.Condition("The rollout has stopped. Change the spec, or set the annotation " + controlplanev1.RetryInPlaceUpdateAnnotation +
+		"=true on the KThreesControlPlane to continue")
 }

@@ -23,9 +23,11 @@ const (
 	// Stage prepares the update.
 	Stage Action = "Stage"
 
-	// Switch starts the switch to the staged files, unless it has started already. Poll only asks for the state of that switch.
+	// Switch starts the switch to the staged files, unless it has started already.
 	Switch Action = "Switch"
-	Poll   Action = "Poll"
+
+	// Poll returns the state of the switch, and never starts it.
+	Poll Action = "Poll"
 
 	// Inspect replaces the task Pod, and reads a server's certificates through the new one.
 	Inspect Action = "Inspect"

@@ -87,12 +87,6 @@ func (s *Settings) Apply(spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThre
 	return &applied
 }
 
-// Status is a reason of the UpdatingInPlace condition, and its message.
-type Status struct {
-	Reason  string `json:"reason"`
-	Message string `json:"message"`
-}
-
 // Digest returns a short hash of everything in a spec that can change the result of an update.
 func Digest(spec *controlplanev1.KThreesControlPlaneSpec) string {
 	hash := sha256.New()

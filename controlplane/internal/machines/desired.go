@@ -12,6 +12,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -130,8 +131,8 @@ func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 		delete(annotations, controlplanev1.PreTerminateHookAnnotation)
 	}
 	// The annotation also stops external remediation, such as a reboot. One that the user has set is left to the user.
-	if value, set := machine.Annotations[clusterv1.MachineSkipRemediationAnnotation]; machine.Name == d.Updating && (!set || value == skipRemediationValue) {
-		annotations[clusterv1.MachineSkipRemediationAnnotation] = skipRemediationValue
+	if value, set := machine.Annotations[clusterv1.MachineSkipRemediationAnnotation]; machine.Name == d.Updating && (!set || value == inplace.SkipRemediationValue) {
+		annotations[clusterv1.MachineSkipRemediationAnnotation] = inplace.SkipRemediationValue
 	}
 	member := d.Etcd.MemberNameOf(machine)
 	if d.Record.Restores() && machine.Name != d.Record.Machine {

@@ -13,9 +13,6 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 )
 
-// skipRemediationValue distinguishes the skip-remediation annotation of an in-place update from one that a user has set.
-const skipRemediationValue = "in-place-update"
-
 // Reflects reports whether [Writer.Commit] has written an in-place update to a Machine and its KThreesConfig.
 func (g *Group) Reflects(machine *clusterv1.Machine, update inplace.Record) bool {
 	config := g.Configs[machine.Name]
