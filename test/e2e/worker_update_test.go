@@ -146,6 +146,9 @@ func testForeignWorkerUpdate(t *testing.T, at *environment.Management) {
 		return errors.New("no such Machine is available")
 	})
 
+	// Cluster API calls UpdateMachine only if this field is set, and sets it only for a Machine with a bootstrap config.
+	require.NoError(t, at.Client.Status().Patch(t.Context(), getNamed(c, worker, &clusterv1.Machine{}),
+		client.RawPatch("application/merge-patch+json", []byte(`{"status":{"initialization":{"bootstrapDataSecretCreated":true}}}`))))
 	c.renameMachineTemplate("foreign", worker)
 
 	c.setWorkerVersion(version)
