@@ -175,6 +175,7 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 	r.readWorkload(ctx, s)
 	r.readTokenRotation(ctx, s)
 	s.readInPlaceUpdate(ctx)
+	r.readRestartingWorkers(ctx, s)
 	p := decide(s)
 	err = errors.Join(err, r.sync(ctx, s), r.act(ctx, s, &p), r.report(ctx, s, &p))
 	// A token rotation on the servers causes no watch event, so the token is verified periodically.

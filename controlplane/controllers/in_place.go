@@ -33,6 +33,9 @@ type inPlaceFacts struct {
 
 	// notServing says which server does not respond. The servers are probed only while K3s may be about to stop.
 	notServing *refusal.Error
+
+	// workerRestarting says which workers need the API of a single server for their own update.
+	workerRestarting *refusal.Error
 }
 
 // mayReachHost lists the checks that must pass before a task is sent to a server.
@@ -42,7 +45,7 @@ var mayReachHost = []check{apiReachable, membersKnown, clusterUIDKnown, dataKept
 // the token, because K3s does not start if its token has been changed in the datastore.
 var mayRestartServer = slices.Concat(mayReachHost, []check{
 	tokenAvailable, certificatesAvailable, specValid, upgradePathSafe, topologyVersionSettled, noTokenRotation, noCARotation,
-	allServersPresent, everyServerReady, membersMatchMachines, everyMemberVotes, notTwoVoters, everyServerResponds,
+	allServersPresent, everyServerReady, membersMatchMachines, everyMemberVotes, notTwoVoters, everyServerResponds, noWorkerRestarting,
 })
 
 // planInPlaceUpdate plans the next step of an in-place update. It runs after the planners that create and delete Machines, because
@@ -268,6 +271,8 @@ func notTwoVoters(s *scope) *refusal.Error {
 }
 
 func everyServerResponds(s *scope) *refusal.Error { return s.inPlace.notServing }
+
+func noWorkerRestarting(s *scope) *refusal.Error { return s.inPlace.workerRestarting }
 
 // updateVerified returns an error until a Machine's server is healthy with the version of the update.
 func updateVerified(s *scope, machine *clusterv1.Machine) *refusal.Error {

@@ -14,12 +14,13 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// readInPlaceUpdate completes [inPlaceFacts].
+// readInPlaceUpdate compares each server with the spec, and probes the servers if that is due.
 func (s *scope) readInPlaceUpdate(ctx context.Context) {
 	if s.ControlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace {
 		s.inPlace.differences = make(map[string]rendered.Difference, len(s.Machines))
@@ -30,11 +31,28 @@ func (s *scope) readInPlaceUpdate(ctx context.Context) {
 	s.probeServers(ctx)
 }
 
+// readRestartingWorkers finds the workers whose update a single server must not interrupt. A worker's host checks its health through
+// the API, and would roll a good update back.
+func (r *Reconciler) readRestartingWorkers(ctx context.Context, s *scope) {
+	if !s.mayStopK3sSoon() || len(s.Machines) > 1 {
+		return
+	}
+	switch workers, err := s.RestartingWorkers(ctx, r.Client, s.now); {
+	case err != nil:
+		s.inPlace.workerRestarting = refusal.New(inPlaceUpdateReason, "Failed to list the workers: %s", text.APIError(err))
+	case len(workers) > 0:
+		s.inPlace.workerRestarting = refusal.New(inPlaceUpdateReason, "Waiting for the in-place update of %s to finish", text.Machines(workers))
+	}
+}
+
+func (s *scope) mayStopK3sSoon() bool {
+	return s.inPlace.record.Phase == inplace.Staging || s.inPlace.record.Phase == inplace.Switching
+}
+
 // probeServers probes each server while an update may be about to stop K3s. The Nodes' conditions are not enough, because they stay
 // unchanged for most of a minute after a server has failed.
 func (s *scope) probeServers(ctx context.Context) {
-	phase := s.inPlace.record.Phase
-	if phase != inplace.Staging && phase != inplace.Switching || len(s.Machines) < 2 || !s.reachesEachServer() || len(failed(s, mayRestartServer...)) > 0 {
+	if !s.mayStopK3sSoon() || len(s.Machines) < 2 || !s.reachesEachServer() || len(failed(s, mayRestartServer...)) > 0 {
 		return
 	}
 	names := machines.Names(s.Machines)

@@ -8,7 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/inplace"
@@ -175,6 +177,27 @@ func TestDecide_DefersTheRemediationOfAServerThatIsBeingUpdated(t *testing.T) {
 	s.now = record.Deadline()
 	assert.Same(t, machine, decide(s).delete)
 	assert.NotContains(t, s.desired().Annotations(machine), clusterv1.MachineSkipRemediationAnnotation)
+}
+
+func TestMayRestart_WaitsForAWorkersUpdateOnlyWithASingleServer(t *testing.T) {
+	for _, tc := range []struct {
+		servers int
+		phase   inplace.Phase
+		want    string
+	}{{1, inplace.Switching, "Waiting for the in-place update of Machine w to finish"}, {1, inplace.Staging, ""}, {3, inplace.Switching, ""}} {
+		s := inPlaceScope(tc.servers)
+		updating(s, inplace.Staging)
+		record, err := inplace.Record{Machine: "w", Phase: tc.phase, Since: metav1.NewTime(s.now)}.Annotation()
+		require.NoError(t, err)
+		scheme := runtime.NewScheme()
+		require.NoError(t, clusterv1.AddToScheme(scheme))
+		r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(&clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
+			Namespace: "ns", Name: "w", Labels: map[string]string{clusterv1.ClusterNameLabel: "c1"},
+			Annotations: map[string]string{controlplanev1.InPlaceUpdateAnnotation: record},
+		}}).Build()}
+		r.readRestartingWorkers(t.Context(), s)
+		assert.Equal(t, tc.want, messageOf((&plan{}).mayRestart(s, s.Machines["m0"])), "%+v", tc)
+	}
 }
 
 func TestReportVersions_OmitsAVersionThatCanStillBeRolledBack(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -47,4 +48,15 @@ func (w *Writer) Commit(ctx context.Context, machine *clusterv1.Machine, update 
 	// A later apply from a stale cache would write the previous version again.
 	w.Written(machine.ResourceVersion)
 	return nil
+}
+
+// RestartingWorkers returns the workers on which an in-place update may be restarting K3s.
+func (g *Group) RestartingWorkers(ctx context.Context, reader client.Reader, now time.Time) (collections.Machines, error) {
+	all, err := g.listAll(ctx, reader)
+	if err != nil {
+		return nil, err
+	}
+	return all.Difference(g.Machines).Filter(collections.ActiveMachines, func(machine *clusterv1.Machine) bool {
+		return inplace.Parse(machine.Annotations[controlplanev1.InPlaceUpdateAnnotation]).Exclusive(now)
+	}), nil
 }

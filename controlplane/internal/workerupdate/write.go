@@ -15,13 +15,8 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 )
 
-const (
-	// skipRemediationValue distinguishes the skip-remediation annotation of an update from one that a user has set.
-	skipRemediationValue = "in-place-update"
-
-	// maxMessageLength keeps a message from a host within the 1024 bytes of an event, together with the advice that follows it.
-	maxMessageLength = 800
-)
+// maxMessageLength keeps a message from a host within the 1024 bytes of an event, together with the advice that follows it.
+const maxMessageLength = 800
 
 // save writes the next record to the Machine, or keeps the current one if next is nil. The same write excludes the Machine from
 // remediation, so no switch starts without that.
@@ -44,9 +39,9 @@ func (r *Reconciler) save(ctx context.Context, s *scope, next *inplace.Record) e
 		delete(annotations, controlplanev1.RetryInPlaceUpdateAnnotation)
 	}
 	switch value, set := annotations[clusterv1.MachineSkipRemediationAnnotation]; {
-	case set && value != skipRemediationValue:
+	case set && value != inplace.SkipRemediationValue:
 	case s.record.Exclusive(s.now):
-		annotations[clusterv1.MachineSkipRemediationAnnotation] = skipRemediationValue
+		annotations[clusterv1.MachineSkipRemediationAnnotation] = inplace.SkipRemediationValue
 	default:
 		delete(annotations, clusterv1.MachineSkipRemediationAnnotation)
 	}
@@ -96,20 +91,7 @@ func (r *Reconciler) report(ctx context.Context, machine *clusterv1.Machine, sta
 
 // conditionFor returns the condition for a status, with the action that a failure requires.
 func conditionFor(status inplace.Status) metav1.Condition {
-	c := metav1.Condition{
-		Type: controlplanev1.UpdatingInPlaceCondition, Status: metav1.ConditionFalse, Reason: status.Reason,
-		Message: fmt.Sprintf("%.*s", maxMessageLength, status.Message),
-	}
-	switch status.Reason {
-	case controlplanev1.UpdatingReason:
-		c.Status = metav1.ConditionTrue
-	case controlplanev1.UpdateOverdueReason:
-		c.Status = metav1.ConditionUnknown
-	case controlplanev1.UpdateRefusedReason:
-		c.Message += " The operator will try again"
-	case controlplanev1.RolledBackReason, controlplanev1.UpdateFailedReason:
-		c.Message += " Change the MachineDeployment's version, set the annotation " + controlplanev1.RetryInPlaceUpdateAnnotation +
-			"=true on the Machine, or delete the Machine"
-	}
-	return c
+	status.Message = fmt.Sprintf("%.*s", maxMessageLength, status.Message)
+	return status.Condition("Change the MachineDeployment's version, set the annotation " + controlplanev1.RetryInPlaceUpdateAnnotation +
+		"=true on the Machine, or delete the Machine")
 }
