@@ -1,10 +1,12 @@
-# Installs only the four CRDs, for an operator that runs outside the cluster. v1beta1 and v1beta2 do not work then: they need
+# Installs only the CRDs, for an operator that runs outside the cluster. v1beta1 and v1beta2 do not work then: they need
 # the conversion webhook, which the provider manifests configure. Start the operator with --webhook-port=0.
 resources:
 - bases/bootstrap.cluster.x-k8s.io_kthreesconfigs.yaml
 - bases/bootstrap.cluster.x-k8s.io_kthreesconfigtemplates.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreescontrolplanes.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreescontrolplanetemplates.yaml
+- bases/controlplane.cluster.x-k8s.io_kthreeshostedcontrolplanes.yaml
+- bases/controlplane.cluster.x-k8s.io_kthreeshostedcontrolplanetemplates.yaml
 
 # Without the webhook, v1beta3 objects keep their shared shell only through this default. The provider manifests remove it.
 patches:

@@ -12,11 +12,26 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// unsetValues holds the CEL value of an unset field for settings where that value is not the K3s default. OBJECT stands for self or
-// oldSelf.
-var unsetValues = map[string]string{
-	"disable-cloud-controller": "true",
-	"secrets-encryption":       isSet("OBJECT", ".spec.kthreesConfigSpec.profile"),
+// servers describes where a control plane kind keeps its servers' settings.
+type servers struct {
+	// path is the field path of the object that has the field serverConfig.
+	path string
+
+	// unsetValues holds the CEL value of an unset field for settings where that value is not the K3s default. OBJECT stands for
+	// self or oldSelf.
+	unsetValues map[string]string
+
+	// exceptions are CEL expressions, each of which allows any change if it is true.
+	exceptions []string
+}
+
+var machineServers = servers{
+	path: ".spec.kthreesConfigSpec",
+	unsetValues: map[string]string{
+		"disable-cloud-controller": "true",
+		"secrets-encryption":       isSet("OBJECT", ".spec.kthreesConfigSpec.profile"),
+	},
+	exceptions: []string{hasDropIn("self"), hasDropIn("oldSelf"), isBeingCorrected},
 }
 
 // inherited lists the settings that can come from the Cluster. status.inheritedNetwork holds their values by field name.
@@ -27,23 +42,23 @@ var inherited = []string{"cluster-cidr", "service-cidr", "cluster-domain"}
 //
 // A rule rejects a change only if CEL can compute the effective value before and after it. Otherwise the controller compares the
 // spec with the running servers, and reports a difference in the SpecValid condition.
-func keepCriticalSettings(schema *apiextensionsv1.JSONSchemaProps) error {
+func keepCriticalSettings(schema *apiextensionsv1.JSONSchemaProps, kind servers) error {
 	for _, key := range k3s.ServerKeys() {
 		if !key.Critical {
 			continue
 		}
-		fallback, err := fallbackOf(key)
+		fallback, err := kind.fallbackOf(key)
 		if err != nil {
 			return err
 		}
-		path := ".spec.kthreesConfigSpec." + key.Owner
+		path := kind.path + "." + key.Owner
 		// Optional chaining would be shorter, but the API server cannot estimate the cost of comparing such values.
 		value := func(object string) string {
 			return "(" + isSet(object, path) + " ? " + object + path + " : " + strings.ReplaceAll(fallback, "OBJECT", object) + ")"
 		}
-		alternatives := []string{value("self") + " == " + value("oldSelf"), hasDropIn("self"), hasDropIn("oldSelf"), isBeingCorrected}
+		alternatives := append([]string{value("self") + " == " + value("oldSelf")}, kind.exceptions...)
 		if key.Name == "cluster-dns" {
-			alternatives = append(alternatives, isSet("self", path)+" != "+isSet("oldSelf", path)+" && "+hasOwnServiceCIDR)
+			alternatives = append(alternatives, isSet("self", path)+" != "+isSet("oldSelf", path)+" && "+kind.hasOwnServiceCIDR())
 		}
 		schema.XValidations = append(schema.XValidations, apiextensionsv1.ValidationRule{
 			Rule: strings.Join(alternatives, " || "),
@@ -56,8 +71,8 @@ func keepCriticalSettings(schema *apiextensionsv1.JSONSchemaProps) error {
 }
 
 // fallbackOf returns the CEL value of a setting when its field is unset in OBJECT.
-func fallbackOf(key k3s.Key) (string, error) {
-	fallback, known := unsetValues[key.Name]
+func (s servers) fallbackOf(key k3s.Key) (string, error) {
+	fallback, known := s.unsetValues[key.Name]
 	switch {
 	case known:
 	case key.Type == k3s.Bool:
@@ -87,10 +102,12 @@ func hasDropIn(object string) string {
 var isBeingCorrected = isSet("self", ".status.conditions") + " && self.status.conditions.exists(c, c.type == '" +
 	controlplanev1.SpecValidCondition + "' && c.reason == '" + controlplanev1.SpecInvalidReason + "')"
 
-// hasOwnServiceCIDR is a CEL expression that is true if the Service CIDR is not the default. The default of cluster-dns, the tenth
-// address of that CIDR, is then unknown, because CEL cannot compute it.
-var hasOwnServiceCIDR = "(" + isSet("self", ".spec.kthreesConfigSpec.serverConfig.serviceCidr") +
-	" ? self.spec.kthreesConfigSpec.serverConfig.serviceCidr != ['10.43.0.0/16'] : " + isSet("self", ".status.inheritedNetwork.serviceCidr") + ")"
+// hasOwnServiceCIDR returns a CEL expression that is true if the Service CIDR is not the default. The default of cluster-dns, the
+// tenth address of that CIDR, is then unknown, because CEL cannot compute it.
+func (s servers) hasOwnServiceCIDR() string {
+	path := s.path + ".serverConfig.serviceCidr"
+	return "(" + isSet("self", path) + " ? self" + path + " != ['10.43.0.0/16'] : " + isSet("self", ".status.inheritedNetwork.serviceCidr") + ")"
+}
 
 // isSet returns a CEL expression that is true if the field at path and all its parents are set.
 func isSet(object, path string) string {

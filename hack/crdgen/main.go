@@ -14,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/yaml"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
 func main() {
@@ -68,11 +70,14 @@ func rewrite(path string) error {
 	if err := addRules(kind, storage); err != nil {
 		return fmt.Errorf("kind %s: %w", kind, err)
 	}
-	previous, err := v1beta3Of(group, kind, storage)
-	if err != nil {
-		return fmt.Errorf("kind %s: %w", kind, err)
+	// The hosted kinds did not exist in v1beta3.
+	if !isHosted(kind) {
+		previous, err := v1beta3Of(group, kind, storage)
+		if err != nil {
+			return fmt.Errorf("kind %s: %w", kind, err)
+		}
+		versions = slices.Insert(versions, index, any(previous))
 	}
-	versions = slices.Insert(versions, index, any(previous))
 	if err := unstructured.SetNestedSlice(crd, versions, "spec", "versions"); err != nil {
 		return err
 	}
@@ -93,11 +98,20 @@ func addRules(kind string, version map[string]any) error {
 		return err
 	}
 	forbidKeys(schema)
-	if kind == "KThreesControlPlane" {
+	if isHosted(kind) {
+		forbidMachineSettings(schema)
+	}
+	switch kind {
+	case controlplanev1.KThreesControlPlaneKind:
 		orderVersions(schema)
-		if err := keepCriticalSettings(schema); err != nil {
-			return err
-		}
+		err = keepCriticalSettings(schema, machineServers)
+	case controlplanev1.KThreesHostedControlPlaneKind:
+		orderVersions(schema)
+		keepHostedFields(schema)
+		err = keepCriticalSettings(schema, hostedServers)
+	}
+	if err != nil {
+		return err
 	}
 	if raw, err = runtime.DefaultUnstructuredConverter.ToUnstructured(schema); err != nil {
 		return err

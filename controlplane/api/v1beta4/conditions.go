@@ -60,6 +60,37 @@ const (
 	DeletingCondition = clusterv1.DeletingCondition
 )
 
+// ResourcesReadyCondition is true when the Services, the claim, the StatefulSet and the other objects of a
+// KThreesHostedControlPlane match its spec. That kind also has the conditions Available, Initialized, TokenAvailable,
+// CertificatesAvailable, CertificatesIsolated, SpecValid, RollingOut, ScalingUp, ScalingDown and Deleting.
+const ResourcesReadyCondition = "ResourcesReady"
+
+// These condition reasons are specific to KThreesHostedControlPlane.
+const (
+	// DataLostReason means that the claim is missing, or that the datastore no longer holds the cluster's data. No server becomes
+	// ready until the data is restored.
+	DataLostReason = "DataLost"
+
+	// ScaledToZeroReason means that no server runs, because spec.replicas is 0.
+	ScaledToZeroReason = "ScaledToZero"
+
+	// WaitingForAddressReason means that a Service has no IP address that a server could advertise.
+	WaitingForAddressReason = "WaitingForAddress"
+
+	// WaitingForCredentialsReason means that the servers cannot be configured until the token or the CAs are available.
+	WaitingForCredentialsReason = "WaitingForCredentials"
+
+	// ForeignObjectReason means that an object with a name that the control plane needs exists without the control plane's labels.
+	ForeignObjectReason = "ForeignObject"
+
+	// ClaimDeletingReason means that the claim with the cluster's data will be deleted as soon as its Pod stops.
+	ClaimDeletingReason = "ClaimDeleting"
+
+	// WaitingForServersDeletionReason means that control plane deletion is waiting for the Pods, the Services or the claim to be
+	// deleted.
+	WaitingForServersDeletionReason = "WaitingForServersDeletion"
+)
+
 // Conditions that the control plane sets on its Machines.
 const (
 	// MachineUpToDateCondition is true when the Machine matches the control plane's spec.

@@ -11,6 +11,9 @@ import (
 // leave empty.
 const KThreesControlPlaneKind = "KThreesControlPlane"
 
+// KThreesHostedControlPlaneKind is the kind of a KThreesHostedControlPlane.
+const KThreesHostedControlPlaneKind = "KThreesHostedControlPlane"
+
 var (
 	// GroupVersion is the API group and version of the types in this package.
 	GroupVersion = schema.GroupVersion{Group: "controlplane.cluster.x-k8s.io", Version: "v1beta4"}
@@ -26,10 +29,23 @@ func IsKThreesControlPlane(ref clusterv1.ContractVersionedObjectReference) bool 
 	return ref.APIGroup == GroupVersion.Group && ref.Kind == KThreesControlPlaneKind
 }
 
+// IsKThreesHostedControlPlane reports whether a reference, such as a Cluster's controlPlaneRef, is to a
+// KThreesHostedControlPlane.
+func IsKThreesHostedControlPlane(ref clusterv1.ContractVersionedObjectReference) bool {
+	return ref.APIGroup == GroupVersion.Group && ref.Kind == KThreesHostedControlPlaneKind
+}
+
+// IsK3sControlPlane reports whether a reference is to either of this provider's control plane kinds.
+func IsK3sControlPlane(ref clusterv1.ContractVersionedObjectReference) bool {
+	return IsKThreesControlPlane(ref) || IsKThreesHostedControlPlane(ref)
+}
+
 func addKnownTypes(scheme *runtime.Scheme) error {
 	scheme.AddKnownTypes(GroupVersion,
 		&KThreesControlPlane{}, &KThreesControlPlaneList{},
 		&KThreesControlPlaneTemplate{}, &KThreesControlPlaneTemplateList{},
+		&KThreesHostedControlPlane{}, &KThreesHostedControlPlaneList{},
+		&KThreesHostedControlPlaneTemplate{}, &KThreesHostedControlPlaneTemplateList{},
 	)
 	metav1.AddToGroupVersion(scheme, GroupVersion)
 	return nil

@@ -3,12 +3,28 @@ package v1beta4
 import clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 const (
-	// Finalizer blocks the deletion of a KThreesControlPlane until its Machines are deleted.
+	// Finalizer blocks the deletion of a KThreesControlPlane until its Machines are deleted, and that of a
+	// KThreesHostedControlPlane until its workers and servers are deleted.
 	Finalizer = "kthrees.controlplane.cluster.x-k8s.io"
 
 	// ManagedLabel marks the Secrets that this operator created. If a Secret lacks this label, the operator may update its metadata
 	// but never changes its data.
 	ManagedLabel = "controlplane.cluster.x-k8s.io/k3s-managed"
+
+	// HostedLabel marks the Pods, Services, claim and other objects of a KThreesHostedControlPlane. Its value is the control
+	// plane's name. The operator never uses or changes such an object unless it has this label and the cluster name label.
+	HostedLabel = "controlplane.cluster.x-k8s.io/k3s-hosted"
+
+	// RevisionAnnotation on the Pod of a hosted server is a hash of the version and settings that the Pod was created with.
+	RevisionAnnotation = "controlplane.cluster.x-k8s.io/k3s-revision"
+
+	// AllowMoveAnnotation lets clusterctl move a KThreesHostedControlPlane, which the operator otherwise prevents, because a move
+	// does not copy the volume. Users set it to "true". The operator of the target cluster removes it.
+	AllowMoveAnnotation = "controlplane.cluster.x-k8s.io/k3s-allow-move"
+
+	// InfrastructureManager is the value of the annotation cluster.x-k8s.io/managed-by with which users let the operator set the
+	// endpoint of a hosted cluster's infrastructure cluster, and mark it as provisioned.
+	InfrastructureManager = "capk3s"
 
 	// InitializedAnnotation is set on a KThreesControlPlane when cluster initialization starts, before any machine receives the
 	// join token or the CAs. Its JSON value holds the start time, the first Machine, the CA fingerprints, whether the API server
