@@ -20,7 +20,6 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -41,13 +40,6 @@ type access struct {
 
 	// timeout limits each request. Zero means no limit.
 	timeout time.Duration
-}
-
-// clusterScope holds the Cluster and the control plane that a command operates on.
-type clusterScope struct {
-	client       *management
-	cluster      *clusterv1.Cluster
-	controlPlane *controlplanev1.KThreesControlPlane
 }
 
 // management is a client for the management cluster, with the selected namespace. An empty namespace means all namespaces.
@@ -107,7 +99,7 @@ func (a access) connect() (*management, error) {
 	return m, nil
 }
 
-// findClusters connects to the management cluster and lists the Clusters that have a KThreesControlPlane and match selector.
+// findClusters connects to the management cluster and lists the Clusters that have a K3s control plane, hosted or not, and match selector.
 func (a access) findClusters(ctx context.Context, selector labels.Selector, allNamespaces bool) (*management, []clusterv1.Cluster, error) {
 	m, err := a.connect()
 	if err != nil {
@@ -128,12 +120,12 @@ func (m *management) listClusters(ctx context.Context, selector labels.Selector)
 		return nil, fmt.Errorf("listing the Clusters: %w", err)
 	}
 	return slices.DeleteFunc(clusters.Items, func(cluster clusterv1.Cluster) bool {
-		return !controlplanev1.IsKThreesControlPlane(cluster.Spec.ControlPlaneRef)
+		return !controlplanev1.IsK3sControlPlane(cluster.Spec.ControlPlaneRef)
 	}), nil
 }
 
 // listReferences returns a reference (kind and name) to each object of kind k that matches selector. If k is Cluster, it returns
-// only the Clusters that have a KThreesControlPlane.
+// only the Clusters that have a K3s control plane.
 func (m *management) listReferences(ctx context.Context, k resourceKind, selector labels.Selector) ([]reference, error) {
 	var references []reference
 	if k == kindCluster {
@@ -146,7 +138,7 @@ func (m *management) listReferences(ctx context.Context, k resourceKind, selecto
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(schema.GroupVersionKind{Group: k.group, Version: k.version, Kind: k.name + "List"})
 	if err := m.List(ctx, list, client.InNamespace(m.namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
-		return nil, m.explainMissingAPI(fmt.Errorf("listing the %ss: %w", k.name, err))
+		return nil, m.explainMissingAPI(m.explainMissingHostedAPI(k, fmt.Errorf("listing the %ss: %w", k.name, err)))
 	}
 	for _, item := range list.Items {
 		references = append(references, reference{k, item.Name})
@@ -167,13 +159,13 @@ func (a access) find(ctx context.Context, args ...string) (*clusterScope, error)
 	return m.find(ctx, wanted)
 }
 
-func (m *management) find(ctx context.Context, wanted target) (*clusterScope, error) {
-	s := &clusterScope{client: m, cluster: &clusterv1.Cluster{}, controlPlane: &controlplanev1.KThreesControlPlane{}}
-	read := s.byCluster
-	if wanted.controlPlane {
-		read = s.byControlPlane
+// find reads a Cluster and its control plane. The reference may name either of the two.
+func (m *management) find(ctx context.Context, r reference) (*clusterScope, error) {
+	s := &clusterScope{client: m, cluster: &clusterv1.Cluster{}}
+	if r.kind == kindCluster {
+		return s, m.explainMissingAPI(s.byCluster(ctx, client.ObjectKey{Namespace: m.namespace, Name: r.name}))
 	}
-	return s, m.explainMissingAPI(read(ctx, client.ObjectKey{Namespace: m.namespace, Name: wanted.name}))
+	return s, m.explainMissingAPI(s.byControlPlane(ctx, m.namespace, r))
 }
 
 // explainMissingAPI adds the remedy to an error about a kind that is not installed. It returns other errors unchanged.
@@ -210,60 +202,6 @@ func (m *management) kubectl(args ...string) string {
 func (m *management) waitingForOperator() string {
 	return "Waiting for the operator. If there is no progress, check that the operator is running: " +
 		m.kubectl("get", "deployments", "-A", "-l", clusterv1.ProviderNameLabel+"="+controlPlaneProvider)
-}
-
-func (s *clusterScope) byCluster(ctx context.Context, key client.ObjectKey) error {
-	if err := s.get(ctx, "Cluster", key, s.cluster); err != nil {
-		return err
-	}
-	ref := s.cluster.Spec.ControlPlaneRef
-	switch {
-	case !ref.IsDefined():
-		return unlinkedError{fmt.Errorf("there is no control plane in Cluster %s: its spec.controlPlaneRef is not set", key)}
-	case !controlplanev1.IsKThreesControlPlane(ref):
-		return fmt.Errorf("the control plane of Cluster %s is %s %s; this plugin supports only KThreesControlPlane", key, ref.Kind, ref.Name)
-	}
-	err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, client.ObjectKey{Namespace: key.Namespace, Name: ref.Name}, s.controlPlane)
-	if apierrors.IsNotFound(err) {
-		return notFound("the control plane of Cluster %s is missing: %s %s does not exist. Pause the Cluster, then restore the control plane with clusterctl k3s backup --restore FILE or from Git",
-			key, ref.Kind, ref.Name)
-	}
-	return err
-}
-
-func (s *clusterScope) byControlPlane(ctx context.Context, key client.ObjectKey) error {
-	if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, key, s.controlPlane); err != nil {
-		// A common mistake is to pass the Cluster's name as the control plane's name. If a Cluster with this name exists, suggest
-		// the name of its control plane.
-		if apierrors.IsNotFound(err) && s.client.Get(ctx, key, s.cluster) == nil && controlplanev1.IsKThreesControlPlane(s.cluster.Spec.ControlPlaneRef) &&
-			s.cluster.Spec.ControlPlaneRef.Name != key.Name {
-			return notFound("there is no %s %s, but there is a Cluster with that name. To select its control plane, use %s", controlplanev1.KThreesControlPlaneKind, key,
-				reference{kindControlPlane, s.cluster.Spec.ControlPlaneRef.Name})
-		}
-		return err
-	}
-	cluster, err := util.GetOwnerCluster(ctx, s.client, s.controlPlane.ObjectMeta)
-	if err != nil {
-		return fmt.Errorf("reading the Cluster of %s %s: %w", controlplanev1.KThreesControlPlaneKind, key, err)
-	}
-	if cluster == nil {
-		return unlinkedError{fmt.Errorf("%s %s is not owned by a Cluster, so it is not reconciled: reference it in spec.controlPlaneRef of its Cluster", controlplanev1.KThreesControlPlaneKind, key)}
-	}
-	s.cluster = cluster
-	return nil
-}
-
-// refresh reads the Cluster and the control plane again. It keeps the previous objects if a read fails.
-func (s *clusterScope) refresh(ctx context.Context) error {
-	cluster, controlPlane := &clusterv1.Cluster{}, &controlplanev1.KThreesControlPlane{}
-	if err := s.get(ctx, clusterv1.ClusterKind, client.ObjectKeyFromObject(s.cluster), cluster); err != nil {
-		return err
-	}
-	if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), controlPlane); err != nil {
-		return err
-	}
-	s.cluster, s.controlPlane = cluster, controlPlane
-	return nil
 }
 
 func (s *clusterScope) get(ctx context.Context, kind string, key client.ObjectKey, obj client.Object) error {

@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"errors"
@@ -38,6 +39,9 @@ type backup struct {
 	// Existing lists the objects that the restore did not create because they already existed.
 	Existing []string `json:"existing,omitempty"`
 
+	// Note says which data of a hosted cluster is not in the backup. It is empty for other clusters.
+	Note string `json:"note,omitempty"`
+
 	// Warnings reports problems with a new backup, such as a missing Secret, or a token or CA that the operator has not verified.
 	Warnings []string `json:"warnings,omitempty"`
 }
@@ -52,6 +56,9 @@ func (c *command) backup() *cobra.Command {
 certificate authorities, its Cluster API objects and the Secrets that they reference. The cluster is not paused or changed.
 The file does not contain the cluster's data, which is in the etcd snapshots. The command fails if the token or a certificate
 authority is known to be wrong.
+
+A hosted cluster can be backed up once it is initialized. The file does not contain its volume or its external database. A
+restored control plane without that data reports DataLost, and never starts an empty cluster.
 
 With --restore FILE and no NAME, create the objects of a backup in their original namespace, after a confirmation prompt.
 Existing objects are not overwritten. Make sure that no other management cluster still manages the cluster: deleting the
@@ -115,11 +122,14 @@ func (s *clusterScope) backUp(ctx context.Context, file string, key *backupKey) 
 	if err != nil {
 		return nil, err
 	}
-	for _, secret := range keySecrets(s.cluster.Name) {
+	if err := checkHostedBackup(objects); err != nil {
+		return nil, err
+	}
+	for _, secret := range append(keySecrets(s.cluster.Name), s.hostedSecrets()...) {
 		// Require every Secret except the one for the root CA that signs the other CAs. A cluster with user-supplied CAs does not
 		// have that Secret.
 		if secret != certs.Root.SecretName(s.cluster.Name) && !slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return nameOf(&o) == "Secret/"+secret }) {
-			return nil, fmt.Errorf("nothing was backed up: Secret %s is missing, and snapshots cannot be restored without it. The operator restores the Secret "+
+			return nil, fmt.Errorf("nothing was backed up: Secret %s is missing, and the cluster cannot be restored without it. The operator restores the Secret "+
 				"unless the control plane is paused. For details, run: %s", secret, s.command("status"))
 		}
 	}
@@ -143,6 +153,7 @@ func (s *clusterScope) backUp(ctx context.Context, file string, key *backupKey) 
 		return nil, err
 	}
 	result := newBackup(file, objects)
+	result.Note = missingDataNote(s.hosted)
 	result.Warnings = slices.Concat(warnings, s.rotationWarnings(objects), s.updateWarnings(), key.unusedForBackup())
 	if len(encrypted) > input.MaxBackup || len(objects) > input.MaxObjects {
 		result.Warnings = append(result.Warnings, "The backup exceeds the size limit of --restore. Restore it with: age --decrypt FILE | kubectl create --filename=-")
@@ -191,17 +202,21 @@ func nameOf(object *unstructured.Unstructured) string {
 // missing returns the number of objects that a restore must create.
 func (b *backup) missing() int { return len(b.Objects) - len(b.Existing) }
 
-func (b *backup) text(w io.Writer) error {
-	if !b.Restored {
-		_, err := fmt.Fprintf(w, "Backed up Cluster %s/%s to %s: %d objects.\n", b.Namespace, b.Cluster, b.File, len(b.Objects))
-		return err
-	}
+func (b *backup) text(to io.Writer) error {
+	w := bufio.NewWriter(to)
 	if len(b.Existing) > 0 {
 		fmt.Fprintf(w, "Kept existing objects: %s.\n", strings.Join(b.Existing, ", "))
 	}
-	_, err := fmt.Fprintf(w, "Restored Cluster %s/%s from %s: %d objects were created.\n", b.Namespace, b.Cluster, b.File, b.missing())
-	if b.Paused {
-		_, err = fmt.Fprint(w, "The Cluster is paused. To start reconciling it, set its spec.paused to false.\n")
+	if b.Restored {
+		fmt.Fprintf(w, "Restored Cluster %s/%s from %s: %d objects were created.\n", b.Namespace, b.Cluster, b.File, b.missing())
+	} else {
+		fmt.Fprintf(w, "Backed up Cluster %s/%s to %s: %d objects.\n", b.Namespace, b.Cluster, b.File, len(b.Objects))
 	}
-	return err
+	if b.Note != "" {
+		fmt.Fprintln(w, b.Note)
+	}
+	if b.Paused {
+		fmt.Fprint(w, "The Cluster is paused. To start reconciling it, set its spec.paused to false.\n")
+	}
+	return w.Flush()
 }

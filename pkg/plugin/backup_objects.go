@@ -19,6 +19,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
 
 // objectCollector selects the objects that belong in a cluster's backup. It does not use the object discovery of clusterctl move,
@@ -60,7 +62,7 @@ func (s *clusterScope) objects(ctx context.Context) ([]unstructured.Unstructured
 			return nil, err
 		}
 	}
-	slices.SortStableFunc(found, func(a, b unstructured.Unstructured) int { return restoreOrder(&a) - restoreOrder(&b) })
+	slices.SortStableFunc(found, func(a, b unstructured.Unstructured) int { return s.restoreOrder(&a) - s.restoreOrder(&b) })
 	return found, nil
 }
 
@@ -85,10 +87,14 @@ func (s *clusterScope) candidates(ctx context.Context) ([]unstructured.Unstructu
 
 // checkBackupComplete returns an error if objects lacks the Cluster, its control plane, or an infrastructure object that they reference.
 func (s *clusterScope) checkBackupComplete(ctx context.Context, objects []unstructured.Unstructured) error {
-	for _, ref := range []clusterv1.ContractVersionedObjectReference{
+	refs := []clusterv1.ContractVersionedObjectReference{
 		{APIGroup: clusterv1.GroupVersion.Group, Kind: clusterv1.ClusterKind, Name: s.cluster.Name},
-		s.cluster.Spec.ControlPlaneRef, s.cluster.Spec.InfrastructureRef, s.controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef,
-	} {
+		s.cluster.Spec.ControlPlaneRef, s.cluster.Spec.InfrastructureRef,
+	}
+	if s.hosted == nil {
+		refs = append(refs, s.controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef)
+	}
+	for _, ref := range refs {
 		object, err := s.getReferenced(ctx, ref)
 		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 			continue
@@ -125,6 +131,10 @@ func (s *clusterScope) kinds(ctx context.Context) ([]schema.GroupVersionKind, er
 		kind, err := s.client.RESTMapper().KindFor(schema.GroupVersionResource{Group: group, Resource: plural})
 		if err != nil {
 			return nil, fmt.Errorf("looking up the kind of %s: %w", definitions.Items[i].Name, err)
+		}
+		// List the hosted kinds only for a hosted cluster. Permissions that were granted for an earlier release do not include them.
+		if s.hosted == nil && strings.TrimSuffix(kind.Kind, clusterv1.TemplateSuffix) == kindHosted.name {
+			continue
 		}
 		mapping, err := s.client.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
 		if err != nil {
@@ -169,8 +179,10 @@ func isCluster(object *unstructured.Unstructured) bool {
 	return object.GroupVersionKind().GroupKind() == clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind).GroupKind()
 }
 
-func restoreOrder(object *unstructured.Unstructured) int {
+func (s *clusterScope) restoreOrder(object *unstructured.Unstructured) int {
 	switch {
+	case s.hosted != nil && nameOf(object) == "Secret/"+clustersecret.RecordsSecretName(s.cluster.Name):
+		return -1 // After an interrupted restore, CAs without the record could seed an empty cluster.
 	case object.GetAPIVersion() == "v1":
 		return 0
 	case isCluster(object):

@@ -90,6 +90,9 @@ func (b *backup) restore(ctx context.Context, m *management, source *backupfile.
 	if hasNextTokens(&tokens.secret) {
 		warning += "The backup was taken during a token rotation, which the operator will resume. If a newer backup exists, restore that backup instead.\n"
 	}
+	if b.Note != "" {
+		warning += b.Note + "\n"
+	}
 	if err := confirm(warning); err != nil {
 		return err
 	}
@@ -110,7 +113,7 @@ func (b *backup) restore(ctx context.Context, m *management, source *backupfile.
 			err = fmt.Errorf("%s changed during the restore: run the restore again", b.File)
 		case !existing.Has(nameOf(object)):
 			err = create(ctx, m, object)
-		case object.GetKind() == controlplanev1.KThreesControlPlaneKind:
+		case object.GetKind() == kindControlPlane.name, object.GetKind() == kindHosted.name:
 			err = restoreRecords(ctx, m, object)
 		case isCluster(object):
 			err = restoreClusterRefs(ctx, m, object)
@@ -134,7 +137,15 @@ func (b *backup) compare(ctx context.Context, m *management, source *backupfile.
 				return manifest.Redact(err, object)
 			}
 		}
-		return b.compareObject(ctx, m, object)
+		if err := b.compareObject(ctx, m, object); err != nil {
+			return err
+		}
+		hosted, err := hostedIn(*object)
+		if hosted == nil || err != nil {
+			return err
+		}
+		b.Note = missingDataNote(hosted)
+		return checkHostedRestore(ctx, m, hosted)
 	})
 	if err != nil || saved == nil || b.missing() == 0 {
 		return err
@@ -259,24 +270,31 @@ func create(ctx context.Context, m *management, object *unstructured.Unstructure
 
 // restoreRecords copies the annotations that record the initialization, the snapshots, the token rotation and the in-place update
 // from the backup to an existing control plane, unless they are already set. A control plane that was recreated from Git lacks them.
+// A hosted control plane may also lack the endpoint that the operator chose, so that is copied too.
 func restoreRecords(ctx context.Context, m *management, object *unstructured.Unstructured) error {
-	controlPlane := &controlplanev1.KThreesControlPlane{}
-	if err := m.Get(ctx, client.ObjectKeyFromObject(object), controlPlane); err != nil {
-		return fmt.Errorf("reading %s: %w", nameOf(object), err)
+	kind, _ := findKind(object.GetKind())
+	s := &clusterScope{client: m}
+	if err := s.readControlPlane(ctx, object.GetNamespace(), reference{kind, object.GetName()}); err != nil {
+		return err
 	}
-	before := controlPlane.DeepCopy()
+	saved, err := hostedIn(*object)
+	if err != nil {
+		return err
+	}
+	cp := s.common()
 	names := []string{controlplanev1.InitializedAnnotation, controlplanev1.SnapshotsAnnotation, controlplanev1.TokenRotationAnnotation}
 	// The operator removes the record of an update that has ended. If the control plane has kept its records, do not revive it.
-	if !metav1.HasAnnotation(controlPlane.ObjectMeta, controlplanev1.RecordsRevisionAnnotation) {
+	if !metav1.HasAnnotation(*cp.meta, controlplanev1.RecordsRevisionAnnotation) {
 		names = append(names, controlplanev1.InPlaceUpdateAnnotation)
 	}
-	for _, name := range names {
-		if value := object.GetAnnotations()[name]; value != "" && controlPlane.Annotations[name] == "" {
-			metav1.SetMetaDataAnnotation(&controlPlane.ObjectMeta, name, value)
+	return patch(ctx, m, cp.object, &change{Kind: kind.name, Field: "the records"}, func() {
+		for _, name := range names {
+			if value := object.GetAnnotations()[name]; value != "" && cp.meta.Annotations[name] == "" {
+				metav1.SetMetaDataAnnotation(cp.meta, name, value)
+			}
 		}
-	}
-	if err := m.Patch(ctx, controlPlane, client.MergeFrom(before)); err != nil {
-		return fmt.Errorf("annotating %s: %w", nameOf(object), err)
-	}
-	return nil
+		if saved != nil && !s.hosted.Spec.ControlPlaneEndpoint.IsValid() {
+			s.hosted.Spec.ControlPlaneEndpoint = saved.Spec.ControlPlaneEndpoint
+		}
+	})
 }

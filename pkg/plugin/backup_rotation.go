@@ -33,7 +33,7 @@ const collectAttempts = 5
 // Likewise, the record of an in-place update must belong to the Machines and KThreesConfigs.
 func (s *clusterScope) consistentObjects(ctx context.Context) ([]unstructured.Unstructured, error) {
 	record := func() [2]string {
-		annotations := s.controlPlane.Annotations
+		annotations := s.common().meta.Annotations
 		return [2]string{annotations[controlplanev1.TokenRotationAnnotation], annotations[controlplanev1.InPlaceUpdateAnnotation]}
 	}
 	for range collectAttempts {
@@ -69,7 +69,7 @@ func (s *clusterScope) rotationWarnings(objects []unstructured.Unstructured) []s
 
 // updateWarnings returns a warning if an in-place update will soon make the versions and settings in a new backup outdated.
 func (s *clusterScope) updateWarnings() []string {
-	if c := conditions.Get(s.controlPlane, controlplanev1.UpdatingInPlaceCondition); c == nil || c.Status == metav1.ConditionFalse {
+	if c := conditions.Get(s.common().object, controlplanev1.UpdatingInPlaceCondition); c == nil || c.Status == metav1.ConditionFalse {
 		return nil
 	}
 	return []string{"The servers are being updated in place. Create a new backup when the rollout has ended."}

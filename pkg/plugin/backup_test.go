@@ -56,19 +56,14 @@ func newBackupFixture(t *testing.T) *backupFixture {
 		&corev1.Secret{ObjectMeta: named("credentials"), Data: map[string][]byte{"key": []byte("of the bucket")}},
 	}
 	other := envtest.Cluster(f.cluster.Namespace, "other")
-	b := &backupFixture{fixture: f, foreign: []client.Object{
+	b := f.withBackupKey(t)
+	b.foreign = []client.Object{
 		other, envtest.Secret(other, "other-token", map[string]string{"value": "other"}),
 		&corev1.Secret{ObjectMeta: named("unused")}, &bootstrapv1.KThreesConfigTemplate{ObjectMeta: named("unused")},
-	}}
+	}
 	env.Create(t, append(used, b.foreign...)...)
 	b.own = append(used, f.cluster, f.controlPlane, f.server(t, "server", nil), envtest.Secret(f.cluster, "c-token", nil), envtest.Secret(f.cluster, "c-ca", nil))
 
-	directory := t.TempDir()
-	b.file, b.identity = filepath.Join(directory, "c.age"), filepath.Join(directory, "key.txt")
-	identity, err := age.GenerateX25519Identity()
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(b.identity, []byte(identity.String()), 0o600))
-	b.recipient = identity.Recipient().String()
 	b.backUp(t)
 	return b
 }

@@ -14,7 +14,6 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
-	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -22,7 +21,7 @@ import (
 // keys cause only a warning, so that an unreachable cluster can still be backed up.
 func (s *clusterScope) verifyKeys(ctx context.Context) (warnings []string, err error) {
 	for _, name := range []string{controlplanev1.TokenAvailableCondition, controlplanev1.CertificatesAvailableCondition} {
-		reason, message := conditions.GetReason(s.controlPlane, name), conditions.GetMessage(s.controlPlane, name)
+		reason, message := conditions.GetReason(s.common().object, name), conditions.GetMessage(s.common().object, name)
 		switch reason {
 		case controlplanev1.TokenDriftedReason, controlplanev1.CertificatesMismatchReason:
 			return nil, fmt.Errorf("the control plane's %s condition reports %s: %s", name, reason, message)
@@ -39,7 +38,7 @@ func (s *clusterScope) verifyKeys(ctx context.Context) (warnings []string, err e
 	if err != nil {
 		return nil, err
 	}
-	record, err := initialization.RecordOf(s.controlPlane)
+	record, err := s.common().record()
 	if err != nil || record == nil {
 		return warnings, err
 	}

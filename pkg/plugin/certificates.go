@@ -12,7 +12,6 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 func (c *command) rotateCertificates() *cobra.Command {
@@ -25,7 +24,7 @@ The join token does not change. Restart or replace the workers before the previo
 downloaded before the rotation may stop working.
 
 The command refuses to rotate CAs that you provided. Rotate those with "k3s certificate rotate-ca" on a server. It also
-refuses if the rollout strategy is InPlace, unless the fallback is Replace.`,
+refuses if the rollout strategy is InPlace, unless the fallback is Replace, and if a hosted control plane is scaled to zero.`,
 		func(ctx context.Context, s *clusterScope) error { return c.report(s.rotateCertificates(ctx, c.now())) })
 	cmd.Example = `  # Rotate the certificate authorities, and wait for the new servers
   clusterctl k3s certificates rotate my-cluster
@@ -37,13 +36,15 @@ func (s *clusterScope) rotateCertificates(ctx context.Context, now time.Time) (*
 	if err := s.checkServersReplaceable(); err != nil {
 		return nil, err
 	}
-	if conditions.GetReason(s.controlPlane, controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason {
+	cp := s.common()
+	if conditions.GetReason(cp.object, controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason {
 		return nil, fmt.Errorf("the certificate authorities of Cluster %s are already being rotated. To see the progress, run: %s", s.cluster.Name, s.command("status"))
 	}
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
-		Action: "rotate", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.rotateCAsAfter", Value: after.Format(time.RFC3339),
-		Note: "The certificate authorities will be rotated, and then the servers will be replaced one at a time. To wait for the rollout, run: " + s.rolloutCommand("status"),
+		Action: "rotate", Kind: cp.kind.name, Field: "spec.rollout.rotateCAsAfter", Value: after.Format(time.RFC3339),
+		Note: "The certificate authorities will be rotated, and then the servers will be replaced one at a time." + s.outageNote() +
+			" To wait for the rollout, run: " + s.rolloutCommand("status"),
 	}
 	// Check that the CAs can be rotated before setting rotateCAsAfter. If the operator refused the rotation, the
 	// CertificatesAvailable condition would stay false until the user removed the field.
@@ -56,11 +57,11 @@ func (s *clusterScope) rotateCertificates(ctx context.Context, now time.Time) (*
 	case why != "":
 		return nil, fmt.Errorf("nothing was changed. The certificate authorities of Cluster %s cannot be rotated: %s", s.cluster.Name, why)
 	}
-	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.RotateCAsAfter = after })
+	return result, patch(ctx, s.client, cp.object, result, func() { *cp.rotateCAsAfter = after })
 }
 
 func (s *clusterScope) whyCAsCannotRotate(ctx context.Context, now time.Time) (string, error) {
-	record, err := initialization.RecordOf(s.controlPlane)
+	record, err := s.common().record()
 	if err != nil {
 		return "", err
 	}

@@ -43,16 +43,14 @@ func (c *command) completer(candidates func(ctx context.Context, m *management, 
 // completeReferences completes NAME, KIND/NAME and KIND NAME, for Clusters and the given kinds.
 func (c *command) completeReferences(kinds ...resourceKind) cobra.CompletionFunc {
 	return c.completer(func(ctx context.Context, m *management, args []string, typed string) ([]string, error) {
-		word, prefix := kindCluster.singular(), ""
+		var word, prefix string
 		var candidates []string
 		if before, _, qualified := strings.Cut(typed, "/"); qualified {
 			word, prefix = before, before+"/"
 		} else if startsWithKind(append(slices.Clone(args), typed)) {
 			word = args[0]
 		} else {
-			for _, k := range kinds {
-				candidates = append(candidates, k.singular()+"/")
-			}
+			return m.kindsAndClusters(ctx, kinds)
 		}
 		k, _ := findKind(word)
 		if k != kindCluster && !slices.Contains(kinds, k) {
@@ -66,12 +64,29 @@ func (c *command) completeReferences(kinds ...resourceKind) cobra.CompletionFunc
 	})
 }
 
+// kindsAndClusters returns the prefixes of the kinds, and the names of the Clusters. It offers the hosted kind only if a Cluster
+// uses it, because the two control plane kinds begin with the same letters.
+func (m *management) kindsAndClusters(ctx context.Context, kinds []resourceKind) ([]string, error) {
+	clusters, err := m.listClusters(ctx, labels.Everything())
+	var prefixes, names []string
+	anyHosted := false
+	for i := range clusters {
+		names, anyHosted = append(names, clusters[i].Name), anyHosted || isHosted(&clusters[i])
+	}
+	for _, k := range kinds {
+		if k != kindHosted || anyHosted {
+			prefixes = append(prefixes, k.singular()+"/")
+		}
+	}
+	return append(prefixes, names...), err
+}
+
 // completeTarget completes the arguments of a command that accepts one control plane.
 func (c *command) completeTarget(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 1 || len(args) == 1 && !startsWithKind([]string{args[0], typed}) {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return c.completeReferences(kindControlPlane)(cmd, args, typed)
+	return c.completeReferences(kindControlPlane, kindHosted)(cmd, args, typed)
 }
 
 func (c *command) completeContexts(_ *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
@@ -108,7 +123,7 @@ func snapshotNames(ctx context.Context, m *management, args []string, _ string) 
 		return nil, err
 	}
 	s, err := m.find(ctx, wanted)
-	if err != nil {
+	if err != nil || s.hosted != nil {
 		return nil, err
 	}
 	recorded, err := snapshot.RecordOf(s.controlPlane)

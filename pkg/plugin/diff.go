@@ -47,8 +47,10 @@ for the fallback. It is also 2 if the effect cannot be determined:
   - a possible rename of the control plane or of a group of workers;
   - a changed MachinePool, MachineSet or Machine;
   - a different infrastructureRef or a new topology in the Cluster;
-  - a kustomization, or a Cluster API kind or version that is not served.`,
-		func(ctx context.Context, s *clusterScope) error {
+  - a kustomization, or a Cluster API kind or version that is not served.
+
+The command does not apply to a hosted control plane.`,
+		unlessHosted(hostedDiff, func(ctx context.Context, s *clusterScope) error {
 			result, err := s.diff(ctx, manifests, paths.displayNames(), c.now())
 			if err != nil {
 				return err
@@ -66,7 +68,7 @@ for the fallback. It is also 2 if the effect cannot be determined:
 				return errNegativeResult
 			}
 			return nil
-		})
+		}))
 	cmd.Example = `  # Check two changed files
   clusterctl k3s diff my-cluster -f control-plane.yaml -f workers.yaml
 

@@ -15,12 +15,15 @@ import (
 const allowReplacement = "set spec.rollout.strategy.inPlace.fallback to Replace"
 
 func (s *clusterScope) updatesInPlace() bool {
-	return s.controlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace
+	return s.hosted == nil && s.controlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace
 }
 
 // updateCondition returns the UpdatingInPlace condition. It returns nil if the condition is missing, or describes a previous spec
-// or topology.
+// or topology. A hosted control plane never has the condition.
 func (s *clusterScope) updateCondition() *metav1.Condition {
+	if s.hosted != nil {
+		return nil
+	}
 	if s.cluster.Spec.Topology.IsDefined() {
 		if c := conditions.Get(s.cluster, clusterv1.ClusterTopologyReconciledCondition); c == nil || c.ObservedGeneration < s.cluster.Generation {
 			return nil

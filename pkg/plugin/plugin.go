@@ -127,7 +127,10 @@ func (c *command) k3sGroup(rollout *cobra.Command) *cobra.Command {
 Name a control plane directly or by its Cluster:
   my-cluster
   cluster/my-cluster
-  kthreescontrolplane/my-cluster-control-plane (or k3cp/...)`
+  kthreescontrolplane/my-cluster-control-plane (or k3cp/...)
+  kthreeshostedcontrolplane/my-cluster-control-plane (or k3hcp/...)
+
+These commands do not apply to a hosted control plane, and exit with 2: diff, snapshots, restore, token rotate and takeover.`
 	cmd.Example = `  # Show the servers, etcd and the Secrets of a cluster
   clusterctl k3s status my-cluster -n my-namespace
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"path"
 	"slices"
 	"time"
@@ -15,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -49,10 +51,13 @@ The command prints the progress. Interrupting it does not stop the restore; run 
 exit code is 0 if the data was restored, and 1 if the restore was refused or superseded.
 
 With -o json, the command prints one document per cluster when it ends. The key "result" is Restored, RestoreRefused,
-Superseded (the request was changed or the control plane was deleted) or Restoring (the command was interrupted).`,
-		func(ctx context.Context, s *clusterScope) error {
+Superseded (the request was changed or the control plane was deleted) or Restoring (the command was interrupted).
+
+The command does not apply to a hosted control plane, which has no etcd snapshots. --all and --selector name the hosted clusters that they
+skip, and exit with 2 if one of those is unavailable.`,
+		unlessHosted(hostedRestore, func(ctx context.Context, s *clusterScope) error {
 			return c.restoreSnapshots(ctx, cmd, f, []*clusterScope{s})
-		})
+		}))
 	cmd.Example = `  # Restore a cluster that has lost its servers
   clusterctl k3s restore my-cluster --from latest
 
@@ -74,7 +79,7 @@ Superseded (the request was changed or the control plane was deleted) or Restori
 		if f.from != controlplanev1.LatestSnapshot && !path.IsAbs(f.from) {
 			return errors.New("--all and --selector cannot be used with a snapshot name: use --from latest, or the path of a file that exists on each new server")
 		}
-		lost, err := c.access.findUnavailable(ctx, f.selector, f.allNamespaces)
+		lost, err := c.access.findUnavailable(ctx, f.selector, f.allNamespaces, cmd.ErrOrStderr())
 		if err != nil {
 			return err
 		}
@@ -90,6 +95,10 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 	var wanted []*clusterScope
 	prompt := !f.yes
 	for _, s := range scopes {
+		if isHosted(s.cluster) {
+			failed = errors.Join(failed, notApplicable(s.cluster, hostedRestore))
+			continue
+		}
 		last, err := s.lastRestore(f), s.checkRestore(ctx, f.from)
 		switch {
 		case err != nil:
@@ -177,8 +186,10 @@ func (s *clusterScope) snapshotOf(ctx context.Context, from string) (snapshot.Sn
 	return snapshot.Snapshot{Name: from}, nil
 }
 
-// findUnavailable returns the clusters that match selector and whose control plane was initialized but is not available.
-func (a access) findUnavailable(ctx context.Context, selector string, allNamespaces bool) ([]*clusterScope, error) {
+// findUnavailable returns the clusters that match selector and whose control plane was initialized but is not available. It
+// reports the other hosted clusters to errOut. The scope of a hosted cluster has only the Cluster, because the user may lack
+// permission to read the control plane.
+func (a access) findUnavailable(ctx context.Context, selector string, allNamespaces bool, errOut io.Writer) ([]*clusterScope, error) {
 	labelled, err := labels.Parse(selector)
 	if err != nil {
 		return nil, fmt.Errorf("reading --selector: %w", err)
@@ -194,6 +205,14 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 	var found []*clusterScope
 	for i := range clusters {
 		cluster := &clusters[i]
+		if isHosted(cluster) {
+			if hasLostControlPlane(cluster) {
+				found = append(found, &clusterScope{client: m, cluster: cluster})
+			} else {
+				fmt.Fprintln(errOut, "Skipped:", notApplicable(cluster, hostedRestore))
+			}
+			continue
+		}
 		at := slices.IndexFunc(controlPlanes.Items, func(cp controlplanev1.KThreesControlPlane) bool {
 			return cp.Name == cluster.Spec.ControlPlaneRef.Name && cp.Namespace == cluster.Namespace
 		})
@@ -212,6 +231,12 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 			"If a control plane has just become unreachable, wait five minutes for it to be reported as unavailable, then try again")
 	}
 	return found, nil
+}
+
+// hasLostControlPlane reports whether a Cluster's control plane was initialized and is now unavailable, but not stopped on purpose.
+func hasLostControlPlane(cluster *clusterv1.Cluster) bool {
+	return ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) && !conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneAvailableCondition) &&
+		conditions.GetReason(cluster, clusterv1.ClusterControlPlaneAvailableCondition) != controlplanev1.ScaledToZeroReason
 }
 
 // confirmRestore lists the clusters and snapshots, warns about the data loss, and prompts for confirmation.

@@ -18,7 +18,7 @@ type rollable interface {
 	pause(ctx context.Context) (*change, error)
 	resume(ctx context.Context) (*change, error)
 
-	// readRollout returns the current state of the rollout. It reads the object before its Machines, so that the Machines are at
+	// readRollout returns the current state of the rollout. It reads the object before its Machines or Pods, so that those are at
 	// least as new as the object's status. In the opposite order, a rollout that has just started could look complete.
 	readRollout(ctx context.Context) (*rolloutState, error)
 }
@@ -30,11 +30,12 @@ apply the previous spec. For a KubeadmControlPlane, use "clusterctl alpha rollou
 
 Name one or more objects as in kubectl:
 
-  kthreescontrolplane/NAME   or k3cp/NAME
-  machinedeployment/NAME     or md/NAME
+  kthreescontrolplane/NAME         or k3cp/NAME
+  kthreeshostedcontrolplane/NAME   or k3hcp/NAME
+  machinedeployment/NAME           or md/NAME
   KIND NAME...
   KIND --selector LABELS
-  NAME                       the control plane of this Cluster
+  NAME                             the control plane of this Cluster
 
 A kind can be singular, plural or short, in any case, with or without its API group. Unlike in kubectl, a kind alone does not select all
 objects, and nothing is changed if a named object does not exist. With -o json, one document is printed per object.`
@@ -58,6 +59,9 @@ func (c *command) restart() *cobra.Command {
 current time. Servers are replaced one at a time, and workers according to their rollout strategy. The join token and the
 certificate authorities do not change. The command fails if the object is paused, is being deleted, or has a rollout.after in
 the future. It also fails for a control plane with the rollout strategy InPlace, unless the fallback is Replace.
+
+For a hosted control plane, the Pods are replaced one at a time. With a single server, the Kubernetes API is unavailable in
+the meantime. The command fails if spec.replicas is 0, or if the claim with the cluster's data is being deleted.
 
 If the Cluster uses a ClusterClass, rollout.after is set where the topology controller will not revert it:
 
@@ -131,7 +135,7 @@ func (c *command) withRolloutArgs(cmd *cobra.Command, run func(context.Context, 
 	cmd.Flags().StringVarP(&selector, "selector", "l", "", "Select the objects of KIND by their labels, as in kubectl.")
 	cmd.Use += " (KIND/NAME... | KIND NAME... | CLUSTER...)"
 	cmd.Example = c.access.program.examples(cmd.Example)
-	cmd.ValidArgsFunction = c.completeReferences(kindControlPlane, kindMachineDeployment)
+	cmd.ValidArgsFunction = c.completeReferences(kindControlPlane, kindHosted, kindMachineDeployment)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		c.access.timeout = rolloutRequestTimeout
 		m, references, err := c.access.selectObjects(cmd.Context(), args, selector)
@@ -199,5 +203,5 @@ func (m *management) findRollable(ctx context.Context, r reference) (rollable, e
 	if r.kind == kindMachineDeployment {
 		return m.findWorkerGroup(ctx, r.name)
 	}
-	return m.find(ctx, target{name: r.name, controlPlane: r.kind == kindControlPlane})
+	return m.find(ctx, r)
 }

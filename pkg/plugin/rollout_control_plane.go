@@ -12,14 +12,15 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
 
 // topologyManager is the field manager of Cluster API's topology controller.
 const topologyManager = "capi-topology"
 
-func (s *clusterScope) reference() reference { return reference{kindControlPlane, s.controlPlane.Name} }
+func (s *clusterScope) reference() reference {
+	cp := s.common()
+	return reference{cp.kind, cp.meta.Name}
+}
 
 func (s *clusterScope) rolloutCommand(verb string) string {
 	return s.client.rolloutCommand(verb, s.cluster.Name, s.cluster.Namespace)
@@ -29,10 +30,10 @@ func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, err
 	if err := s.checkRestart(now); err != nil {
 		return nil, err
 	}
-	after := metav1.NewTime(now.UTC().Truncate(time.Second))
+	cp, after := s.common(), metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
-		Action: "restart", Kind: controlplanev1.KThreesControlPlaneKind, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
-		Note: "All existing servers will be replaced, one at a time. To wait for the rollout, run: " + s.rolloutCommand("status"),
+		Action: "restart", Kind: cp.kind.name, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
+		Note: "All existing servers will be replaced, one at a time." + s.outageNote() + " To wait for the rollout, run: " + s.rolloutCommand("status"),
 	}
 	// For a Cluster with a topology, set rollout.after in the topology, because the topology controller would revert a direct
 	// change to the control plane. If the ClusterClass uses the v1beta1 or v1beta2 control plane API, the topology controller
@@ -41,7 +42,7 @@ func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, err
 		result.Kind, result.Field = "Cluster", "spec.topology.controlPlane.rollout.after"
 		return result, patch(ctx, s.client, s.cluster, result, func() { s.cluster.Spec.Topology.ControlPlane.Rollout.After = after })
 	}
-	return result, patch(ctx, s.client, s.controlPlane, result, func() { s.controlPlane.Spec.Rollout.After = after })
+	return result, patch(ctx, s.client, cp.object, result, func() { *cp.after = after })
 }
 
 // hasOlderClass reports whether the cluster's ClusterClass uses the v1beta1 or v1beta2 control plane API, which have no
@@ -49,7 +50,7 @@ func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, err
 func (s *clusterScope) hasOlderClass() bool {
 	// The topology controller writes the control plane in the API version that the ClusterClass uses. The controller's
 	// managedFields entry on the control plane records that version.
-	return slices.ContainsFunc(s.controlPlane.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
+	return slices.ContainsFunc(s.common().meta.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		version := path.Base(entry.APIVersion)
 		return entry.Manager == topologyManager && (version == "v1beta1" || version == "v1beta2")
 	})
@@ -57,73 +58,78 @@ func (s *clusterScope) hasOlderClass() bool {
 
 // checkRestart returns an error if a restart would have no effect or would overwrite a scheduled rollout.
 func (s *clusterScope) checkRestart(now time.Time) error {
-	after := s.controlPlane.Spec.Rollout.After
+	after := *s.common().after
 	if s.cluster.Spec.Topology.IsDefined() && !s.cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero() {
 		after = s.cluster.Spec.Topology.ControlPlane.Rollout.After
 	}
 	if after.After(now) {
-		return scheduledRolloutError(controlplanev1.KThreesControlPlaneKind+" "+client.ObjectKeyFromObject(s.controlPlane).String(), after.Time)
+		return scheduledRolloutError(s.common().String(), after.Time)
 	}
 	return s.checkServersReplaceable()
 }
 
-// checkServersReplaceable returns an error if the control plane is paused or being deleted, or if its strategy forbids replacements.
+// checkServersReplaceable returns an error if the control plane is paused or being deleted, if its strategy forbids replacements,
+// or if its Pods cannot be restarted.
 func (s *clusterScope) checkServersReplaceable() error {
-	switch {
-	case !s.controlPlane.DeletionTimestamp.IsZero():
-		return fmt.Errorf("%s %s is being deleted, so its servers cannot be replaced", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+	switch cp := s.common(); {
+	case !cp.meta.DeletionTimestamp.IsZero():
+		return fmt.Errorf("%s is being deleted, so its servers cannot be replaced", cp)
 	case s.whyPaused() != "":
 		return fmt.Errorf("nothing would be replaced, because %s", s.whyPaused())
-	case !s.controlPlane.Spec.Rollout.Strategy.ReplacesMachines():
-		return fmt.Errorf("nothing was changed. This command replaces all servers, which the rollout strategy InPlace of %s %s forbids. To allow it, %s",
-			controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), s.fallbackAdvice())
+	case s.whyPodsCannotRestart() != "":
+		return fmt.Errorf("nothing was changed in %s: %s", cp, s.whyPodsCannotRestart())
+	case s.hosted == nil && !s.controlPlane.Spec.Rollout.Strategy.ReplacesMachines():
+		return fmt.Errorf("nothing was changed. This command replaces all servers, which the rollout strategy InPlace of %s forbids. To allow it, %s",
+			cp, s.fallbackAdvice())
 	}
 	return nil
 }
 
 // whyPaused returns a message that names the paused object and how to resume it, or "" if nothing is paused.
 func (s *clusterScope) whyPaused() string {
-	switch {
+	switch cp := s.common(); {
 	case s.clusterPaused():
 		return clusterPausedMessage(s.cluster)
-	case annotations.HasPaused(s.controlPlane):
-		return fmt.Sprintf("%s %s is paused: run %s", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), s.rolloutCommand("resume"))
+	case annotations.HasPaused(cp.object):
+		return fmt.Sprintf("%s is paused: run %s", cp, s.rolloutCommand("resume"))
 	}
 	return ""
 }
 
 func (s *clusterScope) pause(ctx context.Context) (*change, error) {
-	if annotations.HasPaused(s.controlPlane) {
-		return nil, fmt.Errorf("%s %s is already paused", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+	cp := s.common()
+	if annotations.HasPaused(cp.object) {
+		return nil, fmt.Errorf("%s is already paused", cp)
 	}
 	result := &change{
-		Action: "pause", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation, Value: "true",
+		Action: "pause", Kind: cp.kind.name, Field: "annotation " + clusterv1.PausedAnnotation, Value: "true",
 		Note: "The servers keep running, but the operator will not replace them, scale them or restore deleted Secrets. To resume, run: " + s.rolloutCommand("resume"),
 	}
 	if s.updatesInPlace() {
 		result.Note = "A host that has begun to restart K3s finishes or rolls back its update. No other server is updated. " + result.Note
 	}
-	return result, patch(ctx, s.client, s.controlPlane, result, func() {
-		metav1.SetMetaDataAnnotation(&s.controlPlane.ObjectMeta, clusterv1.PausedAnnotation, result.Value)
+	return result, patch(ctx, s.client, cp.object, result, func() {
+		metav1.SetMetaDataAnnotation(cp.meta, clusterv1.PausedAnnotation, result.Value)
 	})
 }
 
 func (s *clusterScope) resume(ctx context.Context) (*change, error) {
-	if !annotations.HasPaused(s.controlPlane) {
-		err := fmt.Errorf("%s %s is not paused", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane))
+	cp := s.common()
+	if !annotations.HasPaused(cp.object) {
+		err := fmt.Errorf("%s is not paused", cp)
 		if s.clusterPaused() {
 			err = fmt.Errorf("%w, but its Cluster %s is paused: set the Cluster's spec.paused to false", err, s.cluster.Name)
 		}
 		return nil, err
 	}
 	result := &change{
-		Action: "resume", Kind: controlplanev1.KThreesControlPlaneKind, Field: "annotation " + clusterv1.PausedAnnotation,
+		Action: "resume", Kind: cp.kind.name, Field: "annotation " + clusterv1.PausedAnnotation,
 		Note: "The operator will resume reconciling the control plane.",
 	}
 	if s.clusterPaused() {
 		result.Note = fmt.Sprintf("Reconciliation will not resume yet, because Cluster %s is also paused. Set its spec.paused to false.", s.cluster.Name)
 	}
-	return result, patch(ctx, s.client, s.controlPlane, result, func() { delete(s.controlPlane.Annotations, clusterv1.PausedAnnotation) })
+	return result, patch(ctx, s.client, cp.object, result, func() { delete(cp.meta.Annotations, clusterv1.PausedAnnotation) })
 }
 
 func (s *clusterScope) clusterPaused() bool { return ptr.Deref(s.cluster.Spec.Paused, false) }
@@ -137,28 +143,33 @@ func scheduledRolloutError(object string, after time.Time) error {
 }
 
 func (s *clusterScope) readRollout(ctx context.Context) (*rolloutState, error) {
-	cp := &controlplanev1.KThreesControlPlane{}
-	if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane), cp); err != nil {
+	if err := s.readControlPlane(ctx, s.cluster.Namespace, s.reference()); err != nil {
 		return nil, err
 	}
-	s.controlPlane = cp
-	machines, err := s.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	cp := s.common()
+	state := &rolloutState{
+		object: cp.object, paused: s.whyPaused(), version: *cp.version, desired: ptr.Deref(cp.replicas.Desired, 1),
+		after:    latest(cp.after.Time, s.cluster.Spec.Topology.ControlPlane.Rollout.After.Time),
+		reported: []*int32{cp.replicas.Current, cp.replicas.UpToDate, cp.replicas.Available},
+
+		observedGeneration: cp.observedGeneration, unreconciled: s.whyUnreconciled(),
+	}
+	var err error
+	if s.hosted != nil {
+		state.hosted = &s.hosted.Status
+		state.pods, err = s.pods(ctx)
+	} else {
+		state.machines, err = s.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	}
 	if err != nil {
 		return nil, err
-	}
-	state := &rolloutState{
-		object: cp, paused: s.whyPaused(), version: cp.Spec.Version, desired: ptr.Deref(cp.Spec.Replicas, 1), machines: machines,
-		after:    latest(cp.Spec.Rollout.After.Time, s.cluster.Spec.Topology.ControlPlane.Rollout.After.Time),
-		reported: []*int32{cp.Status.Replicas, cp.Status.UpToDateReplicas, cp.Status.AvailableReplicas},
-
-		observedGeneration: cp.Status.ObservedGeneration,
 	}
 	if state.paused == "" {
 		state.stopped = describeCondition(s.stoppedRollout())
 	}
-	// A CA rotation replaces all servers, so treat Machines created before rotateCAsAfter as outdated once that time has passed.
+	// A CA rotation replaces all servers, so treat servers created before rotateCAsAfter as outdated once that time has passed.
 	// Otherwise the rollout would look complete before the operator has started the rotation.
-	if rotation := cp.Spec.Rollout.RotateCAsAfter.Time; rotation.Before(time.Now()) {
+	if rotation := cp.rotateCAsAfter.Time; rotation.Before(time.Now()) {
 		state.after = latest(state.after, rotation)
 	}
 	if s.cluster.Spec.Topology.IsDefined() {

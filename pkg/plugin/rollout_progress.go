@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
@@ -25,10 +25,7 @@ const onDeleteMessage = "The rollout strategy is OnDelete: an old Machine is rep
 // conditions have not been updated yet. Outdated Machines are therefore also detected by their creation time and their
 // MachineSet.
 type rolloutState struct {
-	object interface {
-		client.Object
-		conditions.Getter
-	}
+	object             conditionedObject
 	version            string
 	desired            int32
 	observedGeneration int64
@@ -54,9 +51,18 @@ type rolloutState struct {
 	// sets holds a MachineDeployment's MachineSets. It is empty for a control plane.
 	sets     []clusterv1.MachineSet
 	machines []clusterv1.Machine
+
+	// hosted is the status of a hosted control plane, and nil for other objects. Its Pods take the place of the Machines. They
+	// are missing if the user cannot list them.
+	hosted *controlplanev1.KThreesHostedControlPlaneStatus
+	pods   []corev1.Pod
+
+	// unreconciled says why a hosted control plane has no status, or is empty.
+	unreconciled string
 }
 
-// rolloutCounts holds a rollout's Machine counts. Old includes Machines that are being deleted. Available counts only updated Machines.
+// rolloutCounts holds a rollout's counts of Machines or hosted Pods. Old includes those that are being deleted. Available counts
+// only updated Machines or Pods.
 type rolloutCounts struct {
 	Desired   int32 `json:"desired"`
 	Updated   int32 `json:"updated"`
@@ -65,6 +71,9 @@ type rolloutCounts struct {
 }
 
 func (r *rolloutState) count() rolloutCounts {
+	if r.hosted != nil {
+		return r.countPods()
+	}
 	counts := rolloutCounts{Desired: r.desired}
 	for i := range r.machines {
 		machine := &r.machines[i]
@@ -78,6 +87,20 @@ func (r *rolloutState) count() rolloutCounts {
 		}
 	}
 	return counts
+}
+
+// countPods takes the counts from the status, because only the operator can compare a Pod with the spec. The status can lag behind
+// rollout.after, so Pods that were created before that time also count as old.
+func (r *rolloutState) countPods() rolloutCounts {
+	var old int32
+	for i := range r.pods {
+		if r.pods[i].CreationTimestamp.Time.Before(r.after) || !r.pods[i].DeletionTimestamp.IsZero() {
+			old++
+		}
+	}
+	total := ptr.Deref(r.hosted.Replicas, 0)
+	old = max(old, total-ptr.Deref(r.hosted.UpToDateReplicas, 0))
+	return rolloutCounts{Desired: r.desired, Old: old, Updated: max(total-old, 0), Available: max(ptr.Deref(r.hosted.AvailableReplicas, 0)-old, 0)}
 }
 
 func (r *rolloutState) isOld(machine *clusterv1.Machine) bool {
@@ -113,6 +136,10 @@ func (r *rolloutState) waitsFor(now time.Time) string {
 		return reason
 	}
 	rollingOut := conditions.Get(r.object, clusterv1.RollingOutCondition)
+	units := "Machines"
+	if r.hosted != nil {
+		units = "Pods"
+	}
 	switch counts := r.count(); {
 	case r.after.After(now):
 		return "the rollout is scheduled for " + r.after.UTC().Format(time.RFC3339) + " (rollout.after)"
@@ -121,16 +148,18 @@ func (r *rolloutState) waitsFor(now time.Time) string {
 	case conditions.GetReason(r.object, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason:
 		return "a snapshot is being restored"
 	case counts.Updated < counts.Desired:
-		return fmt.Sprintf("%d of %d Machines have been updated", counts.Updated, counts.Desired)
+		return fmt.Sprintf("%d of %d %s have been updated", counts.Updated, counts.Desired, units)
 	case counts.Available < counts.Desired:
-		return fmt.Sprintf("%d of %d updated Machines are available", counts.Available, counts.Desired)
+		return fmt.Sprintf("%d of %d updated %s are available", counts.Available, counts.Desired, units)
 	case counts.Old+counts.Updated > counts.Desired:
-		return fmt.Sprintf("%d of %d Machines are pending deletion", counts.Old+counts.Updated-counts.Desired, counts.Old+counts.Updated)
+		return fmt.Sprintf("%d of %d %s are pending deletion", counts.Old+counts.Updated-counts.Desired, counts.Old+counts.Updated, units)
+	case r.hosted != nil && r.desired > 0 && !ptr.Deref(r.hosted.Initialization.ControlPlaneInitialized, false):
+		return "the control plane is not initialized yet"
 	case conditions.GetReason(r.object, controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason:
 		return "the certificate authorities are being rotated"
 	case conditions.IsTrue(r.object, clusterv1.RollingOutCondition),
 		slices.ContainsFunc(r.reported, func(replicas *int32) bool { return ptr.Deref(replicas, 0) != r.desired }):
-		return "the controller has not reported all Machines as updated and available yet"
+		return "the controller has not reported all " + units + " as updated and available yet"
 	}
 	return ""
 }
@@ -166,6 +195,7 @@ var detailConditions = []metav1.Condition{
 	{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionFalse},
 	{Type: clusterv1.RemediatingCondition, Status: metav1.ConditionFalse},
 	{Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionTrue},
+	{Type: controlplanev1.ResourcesReadyCondition, Status: metav1.ConditionTrue},
 	{Type: controlplanev1.TokenAvailableCondition, Status: metav1.ConditionTrue},
 	{Type: controlplanev1.CertificatesAvailableCondition, Status: metav1.ConditionTrue},
 	{Type: clusterv1.AvailableCondition, Status: metav1.ConditionTrue},
@@ -179,6 +209,9 @@ func (r *rolloutState) details() []string {
 	}
 	if r.stopped != "" {
 		return nil // The other conditions repeat the cause.
+	}
+	if r.unreconciled != "" {
+		return []string{r.unreconciled}
 	}
 	seen := seenMessages{}
 	var details []string

@@ -67,7 +67,8 @@ func (c *command) rolloutStatus() *cobra.Command {
 		Use: "status", Short: "Show the progress of a rollout, and wait until it is complete",
 		Long: `Show the progress of a rollout, and wait until all Machines are updated and available and the old Machines are deleted. The
 command also prints condition messages that explain a delay, such as a failed preflight check or a Pod that blocks a drain.
-Interrupting the command does not affect the rollout.
+Interrupting the command does not affect the rollout. For a hosted control plane, Pods are counted instead of Machines, also
+under the JSON key "machines".
 
 The command keeps waiting while:
 

@@ -3,6 +3,7 @@ package plugin
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -32,10 +33,11 @@ type secretStatus struct {
 	Expires *time.Time `json:"expires,omitempty"`
 }
 
-// secrets returns the status of the cluster's token, certificate and kubeconfig Secrets, including missing Secrets.
+// secrets returns the status of the cluster's token, certificate and kubeconfig Secrets, and of the Secrets of hosted servers.
+// The result includes missing Secrets.
 func (s *clusterScope) secrets(ctx context.Context) ([]secretStatus, error) {
 	var all []secretStatus
-	for _, name := range append([]string{token.SecretName(s.cluster.Name)}, certs.SecretNames(s.cluster.Name)...) {
+	for _, name := range slices.Concat([]string{token.SecretName(s.cluster.Name)}, certs.SecretNames(s.cluster.Name), s.hostedSecrets()) {
 		secret := &corev1.Secret{}
 		err := s.client.Get(ctx, client.ObjectKey{Namespace: s.cluster.Namespace, Name: name}, secret)
 		switch {
@@ -48,7 +50,7 @@ func (s *clusterScope) secrets(ctx context.Context) ([]secretStatus, error) {
 		case err != nil:
 			return nil, fmt.Errorf("reading Secret %s/%s: %w", s.cluster.Namespace, name, err)
 		}
-		k := secretStatus{Secret: name, Exists: true, Controlled: metav1.IsControlledBy(secret, s.controlPlane)}
+		k := secretStatus{Secret: name, Exists: true, Controlled: metav1.IsControlledBy(secret, s.common().object)}
 		if controller := metav1.GetControllerOf(secret); controller != nil {
 			k.Controller = controller.Kind + "/" + controller.Name
 		}

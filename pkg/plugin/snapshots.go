@@ -64,13 +64,15 @@ current, older (a previous token that the operator still stores), next (the new 
 The list is read from the management cluster, so it is available even if the workload cluster is lost.
 
 With --save, take a snapshot now. It is stored on a server's disk, and in the S3 bucket if the control plane configures a
-bucket. The control plane endpoint must be reachable from this computer.`,
-		func(ctx context.Context, s *clusterScope) error {
+bucket. The control plane endpoint must be reachable from this computer.
+
+The command does not apply to a hosted control plane, which has no etcd snapshots.`,
+		unlessHosted(hostedSnapshots, func(ctx context.Context, s *clusterScope) error {
 			if save {
 				return c.report(s.saveSnapshot(ctx, c.now()))
 			}
 			return c.report(s.snapshots(ctx))
-		})
+		}))
 	cmd.Example = `  # List the snapshots
   clusterctl k3s snapshots my-cluster
 

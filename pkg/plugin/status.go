@@ -15,7 +15,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // status is the result of "status": a summary of a control plane.
@@ -31,6 +30,12 @@ type status struct {
 	Etcd         etcd               `json:"etcd"`
 	Secrets      []secretStatus     `json:"secrets"`
 	Conditions   []metav1.Condition `json:"conditions"`
+
+	// Kind is the kind of the control plane.
+	Kind string `json:"kind"`
+
+	// Hosted is set only for a hosted control plane. Servers is then empty, and Etcd has no members.
+	Hosted *hostedStatus `json:"hosted,omitempty"`
 
 	// RolloutStopped says why an in-place rollout needs the user's attention. It is omitted otherwise.
 	RolloutStopped string `json:"rolloutStopped,omitempty"`
@@ -92,6 +97,9 @@ never the data. It does not contact the workload cluster.
 
 If an in-place rollout has stopped, the reason is printed above the tables (in JSON: "rolloutStopped").
 
+For a hosted control plane, the command shows the datastore and the Pods instead of Machines and etcd (in JSON: "hosted"). It
+also reports lost data, and a control plane that the operator does not reconcile.
+
 With -o json, the Secrets are listed under "secrets", and again under the deprecated key "custody".`,
 		func(ctx context.Context, s *clusterScope) error { return c.report(s.status(ctx, c.now())) })
 	cmd.Example = `  clusterctl k3s status my-cluster -n my-namespace
@@ -100,34 +108,32 @@ With -o json, the Secrets are listed under "secrets", and again under the deprec
 }
 
 func (s *clusterScope) status(ctx context.Context, now time.Time) (*status, error) {
-	machines, err := s.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
-	if err != nil {
-		return nil, err
-	}
 	secrets, err := s.secrets(ctx)
 	if err != nil {
 		return nil, err
 	}
-	external := k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec)
-	servers := serversOf(machines, external)
-	var scheduled metav1.Time
-	if request := s.controlPlane.Spec.Rollout.RotateTokensAfter; request.After(now) {
-		scheduled = request
-	}
-	return &status{
-		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name,
-		ControlPlane: s.controlPlane.Name, Version: s.controlPlane.Spec.Version,
-		Paused:   annotations.IsPaused(s.cluster, s.controlPlane),
-		Deleting: !s.controlPlane.DeletionTimestamp.IsZero(),
-		Replicas: replicas{
-			Desired: s.controlPlane.Spec.Replicas, Current: s.controlPlane.Status.Replicas, Ready: s.controlPlane.Status.ReadyReplicas,
-			Available: s.controlPlane.Status.AvailableReplicas, UpToDate: s.controlPlane.Status.UpToDateReplicas,
-		},
-		Servers: servers, Etcd: etcdOf(s.controlPlane, servers, external), Secrets: secrets, Custody: secrets,
-		Conditions: append([]metav1.Condition{}, s.controlPlane.Status.Conditions...),
-		Token:      s.controlPlane.Status.Token, RotateTokensAfter: scheduled,
+	cp := s.common()
+	result := &status{
+		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name, Kind: cp.kind.name, ControlPlane: cp.meta.Name, Version: *cp.version,
+		Paused: annotations.IsPaused(s.cluster, cp.object), Deleting: !cp.meta.DeletionTimestamp.IsZero(),
+		Replicas: cp.replicas, Secrets: secrets, Custody: secrets, Conditions: append([]metav1.Condition{}, cp.object.GetConditions()...),
 		RolloutStopped: describeCondition(s.stoppedRollout()), now: now,
-	}, nil
+	}
+	if s.hosted != nil {
+		result.Servers, result.Etcd = []server{}, etcdOf(cp.object, nil, cp.externalDatastore)
+		result.Hosted, err = s.hostedStatus(ctx)
+		return result, err
+	}
+	machines, err := s.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	if err != nil {
+		return nil, err
+	}
+	result.Servers = serversOf(machines, cp.externalDatastore)
+	result.Etcd, result.Token = etcdOf(cp.object, result.Servers, cp.externalDatastore), s.controlPlane.Status.Token
+	if request := s.controlPlane.Spec.Rollout.RotateTokensAfter; request.After(now) {
+		result.RotateTokensAfter = request
+	}
+	return result, nil
 }
 
 // machines lists the cluster's Machines that match the label filter.
@@ -166,7 +172,7 @@ func serversOf(machines []clusterv1.Machine, external bool) []server {
 	return servers
 }
 
-func etcdOf(controlPlane *controlplanev1.KThreesControlPlane, servers []server, external bool) etcd {
+func etcdOf(controlPlane conditions.Getter, servers []server, external bool) etcd {
 	e := etcd{
 		External: external,
 		Healthy:  statusOf(controlPlane, controlplanev1.EtcdClusterHealthyCondition),

@@ -25,6 +25,9 @@ func (s *status) text(w io.Writer) error {
 	fmt.Fprintf(t, "Control plane:\t%s\n", s.ControlPlane)
 	fmt.Fprintf(t, "Version:\t%s\n", s.Version)
 	fmt.Fprintf(t, "Servers:\t%d\n", ptr.Deref(s.Replicas.Desired, 1))
+	if s.Hosted != nil {
+		s.Hosted.summaryText(t)
+	}
 	s.tokenText(t)
 	if s.Paused {
 		fmt.Fprint(t, "Paused:\tyes\n")
@@ -43,7 +46,11 @@ func (s *status) text(w io.Writer) error {
 		}
 	}
 
-	s.serversText(t)
+	if s.Hosted != nil {
+		s.Hosted.podsText(t, s.now)
+	} else {
+		s.serversText(t)
+	}
 	s.secretsText(t)
 	fmt.Fprint(t, "\nCONDITION\tSTATUS\tREASON\tSINCE\tMESSAGE\n")
 	for _, c := range s.Conditions {

@@ -75,7 +75,8 @@ func (c *command) takeoverPlan() *cobra.Command {
 settings it rejects or cannot preserve, and which Secrets it would repair.
 
 Run this command before you upgrade the providers. It changes nothing. Without a name, it checks all clusters in the
-namespace. It connects to each control plane endpoint to compare the Secrets with the servers.
+namespace. It connects to each control plane endpoint to compare the Secrets with the servers. It does not apply to hosted
+control planes, and names the hosted clusters that it skips.
 
 The exit code is 0 without findings, 1 with findings, and 2 if the check failed.`,
 		Example: `  # Check all clusters in all namespaces
@@ -85,14 +86,14 @@ The exit code is 0 without findings, 1 with findings, and 2 if the check failed.
   clusterctl k3s takeover plan my-cluster -o json`,
 		Args: cobra.MaximumNArgs(2),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			wanted := target{}
+			wanted := reference{}
 			if len(args) > 0 {
 				var err error
 				if wanted, err = parseTarget(args...); err != nil {
 					return err
 				}
 			}
-			result, err := c.planTakeover(cmd.Context(), wanted, all)
+			result, err := c.planTakeover(cmd.Context(), wanted, all, cmd.ErrOrStderr())
 			if result == nil {
 				return err
 			}
@@ -112,8 +113,8 @@ The exit code is 0 without findings, 1 with findings, and 2 if the check failed.
 }
 
 // planTakeover returns the takeover plan for the named cluster, or for all clusters if no name is given. Clusters that cannot be
-// read are left out of the result and reported in the returned error.
-func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*takeover, error) {
+// read are left out of the result and reported in the returned error. Hosted clusters are reported to errOut.
+func (c *command) planTakeover(ctx context.Context, wanted reference, all bool, errOut io.Writer) (*takeover, error) {
 	m, clusters, err := c.access.findClusters(ctx, labels.Everything(), all)
 	if err != nil {
 		return nil, err
@@ -125,11 +126,13 @@ func (c *command) planTakeover(ctx context.Context, wanted target, all bool) (*t
 	var failed error
 	for i := range clusters {
 		cluster := &clusters[i]
-		name := cluster.Name
-		if wanted.controlPlane {
-			name = cluster.Spec.ControlPlaneRef.Name
-		}
-		if wanted.name != "" && wanted.name != name {
+		switch {
+		case wanted.name != "" && wanted != (reference{kindCluster, cluster.Name}) && wanted != controlPlaneOf(cluster):
+			continue
+		case isHosted(cluster) && wanted.name != "" && !all:
+			return nil, notApplicable(cluster, hostedTakeover)
+		case isHosted(cluster):
+			fmt.Fprintln(errOut, "Skipped:", notApplicable(cluster, hostedTakeover))
 			continue
 		}
 		s := &clusterScope{client: m, cluster: cluster}

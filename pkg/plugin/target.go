@@ -22,6 +22,9 @@ var (
 	kindControlPlane      = resourceKind{
 		controlplanev1.KThreesControlPlaneKind, "k3cp", controlplanev1.GroupVersion.Group, controlplanev1.GroupVersion.Version,
 	}
+	kindHosted = resourceKind{
+		controlplanev1.KThreesHostedControlPlaneKind, "k3hcp", controlplanev1.GroupVersion.Group, controlplanev1.GroupVersion.Version,
+	}
 
 	// kindKubeadm is recognized only so that the error can point to "clusterctl alpha rollout".
 	kindKubeadm = resourceKind{"KubeadmControlPlane", "kcp", controlplanev1.GroupVersion.Group, ""}
@@ -36,7 +39,7 @@ var versionPrefix = regexp.MustCompile(`^v\d+((alpha|beta)\d+)?(\.|$)`)
 func findKind(word string) (resourceKind, bool) {
 	resource, group, _ := strings.Cut(strings.ToLower(word), ".")
 	group = versionPrefix.ReplaceAllString(group, "")
-	for _, k := range []resourceKind{kindCluster, kindControlPlane, kindMachineDeployment, kindKubeadm} {
+	for _, k := range []resourceKind{kindCluster, kindControlPlane, kindHosted, kindMachineDeployment, kindKubeadm} {
 		if slices.Contains([]string{k.singular(), k.singular() + "s", k.shortName}, resource) && strings.HasPrefix(k.group, group) {
 			return k, true
 		}
@@ -50,7 +53,7 @@ func parseKinds(list string) ([]resourceKind, error) {
 	for word := range strings.SplitSeq(list, ",") {
 		switch k, found := findKind(word); {
 		case !found:
-			return nil, fmt.Errorf("unknown kind %q: use cluster/NAME, kthreescontrolplane/NAME or, in rollout commands, machinedeployment/NAME", word)
+			return nil, fmt.Errorf("unknown kind %q: use cluster/NAME, kthreescontrolplane/NAME, kthreeshostedcontrolplane/NAME or, in rollout commands, machinedeployment/NAME", word)
 		case k == kindKubeadm:
 			return nil, fmt.Errorf("this plugin does not handle %s: use clusterctl alpha rollout", k.name)
 		default:
@@ -110,30 +113,23 @@ func parseReferences(args []string) ([]reference, error) {
 	return references, nil
 }
 
-// target identifies a control plane, either by its own name or by the name of its Cluster.
-type target struct {
-	name string
-
-	// controlPlane is true if the name field refers to a control plane, and false if it refers to a Cluster.
-	controlPlane bool
-}
-
-func (r reference) target() (target, error) {
+// checkTarget returns an error unless the reference identifies a control plane, by its own name or by the name of its Cluster.
+func (r reference) checkTarget() error {
 	if r.kind == kindMachineDeployment {
-		return target{}, fmt.Errorf("%s is not a control plane: name its Cluster. Only the rollout commands accept MachineDeployments", r)
+		return fmt.Errorf("%s is not a control plane: name its Cluster. Only the rollout commands accept MachineDeployments", r)
 	}
-	return target{name: r.name, controlPlane: r.kind == kindControlPlane}, nil
+	return nil
 }
 
 // parseTarget parses the arguments of a command that accepts exactly one control plane.
-func parseTarget(args ...string) (target, error) {
+func parseTarget(args ...string) (reference, error) {
 	references, err := parseReferences(args)
 	if err != nil {
-		return target{}, err
+		return reference{}, err
 	}
 	if len(references) != 1 {
-		return target{}, fmt.Errorf("expected exactly one Cluster or control plane (NAME, cluster/NAME or kthreescontrolplane/NAME), but got %d",
+		return reference{}, fmt.Errorf("expected exactly one Cluster or control plane (NAME, cluster/NAME or kthreescontrolplane/NAME), but got %d",
 			len(references))
 	}
-	return references[0].target()
+	return references[0], references[0].checkTarget()
 }

@@ -218,9 +218,9 @@ func (s *clusterScope) verifyTokens(ctx context.Context, serverCAs []byte, store
 			return token.Refusal(s.cluster, user)
 		}
 	}
-	// Check that the servers' certificates include the endpoint. Skip this with an external datastore, because new servers then
+	// Check that the servers' certificates include the endpoint. Skip this without the embedded etcd, because new servers then
 	// do not join through the endpoint.
-	if !k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) && servers.LacksEndpointName(ctx) {
+	if s.usesEtcd() && servers.LacksEndpointName(ctx) {
 		return refusal.New(controlplanev1.EndpointNotInCertificatesReason, "%s", endpoint.MissingNameMessage())
 	}
 	return nil

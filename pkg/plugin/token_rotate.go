@@ -43,13 +43,15 @@ The exit code is 0 if the tokens were rotated. It is 1 if the rotation was refus
 command finds an obstacle.
 
 With -o json, the command prints one document when it ends. The key "result" is Completed, Refused, Canceled, Superseded (the
-request was changed or the control plane was deleted) or Rotating (the command did not wait for the end).`,
-		func(ctx context.Context, s *clusterScope) error {
+request was changed or the control plane was deleted) or Rotating (the command did not wait for the end).
+
+The command does not apply to a hosted control plane, whose tokens cannot be rotated.`,
+		unlessHosted(hostedRotation, func(ctx context.Context, s *clusterScope) error {
 			if f.dryRun {
 				return c.previewRotation(ctx, s)
 			}
 			return c.runRotation(ctx, cmd, f, s)
-		})
+		}))
 	cmd.Example = `  # Show the steps, the servers that would restart, and any obstacles
   clusterctl k3s token rotate my-cluster --dry-run
 

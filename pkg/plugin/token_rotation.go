@@ -63,6 +63,9 @@ func timeText(t metav1.Time) string { return t.UTC().Format(time.RFC3339) }
 
 // rotationPhase returns the phase of the running or most recent token rotation, or "" if the status reports none.
 func (s *clusterScope) rotationPhase() controlplanev1.TokenRotationPhase {
+	if s.hosted != nil {
+		return ""
+	}
 	return s.controlPlane.Status.Token.Rotation.Phase
 }
 

@@ -46,7 +46,8 @@ type clusterUpgrade struct {
 	// Message says why the cluster is not upgraded, or what the upgrade is waiting for.
 	Message string `json:"message,omitempty"`
 
-	// Note describes the effect of an in-place upgrade. It is empty if the servers are replaced, or need no upgrade.
+	// Note describes the effect of an upgrade that restarts the servers. It is empty if their Machines are replaced, or if
+	// they need no upgrade.
 	Note string `json:"note,omitempty"`
 }
 
@@ -91,6 +92,9 @@ server, the Kubernetes API is unavailable during the restart. A cluster fails wi
 UpdatingInPlace reports RolledBack, UpdateFailed, UpdateOverdue, ReplacementRequired or InPlaceUpdatesDisabled. After
 UpdateRefused, the command keeps waiting, because the operator tries again.
 
+The Pods of a hosted control plane are replaced one at a time. With a single server, the Kubernetes API is unavailable in the
+meantime. A hosted cluster is refused if it is scaled to zero, or if you cannot read its control plane.
+
 You can interrupt the command at any time: rollouts that have started continue, and the same command resumes the upgrade.
 
 The exit code is 0 if all clusters run the version, 1 if some do not, and 2 after an error. With --dry-run it is 1 only if a
@@ -100,7 +104,7 @@ cluster would be refused.`,
 
   # Check which staging clusters can be upgraded
   clusterctl k3s upgrade -l env=staging --version v1.36.3+k3s1 --dry-run`,
-		ValidArgsFunction: c.completeReferences(kindControlPlane),
+		ValidArgsFunction: c.completeReferences(kindControlPlane, kindHosted),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.names = args
 			return c.runUpgrade(cmd.Context(), cmd.ErrOrStderr(), o)
@@ -143,11 +147,10 @@ func (a access) findNamedClusters(ctx context.Context, args []string) (*manageme
 	}
 	var clusters []clusterv1.Cluster
 	for _, r := range references {
-		wanted, err := r.target()
-		if err != nil {
+		if err := r.checkTarget(); err != nil {
 			return nil, nil, err
 		}
-		s, err := m.find(ctx, wanted)
+		s, err := m.find(ctx, r)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -174,7 +177,7 @@ func (c *command) runUpgrade(ctx context.Context, progress io.Writer, o upgradeO
 		return err
 	}
 	if len(clusters) == 0 {
-		return fmt.Errorf("no Cluster with a KThreesControlPlane has the labels %s: choose a different namespace with -n, or all namespaces with -A", selector)
+		return fmt.Errorf("no Cluster with a K3s control plane has the labels %s: choose a different namespace with -n, or all namespaces with -A", selector)
 	}
 	result := &fleetUpgrade{Version: o.version}
 	for i := range clusters {

@@ -26,10 +26,7 @@ var upgradeBackoff = wait.Backoff{Duration: pollInterval, Factor: 1.5, Steps: 10
 
 // versionedObject is an object with a version in its spec: a control plane, MachineDeployment, MachinePool or Cluster with a topology.
 type versionedObject struct {
-	object interface {
-		client.Object
-		conditions.Getter
-	}
+	object  conditionedObject
 	kind    string
 	version *string
 
@@ -72,24 +69,27 @@ func (v *versionedObject) waitsFor(version string) string {
 	if v.observedGeneration < v.object.GetGeneration() {
 		return name + ": the change is not reconciled yet"
 	}
+	units := "machines"
+	if v.kind == kindHosted.name {
+		units = "Pods"
+	}
 	for _, running := range v.running {
 		if running.Version != version {
-			return fmt.Sprintf("%s: %d machines still run %s", name, running.Replicas, running.Version)
+			return fmt.Sprintf("%s: %d %s still run %s", name, running.Replicas, units, running.Version)
 		}
 	}
 	if ready, desired := ptr.Deref(v.ready, 0), ptr.Deref(v.desired, 0); ready < desired {
-		return fmt.Sprintf("%s: %d of %d machines are ready", name, ready, desired)
+		return fmt.Sprintf("%s: %d of %d %s are ready", name, ready, desired, units)
 	}
 	return ""
 }
 
 // upgradeSteps returns the cluster's versioned objects in upgrade order. The objects within one step are upgraded together.
 func (s *clusterScope) upgradeSteps(ctx context.Context) ([][]*versionedObject, error) {
-	managed := s.cluster.Spec.Topology.IsDefined()
+	cp, managed := s.common(), s.cluster.Spec.Topology.IsDefined()
 	servers := &versionedObject{
-		object: s.controlPlane, kind: controlplanev1.KThreesControlPlaneKind, version: &s.controlPlane.Spec.Version, managed: managed,
-		observedGeneration: s.controlPlane.Status.ObservedGeneration, running: s.controlPlane.Status.Versions,
-		desired: s.controlPlane.Spec.Replicas, ready: s.controlPlane.Status.ReadyReplicas,
+		object: cp.object, kind: cp.kind.name, version: cp.version, managed: managed,
+		observedGeneration: cp.observedGeneration, running: cp.versions, desired: cp.replicas.Desired, ready: cp.replicas.Ready,
 	}
 	workers, err := s.workers(ctx, managed)
 	if err != nil || !managed {
@@ -141,7 +141,7 @@ func (m *management) planClusterUpgrade(ctx context.Context, key client.ObjectKe
 	plan := &clusterUpgrade{Namespace: key.Namespace, Cluster: key.Name, State: upgradePending}
 	s, steps, err := m.readUpgrade(ctx, key)
 	if err == nil {
-		plan.From = cmp.Or(s.controlPlane.Status.Version, s.controlPlane.Spec.Version)
+		plan.From = cmp.Or(s.common().lowestVersion, *s.common().version)
 		waitsFor := ""
 		for _, v := range slices.Concat(steps...) {
 			waitsFor = cmp.Or(waitsFor, v.waitsFor(version))
@@ -160,7 +160,8 @@ func (m *management) planClusterUpgrade(ctx context.Context, key client.ObjectKe
 	if refused := refusal.In(err); refused != nil {
 		// Never count a cluster that is being deleted as a failed upgrade. It may have had the target version long before this
 		// command ran, so its deletion does not indicate a problem with that version.
-		plan.markRefused(refused, plan.State == upgradeRunning && s.cluster.DeletionTimestamp.IsZero())
+		// The same is true of a hosted cluster that is stopped or not reconciled.
+		plan.markRefused(refused, plan.State == upgradeRunning && s.cluster.DeletionTimestamp.IsZero() && !s.isDormant())
 	} else if err != nil {
 		plan.Message = err.Error() // The error may be transient, so the state does not change.
 	}
@@ -182,14 +183,18 @@ func (s *clusterScope) checkUpgrade(ctx context.Context, steps [][]*versionedObj
 	switch {
 	case !s.cluster.DeletionTimestamp.IsZero():
 		return refusal.New(upgradeRefused, "the Cluster is being deleted")
-	case annotations.IsPaused(s.cluster, s.controlPlane):
+	case annotations.IsPaused(s.cluster, s.common().object):
 		return refusal.New(upgradeRefused, "the Cluster or its control plane is paused")
+	case s.whyUnreconciled() != "":
+		return refusal.New(upgradeRefused, "%s", s.whyUnreconciled())
+	case s.whyPodsCannotRestart() != "":
+		return refusal.New(upgradeRefused, "%s", s.whyPodsCannotRestart())
 	case started || *steps[0][0].version == version:
 		if stopped := s.stoppedUpdates(); stopped != nil {
 			return refusal.New(upgradeRefused, "%s", describeCondition(stopped))
 		}
 		return nil
-	case !conditions.IsTrue(s.controlPlane, controlplanev1.AvailableCondition):
+	case !conditions.IsTrue(s.common().object, controlplanev1.AvailableCondition):
 		return refusal.New(upgradeRefused, "the control plane is not available. For details, run: %s", s.command("status"))
 	}
 	if err := s.checkInPlaceUpgrade(); err != nil {
@@ -225,8 +230,10 @@ func isTerminal(err error) bool {
 }
 
 func (m *management) readUpgrade(ctx context.Context, key client.ObjectKey) (*clusterScope, [][]*versionedObject, error) {
-	s := &clusterScope{client: m, cluster: &clusterv1.Cluster{}, controlPlane: &controlplanev1.KThreesControlPlane{}}
-	if err := s.byCluster(ctx, key); apierrors.IsNotFound(err) {
+	s := &clusterScope{client: m, cluster: &clusterv1.Cluster{}}
+	// Permissions that were granted for an earlier release do not include the hosted kind. Refuse such a cluster, because a
+	// failure would stop the upgrades of the other clusters.
+	if err := s.byCluster(ctx, key); apierrors.IsNotFound(err) || apierrors.IsForbidden(err) && isHosted(s.cluster) {
 		return nil, nil, refusal.New(upgradeRefused, "%s", err)
 	} else if err != nil {
 		return nil, nil, err

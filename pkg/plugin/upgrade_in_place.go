@@ -1,6 +1,8 @@
 package plugin
 
 import (
+	"strings"
+
 	"k8s.io/utils/ptr"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -13,9 +15,11 @@ func (s *clusterScope) upgradesInPlace() bool {
 	return s.updatesInPlace() && !ptr.Deref(s.controlPlane.Spec.KThreesConfigSpec.Install.AirGapped, false)
 }
 
-// upgradeNote describes the effect of an in-place upgrade. It returns "" if the servers would be replaced.
+// upgradeNote describes the effect of an upgrade that restarts the servers. It returns "" if their Machines would be replaced.
 func (s *clusterScope) upgradeNote() string {
 	switch {
+	case s.hosted != nil:
+		return strings.TrimSuffix("The Pods are replaced one at a time."+s.outageNote(), ".")
 	case !s.upgradesInPlace():
 		return ""
 	case ptr.Deref(s.controlPlane.Spec.Replicas, 1) == 1:
@@ -27,7 +31,7 @@ func (s *clusterScope) upgradeNote() string {
 // checkInPlaceUpgrade returns a [*refusal.Error] if the operator would not act on a new version. A failed update is no obstacle,
 // because a new version clears it.
 func (s *clusterScope) checkInPlaceUpgrade() error {
-	if !s.upgradesInPlace() && !s.controlPlane.Spec.Rollout.Strategy.ReplacesMachines() {
+	if s.hosted == nil && !s.upgradesInPlace() && !s.controlPlane.Spec.Rollout.Strategy.ReplacesMachines() {
 		return refusal.New(upgradeRefused, "servers with install.airGapped cannot be upgraded in place: %s", s.fallbackAdvice())
 	}
 	if c := s.stoppedUpdates(); c != nil && !isUpdateFailure(c.Reason) {

@@ -14,7 +14,7 @@ import (
 
 // checkEtcdUpgrade refuses an upgrade if one of its steps is unsafe for the embedded etcd.
 func (s *clusterScope) checkEtcdUpgrade(ctx context.Context, version string) error {
-	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
+	if !s.usesEtcd() {
 		return nil
 	}
 	class := &clusterv1.ClusterClass{}
