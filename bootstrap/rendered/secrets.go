@@ -23,7 +23,7 @@ const keyMaterialSize = 32 << 10
 func CheckWithSecrets(
 	ctx context.Context, reader client.Reader, namespace string, spec *bootstrapv1.KThreesConfigSpec, version string,
 ) (problem, err error) {
-	content, err := readContent(ctx, reader, namespace, spec)
+	content, err := readContent(ctx, namespace, spec, reader)
 	if problem, found := errors.AsType[*nodeconfig.SpecError](err); found {
 		return problem, nil
 	}

@@ -90,7 +90,7 @@ func (u Update) Files(ctx context.Context, reader client.Reader, config []byte) 
 }
 
 func (u Update) server(ctx context.Context, reader client.Reader, spec *bootstrapv1.KThreesConfigSpec) (bootdata.Machine, error) {
-	content, err := readContent(ctx, reader, u.Namespace, spec)
+	content, err := readContent(ctx, u.Namespace, spec, reader)
 	if err != nil {
 		return bootdata.Machine{}, err
 	}
@@ -98,9 +98,9 @@ func (u Update) server(ctx context.Context, reader client.Reader, spec *bootstra
 	return node.Assemble()
 }
 
-// readContent reads the Secrets that a server's spec references.
-func readContent(ctx context.Context, reader client.Reader, namespace string, spec *bootstrapv1.KThreesConfigSpec) (*nodeconfig.Content, error) {
+// readContent reads the Secrets that a server's spec references, each from the first reader that has it.
+func readContent(ctx context.Context, namespace string, spec *bootstrapv1.KThreesConfigSpec, readers ...client.Reader) (*nodeconfig.Content, error) {
 	return nodeconfig.ReadContent(spec, bootdata.JoiningServer, func(name string) (*corev1.Secret, error) {
-		return clustersecret.Read(ctx, client.ObjectKey{Namespace: namespace, Name: name}, reader)
+		return clustersecret.Read(ctx, client.ObjectKey{Namespace: namespace, Name: name}, readers...)
 	})
 }

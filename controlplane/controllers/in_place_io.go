@@ -139,7 +139,7 @@ func (r *Reconciler) reportInPlaceUpdate(s *scope, p *plan) {
 	if c.Status != metav1.ConditionTrue && c.Reason != controlplanev1.NotUpdatingReason && conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
 		r.event(s, corev1.EventTypeWarning, c.Reason, "Update", "%s", c.Message)
 	}
-	c.Message = truncate(c.Message, maxMessageLength)
+	c.Message = text.Truncate(c.Message, text.MaxConditionMessage)
 	conditions.Set(s.ControlPlane, c)
 }
 

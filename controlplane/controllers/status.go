@@ -20,12 +20,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
-
-// maxMessageLength is the API's limit for a condition message. Messages can contain a server's response of any length.
-const maxMessageLength = 32 << 10
 
 // report writes the conditions of the Machines, records events, and sets the control plane's status in memory.
 func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
@@ -60,12 +60,8 @@ func (s *scope) setCondition(object conditions.Setter, c metav1.Condition) {
 		last.Status != metav1.ConditionUnknown && last.Reason != controlplanev1.NotInitializedReason {
 		return
 	}
-	c.Message = truncate(c.Message, maxMessageLength)
+	c.Message = text.Truncate(c.Message, text.MaxConditionMessage)
 	conditions.Set(object, c)
-}
-
-func truncate(message string, limit int) string {
-	return strings.ToValidUTF8(message[:min(len(message), limit)], "")
 }
 
 // writeStatus writes the control plane's status, and then its finalizers, because removing the finalizer deletes the object.
@@ -143,16 +139,7 @@ func reportVersions(s *scope) {
 		counts[cmp.Or(s.settledVersion(machine), highest, machine.Spec.Version)]++
 	}
 	delete(counts, "")
-	versions := make([]clusterv1.StatusVersion, 0, len(counts))
-	for version, replicas := range counts {
-		versions = append(versions, clusterv1.StatusVersion{Version: version, Replicas: replicas})
-	}
-	slices.SortFunc(versions, func(a, b clusterv1.StatusVersion) int { return k3s.Compare(a.Version, b.Version) })
-
-	s.ControlPlane.Status.Versions, s.ControlPlane.Status.Version = versions, ""
-	if len(versions) > 0 {
-		s.ControlPlane.Status.Version = versions[0].Version
-	}
+	s.ControlPlane.Status.Versions, s.ControlPlane.Status.Version = workload.Versions(counts)
 }
 
 // settledVersion returns the K3s version that a Machine's server runs, but not the version of an in-place update that can still be
@@ -224,14 +211,10 @@ func reportRemediated(p *plan, machine *clusterv1.Machine) {
 	}
 }
 
-// reportCredentials records a warning event for each new problem with the token or the certificates. It also warns about
-// certificates that expire soon, which is easy to miss because the CertificatesAvailable condition stays True.
+// reportCredentials records a warning event for each new problem with the token or the certificates.
 func (r *Reconciler) reportCredentials(s *scope) {
-	report := s.credentialsReport()
-	for _, c := range []metav1.Condition{report.TokenCondition(), report.CertificatesCondition(), report.IsolationCondition()} {
-		warns := c.Status == metav1.ConditionFalse || c.Reason == controlplanev1.CertificatesExpireSoonReason ||
-			c.Reason == controlplanev1.TokenRotationRefusedReason
-		if warns && conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
+	for _, c := range s.credentialsReport().Conditions() {
+		if credentials.Warns(c) && conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
 			r.event(s, corev1.EventTypeWarning, c.Reason, "Wait", "%s", c.Message)
 		}
 	}

@@ -255,7 +255,7 @@ func (r *Reconciler) reportRotationPhase(s *scope, record *rotation.Record) {
 func reportToken(s *scope, p *plan) {
 	request := s.rotationRequest()
 	status := request.Status(p.rotation.Wait)
-	status.Rotation.Message = truncate(status.Rotation.Message, maxRotationMessageLength)
+	status.Rotation.Message = text.Truncate(status.Rotation.Message, maxRotationMessageLength)
 	s.ControlPlane.Status.Token = status
 }
 

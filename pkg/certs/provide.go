@@ -1,6 +1,7 @@
 package certs
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -80,11 +81,12 @@ func (r *reconciler) create(ctx context.Context, secrets map[Purpose]*corev1.Sec
 // restore creates the missing CA Secrets from the key pairs of a running server. A Secret may be missing because it was deleted,
 // or because the cluster was created by cluster-api-k3s, which lets K3s generate some of the keys.
 func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Secret, missing []Purpose) error {
+	source := cmp.Or(r.RecoversFrom, "a server")
 	pairs, err := r.Recover(ctx)
 	if err != nil {
 		// Log the error instead of adding it to the condition message. Its text can vary, and each new message causes a status
 		// write.
-		ctrl.LoggerFrom(ctx).Info("Could not read the missing certificate authorities from a server", "cause", err.Error())
+		ctrl.LoggerFrom(ctx).Info("Could not read the missing certificate authorities from "+source, "cause", err.Error())
 	}
 	if err := r.correctEtcdCA(ctx, secrets, pairs[EtcdCA]); err != nil {
 		return err
@@ -100,7 +102,7 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 		validated, err := r.validateRecovered(purpose, pair)
 		if err != nil {
 			lost = append(lost, purpose)
-			rejections = append(rejections, fmt.Sprintf(" The key pair that a server returned for Secret %s was rejected: %v.", r.name(purpose), err))
+			rejections = append(rejections, fmt.Sprintf(" The key pair that %s returned for Secret %s was rejected: %v.", source, r.name(purpose), err))
 			continue
 		}
 		created, err := r.create(ctx, secrets, purpose, validated.data())
@@ -109,17 +111,21 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 		}
 		if created {
 			r.Recorder.Eventf(r.EffectiveOwner().Object, secrets[purpose], corev1.EventTypeNormal, RestoredEvent, "Provide",
-				"Restored Secret %s from a server", r.name(purpose))
+				"Restored Secret %s from %s", r.name(purpose), source)
 		}
 	}
 	if len(lost) == 0 {
 		return nil
 	}
+	advice := "Restore"
+	if r.RecoversFrom == "" {
+		advice = "The operator will retry, but that can succeed only if a server is reachable and the cluster does not use an external datastore. " +
+			"Otherwise, restore"
+	}
 	return refusal.New(controlplanev1.CertificatesLostReason,
-		"Could not restore the missing %s from a server.%s No new keys are generated, because the cluster depends on the existing keys. "+
-			"The operator will retry, but that can succeed only if a server is reachable and the cluster does not use an external datastore. "+
-			"Otherwise, restore each Secret from a backup. Without a backup, create the Secret with type cluster.x-k8s.io/secret, and set its %s and %s to the content of %s. See docs/disaster-recovery.md",
-		r.names(lost), strings.Join(rejections, ""), certKey, keyKey, serverFiles(lost)).RetryIn(recoveryRetry)
+		"Could not restore the missing %s from %s.%s No new keys are generated, because the cluster depends on the existing keys. "+
+			"%s each Secret from a backup. Without a backup, create the Secret with type cluster.x-k8s.io/secret, and set its %s and %s to the content of %s. See docs/disaster-recovery.md",
+		r.names(lost), source, strings.Join(rejections, ""), advice, certKey, keyKey, serverFiles(lost)).RetryIn(recoveryRetry)
 }
 
 // correctEtcdCA replaces an etcd CA that cluster-api-k3s generated but the servers do not use. That provider generates a new CA

@@ -45,6 +45,9 @@ type Input struct {
 	// as lost. Reconcile rejects a returned key pair that does not match its entry in Fingerprints.
 	Recover func(ctx context.Context) (map[Purpose]KeyPair, error)
 
+	// RecoversFrom names the source of Recover in messages if it is not a running server.
+	RecoversFrom string
+
 	// RotateBefore requests a rotation of the CAs that were created before this time. If it is zero, no CA is rotated.
 	RotateBefore time.Time
 

@@ -113,6 +113,18 @@ func (s *Set) SeedFiles() []File {
 	return files
 }
 
+// FromSeedFiles returns the key pairs in files that [Set.SeedFiles] returned. The map is keyed by [File.Path]. The ServiceAccount
+// pair has no public key.
+func FromSeedFiles(files map[string][]byte) map[Purpose]KeyPair {
+	pairs := map[Purpose]KeyPair{}
+	for _, profile := range profiles {
+		if key := files[profile.key]; len(key) > 0 {
+			pairs[profile.purpose] = KeyPair{Cert: files[profile.cert], Key: key}
+		}
+	}
+	return pairs
+}
+
 // FromServerBootstrap returns the key pairs in the bootstrap response that a K3s server sends to joining servers. The
 // ServiceAccount pair has no public key.
 func FromServerBootstrap(bootstrap k3s.Bootstrap) map[Purpose]KeyPair {

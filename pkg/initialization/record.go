@@ -23,7 +23,8 @@ type Record struct {
 	// if an earlier release wrote the record.
 	FirstTime metav1.Time `json:"firstTime,omitzero"`
 
-	// Machine is the name of the Machine that initializes the cluster. It is empty for a cluster adopted from cluster-api-k3s.
+	// Machine is the name of the Machine that initializes the cluster. It is empty for a hosted control plane, and for a
+	// cluster adopted from cluster-api-k3s.
 	Machine string `json:"machine,omitempty"`
 
 	// Served is true once the control plane has responded to a request. From then on, the cluster may hold data that must not be
@@ -50,8 +51,8 @@ type Record struct {
 	// key. The extra entry "ca-hash" holds the server CA hash, which joining machines use to verify the servers.
 	Certificates map[string]string `json:"certificates,omitempty"`
 
-	// FormerCAs lists the names of the Machines that were created before the last CA rotation. These Machines still use the old
-	// CAs and must be replaced.
+	// FormerCAs lists the names of the Machines that were created before the last CA rotation, or of the Pods of a hosted
+	// control plane. These servers still use the old CAs and must be replaced.
 	FormerCAs []string `json:"formerCAs,omitempty"`
 
 	// Restore is the last snapshot restore request that was accepted or refused, or nil if there was none.
@@ -74,15 +75,25 @@ func (r *Record) GaveUp(machine *clusterv1.Machine) bool {
 	return r.Abandoned && !r.Served && (machine == nil || !machine.DeletionTimestamp.IsZero())
 }
 
-// RecordOf returns a control plane's initialization record, or nil if the annotation is not set.
-func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) (*Record, error) {
-	value := controlPlane.Annotations[controlplanev1.InitializedAnnotation]
+// Decode returns the initialization record of a control plane of any kind, or nil if the annotation is not set. For a
+// KThreesControlPlane use [RecordOf], which also reads the records of earlier releases.
+func Decode(controlPlane metav1.Object) (*Record, error) {
+	value := controlPlane.GetAnnotations()[controlplanev1.InitializedAnnotation]
 	if value == "" {
 		return nil, nil
 	}
 	record := &Record{}
 	if err := json.Unmarshal([]byte(value), record); err != nil {
 		return nil, errInvalidRecord
+	}
+	return record, nil
+}
+
+// RecordOf returns a control plane's initialization record, or nil if the annotation is not set.
+func RecordOf(controlPlane *controlplanev1.KThreesControlPlane) (*Record, error) {
+	record, err := Decode(controlPlane)
+	if record == nil {
+		return nil, err
 	}
 	old := legacy.RecordOf(controlPlane)
 	record.Reinit, record.Served, record.Abandoned = record.Reinit || old.Reinit, record.Served || old.Served, record.Abandoned || old.Abandoned

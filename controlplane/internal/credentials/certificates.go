@@ -23,6 +23,9 @@ func (in *Input) CertificatesInput() certs.Input {
 		Unverifiable: in.OnlySecretsLeft,
 		Verify:       in.Memory.verifications.Verify(in.Cluster.UID, in.Now, in.verifyCertificates),
 	}
+	if in.CACopies != nil {
+		input.Recover, input.RecoversFrom = in.CACopies, "a copy in the management cluster"
+	}
 	if in.Phase == initialization.Served && !in.RotateCAsAfter.After(in.Now) && !in.Rotation.Active() {
 		input.RotateBefore = in.RotateCAsAfter
 	}

@@ -42,6 +42,18 @@ type Report struct {
 	WithPreviousCAs string
 }
 
+// Conditions returns the TokenAvailable, CertificatesAvailable and CertificatesIsolated conditions.
+func (r *Report) Conditions() []metav1.Condition {
+	return []metav1.Condition{r.TokenCondition(), r.CertificatesCondition(), r.IsolationCondition()}
+}
+
+// Warns reports whether one of [Report.Conditions] deserves a warning event. Some do although they are true, such as the one for
+// certificates that expire soon, which is otherwise easy to miss.
+func Warns(c metav1.Condition) bool {
+	return c.Status == metav1.ConditionFalse || c.Reason == controlplanev1.CertificatesExpireSoonReason ||
+		c.Reason == controlplanev1.TokenRotationRefusedReason
+}
+
 // TokenCondition returns the TokenAvailable condition. It stays true during a token rotation, and reports the progress.
 func (r *Report) TokenCondition() metav1.Condition {
 	if r.TokenErr != nil && !r.Rotating() {

@@ -58,6 +58,9 @@ type Input struct {
 	// Secret or a CA Secret was lost.
 	TokenCopies func(ctx context.Context) ([]token.Token, error)
 
+	// CACopies returns copies of the CAs, from which a lost CA Secret is restored. Nil means that they are read from a server.
+	CACopies func(ctx context.Context) (map[certs.Purpose]certs.KeyPair, error)
+
 	// OldestWorker returns the creation time of the cluster's oldest worker, or zero if there are no workers.
 	//
 	// A CA rotation can give the client CA its own root CA, but the certificates of old workers might then no longer be trusted.

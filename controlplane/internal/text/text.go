@@ -15,6 +15,14 @@ import (
 // Bullets formats messages as a list, in the style of Cluster API's conditions.
 func Bullets(messages []string) string { return "* " + strings.Join(messages, "\n* ") }
 
+// MaxConditionMessage is the API's limit for a condition message. Messages can contain a server's response of any length.
+const MaxConditionMessage = 32 << 10
+
+// Truncate shortens a message to at most limit bytes, without splitting a character.
+func Truncate(message string, limit int) string {
+	return strings.ToValidUTF8(message[:min(len(message), limit)], "")
+}
+
 // Time formats a time in UTC. Messages name a time instead of a countdown, which would change in every reconcile.
 func Time(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
