@@ -40,6 +40,14 @@ func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, 
 		},
 		NewInformer: capicontrollerutil.NewInformerFunc(scheme, managerName),
 	}
+	hosted, err := labels.NewRequirement(controlplanev1.HostedLabel, selection.Exists, nil)
+	if err != nil {
+		return cache.Options{}, fmt.Errorf("selecting the objects of hosted control planes: %w", err)
+	}
+	// An entry starts no informer, so it needs no permission while the hosted controller is disabled.
+	for _, kind := range controlplanecontrollers.HostedKinds() {
+		cacheOptions.ByObject[kind] = cache.ByObject{Label: labels.NewSelector().Add(*hosted)}
+	}
 	if o.namespace != "" {
 		// Restrict the cache to the namespace with a field selector. The usual DefaultNamespaces option would break the stale
 		// cache detection in Cluster API's util/controller package.
@@ -97,7 +105,7 @@ func clusterCacheOptions(secrets client.Reader, o *options) (clustercache.Option
 		SecretClient:     certs.NewKubeconfigReader(secrets),
 		WatchFilterValue: o.watchFilter,
 		ClusterFilter: func(cluster *clusterv1.Cluster) bool {
-			return controlplanev1.IsKThreesControlPlane(cluster.Spec.ControlPlaneRef)
+			return controlplanev1.IsK3sControlPlane(cluster.Spec.ControlPlaneRef)
 		},
 		Cache: clustercache.CacheOptions{
 			DefaultTransform: cache.TransformStripManagedFields(),

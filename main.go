@@ -66,6 +66,7 @@ type options struct {
 	burst             int
 	manager           flags.ManagerOptions
 	logs              *logs.Options
+	hosted            controlplanecontrollers.HostedPodOptions
 
 	leaseDuration, renewDeadline, retryPeriod time.Duration
 
@@ -150,6 +151,7 @@ func parseFlags(args []string) (*options, error) {
 		"How long a workload cluster must be unreachable before a requested restore from a snapshot starts. Must be at least 1m, or 0 for the default.")
 	fs.Float32Var(&o.qps, "kube-api-qps", 100, "The maximum queries per second to the management cluster.")
 	fs.IntVar(&o.burst, "kube-api-burst", 200, "The maximum burst of queries to the management cluster.")
+	addHostedFlags(fs, &o.hosted)
 	flags.AddManagerOptions(fs, &o.manager)
 	feature.MutableGates.AddFlag(fs)
 	logsv1.AddFlags(o.logs, fs)
@@ -272,6 +274,9 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if err != nil {
 		return fmt.Errorf("adding the control plane provider: %w", err)
 	}
+	if err := addHostedController(mgr, o); err != nil {
+		return err
+	}
 	return addWorkerControllers(ctx, mgr, o, clusterCache)
 }
 
@@ -307,7 +312,7 @@ func addHooks(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	return hooks.Register(ctx, mgr.GetWebhookServer())
 }
 
-// newClusterCache returns a ClusterCache for the workload clusters that use a KThreesControlPlane.
+// newClusterCache returns a ClusterCache for the workload clusters whose control plane belongs to this provider.
 func newClusterCache(ctx context.Context, mgr ctrl.Manager, o *options) (clustercache.ClusterCache, error) {
 	cacheOptions, err := clusterCacheOptions(mgr.GetClient(), o)
 	if err != nil {

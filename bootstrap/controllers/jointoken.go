@@ -19,7 +19,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// joinTokenIsSupported rejects joinToken PerMachine unless the owner is a worker Machine of a KThreesControlPlane's cluster.
+// joinTokenIsSupported rejects joinToken PerMachine unless the owner is a worker Machine, and this provider runs the
+// cluster's control plane.
 func joinTokenIsSupported(s *scope) *refusal.Error {
 	var cause string
 	switch {
@@ -29,8 +30,8 @@ func joinTokenIsSupported(s *scope) *refusal.Error {
 		cause = "K3s servers can join only with the server token"
 	case s.owner.kind == machinePoolKind:
 		cause = "all instances of a MachinePool share the same bootstrap data"
-	case !controlplanev1.IsKThreesControlPlane(s.cluster.Spec.ControlPlaneRef):
-		cause = "only a KThreesControlPlane creates such tokens, and Cluster " + s.cluster.Name + " does not have one"
+	case !controlplanev1.IsK3sControlPlane(s.cluster.Spec.ControlPlaneRef):
+		cause = "only a KThreesControlPlane or a KThreesHostedControlPlane creates such tokens, and Cluster " + s.cluster.Name + " has neither"
 	case len(s.owner.GetName()) > joinsecret.MaxMachineName:
 		cause = "the Machine's name is too long to name the token's Secret after it"
 	default:

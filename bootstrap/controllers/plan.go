@@ -9,6 +9,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/hostedserver"
 	"github.com/capk3s/capk3s/internal/joinsecret"
 	"github.com/capk3s/capk3s/internal/legacy"
 	"github.com/capk3s/capk3s/pkg/certs"
@@ -46,8 +47,8 @@ func clusterSecretNames(cluster string) []string {
 func nameIsFree(s *scope) *refusal.Error {
 	reserved := clusterSecretNames("")
 	if s.secret == nil {
-		// Earlier releases accepted this suffix, so a config that already has its Secret may keep it.
-		reserved = append(reserved, joinsecret.Name(""))
+		// Earlier releases accepted these suffixes, so a config that already has its Secret may keep it.
+		reserved = append(append(reserved, joinsecret.Name("")), hostedserver.SecretNames("")...)
 	}
 	for _, suffix := range reserved {
 		if strings.HasSuffix(s.config.Name, suffix) {

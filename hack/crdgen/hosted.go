@@ -15,8 +15,14 @@ func isHosted(kind string) bool {
 	return strings.HasPrefix(kind, controlplanev1.KThreesHostedControlPlaneKind)
 }
 
-// neverReady is a CEL expression that is true until a hosted server has been ready. Until then, any mistake may be corrected.
-var neverReady = "!" + isSet("self", ".status.version")
+// These CEL expressions allow corrections while a hosted cluster is being created.
+var (
+	// neverReady is true until a server has been ready, and has therefore written data.
+	neverReady = "!" + isSet("self", ".status.version")
+
+	// notInitialized is true until workers can be configured with the endpoint.
+	notInitialized = "!" + isSet("self", ".status.initialization.controlPlaneInitialized")
+)
 
 var hostedServers = servers{
 	path:        ".spec",
@@ -104,7 +110,9 @@ func keepHostedFields(schema *apiextensionsv1.JSONSchemaProps) {
 	value := func(object, path, unset string) string {
 		return "(" + isSet(object, path) + " ? " + object + path + " : " + unset + ")"
 	}
-	same := func(path, unset string) string { return value("self", path, unset) + " == " + value("oldSelf", path, unset) }
+	same := func(path, unset string) string {
+		return value("self", path, unset) + " == " + value("oldSelf", path, unset)
+	}
 	add := func(path, rule, message string) {
 		schema.XValidations = append(schema.XValidations, apiextensionsv1.ValidationRule{Rule: rule, Message: message, FieldPath: path})
 	}
@@ -115,10 +123,10 @@ func keepHostedFields(schema *apiextensionsv1.JSONSchemaProps) {
 		defaultSize           = "'" + controlplanev1.DefaultHostedStorageSize + "'"
 	)
 	// The endpoint may be removed, so that kubectl replace accepts the original manifest. The operator then sets it again.
-	add(endpoint, neverReady+" || !has(self"+endpoint+") || !has(oldSelf"+endpoint+") || self"+endpoint+" == oldSelf"+endpoint,
+	add(endpoint, notInitialized+" || !has(self"+endpoint+") || !has(oldSelf"+endpoint+") || self"+endpoint+" == oldSelf"+endpoint,
 		"controlPlaneEndpoint"+addressAdvice)
-	add(serviceType, neverReady+" || "+same(serviceType, "'LoadBalancer'"), "service.type"+addressAdvice)
-	add(nodePort, neverReady+" || "+same(nodePort, "0"), "service.nodePort"+addressAdvice)
+	add(serviceType, notInitialized+" || "+same(serviceType, "'LoadBalancer'"), "service.type"+addressAdvice)
+	add(nodePort, notInitialized+" || "+same(nodePort, "0"), "service.nodePort"+addressAdvice)
 	add(class, neverReady+" || "+same(class, "''"),
 		"storage.storageClassName is immutable, because it applies only when the claim is created. Restore the previous value")
 	before, after := value("oldSelf", size, defaultSize), value("self", size, defaultSize)

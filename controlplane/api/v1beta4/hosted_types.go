@@ -14,7 +14,7 @@ import (
 type HostedSettings struct {
 	// controlPlaneEndpoint is the address at which workers and the management cluster reach the servers. Its port is also the
 	// Services' port. If it is unset, the operator sets it to the Service's address. Prefer a DNS name, because a restored or moved
-	// Service may get a different address. It is immutable once a server has been ready.
+	// Service may get a different address. It is immutable once the control plane is initialized.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="has(self.host) && has(self.port)",message="controlPlaneEndpoint needs a host and a port; set both, or remove the field to use the Service's address"
 	ControlPlaneEndpoint clusterv1.APIEndpoint `json:"controlPlaneEndpoint,omitempty,omitzero"`
@@ -82,12 +82,13 @@ type HostedStorageSpec struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.nodePort) || self.?type.orValue('LoadBalancer') == 'NodePort'",message="nodePort can only be set when type is NodePort",fieldPath=".nodePort"
 type HostedServiceSpec struct {
 	// type is the type of the Services. ClusterIP works only for workers inside the management cluster's network, such as KubeVirt
-	// virtual machines. It is immutable once a server has been ready. Defaults to LoadBalancer.
+	// virtual machines. It is immutable once the control plane is initialized. Defaults to LoadBalancer.
 	// +optional
 	// +kubebuilder:validation:Enum=LoadBalancer;NodePort;ClusterIP
 	Type corev1.ServiceType `json:"type,omitempty"`
 
-	// nodePort is the port on the management cluster's Nodes if type is NodePort. It is immutable once a server has been ready.
+	// nodePort is the port on the management cluster's Nodes if type is NodePort. It is immutable once the control plane is
+	// initialized.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535

@@ -124,7 +124,7 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, er
 		return nil, fmt.Errorf("reading Cluster %s: %w", s.machine.Spec.ClusterName, err)
 	}
 	// The pause check also keeps tokens valid while clusterctl move deletes the Machines from the source cluster.
-	if !controlplanev1.IsKThreesControlPlane(s.cluster.Spec.ControlPlaneRef) || annotations.IsPaused(s.cluster, s.machine) ||
+	if !controlplanev1.IsK3sControlPlane(s.cluster.Spec.ControlPlaneRef) || annotations.IsPaused(s.cluster, s.machine) ||
 		r.WatchFilterValue != "" && !labels.HasWatchLabel(s.cluster, r.WatchFilterValue) {
 		return nil, nil
 	}

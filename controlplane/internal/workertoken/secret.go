@@ -70,23 +70,32 @@ func (r *Reconciler) prepareSecret(ctx context.Context, s *scope) (outcome, erro
 	if err := r.annotateSecret(ctx, s, bootstrapv1.JoinCAHashAnnotation, hash); err != nil {
 		return outcome{}, err
 	}
+	result := ready(bootstrapv1.JoinTokenCreatedReason, "Created the join token in Secret %s. It becomes valid when the Machine has its bootstrap data",
+		s.secret.Name)
 	if hash == "" {
-		return waiting(bootstrapv1.WaitingForCertificatesReason, "Waiting for the control plane of Cluster %s to record the hash of its server CA. "+
-			"If this persists, see the control plane's CertificatesAvailable condition", s.cluster.Name), nil
+		result = waiting(bootstrapv1.WaitingForCertificatesReason, "Waiting for the control plane of Cluster %s to record the hash of its server CA. "+
+			"If this persists, see the control plane's CertificatesAvailable condition", s.cluster.Name)
 	}
-	return ready(bootstrapv1.JoinTokenCreatedReason, "Created the join token in Secret %s. It becomes valid when the Machine has its bootstrap data",
-		s.secret.Name), nil
+	if controlplanev1.IsKThreesHostedControlPlane(s.cluster.Spec.ControlPlaneRef) {
+		// Poll, because the controller watches only KThreesControlPlanes.
+		result.requeueWithin(retryInterval)
+	}
+	return result, nil
 }
 
 // verifiedCAHash returns the hash of the server CA that the cluster's servers use, from the control plane's initialization
 // record. It returns "" if the control plane has not recorded the hash.
 func (r *Reconciler) verifiedCAHash(ctx context.Context, cluster *clusterv1.Cluster) (string, error) {
-	controlPlane := &controlplanev1.KThreesControlPlane{}
-	key := client.ObjectKey{Namespace: cluster.Namespace, Name: cluster.Spec.ControlPlaneRef.Name}
-	if err := r.Client.Get(ctx, key, controlPlane); client.IgnoreNotFound(err) != nil {
-		return "", fmt.Errorf("reading KThreesControlPlane %s: %w", key.Name, err)
+	ref := cluster.Spec.ControlPlaneRef
+	controlPlane, reader := client.Object(&controlplanev1.KThreesControlPlane{}), client.Reader(r.Client)
+	if controlplanev1.IsKThreesHostedControlPlane(ref) {
+		// Bypass the cache, whose informer would block forever in an installation without the permissions for this kind.
+		controlPlane, reader = &controlplanev1.KThreesHostedControlPlane{}, r.APIReader
 	}
-	record, err := initialization.RecordOf(controlPlane)
+	if err := reader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, controlPlane); client.IgnoreNotFound(err) != nil {
+		return "", fmt.Errorf("reading %s %s: %w", ref.Kind, ref.Name, err)
+	}
+	record, err := initialization.Decode(controlPlane)
 	if record == nil {
 		return "", err
 	}

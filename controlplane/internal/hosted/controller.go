@@ -1,0 +1,262 @@
+package hosted
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
+	"k8s.io/utils/clock"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/finalizers"
+	"sigs.k8s.io/cluster-api/util/labels"
+	"sigs.k8s.io/cluster-api/util/paused"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/backoff"
+	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/records"
+	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+// The role that these markers generate is granted in addition to the control plane provider's role.
+// +kubebuilder:rbac:groups=controlplane.cluster.x-k8s.io,resources=kthreeshostedcontrolplanes,verbs=get;list;watch;patch
+// +kubebuilder:rbac:groups=controlplane.cluster.x-k8s.io,resources=kthreeshostedcontrolplanes/status,verbs=patch
+// +kubebuilder:rbac:groups=controlplane.cluster.x-k8s.io,resources=kthreeshostedcontrolplanes/finalizers,verbs=update
+// +kubebuilder:rbac:groups=apps,resources=statefulsets,verbs=get;list;watch;create;patch;delete
+// +kubebuilder:rbac:groups="",resources=services;persistentvolumeclaims,verbs=get;list;watch;create;patch;delete
+// +kubebuilder:rbac:groups="",resources=pods,verbs=list;watch;delete
+// +kubebuilder:rbac:groups=networking.k8s.io,resources=networkpolicies,verbs=get;list;watch;create;patch;delete
+// +kubebuilder:rbac:groups=policy,resources=poddisruptionbudgets,verbs=get;list;watch;create;patch;delete
+
+const (
+	// staleRetry is the requeue delay after an object turned out to have changed since it was read.
+	staleRetry = time.Second
+
+	// poll is the requeue delay for changes that cause no watch event.
+	poll = 10 * time.Second
+)
+
+var kind = controlplanev1.GroupVersion.WithKind(controlplanev1.KThreesHostedControlPlaneKind)
+
+// Reconciler reconciles KThreesHostedControlPlanes.
+type Reconciler struct {
+	// Client reads from the manager's cache, which may hold only the Secrets with the cluster name label, and only the objects of
+	// [Kinds] with [controlplanev1.HostedLabel].
+	Client client.Client
+
+	// APIReader bypasses the cache. It confirms that an object is missing, and that a cluster is new.
+	APIReader client.Reader
+
+	// Recorder records events on the control planes.
+	Recorder events.EventRecorder
+
+	// WatchFilterValue restricts the reconciler to control planes whose cluster.x-k8s.io/watch-filter label has this value. If it
+	// is empty, all are reconciled.
+	WatchFilterValue string
+
+	// PodOptions applies to the servers of all control planes.
+	PodOptions PodOptions
+
+	// Clock is the source of the current time. Nil means the system clock.
+	Clock clock.PassiveClock
+
+	// memories maps the namespaced name of each control plane to its *memory.
+	memories sync.Map
+}
+
+// memory is the state of one cluster that outlasts a reconcile. It only avoids repeated requests, so it is safe to lose.
+type memory struct {
+	cluster, controlPlane types.UID
+
+	credentials     credentials.Memory
+	takeovers       clustersecret.Takeovers
+	retries         backoff.Retries
+	recordsRevision int64
+}
+
+// scope holds everything that one reconcile has read.
+type scope struct {
+	facts
+	now     time.Time
+	memory  *memory
+	records *records.Store
+
+	credentials credentials.Result
+	config      serverConfig
+
+	// servedUID is the UID of kube-system, as a server with the cluster's CAs returned it at the endpoint. If it is empty,
+	// unreachable gives the cause.
+	servedUID   types.UID
+	unreachable error
+
+	// uploadFailure is the last failed upload of new CAs. It is set only until the next attempt is due.
+	uploadFailure *refusal.Error
+}
+
+// SetupWithManager registers the reconciler with a manager.
+func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+	b := ctrl.NewControllerManagedBy(mgr).
+		Named("kthreeshostedcontrolplane").
+		WithOptions(options).
+		For(&controlplanev1.KThreesHostedControlPlane{}).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(clusterToControlPlane)).
+		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(r.secretToControlPlane))
+	for _, object := range Kinds() {
+		// Map by label, because the claim has no owner, and a restore drops the owners of the other objects.
+		b = b.Watches(object, handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []ctrl.Request {
+			return requestFor(o.GetNamespace(), o.GetLabels()[controlplanev1.HostedLabel])
+		}))
+	}
+	if err := b.Complete(r); err != nil {
+		return fmt.Errorf("setting up the KThreesHostedControlPlane controller: %w", err)
+	}
+	return nil
+}
+
+func requestFor(namespace, name string) []ctrl.Request {
+	if name == "" {
+		return nil
+	}
+	return []ctrl.Request{{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}}}
+}
+
+func clusterToControlPlane(_ context.Context, o client.Object) []ctrl.Request {
+	if ref := o.(*clusterv1.Cluster).Spec.ControlPlaneRef; controlplanev1.IsKThreesHostedControlPlane(ref) {
+		return requestFor(o.GetNamespace(), ref.Name)
+	}
+	return nil
+}
+
+func (r *Reconciler) secretToControlPlane(ctx context.Context, secret client.Object) []ctrl.Request {
+	cluster, key := &clusterv1.Cluster{}, client.ObjectKey{Namespace: secret.GetNamespace(), Name: secret.GetLabels()[clusterv1.ClusterNameLabel]}
+	if key.Name == "" || r.Client.Get(ctx, key, cluster) != nil {
+		return nil
+	}
+	return clusterToControlPlane(ctx, cluster)
+}
+
+// Reconcile moves one KThreesHostedControlPlane toward its spec.
+func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	controlPlane := &controlplanev1.KThreesHostedControlPlane{}
+	if err := r.Client.Get(ctx, req.NamespacedName, controlPlane); err != nil {
+		if apierrors.IsNotFound(err) {
+			r.forget(req.NamespacedName)
+		}
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	if r.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, r.WatchFilterValue) {
+		return ctrl.Result{}, nil
+	}
+	after, err := r.reconcileOwned(ctx, controlPlane)
+	if apierrors.IsConflict(err) || errors.Is(err, errStale) {
+		return ctrl.Result{RequeueAfter: staleRetry}, nil
+	}
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	return ctrl.Result{RequeueAfter: after}, nil
+}
+
+// reconcileOwned reconciles a control plane once Cluster API has made a Cluster its owner. It returns the requeue delay.
+func (r *Reconciler) reconcileOwned(ctx context.Context, controlPlane *controlplanev1.KThreesHostedControlPlane) (time.Duration, error) {
+	cluster, err := util.GetOwnerCluster(ctx, r.Client, controlPlane.ObjectMeta)
+	if err != nil || cluster == nil {
+		return 0, client.IgnoreNotFound(err)
+	}
+	if added, err := finalizers.EnsureFinalizer(ctx, r.Client, controlPlane, controlplanev1.Finalizer); err != nil || added {
+		return 0, err
+	}
+	// clusterctl pauses a Cluster before it checks whether the move is blocked, and leaves it paused if it is.
+	if patched, err := r.guardMove(ctx, cluster, controlPlane); err != nil || patched {
+		return 0, err
+	}
+	if isPaused, requeue, err := paused.EnsurePausedCondition(ctx, r.Client, cluster, controlPlane); err != nil || isPaused || requeue {
+		return 0, err
+	}
+
+	s := &scope{
+		facts:  facts{cluster: cluster, controlPlane: controlPlane},
+		now:    cmp.Or[clock.PassiveClock](r.Clock, clock.RealClock{}).Now(),
+		memory: r.memoryOf(cluster, controlPlane),
+	}
+	before := controlPlane.Status.DeepCopy()
+	after, err := r.reconcile(k3s.WithKubeconfigProxy(ctx, r.Client, client.ObjectKeyFromObject(cluster)), s)
+	return after, errors.Join(err, r.writeStatus(ctx, s, before))
+}
+
+// reconcile reads, plans, writes and reports. It changes the control plane's status only in memory.
+func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, error) {
+	if err := s.read(ctx, r.Client, r.APIReader); err != nil {
+		return 0, err
+	}
+	if !s.controlPlane.DeletionTimestamp.IsZero() {
+		return poll, r.reconcileDelete(ctx, s)
+	}
+	if conflict := refusal.In(r.owner(s).CheckControlPlaneRef(s.cluster)); conflict != nil {
+		r.setConditions(s, warning(controlplanev1.AvailableCondition, conflict))
+		return 0, nil
+	}
+	if err := r.loadRecord(ctx, s); err != nil {
+		return 0, err
+	}
+	if endpoint := s.defaultEndpoint(); !s.spec().ControlPlaneEndpoint.IsValid() && endpoint.IsValid() {
+		return 0, r.patch(ctx, s.controlPlane, func(c *controlplanev1.KThreesHostedControlPlane) { c.Spec.ControlPlaneEndpoint = endpoint })
+	}
+	if err := r.readConfig(ctx, s); err != nil {
+		return 0, err
+	}
+	credentialsErr := r.reconcileCredentials(ctx, s)
+	s.observe(ctx)
+	p := decide(s)
+	actErr := r.act(ctx, s, &p)
+	r.report(s, &p, actErr)
+	if refusal.In(actErr) != nil {
+		return poll, credentialsErr
+	}
+	return s.requeueAfter(&p), errors.Join(credentialsErr, actErr)
+}
+
+// memoryOf returns the state of a cluster. It resets the state if the Cluster or the control plane was recreated.
+func (r *Reconciler) memoryOf(cluster, controlPlane client.Object) *memory {
+	key := client.ObjectKeyFromObject(controlPlane)
+	if value, found := r.memories.Load(key); found {
+		if m := value.(*memory); m.cluster == cluster.GetUID() && m.controlPlane == controlPlane.GetUID() {
+			return m
+		}
+	}
+	r.forget(key)
+	m := &memory{cluster: cluster.GetUID(), controlPlane: controlPlane.GetUID()}
+	r.memories.Store(key, m)
+	return m
+}
+
+func (r *Reconciler) forget(controlPlane client.ObjectKey) {
+	if value, found := r.memories.LoadAndDelete(controlPlane); found {
+		value.(*memory).credentials.Close()
+	}
+}
+
+// patch writes a change to the control plane, outside its status, with an optimistic lock. The write triggers the next reconcile.
+func (r *Reconciler) patch(ctx context.Context, controlPlane *controlplanev1.KThreesHostedControlPlane, change func(*controlplanev1.KThreesHostedControlPlane)) error {
+	changed := controlPlane.DeepCopy()
+	change(changed)
+	if err := r.Client.Patch(ctx, changed, client.MergeFromWithOptions(controlPlane, client.MergeFromWithOptimisticLock{})); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("patching KThreesHostedControlPlane %s: %w", controlPlane.Name, err)
+	}
+	controlPlane.ResourceVersion = changed.ResourceVersion
+	return nil
+}

@@ -1,0 +1,93 @@
+package hosted
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	clog "sigs.k8s.io/cluster-api/util/log"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// reconcileDelete waits for the workers to be deleted, deletes the servers, and removes the finalizer. It deletes the claim only
+// together with the Cluster, and never touches an external datastore.
+func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
+	live, err := r.readLive(ctx, s)
+	if err != nil {
+		return err
+	}
+	referenced := refusal.In(r.owner(s).CheckControlPlaneRef(live.cluster)) == nil
+	deletesClaim := live.claim != nil && referenced && !live.cluster.DeletionTimestamp.IsZero()
+	if !deletesClaim && live.record.Served && !conditions.IsTrue(s.controlPlane, controlplanev1.DeletingCondition) {
+		r.Recorder.Eventf(s.controlPlane, nil, corev1.EventTypeWarning, "DeletingToken", "Delete", "The cluster's data is kept, but cannot be used "+
+			"without Secret %s and the CA Secrets, which are deleted with this control plane. To keep them, back up the Secrets with the label %s=%s now",
+			token.SecretName(s.cluster.Name), clusterv1.ClusterNameLabel, s.cluster.Name)
+	}
+	if referenced || live.record.Served {
+		workers, err := (&machines.Group{Cluster: s.cluster}).Workers(ctx, r.APIReader)
+		if err != nil {
+			return err
+		}
+		if len(workers) > 0 {
+			r.reportDeleting(s, controlplanev1.WaitingForWorkersDeletionReason, "Waiting for workers to be deleted: "+clog.StringListToString(workers))
+			return nil
+		}
+	}
+
+	remaining := live.deletable(deletesClaim)
+	if len(remaining) == 0 {
+		return r.patch(ctx, s.controlPlane, func(c *controlplanev1.KThreesHostedControlPlane) {
+			controllerutil.RemoveFinalizer(c, controlplanev1.Finalizer)
+		})
+	}
+	var errs []error
+	var waiting []string
+	for _, object := range remaining {
+		if waiting = append(waiting, object.GetName()); object.GetDeletionTimestamp().IsZero() {
+			errs = append(errs, r.delete(ctx, object))
+		}
+	}
+	slices.Sort(waiting)
+	r.reportDeleting(s, controlplanev1.WaitingForServersDeletionReason, "Waiting for the servers' objects to be deleted: "+clog.StringListToString(slices.Compact(waiting)))
+	return errors.Join(errs...)
+}
+
+// deletable returns the objects to delete next. The garbage collector cannot be relied on, because a restore drops owner
+// references. The NetworkPolicy outlives the Pods that it confines.
+func (f *facts) deletable(withClaim bool) (objects []client.Object) {
+	if f.statefulSet != nil {
+		objects = append(objects, f.statefulSet)
+	}
+	for _, pod := range f.pods {
+		objects = append(objects, pod.Pod)
+	}
+	if f.policy != nil && len(objects) == 0 {
+		objects = append(objects, f.policy)
+	}
+	for _, service := range f.services {
+		objects = append(objects, service)
+	}
+	if f.budget != nil {
+		objects = append(objects, f.budget)
+	}
+	if withClaim {
+		objects = append(objects, f.claim)
+	}
+	return objects
+}
+
+func (r *Reconciler) reportDeleting(s *scope, reason, message string) {
+	r.setConditions(s,
+		condition{Condition: metav1.Condition{Type: controlplanev1.DeletingCondition, Status: metav1.ConditionTrue, Reason: reason, Message: message}},
+		warning(controlplanev1.AvailableCondition, refusal.Wait(clusterv1.NotAvailableReason, "The control plane is being deleted")))
+}

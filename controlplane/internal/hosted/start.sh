@@ -1,0 +1,20 @@
+set -eu
+cd /var/lib/rancher/k3s
+# K3s restores its keys from the datastore. Keys from an earlier start would make workers trust an empty cluster.
+rm -rf server agent /tmp/kubeconfig
+mkdir server
+if [ -d /data ]; then
+	ln -s /data server/db
+fi
+if [ "$SEED" = true ]; then
+	cp -RL /seed/server/tls server/
+	chmod -R u+w,go= server/tls
+elif [ -d /data ] && [ ! -s /data/state.db ]; then
+	echo "The volume has no database, so K3s is not started. Restore state.db from a backup" >&2
+	echo DataLost >/dev/termination-log
+	exit 1
+fi
+# shellcheck disable=SC2086 # ADDRESSES lists one IP address for each Pod.
+set -- $ADDRESSES
+shift "${POD_NAME##*-}"
+exec /bin/k3s server --config /config/config.yaml --advertise-address "$1"
