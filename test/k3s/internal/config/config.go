@@ -3,6 +3,7 @@
 package config
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
@@ -30,7 +31,7 @@ type Config struct {
 	Command string
 	// Args are the sub-command and all arguments, config.yaml's first.
 	Args []string
-	// DataDir is K3s' root, /var/lib/rancher/k3s by default.
+	// DataDir is K3s' root. The default is /var/lib/rancher/k3s for root, and ~/.rancher/k3s for other users.
 	DataDir string
 	// Token joins or initializes the cluster; empty if none was given.
 	Token string
@@ -88,7 +89,7 @@ func Load(command string, args []string) (*Config, error) {
 	cfg := &Config{
 		Command:         command,
 		Args:            append([]string{command}, parsed.args...),
-		DataDir:         parsed.str("data-dir"),
+		DataDir:         cmp.Or(parsed.str("data-dir"), defaultDataDir()),
 		JoinURL:         parsed.str("server"),
 		NodeLabels:      parsed.list("node-label"),
 		NodeTaints:      parsed.list("node-taint"),
@@ -116,6 +117,14 @@ func Load(command string, args []string) (*Config, error) {
 	}
 	cfg.Server, err = newServer(parsed, cfg, baseName)
 	return cfg, err
+}
+
+// defaultDataDir follows LocalHome in K3s' pkg/datadir/datadir.go.
+func defaultDataDir() string {
+	if os.Getuid() == 0 {
+		return "/var/lib/rancher/k3s"
+	}
+	return filepath.Join(os.Getenv("HOME"), ".rancher", "k3s")
 }
 
 // tokenValue returns the token of a flag; its -file variant wins.

@@ -30,7 +30,7 @@ var nodeFlags = []flagSpec{
 	{name: "log", alias: "l"},
 	{name: "alsologtostderr", kind: boolean},
 	{name: "bind-address"},
-	{name: "data-dir", alias: "d", def: "/var/lib/rancher/k3s", env: []string{"K3S_DATA_DIR"}},
+	{name: "data-dir", alias: "d", env: []string{"K3S_DATA_DIR"}},
 	{name: "token", alias: "t", env: []string{"K3S_TOKEN"}},
 	{name: "token-file", env: []string{"K3S_TOKEN_FILE"}},
 	{name: "server", alias: "s", env: []string{"K3S_URL"}},

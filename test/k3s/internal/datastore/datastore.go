@@ -1,13 +1,16 @@
-// Package datastore opens the database that a server was given with
-// datastore-endpoint: an etcd, or through kine a database of another kind.
+// Package datastore opens every datastore except the embedded etcd: an external etcd, or through kine an external database or
+// the server's own SQLite file.
 package datastore
 
 import (
 	"context"
 	"fmt"
+	"os"
 	"path/filepath"
+	"sync"
 	"time"
 
+	"github.com/k3s-io/kine/pkg/drivers/sqlite"
 	"github.com/k3s-io/kine/pkg/endpoint"
 	"github.com/k3s-io/kine/pkg/tls"
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -38,20 +41,36 @@ type Access struct {
 	CAFile, CertFile, KeyFile string
 }
 
-// External is a datastore outside of the server.
+// External is a datastore other than the embedded etcd.
 type External struct {
 	Access
 	// Client talks to it.
 	Client *clientv3.Client
 	// Shared tells whether several servers may use it.
 	Shared bool
+
+	kine *sync.WaitGroup
 }
 
-// Open connects to the datastore until the context ends.
+// SQLiteFile returns the path of the database that a server uses by default.
+func SQLiteFile(serverDir string) string { return filepath.Join(serverDir, "db", "state.db") }
+
+// Open connects to the datastore until the context ends. Without datastore-endpoint, it opens or creates [SQLiteFile].
 func Open(ctx context.Context, server *config.Server, serverDir string) (*External, error) {
+	address := server.DatastoreEndpoint
+	if address == "" {
+		// This is kine's default, which K3s resolves by changing to the server's directory.
+		file := SQLiteFile(serverDir)
+		if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+			return nil, fmt.Errorf("creating storage endpoint: %w", err)
+		}
+		address = "sqlite://" + file + "?" + sqlite.DefaultParams
+	}
+	kine := &sync.WaitGroup{}
 	etcd, err := endpoint.Listen(ctx, endpoint.Config{
+		WaitGroup:           kine,
 		Listener:            "unix://" + filepath.Join(serverDir, "kine.sock"),
-		Endpoint:            server.DatastoreEndpoint,
+		Endpoint:            address,
 		BackendTLSConfig:    tls.Config{CAFile: server.DatastoreCAFile, CertFile: server.DatastoreCertFile, KeyFile: server.DatastoreKeyFile},
 		NotifyInterval:      notifyInterval,
 		EmulatedETCDVersion: etcdVersion,
@@ -78,5 +97,19 @@ func Open(ctx context.Context, server *config.Server, serverDir string) (*Extern
 		Access: Access{Servers: etcd.Endpoints, CAFile: etcd.TLSConfig.CAFile, CertFile: etcd.TLSConfig.CertFile, KeyFile: etcd.TLSConfig.KeyFile},
 		Client: client,
 		Shared: etcd.LeaderElect,
+		kine:   kine,
 	}, nil
+}
+
+// Wait returns when kine has closed the database after the end of Open's context, or after the timeout.
+func (e *External) Wait(timeout time.Duration) {
+	closed := make(chan struct{})
+	go func() {
+		e.kine.Wait()
+		close(closed)
+	}()
+	select {
+	case <-closed:
+	case <-time.After(timeout):
+	}
 }

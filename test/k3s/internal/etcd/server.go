@@ -38,9 +38,7 @@ type Options struct {
 	Control *config.Control
 	// Files are the certificates.
 	Files pki.Files
-	// Standalone stands in for SQLite: one member, never joined by others.
-	Standalone bool
-	// External is used in the place of an etcd of its own; nil for none.
+	// External is SQLite or a datastore outside of the server. Nil selects the embedded etcd.
 	External *datastore.External
 	// ExtraArgs are `key=value` pairs for etcd's configuration file.
 	ExtraArgs []string
@@ -71,9 +69,6 @@ type Server struct {
 // Dir returns the folder of etcd's data below <data-dir>/server.
 func Dir(serverDir string) string { return filepath.Join(serverDir, "db", "etcd") }
 
-// StandaloneDir returns the folder of the stand-in for SQLite.
-func StandaloneDir(serverDir string) string { return filepath.Join(serverDir, "db", "sqlite-stand-in") }
-
 // IsInitialized tells whether an etcd was started with this data before.
 func IsInitialized(serverDir string) bool {
 	info, err := os.Stat(filepath.Join(Dir(serverDir), "member", "wal"))
@@ -93,13 +88,7 @@ func New(opts Options) (*Server, error) {
 		s.client = opts.External.Client
 		return s, nil
 	}
-	if opts.Standalone {
-		s.dir = StandaloneDir(opts.Control.DataDir)
-		s.address = "127.0.0.1"
-		if err := markSQLite(opts.Control.DataDir); err != nil {
-			return nil, err
-		}
-	} else if err := s.checkTombstone(); err != nil {
+	if err := s.checkTombstone(); err != nil {
 		return nil, err
 	}
 	if err := s.setName(); err != nil {
@@ -108,19 +97,6 @@ func New(opts Options) (*Server, error) {
 	var err error
 	s.client, err = s.newClient(Endpoint)
 	return s, err
-}
-
-// markSQLite leaves the file that tells others that K3s uses SQLite.
-func markSQLite(serverDir string) error {
-	path := filepath.Join(serverDir, "db", "state.db")
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-		return err
-	}
-	file, err := os.OpenFile(path, os.O_CREATE|os.O_RDONLY, 0o600)
-	if err != nil {
-		return err
-	}
-	return file.Close()
 }
 
 func (s *Server) tombstone() string { return filepath.Join(s.dir, "tombstone") }
@@ -174,15 +150,10 @@ func (s *Server) Address() string { return s.address }
 func (s *Server) Client() *clientv3.Client { return s.client }
 
 // Managed tells whether this is an etcd of the server's own, with members.
-func (s *Server) Managed() bool { return !s.opts.Standalone && s.opts.External == nil }
+func (s *Server) Managed() bool { return s.opts.External == nil }
 
 // Shared tells whether other servers may use the same datastore.
-func (s *Server) Shared() bool {
-	if s.opts.External != nil {
-		return s.opts.External.Shared
-	}
-	return !s.opts.Standalone
-}
+func (s *Server) Shared() bool { return s.Managed() || s.opts.External.Shared }
 
 // Access is how kube-apiserver reaches the datastore.
 func (s *Server) Access() datastore.Access {
@@ -244,13 +215,11 @@ func (s *Server) Start(ctx context.Context, join *client.Client) error {
 	if s.opts.External != nil {
 		return nil
 	}
-	if !s.opts.Standalone {
-		go s.manageMembers(ctx)
-	}
-	if !s.opts.Standalone && IsInitialized(s.opts.Control.DataDir) {
+	go s.manageMembers(ctx)
+	if IsInitialized(s.opts.Control.DataDir) {
 		return s.run(ctx, "", "")
 	}
-	if s.opts.Standalone || join == nil {
+	if join == nil {
 		return s.run(ctx, s.name+"="+s.peerURL(), "new")
 	}
 	go s.joinUntilDone(ctx, join)

@@ -18,11 +18,11 @@ import (
 )
 
 // loadBootstrap brings the shared files of the cluster to disk: from the server
-// that is joined, from what this server knew when it last ran, or from the
-// datastore outside.
+// that is joined, from what this server knew when it last ran, or from SQLite or
+// the datastore outside.
 func (s *server) loadBootstrap(ctx context.Context) error {
 	// What a reset needs of the data, it takes when etcd runs.
-	if s.standalone || s.cfg.Server.Control.ClusterReset {
+	if s.cfg.Server.Control.ClusterReset {
 		return nil
 	}
 	if s.external != nil {
@@ -47,8 +47,8 @@ func (s *server) loadBootstrap(ctx context.Context) error {
 	return reconcileFiles(data, s)
 }
 
-// sharedBootstrap brings the files from the datastore that all servers share; a
-// server URL counts for nothing. The first server finds none, and makes them.
+// sharedBootstrap loads the files from SQLite or an external datastore, and ignores the server URL. If the datastore is empty,
+// the files on disk stay, and the missing ones are generated later. It follows storageBootstrap in K3s' pkg/cluster/storage.go.
 func (s *server) sharedBootstrap(ctx context.Context) error {
 	password, err := s.ownPassword()
 	if err != nil || password == "" {

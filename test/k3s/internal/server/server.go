@@ -45,13 +45,12 @@ const (
 )
 
 type server struct {
-	cfg        *config.Config
-	files      pki.Files
-	standalone bool
-	external   *datastore.External
-	join       *client.Client
-	passwords  *passwd.File
-	token      *token.Current
+	cfg       *config.Config
+	files     pki.Files
+	external  *datastore.External
+	join      *client.Client
+	passwords *passwd.File
+	token     *token.Current
 	// notifySocket is the value that NOTIFY_SOCKET had at the start.
 	notifySocket string
 
@@ -71,6 +70,9 @@ func Run(ctx context.Context, cfg *config.Config) error {
 	if err := checkReset(cfg); err != nil {
 		return err
 	}
+	if !cfg.Server.Control.DisableAgent && os.Getuid() != 0 {
+		return errors.New("server requires additional privilege when not run with --rootless and/or --disable-agent: not running as root")
+	}
 	logrus.Infof("Starting k3s %s", version.Current())
 	// As in K3s, the variable is hidden until the server is ready. kube-apiserver would otherwise notify systemd too early.
 	s.notifySocket = os.Getenv(notifySocketEnv)
@@ -88,6 +90,9 @@ func Run(ctx context.Context, cfg *config.Config) error {
 		s.api.Wait(stopTimeout)
 	}
 	s.etcd.Wait(stopTimeout)
+	if s.external != nil {
+		s.external.Wait(stopTimeout)
+	}
 	var fatal *fatalError
 	if errors.As(context.Cause(ctx), &fatal) {
 		return fatal.error
@@ -138,19 +143,17 @@ func (s *server) prepare(ctx context.Context, cancel context.CancelCauseFunc) er
 	return nil
 }
 
-// chooseDatastore is K3s' choice. One that is named is used; between etcd and
-// SQLite, what was there before wins, and a server URL without a token isn't a
-// join.
+// chooseDatastore opens the configured datastore or SQLite, unless K3s would use its embedded etcd. Existing etcd data
+// takes precedence over SQLite, and a server URL without a token is not a join.
 func (s *server) chooseDatastore(ctx context.Context) error {
-	if s.cfg.Server.DatastoreEndpoint != "" {
+	dir, clusterInit := s.cfg.ServerDir(), s.cfg.Server.Control.ClusterInit
+	usesEtcd := etcd.IsInitialized(dir) || clusterInit || (s.cfg.Token != "" && s.cfg.JoinURL != "")
+	if s.cfg.Server.DatastoreEndpoint != "" || !usesEtcd {
 		var err error
-		s.external, err = datastore.Open(ctx, s.cfg.Server, s.cfg.ServerDir())
+		s.external, err = datastore.Open(ctx, s.cfg.Server, dir)
 		return err
 	}
-	dir := s.cfg.ServerDir()
-	wantsEtcd := s.cfg.Server.Control.ClusterInit || (s.cfg.Token != "" && s.cfg.JoinURL != "")
-	s.standalone = !etcd.IsInitialized(dir) && !wantsEtcd
-	if _, err := os.Stat(etcd.StandaloneDir(dir)); err == nil && !s.standalone && s.cfg.Server.Control.ClusterInit {
+	if _, err := os.Stat(datastore.SQLiteFile(dir)); err == nil && clusterInit {
 		return fmt.Errorf("migrating from SQLite: %w", config.ErrNotEmulated)
 	}
 	return nil
@@ -171,7 +174,6 @@ func (s *server) listen(ctx context.Context, cancel context.CancelCauseFunc) err
 	s.etcd, err = etcd.New(etcd.Options{
 		Control:       &s.cfg.Server.Control,
 		Files:         s.files,
-		Standalone:    s.standalone,
 		External:      s.external,
 		ExtraArgs:     s.cfg.Server.EtcdArgs,
 		ExposeMetrics: s.cfg.Server.ExposeEtcdMetrics,
@@ -235,12 +237,10 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 		cancel(&fatalError{errors.New("this release is broken")})
 		return nil
 	}
-	if !s.standalone {
-		if err := s.saveBootstrap(ctx); err != nil {
-			// K3s requests an orderly shutdown, so the exit code is 0. A stale token that a peer still accepts ends here.
-			shutdown(cancel, fmt.Errorf("failed to save bootstrap data: %w", err))
-			return nil
-		}
+	if err := s.saveBootstrap(ctx); err != nil {
+		// K3s requests an orderly shutdown, so the exit code is 0. A stale token that a peer still accepts ends here.
+		shutdown(cancel, fmt.Errorf("failed to save bootstrap data: %w", err))
+		return nil
 	}
 	api, err := apiserver.New(s.cfg, s.files, s.etcd.Access())
 	if err != nil {
