@@ -4,7 +4,6 @@ package agent
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -20,9 +19,8 @@ import (
 )
 
 const (
-	validateRetry   = 2 * time.Second
-	configRetry     = 5 * time.Second
-	serversInterval = 10 * time.Second
+	validateRetry = 2 * time.Second
+	configRetry   = 5 * time.Second
 )
 
 // Agent joins a node to a cluster.
@@ -31,7 +29,9 @@ type Agent struct {
 	// supervisor is the URL that requests go to, configured the one in logs.
 	supervisor, configured string
 	token                  string
-	balancer               *balancer
+	// balancer is nil for the agent inside a server.
+	balancer *balancer
+	tunnels  *tunnels
 	// Registered is closed when the Node is there.
 	Registered chan struct{}
 }
@@ -88,11 +88,13 @@ func (a *Agent) Run(ctx context.Context, register bool) error {
 	}) {
 		return ctx.Err()
 	}
-	servers := &tunnels{cancel: map[string]context.CancelFunc{}}
-	if err := a.waitForServers(ctx, servers); err != nil {
+	addresses, err := a.waitForServers(ctx)
+	if err != nil {
 		return err
 	}
-	go a.followServers(ctx, servers)
+	if err := a.connectToServers(ctx, addresses, control, register); err != nil {
+		return err
+	}
 	if !register {
 		return nil
 	}
@@ -104,14 +106,8 @@ func (a *Agent) startKubelet(ctx context.Context, control *config.Control) error
 	if err != nil {
 		return fmt.Errorf("kubelet exited: %w", err)
 	}
-	kubelet, err := node.NewKubelet(spec, &rest.Config{
-		Host: a.supervisor,
-		TLSClientConfig: rest.TLSClientConfig{
-			CAFile:   a.path("server-ca.crt"),
-			CertFile: a.path("client-kubelet.crt"),
-			KeyFile:  a.path("client-kubelet.key"),
-		},
-	})
+	spec.ClusterEgress = control.TunnelsToPods()
+	kubelet, err := node.NewKubelet(spec, a.restConfig("client-kubelet"))
 	if err != nil {
 		return err
 	}
@@ -123,9 +119,20 @@ func (a *Agent) startKubelet(ctx context.Context, control *config.Control) error
 	return nil
 }
 
-// waitForServers waits for a cluster that is ready, and for the addresses of its
-// kube-apiservers.
-func (a *Agent) waitForServers(ctx context.Context, servers *tunnels) error {
+// restConfig returns a client configuration for kube-apiserver with one of the agent's certificates.
+func (a *Agent) restConfig(certificate string) *rest.Config {
+	return &rest.Config{
+		Host: a.supervisor,
+		TLSClientConfig: rest.TLSClientConfig{
+			CAFile:   a.path("server-ca.crt"),
+			CertFile: a.path(certificate + ".crt"),
+			KeyFile:  a.path(certificate + ".key"),
+		},
+	}
+}
+
+// waitForServers waits for a cluster that is ready, and returns the addresses of its servers.
+func (a *Agent) waitForServers(ctx context.Context) ([]string, error) {
 	if !retry(ctx, configRetry, false, func() error {
 		supervisor, err := a.certClient()
 		if err == nil {
@@ -139,11 +146,11 @@ func (a *Agent) waitForServers(ctx context.Context, servers *tunnels) error {
 		}
 		return err
 	}) {
-		return ctx.Err()
+		return nil, ctx.Err()
 	}
-	if !retry(ctx, configRetry, false, func() error {
-		addresses, err := a.apiServers()
-		if err != nil {
+	var addresses []string
+	if !retry(ctx, configRetry, false, func() (err error) {
+		if addresses, err = a.apiServers(); err != nil {
 			logrus.Infof("Failed to retrieve list of apiservers from server: %v", err)
 			return err
 		}
@@ -151,42 +158,11 @@ func (a *Agent) waitForServers(ctx context.Context, servers *tunnels) error {
 			logrus.Infof("Waiting for supervisor to provide apiserver addresses")
 			return errors.New("no apiserver addresses")
 		}
-		return a.useServers(ctx, servers, addresses)
+		return nil
 	}) {
-		return ctx.Err()
+		return nil, ctx.Err()
 	}
-	return nil
-}
-
-// followServers notices servers that come and go.
-func (a *Agent) followServers(ctx context.Context, servers *tunnels) {
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(serversInterval):
-		}
-		addresses, err := a.apiServers()
-		if err != nil || len(addresses) == 0 {
-			continue
-		}
-		if err := a.useServers(ctx, servers, addresses); err != nil {
-			logrus.Errorf("Failed to update server addresses: %v", err)
-		}
-	}
-}
-
-func (a *Agent) apiServers() ([]string, error) {
-	supervisor, err := a.certClient()
-	if err != nil {
-		return nil, err
-	}
-	raw, err := supervisor.Get(api + "/apiservers")
-	if err != nil {
-		return nil, err
-	}
-	var addresses []string
-	return addresses, json.Unmarshal(raw, &addresses)
+	return addresses, nil
 }
 
 // certClient talks to the supervisor with what the handshake brought.
@@ -196,23 +172,6 @@ func (a *Agent) certClient() (*client.Client, error) {
 		return nil, err
 	}
 	return &client.Client{URL: a.supervisor, CACerts: bundle, Certificate: a.clientCertificate()}, nil
-}
-
-func (a *Agent) useServers(ctx context.Context, servers *tunnels, addresses []string) error {
-	if a.balancer != nil {
-		if err := a.balancer.setServers(a.cfg.JoinURL, addresses); err != nil {
-			return err
-		}
-	}
-	if servers.tlsConfig == nil {
-		supervisor, err := a.certClient()
-		if err != nil {
-			return err
-		}
-		servers.tlsConfig = supervisor.TLSConfig()
-	}
-	servers.set(ctx, addresses)
-	return nil
 }
 
 // retry calls until there is no error; it tells whether that happened before the

@@ -1,10 +1,12 @@
 package agent
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"net/url"
 	"os"
@@ -18,18 +20,34 @@ import (
 
 const dialTimeout = 5 * time.Second
 
-// balancer is an agent's local port towards the servers: it prefers the servers
-// that the cluster names, and falls back to the one that was configured.
+// balancer is an agent's local port towards the servers: it prefers the servers that the cluster names, and falls back to
+// the one that was configured. It simplifies K3s' pkg/agent/loadbalancer/servers.go, which has three more healthy states.
 type balancer struct {
 	stateFile string
 	fallback  string
 
-	mu      sync.Mutex
+	mu sync.Mutex
+	// servers are the addresses that the cluster names, in sorted order.
 	servers []string
-	// open are the connections by server, so that those to a server that leaves
-	// can be closed.
+	// health has an entry for each of servers.
+	health map[string]health
+	// open are the connections by server, so that those to a server that leaves or fails can be closed.
 	open map[string]map[net.Conn]struct{}
 }
+
+// health is the state of a server. Higher values are dialed first.
+type health int
+
+const (
+	// failed servers refused a connection or lost their tunnel.
+	failed health = iota
+	// standby is the state of the fallback, unless the cluster names it too.
+	standby
+	// unchecked servers have had no tunnel since they were added or last failed.
+	unchecked
+	// healthy servers have a tunnel.
+	healthy
+)
 
 type balancerState struct {
 	ServerURL       string
@@ -69,7 +87,7 @@ func (b *balancer) load(serverURL string) {
 	}
 	var state balancerState
 	if err := json.Unmarshal(raw, &state); err == nil && state.ServerURL == serverURL {
-		b.servers = state.ServerAddresses
+		b.replaceServers(state.ServerAddresses)
 	}
 }
 
@@ -81,15 +99,7 @@ func (b *balancer) setServers(serverURL string, servers []string) error {
 		b.mu.Unlock()
 		return nil
 	}
-	b.servers = servers
-	for address, conns := range b.open {
-		if slices.Contains(servers, address) {
-			continue
-		}
-		for conn := range conns {
-			_ = conn.Close()
-		}
-	}
+	b.replaceServers(servers)
 	b.mu.Unlock()
 	logrus.Infof("Updated load balancer k3s-agent-load-balancer server addresses -> %v [default: %s]", servers, b.fallback)
 	raw, err := json.Marshal(balancerState{ServerURL: serverURL, ServerAddresses: servers})
@@ -100,6 +110,30 @@ func (b *balancer) setServers(serverURL string, servers []string) error {
 		return err
 	}
 	return os.WriteFile(b.stateFile, raw, 0o600)
+}
+
+// replaceServers keeps the health of the servers that stay. The caller holds the lock, or is the only user.
+func (b *balancer) replaceServers(servers []string) {
+	previous := b.health
+	b.servers, b.health = servers, map[string]health{}
+	for _, address := range servers {
+		b.health[address] = unchecked
+		if state, known := previous[address]; known {
+			b.health[address] = state
+		}
+	}
+	for address := range b.open {
+		if !slices.Contains(servers, address) {
+			b.closeConnections(address)
+		}
+	}
+}
+
+// closeConnections makes the clients of a server dial again. The caller holds the lock.
+func (b *balancer) closeConnections(address string) {
+	for conn := range b.open[address] {
+		_ = conn.Close()
+	}
 }
 
 func (b *balancer) accept(listener net.Listener) {
@@ -130,32 +164,66 @@ func (b *balancer) serve(conn net.Conn) {
 	_, _ = io.Copy(conn, server)
 }
 
-// dial tries the servers in turn; one that doesn't answer goes to the end.
+// dial connects to the first candidate that accepts.
 func (b *balancer) dial() (net.Conn, string, error) {
-	b.mu.Lock()
-	candidates := slices.Clone(b.servers)
-	b.mu.Unlock()
-	if !slices.Contains(candidates, b.fallback) {
-		candidates = append(candidates, b.fallback)
-	}
 	var errs []error
-	for _, address := range candidates {
+	for _, address := range b.candidates() {
 		conn, err := net.DialTimeout("tcp", address, dialTimeout)
+		b.recordDial(address, err == nil)
 		if err == nil {
 			return conn, address, nil
 		}
 		errs = append(errs, err)
-		b.demote(address)
 	}
 	return nil, "", errors.Join(errs...)
 }
 
-func (b *balancer) demote(address string) {
+// candidates returns the servers and the fallback, ordered by health and then by their number of connections.
+func (b *balancer) candidates() []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if i := slices.Index(b.servers, address); i >= 0 {
-		b.servers = append(slices.Delete(slices.Clone(b.servers), i, i+1), address)
+	addresses, states := slices.Clone(b.servers), map[string]health{b.fallback: standby}
+	if !slices.Contains(addresses, b.fallback) {
+		addresses = append(addresses, b.fallback)
 	}
+	maps.Copy(states, b.health)
+	slices.SortStableFunc(addresses, func(x, y string) int {
+		return cmp.Or(cmp.Compare(states[y], states[x]), cmp.Compare(len(b.open[y]), len(b.open[x])))
+	})
+	return addresses
+}
+
+func (b *balancer) recordDial(address string, accepted bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	switch state, known := b.health[address]; {
+	case !known:
+	case !accepted:
+		b.fail(address)
+	case state == failed:
+		b.health[address] = unchecked
+	}
+}
+
+// recordTunnel is the health check. It detects a stopped server behind a load balancer that still accepts connections.
+func (b *balancer) recordTunnel(address string, connected bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	switch state, known := b.health[address]; {
+	case !known:
+	case connected:
+		b.health[address] = healthy
+	case state == healthy:
+		b.fail(address)
+	}
+}
+
+// fail marks a server as failed, and closes its connections if it was healthy. The caller holds the lock.
+func (b *balancer) fail(address string) {
+	if b.health[address] == healthy {
+		b.closeConnections(address)
+	}
+	b.health[address] = failed
 }
 
 func (b *balancer) track(address string, conn net.Conn, open bool) {

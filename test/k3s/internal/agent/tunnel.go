@@ -7,16 +7,23 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
+	"github.com/rancher/remotedialer"
 	"github.com/sirupsen/logrus"
 )
 
-const pingInterval = 5 * time.Second
+// reconnectDelay is the pause before a tunnel is dialed again.
+const reconnectDelay = 3 * time.Second
 
-// tunnels keeps one session to each server.
+// tunnels keeps one session to each address of the servers. It follows K3s' pkg/agent/tunnel/tunnel.go.
 type tunnels struct {
 	tlsConfig *tls.Config
-	mu        sync.Mutex
-	cancel    map[string]context.CancelFunc
+	// authorize decides where a server may connect to. A rejection ends the whole session.
+	authorize remotedialer.ConnectAuthorizer
+	// report is called when a session has started or failed.
+	report func(address string, connected bool)
+
+	mu     sync.Mutex
+	cancel map[string]context.CancelFunc
 }
 
 // set opens sessions to new servers and closes those to servers that left.
@@ -31,57 +38,39 @@ func (t *tunnels) set(ctx context.Context, addresses []string) {
 		}
 		session, cancel := context.WithCancel(ctx)
 		t.cancel[address] = cancel
+		logrus.Infof("Started tunnel to %s", address)
 		go t.keep(session, address)
 	}
 	for address, cancel := range t.cancel {
 		if !wanted[address] {
 			cancel()
 			delete(t.cancel, address)
+			logrus.Infof("Stopped tunnel to %s", address)
 		}
 	}
 }
 
+// keep serves sessions to an address, one after the other, until the context ends.
 func (t *tunnels) keep(ctx context.Context, address string) {
-	for ctx.Err() == nil {
-		if err := t.session(ctx, address); err != nil && ctx.Err() == nil {
-			logrus.Debugf("Remotedialer proxy error; reconnecting to %s: %v", address, err)
-		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(pingInterval):
-		}
+	url := "wss://" + address + api + "/connect"
+	log := logrus.WithField("url", url)
+	dialer := &websocket.Dialer{TLSClientConfig: t.tlsConfig}
+	connected := func(context.Context, *remotedialer.Session) error {
+		t.report(address, true)
+		log.Info("Remotedialer connected to proxy")
+		return nil
 	}
-}
-
-// session connects and pings until something fails.
-func (t *tunnels) session(ctx context.Context, address string) error {
-	dialer := websocket.Dialer{TLSClientConfig: t.tlsConfig.Clone(), HandshakeTimeout: 10 * time.Second}
-	conn, resp, err := dialer.DialContext(ctx, "wss://"+address+api+"/connect", nil)
-	if err != nil {
-		return err
-	}
-	_ = resp.Body.Close()
-	defer func() { _ = conn.Close() }()
-	logrus.Infof("Remotedialer connected to proxy wss://%s%s/connect", address, api)
-	failed := make(chan error, 1)
-	go func() {
-		for {
-			if _, _, err := conn.NextReader(); err != nil {
-				failed <- err
-				return
-			}
-		}
-	}()
 	for {
+		err := remotedialer.ConnectToProxy(ctx, url, nil, t.authorize, dialer, connected)
+		if ctx.Err() != nil {
+			return
+		}
+		t.report(address, false)
+		log.WithError(err).Error("Remotedialer proxy error; reconnecting...")
 		select {
 		case <-ctx.Done():
-			return nil
-		case err := <-failed:
-			return err
-		case <-time.After(pingInterval):
-			if err := conn.WriteControl(websocket.PingMessage, nil, time.Now().Add(pingInterval)); err != nil {
-				return err
-			}
+			return
+		case <-time.After(reconnectDelay):
 		}
 	}
 }

@@ -71,6 +71,9 @@ func New(cfg *config.Config, files pki.Files, store datastore.Access) (*Server, 
 	if err != nil {
 		return nil, err
 	}
+	if err := writeEgressConfig(cfg, files); err != nil {
+		return nil, err
+	}
 	return &Server{
 		URL:     fmt.Sprintf("https://127.0.0.1:%d", control.APIServerPort),
 		args:    arguments(cfg, files, store),
@@ -100,6 +103,7 @@ func arguments(cfg *config.Config, files pki.Files, store datastore.Access) []st
 	control := &cfg.Server.Control
 	cert, key := files.Leaf("serving-kube-apiserver")
 	clientCert, clientKey := files.Leaf("client-supervisor")
+	proxyCert, proxyKey := files.Leaf("client-auth-proxy")
 	values := [][2]string{
 		{"bind-address", "127.0.0.1"},
 		{"secure-port", fmt.Sprint(control.APIServerPort)},
@@ -116,7 +120,8 @@ func arguments(cfg *config.Config, files pki.Files, store datastore.Access) []st
 		{"requestheader-username-headers", "X-Remote-User"},
 		{"requestheader-group-headers", "X-Remote-Group"},
 		{"requestheader-extra-headers-prefix", "X-Remote-Extra-"},
-		// K3s reaches kubelets through its tunnels; the emulator connects directly.
+		{"proxy-client-cert-file", proxyCert},
+		{"proxy-client-key-file", proxyKey},
 		{"kubelet-preferred-address-types", "InternalIP,ExternalIP,Hostname"},
 		{"kubelet-certificate-authority", files.ServerCA},
 		{"kubelet-client-certificate", clientCert},
@@ -141,6 +146,9 @@ func arguments(cfg *config.Config, files pki.Files, store datastore.Access) []st
 		{"etcd-count-metric-poll-period", "0"},
 		{"etcd-db-metric-poll-interval", "0"},
 		{"shutdown-delay-duration", "0s"},
+	}
+	if control.EgressSelectorMode != config.EgressDisabled {
+		values = append(values, [2]string{"enable-aggregator-routing", "true"}, [2]string{"egress-selector-config-file", egressConfigFile(cfg)})
 	}
 	if control.EncryptSecrets {
 		values = append(values, [2]string{"encryption-provider-config", files.EncryptionConfig})

@@ -154,6 +154,9 @@ func newCritical(parsed *flags) (*Critical, error) {
 	if len(dns) == 0 {
 		dns = []net.IP{nthIP(services[0], 10)}
 	}
+	if err := checkEgressMode(parsed.str("egress-selector-mode")); err != nil {
+		return nil, err
+	}
 	return &Critical{
 		ClusterDNSs:           dns,
 		ClusterIPRanges:       clusters,

@@ -57,12 +57,12 @@ func New(kube kubernetes.Interface, cfg *config.Config, store *etcd.Server) (*Co
 }
 
 // Start runs the controllers of this server, and takes part in the elections of
-// those that run once in a cluster.
-func (c *Controllers) Start(ctx context.Context) {
+// those that run once in a cluster. hadLease is the result of [HasAddressLease] at startup.
+func (c *Controllers) Start(ctx context.Context, hadLease bool) {
 	c.factory.Start(ctx.Done())
 	c.factory.WaitForCacheSync(ctx.Done())
-	go c.publishAddress(ctx)
-	go c.publishServingCertificate(ctx)
+	go c.publishAddress(ctx, hadLease)
+	c.authorizeAgents(ctx)
 	go c.watchNodes(ctx, "control-plane-label", c.labelOwnNode)
 	if c.etcd.Managed() {
 		go c.watchNodes(ctx, "managed-etcd-metadata-controller", c.labelEtcdNode)

@@ -2,7 +2,7 @@ package controllers
 
 import (
 	"context"
-	"os"
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -11,28 +11,41 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/capk3s/capk3s/test/k3s/internal/pki"
+	"github.com/capk3s/capk3s/test/k3s/internal/config"
 )
 
-// AddressPrefix is where each server keeps a key with its address alive, as
-// kube-apiserver's own endpoint leases do.
-const AddressPrefix = "k3s/apiaddresses/"
+// AddressPrefix is where each server keeps a key with its address alive, as kube-apiserver does. kine expires only keys that
+// begin with a slash.
+const AddressPrefix = "/registry/masterleases/"
 
 const (
 	addressTTL      = 15
 	addressInterval = 10 * time.Second
 )
 
-// publishAddress keeps this server among the endpoints of the kubernetes
-// Service, with the supervisor's port: kube-apiserver itself would publish a
-// port that is on the loopback only.
-func (c *Controllers) publishAddress(ctx context.Context) {
+// HasAddressLease reports whether the datastore still has a lease for the server's advertise-address.
+func HasAddressLease(ctx context.Context, store *clientv3.Client, cfg *config.Config) (bool, error) {
+	resp, err := store.Get(ctx, AddressPrefix+cfg.Server.Control.AdvertiseIP)
+	return err == nil && len(resp.Kvs) > 0, err
+}
+
+// publishAddress keeps advertise-address in the EndpointSlice default/kubernetes. It follows Kubernetes'
+// pkg/controlplane/reconcilers/lease.go, which the emulator disables because only K3s' fork has an advertise-port.
+//
+// kube-apiserver corrects a changed port only if it finds the lease of its previous run at startup, which resetPort reports.
+//
+// A server that stops does not remove its address, because K3s exits before it stops kube-apiserver. The lease expires,
+// and a different server removes the address.
+func (c *Controllers) publishAddress(ctx context.Context, resetPort bool) {
 	for {
-		if err := c.publishOnce(ctx); err != nil && ctx.Err() == nil {
+		if err := c.publishOnce(ctx, resetPort); err != nil {
 			logrus.Debugf("Failed to publish server address: %v", err)
+		} else {
+			resetPort = false
 		}
 		select {
 		case <-ctx.Done():
@@ -42,19 +55,13 @@ func (c *Controllers) publishAddress(ctx context.Context) {
 	}
 }
 
-func (c *Controllers) publishOnce(ctx context.Context) error {
+func (c *Controllers) publishOnce(ctx context.Context, resetPort bool) error {
 	ctx, cancel := context.WithTimeout(ctx, addressInterval)
 	defer cancel()
-	control := &c.cfg.Server.Control
-	store := c.etcd.Client()
-	lease, err := store.Grant(ctx, addressTTL)
-	if err != nil {
+	if err := c.renewAddress(ctx); err != nil {
 		return err
 	}
-	if _, err := store.Put(ctx, AddressPrefix+control.AdvertiseIP, "", clientv3.WithLease(lease.ID)); err != nil {
-		return err
-	}
-	resp, err := store.Get(ctx, AddressPrefix, clientv3.WithPrefix())
+	resp, err := c.etcd.Client().Get(ctx, AddressPrefix, clientv3.WithPrefix())
 	if err != nil {
 		return err
 	}
@@ -62,20 +69,54 @@ func (c *Controllers) publishOnce(ctx context.Context) error {
 	for _, kv := range resp.Kvs {
 		addresses = append(addresses, strings.TrimPrefix(string(kv.Key), AddressPrefix))
 	}
-	return c.setEndpoints(ctx, addresses, int32(control.AdvertisePort))
+	return c.setEndpoints(ctx, addresses, resetPort)
 }
 
-func (c *Controllers) setEndpoints(ctx context.Context, addresses []string, port int32) error {
-	slices.Sort(addresses)
-	ready, name, protocol := true, "https", corev1.ProtocolTCP
+// renewAddress writes this server's lease. It uses a transaction, because kine's plain Put can silently fail to update a key.
+func (c *Controllers) renewAddress(ctx context.Context) error {
+	store, key := c.etcd.Client(), AddressPrefix+c.cfg.Server.Control.AdvertiseIP
+	current, err := store.Get(ctx, key)
+	if err != nil {
+		return err
+	}
+	var revision int64
+	if len(current.Kvs) > 0 {
+		revision = current.Kvs[0].ModRevision
+	}
+	lease, err := store.Grant(ctx, addressTTL)
+	if err != nil {
+		return err
+	}
+	result, err := store.Txn(ctx).
+		If(clientv3.Compare(clientv3.ModRevision(key), "=", revision)).
+		Then(clientv3.OpPut(key, "", clientv3.WithLease(lease.ID))).
+		Else(clientv3.OpGet(key)).
+		Commit()
+	if err != nil {
+		return err
+	}
+	if !result.Succeeded {
+		return errors.New("the lease expired or was renewed by a server with the same address")
+	}
+	return nil
+}
+
+// setEndpoints writes the addresses. An existing port is kept unless resetPort is set.
+func (c *Controllers) setEndpoints(ctx context.Context, addresses []string, resetPort bool) error {
 	wanted := &discoveryv1.EndpointSlice{
 		ObjectMeta: metav1.ObjectMeta{
 			Name: "kubernetes", Namespace: metav1.NamespaceDefault,
 			Labels: map[string]string{discoveryv1.LabelServiceName: "kubernetes"},
 		},
 		AddressType: discoveryv1.AddressTypeIPv4,
-		Endpoints:   []discoveryv1.Endpoint{{Addresses: addresses, Conditions: discoveryv1.EndpointConditions{Ready: &ready}}},
-		Ports:       []discoveryv1.EndpointPort{{Name: &name, Port: &port, Protocol: &protocol}},
+		Ports: []discoveryv1.EndpointPort{
+			{Name: new("https"), Port: new(int32(c.cfg.Server.Control.AdvertisePort)), Protocol: new(corev1.ProtocolTCP)},
+		},
+	}
+	for _, address := range slices.Sorted(slices.Values(addresses)) {
+		wanted.Endpoints = append(wanted.Endpoints, discoveryv1.Endpoint{
+			Addresses: []string{address}, Conditions: discoveryv1.EndpointConditions{Ready: new(true)},
+		})
 	}
 	client := c.kube.DiscoveryV1().EndpointSlices(metav1.NamespaceDefault)
 	current, err := client.Get(ctx, wanted.Name, metav1.GetOptions{})
@@ -86,37 +127,13 @@ func (c *Controllers) setEndpoints(ctx context.Context, addresses []string, port
 	if err != nil {
 		return err
 	}
-	if len(current.Endpoints) == 1 && slices.Equal(current.Endpoints[0].Addresses, addresses) {
+	if !resetPort {
+		wanted.Ports = current.Ports
+	}
+	if equality.Semantic.DeepEqual(current.Endpoints, wanted.Endpoints) && equality.Semantic.DeepEqual(current.Ports, wanted.Ports) {
 		return nil
 	}
 	wanted.ResourceVersion = current.ResourceVersion
 	_, err = client.Update(ctx, wanted, metav1.UpdateOptions{})
 	return err
-}
-
-// publishServingCertificate stores the supervisor's certificate in the cluster,
-// once; others take it for the sign of a cluster that is up.
-func (c *Controllers) publishServingCertificate(ctx context.Context) {
-	certFile, keyFile := pki.NewFiles(c.cfg.ServerDir()).Leaf("k3s-serving")
-	cert, err := os.ReadFile(certFile)
-	if err != nil {
-		logrus.Errorf("Failed to read serving certificate: %v", err)
-		return
-	}
-	key, err := os.ReadFile(keyFile)
-	if err != nil {
-		logrus.Errorf("Failed to read serving key: %v", err)
-		return
-	}
-	for ctx.Err() == nil {
-		_, err := c.kube.CoreV1().Secrets(metav1.NamespaceSystem).Create(ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Name: "k3s-serving", Namespace: metav1.NamespaceSystem},
-			Type:       corev1.SecretTypeTLS,
-			Data:       map[string][]byte{corev1.TLSCertKey: cert, corev1.TLSPrivateKeyKey: key},
-		}, metav1.CreateOptions{})
-		if err == nil || apierrors.IsAlreadyExists(err) {
-			return
-		}
-		time.Sleep(time.Second)
-	}
 }

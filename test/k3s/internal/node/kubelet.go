@@ -18,6 +18,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/connrotation"
 
+	"github.com/capk3s/capk3s/test/k3s/internal/config"
 	"github.com/capk3s/capk3s/test/k3s/internal/version"
 	"github.com/capk3s/capk3s/test/sandbox/release"
 )
@@ -29,6 +30,8 @@ const (
 	leaseDuration       = 40
 	requestTimeout      = 10 * time.Second
 	registrationBackoff = time.Second
+	apiQPS              = 50
+	apiBurst            = 100
 )
 
 // brokenKubeletLifetime is how long the kubelet of a broken release runs. It is long enough for a health check to see a ready K3s.
@@ -48,7 +51,7 @@ type Kubelet struct {
 // NewKubelet prepares a kubelet that talks to kube-apiserver as rest says.
 func NewKubelet(spec *Spec, cfg *rest.Config) (*Kubelet, error) {
 	cfg = rest.CopyConfig(cfg)
-	cfg.Timeout = requestTimeout
+	cfg.Timeout, cfg.QPS, cfg.Burst = requestTimeout, apiQPS, apiBurst
 	// A server that is cut off leaves connections that never end; they are
 	// dropped when a heartbeat fails.
 	dialer := connrotation.NewDialer((&net.Dialer{Timeout: requestTimeout, KeepAlive: 15 * time.Second}).DialContext)
@@ -75,6 +78,10 @@ func (k *Kubelet) Register(ctx context.Context) error {
 			return err
 		}
 		register = k.completeNode
+	} else if k.spec.hasAgent {
+		if err := k.serveLogs(ctx); err != nil {
+			return fmt.Errorf("kubelet exited: %w", err)
+		}
 	}
 	for {
 		err := register(ctx)
@@ -110,8 +117,13 @@ func (k *Kubelet) register(ctx context.Context) error {
 	return k.annotate(ctx)
 }
 
+// annotate sets the annotations and the label that K3s' agent adds to the kubelet's Node.
 func (k *Kubelet) annotate(ctx context.Context) error {
-	return k.patch(ctx, map[string]any{"metadata": map[string]any{"annotations": k.spec.Annotations}})
+	labels := map[string]*string{config.ClusterEgressLabel: nil}
+	if k.spec.ClusterEgress {
+		labels[config.ClusterEgressLabel] = new("true")
+	}
+	return k.patch(ctx, map[string]any{"metadata": map[string]any{"annotations": k.spec.Annotations, "labels": labels}})
 }
 
 func (k *Kubelet) patch(ctx context.Context, change map[string]any, subresources ...string) error {

@@ -1,5 +1,5 @@
 // Package node provides a machine's Node. On a machine that has a real kubelet and containerd, it runs them.
-// Otherwise a stand-in registers the Node, keeps it alive and finishes deleted pods, and no pod runs.
+// Otherwise a stand-in registers the Node, keeps it alive, finishes deleted pods and serves placeholder logs, and no pod runs.
 package node
 
 import (
@@ -34,7 +34,11 @@ type Spec struct {
 	ProviderID string
 	// Annotations are K3s' own.
 	Annotations map[string]string
+	// ClusterEgress labels the Node as reachable through its tunnels on more than the kubelet's port.
+	ClusterEgress bool
 
+	// hasAgent is false beside a real server, where there are no certificates for a kubelet.
+	hasAgent bool
 	// realKubelet selects the real kubelet, which also needs the agent's directory and the user's arguments.
 	realKubelet bool
 	agentDir    string
@@ -52,10 +56,11 @@ func NewSpec(cfg *config.Config, disableCCM bool) (*Spec, error) {
 	if err != nil {
 		return nil, err
 	}
+	hasAgent := cfg.Command != config.CommandNode
 	spec := &Spec{
 		Name: cfg.NodeName, IPs: cfg.NodeIPs, Labels: labels, Taints: taints,
-		// Beside a real server there is no agent, and so no certificate for a kubelet.
-		realKubelet: runsPods() && cfg.Command != config.CommandNode,
+		hasAgent:    hasAgent,
+		realKubelet: runsPods() && hasAgent,
 		agentDir:    cfg.AgentDir(),
 		kubeletArgs: cfg.KubeletArgs,
 	}
@@ -122,7 +127,7 @@ func (s *Spec) status() corev1.NodeStatus {
 		Capacity:        capacity,
 		Allocatable:     capacity,
 		Conditions:      s.conditions(),
-		DaemonEndpoints: corev1.NodeDaemonEndpoints{KubeletEndpoint: corev1.DaemonEndpoint{Port: 10250}},
+		DaemonEndpoints: corev1.NodeDaemonEndpoints{KubeletEndpoint: corev1.DaemonEndpoint{Port: config.KubeletPort}},
 		NodeInfo: corev1.NodeSystemInfo{
 			MachineID:               firstLine("/etc/machine-id"),
 			SystemUUID:              firstLine("/etc/machine-id"),

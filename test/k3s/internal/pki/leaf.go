@@ -114,19 +114,6 @@ func readLeaf(path string) *x509.Certificate {
 	return certs[0]
 }
 
-// listenerNames adds the names that the listener's certificate already has, because K3s' dynamiclistener never removes one.
-func listenerNames(f Files, configured []string) []string {
-	names := slices.Clone(configured)
-	path, _ := f.Leaf("k3s-serving")
-	if cert := readLeaf(path); cert != nil {
-		names = append(names, cert.DNSNames...)
-		for _, ip := range cert.IPAddresses {
-			names = append(names, ip.String())
-		}
-	}
-	return names
-}
-
 func current(ca *CA, req Request, certPath string, key crypto.Signer) bool {
 	cert := readLeaf(certPath)
 	if cert == nil {
@@ -136,15 +123,7 @@ func current(ca *CA, req Request, certPath string, key crypto.Signer) bool {
 	if !ok || !public.Equal(cert.PublicKey) {
 		return false
 	}
-	if cert.CheckSignatureFrom(ca.Chain[0]) != nil || time.Until(cert.NotAfter) < 120*24*time.Hour {
-		return false
-	}
-	for _, name := range req.Names {
-		if cert.VerifyHostname(name) != nil {
-			return false
-		}
-	}
-	return true
+	return cert.CheckSignatureFrom(ca.Chain[0]) == nil && covers(cert, req.Names)
 }
 
 // Names are the names that go into a server's certificates.
@@ -172,7 +151,7 @@ func EnsureLeaves(f Files, names Names) error {
 		{f.ClientCA, f.ClientCAKey, "client-supervisor", Request{CommonName: "system:k3s-supervisor", Organization: []string{"system:masters"}, Usages: client}},
 		{f.RequestHeaderCA, f.RequestHeaderCAKey, "client-auth-proxy", Request{CommonName: "system:auth-proxy", Usages: client}},
 		{f.ServerCA, f.ServerCAKey, "serving-kube-apiserver", Request{CommonName: "kube-apiserver", Names: slices.Concat(node, names.Service), Usages: server}},
-		{f.ServerCA, f.ServerCAKey, "k3s-serving", Request{CommonName: "k3s", Organization: []string{"k3s"}, Names: listenerNames(f, names.Supervisor), Usages: server}},
+		{f.ServerCA, f.ServerCAKey, listenerName, listenerRequest(f, names.Supervisor)},
 		{f.ETCDServerCA, f.ETCDServerCAKey, "etcd/server-client", Request{CommonName: "etcd-server", Names: slices.Concat(node, []string{"kine.sock"}), Usages: both}},
 		{f.ETCDPeerCA, f.ETCDPeerCAKey, "etcd/peer-server-client", Request{CommonName: "etcd-peer", Names: node, Usages: both}},
 		{f.ETCDServerCA, f.ETCDServerCAKey, "etcd/client", Request{CommonName: "etcd-client", Usages: client}},

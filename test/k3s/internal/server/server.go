@@ -242,6 +242,10 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 		shutdown(cancel, fmt.Errorf("failed to save bootstrap data: %w", err))
 		return nil
 	}
+	hadLease, err := controllers.HasAddressLease(ctx, s.etcd.Client(), s.cfg)
+	if err != nil {
+		logrus.Errorf("Failed to read the lease of the server's address: %v", err)
+	}
 	api, err := apiserver.New(s.cfg, s.files, s.etcd.Access())
 	if err != nil {
 		return err
@@ -258,7 +262,7 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 	if err := s.supervisor.SetAPIServer(api.URL); err != nil {
 		return err
 	}
-	if err := s.startControllers(ctx, api.URL); err != nil {
+	if err := s.startControllers(ctx, api.URL, hadLease); err != nil {
 		return err
 	}
 	if err := s.writeKubeconfig(); err != nil {
@@ -304,7 +308,7 @@ func (s *server) saveBootstrap(ctx context.Context) error {
 	return bootstrap.Save(ctx, s.etcd.Client(), s.token.Password(), data)
 }
 
-func (s *server) startControllers(ctx context.Context, url string) error {
+func (s *server) startControllers(ctx context.Context, url string, hadLease bool) error {
 	cert, key := s.files.Leaf("client-supervisor")
 	access := &rest.Config{
 		Host:            url,
@@ -330,8 +334,7 @@ func (s *server) startControllers(ctx context.Context, url string) error {
 	if err != nil {
 		return err
 	}
-	all.Start(ctx)
+	all.Start(ctx, hadLease)
 	s.controllers.Store(all)
-	s.supervisor.SetReady(kube)
-	return nil
+	return s.supervisor.SetReady(ctx, kube)
 }

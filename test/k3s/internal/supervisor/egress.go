@@ -3,59 +3,107 @@ package supervisor
 import (
 	"context"
 	"net"
-	"net/http"
-	"slices"
 	"strconv"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/informers"
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/tools/cache"
+
+	"github.com/capk3s/capk3s/test/k3s/internal/config"
 )
 
-// connect answers a CONNECT request. With egress-selector-mode "pod", K3s forwards a connection for the address of another Node
-// to that Node's agent. If the agent rejects it, the client has already received status 200, and then reads EOF.
-func (s *Supervisor) connect(w http.ResponseWriter, r *http.Request, who *identity) {
-	if node, rejects := s.rejectingAgent(r.Context(), r.Host); rejects {
-		// The emulator's sessions carry no data, so a connection through one ends at once.
-		_, port, _ := net.SplitHostPort(r.Host)
-		r.Host = net.JoinHostPort(node, port)
-	}
-	s.tunnel.dial(w, r, who)
+// egressRoutes maps the addresses of Nodes and Pods to their Nodes. It follows K3s' pkg/daemons/control/tunnel.go.
+type egressRoutes struct {
+	mu sync.RWMutex
+	// owners has the IP address as its key. The last Node or Pod that changed owns an address.
+	owners map[string]addressOwner
+	// clusterEgress has an entry for each Node, which is true if its agent accepts more than kubelet connections.
+	clusterEgress map[string]bool
 }
 
-// rejectingAgent returns the name of the Node whose agent would receive and reject a connection to the address. It follows
-// dialBackend in K3s' pkg/daemons/control/tunnel.go, and authorized in pkg/agent/tunnel/tunnel.go.
-func (s *Supervisor) rejectingAgent(ctx context.Context, address string) (name string, rejects bool) {
-	host, port, err := net.SplitHostPort(address)
-	kube := s.Kube()
-	if err != nil || kube == nil || s.control.EgressSelectorMode != "pod" {
-		return "", false
-	}
-	nodes, err := kube.CoreV1().Nodes().List(ctx, metav1.ListOptions{})
-	if err != nil {
-		return "", false
-	}
-	i := slices.IndexFunc(nodes.Items, func(node corev1.Node) bool {
-		return slices.ContainsFunc(node.Status.Addresses, func(a corev1.NodeAddress) bool {
-			return a.Address == host && (a.Type == corev1.NodeInternalIP || a.Type == corev1.NodeExternalIP)
-		})
-	})
-	if i < 0 {
-		return "", false
-	}
-	node := nodes.Items[i]
-	isKubelet := port == strconv.Itoa(int(node.Status.DaemonEndpoints.KubeletEndpoint.Port))
-	if isKubelet || node.Name == s.control.ServerNodeName || !s.tunnel.hasSession(node.Name) {
-		return "", false
-	}
-	pods, err := kube.CoreV1().Pods(metav1.NamespaceAll).List(ctx, metav1.ListOptions{FieldSelector: "spec.nodeName=" + node.Name})
-	return node.Name, err != nil || !slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return declaresHostPort(pod, port) })
+// addressOwner is the Node that has an address, or runs the Pod that has it. kubeletPort is empty for a Pod.
+type addressOwner struct{ node, kubeletPort string }
+
+// destination describes the target of a CONNECT request. The zero value is an address outside the cluster.
+type destination struct {
+	node                   string
+	kubelet, clusterEgress bool
 }
 
-// declaresHostPort reports whether a Pod uses the host's network and declares the TCP port.
-func declaresHostPort(pod corev1.Pod, port string) bool {
-	return pod.Spec.HostNetwork && slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
-		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool {
-			return p.Protocol == corev1.ProtocolTCP && strconv.Itoa(int(p.ContainerPort)) == port
-		})
+func newEgressRoutes() *egressRoutes {
+	return &egressRoutes{owners: map[string]addressOwner{}, clusterEgress: map[string]bool{}}
+}
+
+// lookup treats every host that is not an IP address as the name of a Node.
+func (e *egressRoutes) lookup(host, port string) destination {
+	if net.ParseIP(host) == nil {
+		return destination{node: host, kubelet: true}
+	}
+	e.mu.RLock()
+	defer e.mu.RUnlock()
+	owner, found := e.owners[host]
+	if !found {
+		return destination{}
+	}
+	return destination{
+		node:          owner.node,
+		kubelet:       owner.kubeletPort != "" && (port == owner.kubeletPort || port == config.StreamServerPort),
+		clusterEgress: e.clusterEgress[owner.node],
+	}
+}
+
+// watch keeps the routes current until the context ends. Pods are watched only in the modes that tunnel to them.
+func (e *egressRoutes) watch(ctx context.Context, kube kubernetes.Interface, control *config.Control) error {
+	if control.EgressSelectorMode == config.EgressDisabled {
+		return nil
+	}
+	factory := informers.NewSharedInformerFactory(kube, 0)
+	if err := onChange(factory.Core().V1().Nodes().Informer(), e.setNode); err != nil {
+		return err
+	}
+	if control.TunnelsToPods() {
+		if err := onChange(factory.Core().V1().Pods().Informer(), e.setPod); err != nil {
+			return err
+		}
+	}
+	factory.Start(ctx.Done())
+	return nil
+}
+
+func onChange[T corev1.Node | corev1.Pod](informer cache.SharedIndexInformer, handle func(*T)) error {
+	_, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
+		AddFunc:    func(object any) { handle(object.(*T)) },
+		UpdateFunc: func(_, object any) { handle(object.(*T)) },
 	})
+	return err
+}
+
+func (e *egressRoutes) setNode(node *corev1.Node) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	_, e.clusterEgress[node.Name] = node.Labels[config.ClusterEgressLabel]
+	kubeletPort := strconv.Itoa(int(node.Status.DaemonEndpoints.KubeletEndpoint.Port))
+	for _, address := range node.Status.Addresses {
+		switch {
+		case address.Type != corev1.NodeInternalIP && address.Type != corev1.NodeExternalIP:
+		case node.DeletionTimestamp != nil:
+			delete(e.owners, address.Address)
+		default:
+			e.owners[address.Address] = addressOwner{node: node.Name, kubeletPort: kubeletPort}
+		}
+	}
+}
+
+// setPod adds a Pod's addresses. As in K3s, they stay until a different Pod has them.
+func (e *egressRoutes) setPod(pod *corev1.Pod) {
+	if pod.Spec.HostNetwork || pod.DeletionTimestamp != nil {
+		return
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for _, ip := range pod.Status.PodIPs {
+		e.owners[ip.IP] = addressOwner{node: pod.Spec.NodeName}
+	}
 }

@@ -14,6 +14,7 @@ import (
 	discoveryv1 "k8s.io/api/discovery/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/capk3s/capk3s/test/k3s/internal/client"
 	"github.com/capk3s/capk3s/test/k3s/internal/pki"
 )
 
@@ -131,22 +132,8 @@ func (s *Supervisor) apiServers(w http.ResponseWriter, r *http.Request, _ *ident
 			LabelSelector: discoveryv1.LabelServiceName + "=kubernetes",
 		})
 		if err == nil {
-			addresses = endpointAddresses(slices.Items)
+			addresses = client.ServerAddresses(slices.Items...)
 		}
 	}
 	sendJSON(w, addresses)
-}
-
-func endpointAddresses(slices []discoveryv1.EndpointSlice) []string {
-	addresses := []string{}
-	for _, slice := range slices {
-		for _, port := range slice.Ports {
-			for _, endpoint := range slice.Endpoints {
-				for _, address := range endpoint.Addresses {
-					addresses = append(addresses, net.JoinHostPort(address, fmt.Sprint(*port.Port)))
-				}
-			}
-		}
-	}
-	return addresses
 }

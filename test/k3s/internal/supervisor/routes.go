@@ -56,7 +56,7 @@ func (s *Supervisor) routes() http.Handler {
 		prefix + "/client-k3s-controller.crt": agent(s.controllerCert),
 	}
 	static := http.StripPrefix("/static/", http.FileServer(http.Dir(filepath.Join(s.control.DataDir, "static"))))
-	connect := s.hasRole(s.connect, groupMasters)
+	connect := s.hasRole(s.tunnel.dial, groupMasters)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		handler, found := paths[r.URL.Path]
 		switch {

@@ -42,6 +42,8 @@ type Supervisor struct {
 	handler   atomic.Pointer[http.Handler]
 	proxy     atomic.Pointer[apiProxy]
 	kube      atomic.Pointer[kubernetes.Interface]
+
+	certificate atomic.Pointer[tls.Certificate]
 }
 
 // New prepares a supervisor; the certificates must be there.
@@ -64,8 +66,7 @@ func New(cfg *config.Config, files pki.Files) (*Supervisor, error) {
 // Listen opens the port. Until Bind is called, every request is answered with
 // 503 "starting".
 func (s *Supervisor) Listen(ctx context.Context) error {
-	cert, err := tls.LoadX509KeyPair(s.files.Leaf("k3s-serving"))
-	if err != nil {
+	if err := s.loadCertificate(); err != nil {
 		return err
 	}
 	address := net.JoinHostPort(s.control.BindAddress, fmt.Sprint(s.control.SupervisorPort))
@@ -77,10 +78,10 @@ func (s *Supervisor) Listen(ctx context.Context) error {
 		Handler:  http.HandlerFunc(s.serve),
 		ErrorLog: log.New(io.Discard, "", 0),
 		TLSConfig: &tls.Config{
-			Certificates: []tls.Certificate{cert},
-			ClientAuth:   tls.RequestClientCert,
-			MinVersion:   tls.VersionTLS12,
-			NextProtos:   []string{"h2", "http/1.1"},
+			GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return s.certificate.Load(), nil },
+			ClientAuth:     tls.RequestClientCert,
+			MinVersion:     tls.VersionTLS12,
+			NextProtos:     []string{"h2", "http/1.1"},
 		},
 		ReadHeaderTimeout: 30 * time.Second,
 	}
@@ -113,8 +114,15 @@ func (s *Supervisor) SetAPIServer(url string) error {
 	return nil
 }
 
-// SetReady tells that the controllers run; kube is an administrator's client.
-func (s *Supervisor) SetReady(kube kubernetes.Interface) { s.kube.Store(&kube) }
+// SetReady starts the supervisor's own controllers and reports the server as ready. kube is an administrator's client.
+func (s *Supervisor) SetReady(ctx context.Context, kube kubernetes.Interface) error {
+	if err := s.tunnel.routes.watch(ctx, kube, s.control); err != nil {
+		return err
+	}
+	go s.shareCertificate(ctx, kube)
+	s.kube.Store(&kube)
+	return nil
+}
 
 // Kube is the client given to SetReady; nil before.
 func (s *Supervisor) Kube() kubernetes.Interface {

@@ -2,69 +2,44 @@ package supervisor
 
 import (
 	"context"
-	"fmt"
+	"errors"
 	"io"
 	"net"
 	"net/http"
 	"strings"
-	"sync"
 
-	"github.com/gorilla/websocket"
+	"github.com/rancher/remotedialer"
 	"github.com/sirupsen/logrus"
 
 	"github.com/capk3s/capk3s/test/k3s/internal/config"
 )
 
-// tunnel keeps the agents' sessions, and connects CONNECT requests. There is no
-// kubelet behind a session, so nothing ever travels through one.
+// tunnel holds the sessions that agents opened to this server, and serves CONNECT requests. Servers do not share sessions.
+// It follows K3s' pkg/daemons/control/tunnel.go.
 type tunnel struct {
-	control *config.Control
-	mu      sync.Mutex
-	// sessions counts the open sessions by node name.
-	sessions map[string]int
+	control  *config.Control
+	sessions *remotedialer.Server
+	routes   *egressRoutes
 }
+
+// identityKey is the context key under which remotedialer's authorizer finds the caller.
+type identityKey struct{}
 
 func newTunnel(control *config.Control) *tunnel {
-	return &tunnel{control: control, sessions: map[string]int{}}
+	nodeName := func(r *http.Request) (string, bool, error) {
+		name, isNode := strings.CutPrefix(r.Context().Value(identityKey{}).(*identity).name, nodeUserPrefix)
+		return name, isNode, nil
+	}
+	return &tunnel{control: control, sessions: remotedialer.New(nodeName, sendError), routes: newEgressRoutes()}
 }
 
-// connect holds an agent's session open.
+// connect serves an agent's session until it ends.
 func (t *tunnel) connect(w http.ResponseWriter, r *http.Request, who *identity) {
-	node, ok := strings.CutPrefix(who.name, nodeUserPrefix)
-	if !ok {
-		sendError(w, r, http.StatusUnauthorized, errNotAuthorized)
-		return
-	}
-	upgrader := websocket.Upgrader{CheckOrigin: func(*http.Request) bool { return true }}
-	conn, err := upgrader.Upgrade(w, r, nil)
-	if err != nil {
-		logrus.Debugf("Failed to upgrade tunnel of %s: %v", node, err)
-		return
-	}
-	defer func() { _ = conn.Close() }()
-	logrus.Infof("Handling backend connection request [%s]", node)
-	t.count(node, 1)
-	defer t.count(node, -1)
-	for {
-		if _, _, err := conn.NextReader(); err != nil {
-			return
-		}
-	}
+	t.sessions.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), identityKey{}, who)))
 }
 
-func (t *tunnel) count(node string, by int) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.sessions[node] += by
-}
-
-func (t *tunnel) hasSession(node string) bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.sessions[node] > 0
-}
-
-// dial answers a CONNECT request: raw bytes in both directions after a 200.
+// dial answers a CONNECT request: raw bytes in both directions after a 200. An agent rejects an address only after that
+// status, so the client then reads EOF.
 func (t *tunnel) dial(w http.ResponseWriter, r *http.Request, _ *identity) {
 	backend, err := t.backend(r.Context(), r.Host)
 	if err != nil {
@@ -74,7 +49,7 @@ func (t *tunnel) dial(w http.ResponseWriter, r *http.Request, _ *identity) {
 	defer func() { _ = backend.Close() }()
 	hijacker, ok := w.(http.Hijacker)
 	if !ok {
-		sendError(w, r, http.StatusInternalServerError, fmt.Errorf("hijacking not supported"))
+		sendError(w, r, http.StatusInternalServerError, errors.New("hijacking not supported"))
 		return
 	}
 	w.WriteHeader(http.StatusOK)
@@ -94,29 +69,25 @@ func (t *tunnel) dial(w http.ResponseWriter, r *http.Request, _ *identity) {
 	<-done
 }
 
-// backend dials an address directly; a name is a node, reached by its session.
+// backend connects to an address. The kubelet of a different node is reachable only through that node's session. Other
+// addresses of a node or its pods use the session if there is one. Everything else is dialed directly.
 func (t *tunnel) backend(ctx context.Context, address string) (net.Conn, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
 		return nil, err
 	}
-	if net.ParseIP(host) == nil {
-		if host != t.control.ServerNodeName {
-			return t.session(host)
+	switch to := t.routes.lookup(host, port); {
+	case to.node == t.control.ServerNodeName:
+		if to.kubelet {
+			address = net.JoinHostPort(t.control.BindAddress, port)
 		}
-		address = net.JoinHostPort(t.control.BindAddress, port)
+	case to.kubelet:
+		return t.sessions.Dialer(to.node)(ctx, "tcp", net.JoinHostPort("127.0.0.1", port))
+	case to.clusterEgress:
+		if conn, err := t.sessions.Dialer(to.node)(ctx, "tcp", address); err == nil {
+			return conn, nil
+		}
 	}
 	var dialer net.Dialer
 	return dialer.DialContext(ctx, "tcp", address)
-}
-
-// session returns a connection to a node's kubelet, which isn't there: it ends
-// at once.
-func (t *tunnel) session(node string) (net.Conn, error) {
-	if !t.hasSession(node) {
-		return nil, fmt.Errorf("failed to find Session for client %s", node)
-	}
-	near, far := net.Pipe()
-	_ = far.Close()
-	return near, nil
 }
