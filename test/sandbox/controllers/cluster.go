@@ -84,6 +84,10 @@ func (r *Cluster) Reconcile(ctx context.Context, req ctrl.Request) (_ ctrl.Resul
 		}
 		return ctrl.Result{}, err
 	}
+	if annotations.IsExternallyManaged(infra) {
+		// As in the docker provider, the object gets no finalizer, no endpoint and no status.
+		return ctrl.Result{}, nil
+	}
 	cluster, err := util.GetOwnerCluster(ctx, r.Client, infra.ObjectMeta)
 	if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
