@@ -57,6 +57,8 @@ func (m *Management) startAPIServer(ctx context.Context) error {
 		"--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.96.0.0/16",
 		"--tls-cert-file=" + m.path("apiserver/tls.crt"), "--tls-private-key-file=" + m.path("apiserver/tls.key"),
 		"--client-ca-file=" + m.path("ca.crt"), "--authorization-mode=RBAC",
+		"--kubelet-client-certificate=" + m.path("kubelet-client/tls.crt"), "--kubelet-client-key=" + m.path("kubelet-client/tls.key"),
+		"--kubelet-certificate-authority=" + m.path("ca.crt"), "--kubelet-preferred-address-types=InternalIP",
 		"--allow-privileged", // which the docker provider is
 		"--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
 		"--enable-aggregator-routing", // nothing routes the addresses of Services

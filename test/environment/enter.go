@@ -38,17 +38,16 @@ type settings struct{ pidFile string }
 // is an error to enter an environment whose file belongs to one that is still there.
 func PIDFile(path string) Option { return func(s *settings) { s.pidFile = path } }
 
-// Bridge is the name of the environment's bridge, Subnet its network. The bridge has
-// the first address; machines get those that follow, control plane endpoints
-// those of the last /24; the two before are for pods and management clusters.
+// Bridge is the name of the environment's bridge, and Subnet is its network. The bridge has the first address, and machines
+// get those that follow. The upper half is for containers, load balancers, endpoints, nodes, management clusters and pods.
 const Bridge = "br0"
 
 // Subnet of the bridge. Each environment has it to itself.
 var Subnet = netip.MustParsePrefix("10.213.0.0/16")
 
 // Endpoints is the part of Subnet that control plane endpoints come from. There
-// is enough of it for 15 management clusters.
-var Endpoints = netip.MustParsePrefix("10.213.255.0/24")
+// is enough of it for 31 management clusters.
+var Endpoints = netip.MustParsePrefix("10.213.250.0/23")
 
 // Env is where the calling program runs once Enter has returned.
 type Env struct {
@@ -61,6 +60,8 @@ type Env struct {
 
 	// pods is the number of pods that were run.
 	pods atomic.Int32
+	// nodes is the number of nodes that management clusters were given.
+	nodes atomic.Int32
 }
 
 // Enter has the calling program go on in an environment of its own. To be called first

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"sync"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -94,6 +95,10 @@ type Management struct {
 	options ManagementOptions
 	dir     string
 	ca      *authority
+
+	hostingMu sync.Mutex
+	// hosting is nil until StartHosting is called.
+	hosting *Hosting
 }
 
 // apiURL of the management cluster.
@@ -160,8 +165,9 @@ func (w *Env) StartManagement(ctx context.Context, options ManagementOptions) (*
 	return m, nil
 }
 
-// Stop ends the management cluster's programs; machines stay.
+// Stop ends the management cluster's programs and pods; machines stay.
 func (m *Management) Stop() {
+	m.stopHosting()
 	stopPods(m.Bootstrap, m.ControlPlane, m.DockerProvider)
 	for _, process := range []*Process{m.Sandbox, m.Core, m.ControllerManager, m.APIServer, m.Etcd} {
 		if process != nil {
@@ -197,6 +203,13 @@ func (m *Management) prepare(ctx context.Context) error {
 		return err
 	}
 	if err := m.ca.writeServing(m.path("webhook"), "webhook", address); err != nil {
+		return err
+	}
+	certificate, key, err := m.ca.issue(pkix.Name{CommonName: "kube-apiserver", Organization: []string{administrators}})
+	if err != nil {
+		return err
+	}
+	if err := writeFiles(m.path("kubelet-client"), map[string][]byte{"tls.crt": certificate, "tls.key": key}); err != nil {
 		return err
 	}
 	_, serviceAccountKey, err := m.ca.issue(pkix.Name{CommonName: "service-accounts"})

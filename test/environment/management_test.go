@@ -64,7 +64,7 @@ func TestManagement_MakesMachinesForClusterAPI(t *testing.T) {
 	eventually(t, func() bool {
 		return get(cluster) && ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false)
 	}, "the Cluster learns of its infrastructure")
-	require.Equal(t, clusterv1.APIEndpoint{Host: "10.213.255.1", Port: 6443}, cluster.Spec.ControlPlaneEndpoint)
+	require.Equal(t, clusterv1.APIEndpoint{Host: "10.213.250.1", Port: 6443}, cluster.Spec.ControlPlaneEndpoint)
 	require.Equal(t, infraCluster.Spec.FailureDomains, cluster.Status.FailureDomains)
 
 	eventually(t, func() bool {
@@ -86,7 +86,7 @@ func TestManagement_MakesMachinesForClusterAPI(t *testing.T) {
 		require.NoError(t, m.Sandbox.Restart())
 		require.True(t, machine.Running())
 		eventually(t, func() bool {
-			conn, err := net.Dial("tcp", "10.213.255.1:6443")
+			conn, err := net.Dial("tcp", "10.213.250.1:6443")
 			if err == nil {
 				conn.Close()
 			}

@@ -217,19 +217,14 @@ func makePodNetwork(ctx context.Context, name string, address netip.Addr) error 
 	_ = exec.CommandContext(ctx, "ip", "netns", "delete", name).Run() // of the pod's last run
 	octets := address.As4()
 	port := "p" + strconv.Itoa(int(octets[3]))
-	for _, line := range []string{
-		"netns add " + name,
+	return ip(ctx,
+		"netns add "+name,
 		fmt.Sprintf("link add %s type veth peer name eth0 netns %s", port, name),
 		fmt.Sprintf("link set %s master %s up", port, Bridge),
 		fmt.Sprintf("-n %s link set lo up", name),
 		fmt.Sprintf("-n %s address add %s/%d dev eth0", name, address, Subnet.Bits()),
 		fmt.Sprintf("-n %s link set eth0 up", name),
-	} {
-		if out, err := exec.CommandContext(ctx, "ip", strings.Fields(line)...).CombinedOutput(); err != nil {
-			return fmt.Errorf("ip %s: %w: %s", line, err, out)
-		}
-	}
-	return nil
+	)
 }
 
 // probe is nil if the pod's answer is what the probe waits for.

@@ -288,10 +288,10 @@ func (m *Management) endpoints() (netip.Prefix, error) {
 	switch nth := net.ParseIP(m.options.Address).To4()[3]; {
 	case nth == 1:
 		return netip.PrefixFrom(netip.AddrFrom4(first), 27), nil
-	case nth < 1 || nth > 15:
-		return netip.Prefix{}, fmt.Errorf("an environment has endpoints for 15 management clusters, and none for the one at %s", m.options.Address)
+	case nth < 1 || nth > 31:
+		return netip.Prefix{}, fmt.Errorf("an environment has endpoints for 31 management clusters, and none for the one at %s", m.options.Address)
 	default:
-		first[3] = 16 * nth
+		first[2], first[3] = first[2]+nth/16, nth%16*16
 		return netip.PrefixFrom(netip.AddrFrom4(first), 28), nil
 	}
 }

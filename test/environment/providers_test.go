@@ -10,7 +10,7 @@ import (
 
 func TestManagement_SharesNoEndpointWithAnother(t *testing.T) {
 	var taken []netip.Prefix
-	for nth := 1; nth <= 8; nth++ {
+	for nth := 1; nth <= 31; nth++ {
 		m := &Management{options: ManagementOptions{Address: "127.0.0." + strconv.Itoa(nth)}}
 		endpoints, err := m.endpoints()
 		require.NoError(t, err)
@@ -20,7 +20,7 @@ func TestManagement_SharesNoEndpointWithAnother(t *testing.T) {
 		}
 		taken = append(taken, endpoints)
 	}
-	for _, nth := range []string{"0", "9", "255"} {
+	for _, nth := range []string{"0", "32", "255"} {
 		m := &Management{options: ManagementOptions{Address: "127.0.0." + nth}}
 		_, err := m.endpoints()
 		require.ErrorContains(t, err, m.options.Address)

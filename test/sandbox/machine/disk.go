@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/capk3s/capk3s/test/sandbox/cri"
 	"github.com/capk3s/capk3s/test/sandbox/guest"
 	"github.com/capk3s/capk3s/test/sandbox/release"
 )
@@ -122,7 +123,7 @@ func (m *Machine) makeDisk(userData []byte) error {
 		}
 	}
 	if m.record.Pods {
-		if err := m.writeSysctls(); err != nil {
+		if err := cri.WriteSysctls(m.sysctlDir()); err != nil {
 			return err
 		}
 	}

@@ -65,13 +65,19 @@ func (p *Proxy) Close() {
 
 // SetBackends replaces the backends, host:port each. Connections to those that
 // are gone are closed.
-func (p *Proxy) SetBackends(addresses []string) {
+func (p *Proxy) SetBackends(addresses []string) { p.replace(addresses, (*backend).closeAll) }
+
+// Redirect replaces the backends for new connections only. Established connections stay open.
+func (p *Proxy) Redirect(addresses []string) { p.replace(addresses, func(*backend) {}) }
+
+// replace replaces the backends, and calls removed for each one that is not among the addresses.
+func (p *Proxy) replace(addresses []string, removed func(*backend)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for address, b := range p.backends {
 		if !slices.Contains(addresses, address) {
 			b.cancel()
-			b.closeAll()
+			removed(b)
 			delete(p.backends, address)
 		}
 	}
@@ -140,6 +146,8 @@ func (p *Proxy) accept(ctx context.Context) {
 // serve connects a client to the first backend that takes it.
 func (p *Proxy) serve(ctx context.Context, client net.Conn) {
 	defer client.Close()
+	// After Redirect, a connection may belong to no backend.
+	defer context.AfterFunc(ctx, func() { client.Close() })()
 	for _, b := range p.candidates() {
 		server, err := dial(ctx, b.address)
 		if err != nil {

@@ -1,0 +1,104 @@
+package environment
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/capk3s/capk3s/test/programs"
+	"github.com/capk3s/capk3s/test/sandbox/cri"
+	"github.com/capk3s/capk3s/test/sandbox/release"
+)
+
+// BusyBoxImage is an image with BusyBox that every node has. Its entrypoint sleeps.
+const BusyBoxImage = cri.PauseImage
+
+// The layers that all nodes and versions share. Each digest is computed once.
+var (
+	busyBoxLayer = sync.OnceValues(func() (*cri.Layer, error) {
+		cache, err := programs.CacheDir()
+		if err != nil {
+			return nil, err
+		}
+		return cri.BusyBoxLayer(filepath.Join(cache, podsDir, "runtime/busybox"))
+	})
+	emulatorLayer = sync.OnceValues(func() (*cri.Layer, error) {
+		var entries []cri.Entry
+		for _, binary := range []struct{ name, program string }{
+			{"k3s", "k3s-emulator"}, {"kube-apiserver", "kube-apiserver"}, {"kubectl", "kubectl"},
+		} {
+			path, err := programs.Find(binary.program)
+			if err != nil {
+				return nil, err
+			}
+			entries = append(entries, cri.Entry{Name: "bin/" + binary.name, Source: path})
+		}
+		return cri.NewLayer(entries...)
+	})
+)
+
+// Publish gives the node the image docker.io/rancher/k3s of a version, such as v1.36.3+k3s1. It is idempotent and safe for
+// concurrent use. A pod with any other version fails to pull its image.
+func (h *Hosting) Publish(version string) error {
+	busybox, busyboxErr := busyBoxLayer()
+	emulator, emulatorErr := emulatorLayer()
+	versionFile, versionErr := cri.NewLayer(cri.Entry{Name: "usr/local/share/k3s/version", Content: []byte(version + "\n")})
+	if err := errors.Join(busyboxErr, emulatorErr, versionErr); err != nil {
+		return fmt.Errorf("building the image of K3s %s: %w", version, err)
+	}
+	// The entrypoint, the command and the volumes are those of K3s' package/Dockerfile.
+	return h.importImage(context.Background(), "docker.io/rancher/k3s:"+strings.ReplaceAll(version, "+", "-"), cri.Image{
+		Entrypoint: []string{"/bin/k3s"}, Cmd: []string{"agent"},
+		Volumes: []string{"/var/lib/kubelet", "/var/lib/rancher/k3s", "/var/lib/cni", "/var/log"},
+		Env:     []string{release.VersionVariable + "=" + version},
+		Layers:  []*cri.Layer{busybox, emulator, versionFile},
+	})
+}
+
+func (h *Hosting) importPause(ctx context.Context) error {
+	busybox, err := busyBoxLayer()
+	if err != nil {
+		return err
+	}
+	return h.importImage(ctx, cri.PauseImage, cri.Pause(busybox))
+}
+
+// importImage imports and unpacks an image, unless the node has one of that name.
+func (h *Hosting) importImage(ctx context.Context, name string, image cri.Image) error {
+	h.imagesMu.Lock()
+	defer h.imagesMu.Unlock()
+	if slices.Contains(h.imported, name) {
+		return nil
+	}
+	reader, writer := io.Pipe()
+	defer reader.Close()
+	unpacked := h.unpacked
+	go func() { writer.CloseWithError(image.Export(writer, name, unpacked...)) }()
+	if err := h.ctr(ctx, reader, "images", "import", "--snapshotter", h.containerd().Snapshotter, "-"); err != nil {
+		return fmt.Errorf("importing %s: %w", name, err)
+	}
+	// Containers need only the unpacked layers. Deleting the archives halves the memory that the image takes.
+	remove := []string{"content", "remove"}
+	for _, layer := range image.Layers {
+		remove = append(remove, layer.Digest())
+	}
+	h.imported, h.unpacked = append(h.imported, name), slices.Concat(unpacked, image.Layers)
+	return h.ctr(ctx, nil, remove...)
+}
+
+// ctr runs containerd's client in the namespace that the kubelet uses.
+func (h *Hosting) ctr(ctx context.Context, stdin io.Reader, args ...string) error {
+	cmd := exec.CommandContext(ctx, filepath.Join(h.management.Host.PodsDir, "runtime/ctr"),
+		append([]string{"--address", h.nodePath(h.containerd().Socket()), "--namespace", "k8s.io"}, args...)...)
+	cmd.Stdin = stdin
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("ctr %s: %w: %s", strings.Join(args, " "), err, out)
+	}
+	return nil
+}
