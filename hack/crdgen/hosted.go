@@ -84,7 +84,7 @@ func hostedKeyMessage(key k3s.Key) string {
 		return fmt.Sprintf("use %s instead of %s", key.Owner, name)
 	case strings.HasPrefix(name, "etcd-"):
 		why = noEtcd
-	case strings.HasPrefix(name, "apiserver-"):
+	case strings.HasPrefix(name, "apiserver-") || name == "supervisor-port":
 		why = noListen
 	case name == "data-dir" || name == "write-kubeconfig":
 		why = podManaged

@@ -98,7 +98,7 @@ spec:
                 description: |-
                   controlPlaneEndpoint is the address at which workers and the management cluster reach the servers. Its port is also the
                   Services' port. If it is unset, the operator sets it to the Service's address. Prefer a DNS name, because a restored or moved
-                  Service may get a different address. It is immutable once a server has been ready.
+                  Service may get a different address. It is immutable once the control plane is initialized.
                 minProperties: 1
                 properties:
                   host:
@@ -1225,8 +1225,8 @@ spec:
                       supervisor-port:
                         type: integer
                         x-kubernetes-validations:
-                        - message: 'remove supervisor-port: the supervisor uses the
-                            port of kube-apiserver, serverConfig.httpsListenPort'
+                        - message: 'remove supervisor-port: hosted servers always
+                            listen on port 6443; set the Services'' port in controlPlaneEndpoint'
                           rule: "false"
                       system-default-registry:
                         maxLength: 4096
@@ -1439,10 +1439,10 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: each entry must be an IP address, because kube-apiserver
-                        cannot advertise a host name; put a name in controlPlaneEndpoint
-                        instead
-                      rule: self.all(a, isIP(a))
+                    - message: each entry must be an IP address that workers can reach,
+                        because kube-apiserver cannot advertise a host name or a loopback
+                        address; put a name in controlPlaneEndpoint instead
+                      rule: self.all(a, isIP(a) && ip(a).isGlobalUnicast())
                     - message: each server needs a different address, because a worker
                         opens one tunnel per address; remove the duplicates
                       rule: self.all(a, self.exists_one(b, a == b))
@@ -1462,9 +1462,9 @@ spec:
                     maxProperties: 32
                     type: object
                   nodePort:
-                    description: nodePort is the port on the management cluster's
-                      Nodes if type is NodePort. It is immutable once a server has
-                      been ready.
+                    description: |-
+                      nodePort is the port on the management cluster's Nodes if type is NodePort. It is immutable once the control plane is
+                      initialized.
                     format: int32
                     maximum: 65535
                     minimum: 1
@@ -1472,7 +1472,7 @@ spec:
                   type:
                     description: |-
                       type is the type of the Services. ClusterIP works only for workers inside the management cluster's network, such as KubeVirt
-                      virtual machines. It is immutable once a server has been ready. Defaults to LoadBalancer.
+                      virtual machines. It is immutable once the control plane is initialized. Defaults to LoadBalancer.
                     enum:
                     - LoadBalancer
                     - NodePort
@@ -1757,23 +1757,25 @@ spec:
         - fieldPath: .spec.controlPlaneEndpoint
           message: controlPlaneEndpoint is immutable, because workers are configured
             with the endpoint. Restore the previous value, or create a new cluster
-          rule: '!(has(self.status) && has(self.status.version)) || !has(self.spec.controlPlaneEndpoint)
-            || !has(oldSelf.spec.controlPlaneEndpoint) || self.spec.controlPlaneEndpoint
-            == oldSelf.spec.controlPlaneEndpoint'
+          rule: '!(has(self.status) && has(self.status.initialization) && has(self.status.initialization.controlPlaneInitialized))
+            || !has(self.spec.controlPlaneEndpoint) || !has(oldSelf.spec.controlPlaneEndpoint)
+            || self.spec.controlPlaneEndpoint == oldSelf.spec.controlPlaneEndpoint'
         - fieldPath: .spec.service.type
           message: service.type is immutable, because workers are configured with
             the endpoint. Restore the previous value, or create a new cluster
-          rule: '!(has(self.status) && has(self.status.version)) || ((has(self.spec)
-            && has(self.spec.service) && has(self.spec.service.type)) ? self.spec.service.type
-            : ''LoadBalancer'') == ((has(oldSelf.spec) && has(oldSelf.spec.service)
-            && has(oldSelf.spec.service.type)) ? oldSelf.spec.service.type : ''LoadBalancer'')'
+          rule: '!(has(self.status) && has(self.status.initialization) && has(self.status.initialization.controlPlaneInitialized))
+            || ((has(self.spec) && has(self.spec.service) && has(self.spec.service.type))
+            ? self.spec.service.type : ''LoadBalancer'') == ((has(oldSelf.spec) &&
+            has(oldSelf.spec.service) && has(oldSelf.spec.service.type)) ? oldSelf.spec.service.type
+            : ''LoadBalancer'')'
         - fieldPath: .spec.service.nodePort
           message: service.nodePort is immutable, because workers are configured with
             the endpoint. Restore the previous value, or create a new cluster
-          rule: '!(has(self.status) && has(self.status.version)) || ((has(self.spec)
-            && has(self.spec.service) && has(self.spec.service.nodePort)) ? self.spec.service.nodePort
-            : 0) == ((has(oldSelf.spec) && has(oldSelf.spec.service) && has(oldSelf.spec.service.nodePort))
-            ? oldSelf.spec.service.nodePort : 0)'
+          rule: '!(has(self.status) && has(self.status.initialization) && has(self.status.initialization.controlPlaneInitialized))
+            || ((has(self.spec) && has(self.spec.service) && has(self.spec.service.nodePort))
+            ? self.spec.service.nodePort : 0) == ((has(oldSelf.spec) && has(oldSelf.spec.service)
+            && has(oldSelf.spec.service.nodePort)) ? oldSelf.spec.service.nodePort
+            : 0)'
         - fieldPath: .spec.storage.storageClassName
           message: storage.storageClassName is immutable, because it applies only
             when the claim is created. Restore the previous value

@@ -91,7 +91,7 @@ spec:
                         description: |-
                           controlPlaneEndpoint is the address at which workers and the management cluster reach the servers. Its port is also the
                           Services' port. If it is unset, the operator sets it to the Service's address. Prefer a DNS name, because a restored or moved
-                          Service may get a different address. It is immutable once a server has been ready.
+                          Service may get a different address. It is immutable once the control plane is initialized.
                         minProperties: 1
                         properties:
                           host:
@@ -1256,8 +1256,9 @@ spec:
                               supervisor-port:
                                 type: integer
                                 x-kubernetes-validations:
-                                - message: 'remove supervisor-port: the supervisor
-                                    uses the port of kube-apiserver, serverConfig.httpsListenPort'
+                                - message: 'remove supervisor-port: hosted servers
+                                    always listen on port 6443; set the Services''
+                                    port in controlPlaneEndpoint'
                                   rule: "false"
                               system-default-registry:
                                 maxLength: 4096
@@ -1481,10 +1482,11 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                             x-kubernetes-validations:
-                            - message: each entry must be an IP address, because kube-apiserver
-                                cannot advertise a host name; put a name in controlPlaneEndpoint
+                            - message: each entry must be an IP address that workers
+                                can reach, because kube-apiserver cannot advertise
+                                a host name or a loopback address; put a name in controlPlaneEndpoint
                                 instead
-                              rule: self.all(a, isIP(a))
+                              rule: self.all(a, isIP(a) && ip(a).isGlobalUnicast())
                             - message: each server needs a different address, because
                                 a worker opens one tunnel per address; remove the
                                 duplicates
@@ -1506,9 +1508,9 @@ spec:
                             maxProperties: 32
                             type: object
                           nodePort:
-                            description: nodePort is the port on the management cluster's
-                              Nodes if type is NodePort. It is immutable once a server
-                              has been ready.
+                            description: |-
+                              nodePort is the port on the management cluster's Nodes if type is NodePort. It is immutable once the control plane is
+                              initialized.
                             format: int32
                             maximum: 65535
                             minimum: 1
@@ -1516,7 +1518,7 @@ spec:
                           type:
                             description: |-
                               type is the type of the Services. ClusterIP works only for workers inside the management cluster's network, such as KubeVirt
-                              virtual machines. It is immutable once a server has been ready. Defaults to LoadBalancer.
+                              virtual machines. It is immutable once the control plane is initialized. Defaults to LoadBalancer.
                             enum:
                             - LoadBalancer
                             - NodePort

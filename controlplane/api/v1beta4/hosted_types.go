@@ -112,7 +112,7 @@ type HostedServiceSpec struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=9
 	// +kubebuilder:validation:items:MaxLength=45
-	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a))",message="each entry must be an IP address, because kube-apiserver cannot advertise a host name; put a name in controlPlaneEndpoint instead"
+	// +kubebuilder:validation:XValidation:rule="self.all(a, isIP(a) && ip(a).isGlobalUnicast())",message="each entry must be an IP address that workers can reach, because kube-apiserver cannot advertise a host name or a loopback address; put a name in controlPlaneEndpoint instead"
 	// +kubebuilder:validation:XValidation:rule="self.all(a, self.exists_one(b, a == b))",message="each server needs a different address, because a worker opens one tunnel per address; remove the duplicates"
 	AdvertiseAddresses []string `json:"advertiseAddresses,omitempty"`
 }

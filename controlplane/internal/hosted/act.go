@@ -2,13 +2,17 @@ package hosted
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
@@ -95,12 +99,19 @@ func saveRecord(ctx context.Context, s *scope, p *plan) (err error) {
 	return nil
 }
 
-// apply writes an object with server-side apply, unless the live object, which may be nil, already has the desired fields.
+// isApplied reports whether the fields that the controller has applied to an object, which may be nil, are the desired ones.
+func isApplied[T any, C runtime.ApplyConfiguration](live *T, desired C, extract func(*T, string) (C, error)) bool {
+	if live == nil {
+		return false
+	}
+	applied, err := extract(live, fieldManager)
+	return err == nil && equality.Semantic.DeepEqual(applied, desired)
+}
+
+// apply writes an object with server-side apply, unless it already has the desired fields.
 func apply[T any, C runtime.ApplyConfiguration](ctx context.Context, c client.Client, live *T, desired C, extract func(*T, string) (C, error)) error {
-	if live != nil {
-		if applied, err := extract(live, fieldManager); err == nil && equality.Semantic.DeepEqual(applied, desired) {
-			return nil
-		}
+	if isApplied(live, desired, extract) {
+		return nil
 	}
 	return c.Apply(ctx, desired, client.FieldOwner(fieldManager), client.ForceOwnership)
 }
@@ -131,8 +142,28 @@ func (r *Reconciler) applyServers(ctx context.Context, s *scope, want *servers) 
 		}
 	}
 	return errors.Join(
-		apply(ctx, r.Client, s.statefulSet, s.desiredStatefulSet(want, &r.PodOptions), appsv1ac.ExtractStatefulSet),
+		r.applyStatefulSet(ctx, s.statefulSet, s.desiredStatefulSet(want, &r.PodOptions)),
 		apply(ctx, r.Client, s.budget, s.desiredBudget(), policyv1ac.ExtractPodDisruptionBudget))
+}
+
+// applyStatefulSet first replaces the whole Pod template. Server-side apply alone would keep the fields that a different client
+// owns too, as a restore tool does, such as the volume with the CAs or the UID of a lost cluster.
+func (r *Reconciler) applyStatefulSet(ctx context.Context, live *appsv1.StatefulSet, desired *appsv1ac.StatefulSetApplyConfiguration) error {
+	if isApplied(live, desired, appsv1ac.ExtractStatefulSet) {
+		return nil
+	}
+	if live != nil {
+		template, err := json.Marshal(desired.Spec.Template)
+		if err != nil {
+			return err
+		}
+		patch := fmt.Appendf(nil, `[{"op":"replace","path":"/spec/template","value":%s},{"op":"replace","path":"/spec/replicas","value":%d}]`,
+			template, *desired.Spec.Replicas)
+		if err := r.Client.Patch(ctx, live.DeepCopy(), client.RawPatch(types.JSONPatchType, patch)); client.IgnoreNotFound(err) != nil {
+			return err
+		}
+	}
+	return r.Client.Apply(ctx, desired, client.FieldOwner(fieldManager), client.ForceOwnership)
 }
 
 // scaleDown lowers the replicas of a StatefulSet that cannot be applied, because a restore begins with stopping the servers.
@@ -145,20 +176,19 @@ func (r *Reconciler) scaleDown(ctx context.Context, s *scope) error {
 	return r.Client.Patch(ctx, scaled, client.MergeFrom(s.statefulSet))
 }
 
-// restart deletes the planned Pod. Before it stops a server that serves requests, it confirms with the API server that the other
-// servers are ready and that the claim is not being deleted.
+// restart deletes the planned Pod. It first confirms with the API server that the claim is not being deleted, and that the other
+// servers are ready if this one serves requests.
 func (r *Reconciler) restart(ctx context.Context, s *scope, p *plan) error {
 	if p.restart == nil {
 		return nil
 	}
-	if p.restart.ready() && !p.restart.seeds() {
-		live, err := r.readLive(ctx, s)
-		if err != nil {
-			return err
-		}
-		if !allReady(live.pods, int(p.servers.replicas)) || live.claimDeleting() != nil {
-			return errStale
-		}
+	live, err := r.readLive(ctx, s)
+	if err != nil {
+		return err
+	}
+	serves := slices.ContainsFunc(live.pods, func(pod server) bool { return pod.UID == p.restart.UID && pod.ready() && !pod.seeds() })
+	if live.claimDeleting() != nil || serves && !allReady(live.pods, int(p.servers.replicas)) {
+		return errStale
 	}
 	if err := r.delete(ctx, p.restart.Pod); err != nil {
 		return err

@@ -98,10 +98,9 @@ type scope struct {
 	credentials credentials.Result
 	config      serverConfig
 
-	// servedUID is the UID of kube-system, as a server with the cluster's CAs returned it at the endpoint. If it is empty,
-	// unreachable gives the cause.
-	servedUID   types.UID
-	unreachable error
+	// servedUID is the UID of kube-system, as a server with the cluster's CAs returned it at the endpoint. It is empty if no such
+	// server responded.
+	servedUID types.UID
 
 	// uploadFailure is the last failed upload of new CAs. It is set only until the next attempt is due.
 	uploadFailure *refusal.Error

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -91,12 +92,16 @@ func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope) error {
 
 // observe asks a server at the endpoint for the cluster's UID. It sends no request unless a Pod is ready.
 func (s *scope) observe(ctx context.Context) {
-	if s.unreachable = errNoServerReady; !s.anyReady() {
+	if !s.anyReady() {
 		return
 	}
 	supervisor, err := s.memory.credentials.Supervisor(s.withEndpoint(), s.credentials.Certificates, s.record, s.now)
-	if s.unreachable = err; err == nil {
-		s.servedUID, s.unreachable = supervisor.ClusterUID(ctx)
+	if err == nil {
+		s.servedUID, err = supervisor.ClusterUID(ctx)
+	}
+	if err != nil {
+		// The error stays out of the conditions, because its text can vary, and each new message causes a status write.
+		ctrl.LoggerFrom(ctx).Info("Failed to reach a server at the control plane endpoint", "cause", err.Error())
 	}
 }
 

@@ -61,8 +61,9 @@ func (r *Reconciler) readLive(ctx context.Context, s *scope) (*facts, error) {
 
 // state returns the initialization state. A hosted cluster is never in the phases Restoring and Lost.
 func (f *facts) state() initialization.State {
+	stopped := len(f.pods) == 0 && (f.replicas() == 0 || f.mayBeEmpty() && f.statefulSet == nil)
 	switch evidence := f.evidence(); {
-	case f.reinitAllowed() && (f.dataLost() != nil || evidence != "" && f.replicas() == 0 && len(f.pods) == 0):
+	case f.reinitAllowed() && (f.dataLost() != nil || stopped):
 		return initialization.State{Phase: initialization.NotStarted}
 	case evidence != "":
 		return initialization.State{Phase: initialization.Served, Reason: evidence}
@@ -118,16 +119,20 @@ func (f *facts) dataLost() *refusal.Error {
 
 func dataLostError(cause string) *refusal.Error {
 	return refusal.New(controlplanev1.DataLostReason, "The cluster's data is lost: %s. No empty cluster is started, because its workers would stop "+
-		"all Pods. Set spec.replicas to 0, restore the data from a backup, and scale up again. As a last resort, empty the datastore and set "+
-		"the annotation %s=true to initialize a new cluster. See docs/hosted.md", cause, controlplanev1.AllowInitAnnotation)
+		"all Pods. Set spec.replicas to 0, restore the data from a backup, and scale up again. As a last resort, set spec.replicas to 0, "+
+		"empty the datastore, and set the annotation %s=true to initialize a new cluster. See docs/hosted.md", cause, controlplanev1.AllowInitAnnotation)
 }
 
 // network returns the network settings that the servers inherit from the Cluster. They are frozen by the first record.
 func (f *facts) network() clusternetwork.Network {
-	if f.record.Time.IsZero() {
-		return clusternetwork.OfCluster(f.cluster)
+	switch status := &f.controlPlane.Status; {
+	case !f.record.Time.IsZero():
+		return f.record.Network
+	case status.Version != "":
+		// The record was lost after a server had run.
+		return status.InheritedNetwork
 	}
-	return f.record.Network
+	return clusternetwork.OfCluster(f.cluster)
 }
 
 // nextRecord returns the initialization record with the facts that this reconcile has observed.

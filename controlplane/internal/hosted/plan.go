@@ -106,18 +106,22 @@ func (c *serverConfig) invalid() *refusal.Error {
 
 // claimDeleting fails if a restart would complete the deletion of the claim.
 func (f *facts) claimDeleting() *refusal.Error {
-	if f.claim == nil || f.claim.DeletionTimestamp.IsZero() || !f.anyReady() {
+	holdsData := func(pod server) bool {
+		return pod.Spec.NodeName != "" && !pod.deleting() && !pod.seeds() && (pod.ready() || !pod.refusedDatastore())
+	}
+	if f.claim == nil || f.claim.DeletionTimestamp.IsZero() || !slices.ContainsFunc(f.pods, holdsData) {
 		return nil
 	}
-	return refusal.New(controlplanev1.ClaimDeletingReason, "PersistentVolumeClaim %s is being deleted, so the cluster's data will be lost when the "+
-		"server stops. The operator does not stop it. Set the reclaim policy of PersistentVolume %s to Retain now, then see docs/hosted.md",
+	return refusal.New(controlplanev1.ClaimDeletingReason, "PersistentVolumeClaim %s is being deleted, so the cluster's data will be lost with the "+
+		"server's Pod. The operator does not restart it. Set the reclaim policy of PersistentVolume %s to Retain now, then see docs/hosted.md",
 		f.claim.Name, f.claim.Spec.VolumeName)
 }
 
 // lacksCredentials fails if the servers need a token or CAs that are not available. Only the seeding server needs the CAs. But
 // running servers are left alone until a lost record has their fingerprints again, which are part of the revision.
 func (s *scope) lacksCredentials(p *plan, started, seeds bool) *refusal.Error {
-	if started && s.config.token != nil && (!seeds || p.seed != nil) && (len(p.record.Certificates) > 0 || !s.anyReady()) {
+	running := slices.ContainsFunc(s.pods, func(pod server) bool { return pod.ready() && !pod.seeds() })
+	if started && s.config.token != nil && (!seeds || p.seed != nil) && (len(p.record.Certificates) > 0 || !running) {
 		return nil
 	}
 	return refusal.Wait(controlplanev1.WaitingForCredentialsReason, "Waiting for the token and the CAs. See the %s and %s conditions",

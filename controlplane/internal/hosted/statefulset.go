@@ -101,17 +101,20 @@ func (f *facts) desiredStatefulSet(want *servers, options *PodOptions) *appsv1ac
 		mount("/data", corev1ac.Volume().WithName("data").WithPersistentVolumeClaim(
 			corev1ac.PersistentVolumeClaimVolumeSource().WithClaimName(hostedserver.ClaimName(f.name()))))
 	}
+	labels := f.labels()
 	if want.seed != nil {
+		// Restored from a backup, such a Pod would start a second cluster with the same CAs.
+		labels["velero.io/exclude-from-backup"] = "true"
 		seed := corev1ac.SecretVolumeSource().WithSecretName(hostedserver.SeedSecretName(f.cluster.Name)).WithDefaultMode(secretMode)
 		for _, key := range slices.Sorted(maps.Keys(want.seed)) {
 			seed.WithItems(corev1ac.KeyToPath().WithKey(key).WithPath(seedPath(key)))
 		}
 		mount("/seed", corev1ac.Volume().WithName("seed").WithSecret(seed))
 	}
-	template := corev1ac.PodTemplateSpec().WithLabels(f.labels()).WithSpec(pod.WithContainers(container)).WithAnnotations(map[string]string{
+	template := corev1ac.PodTemplateSpec().WithLabels(labels).WithSpec(pod.WithContainers(container)).WithAnnotations(map[string]string{
 		controlplanev1.RevisionAnnotation: want.revision, "backup.velero.io/backup-volumes-excludes": strings.Join(scratch, ","),
 	})
-	return appsv1ac.StatefulSet(f.name(), f.cluster.Namespace).WithLabels(f.labels()).WithOwnerReferences(f.ownerReference()).
+	return appsv1ac.StatefulSet(f.name(), f.cluster.Namespace).WithLabels(labels).WithOwnerReferences(f.ownerReference()).
 		WithSpec(appsv1ac.StatefulSetSpec().WithReplicas(want.replicas).WithServiceName(f.name()).WithSelector(f.selector()).WithTemplate(template).
 			WithPodManagementPolicy(appsv1.ParallelPodManagement).
 			WithUpdateStrategy(appsv1ac.StatefulSetUpdateStrategy().WithType(appsv1.OnDeleteStatefulSetStrategyType)))
@@ -152,7 +155,6 @@ func (f *facts) container(want *servers, options *PodOptions) *corev1ac.Containe
 		WithLivenessProbe(probe(10, 1, "sh", "-c", liveScript).WithTerminationGracePeriodSeconds(1).WithTimeoutSeconds(60)).
 		WithEnv(corev1ac.EnvVar().WithName("POD_NAME").WithValueFrom(
 			corev1ac.EnvVarSource().WithFieldRef(corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.name"))))
-	// SEED is always set, because server-side apply cannot remove a field once a restore has dropped the managed fields.
 	variables := map[string]string{
 		"HOME": path.Dir(kubeconfigPath), versionVariable: f.spec().Version, addressesVariable: strings.Join(want.addresses, " "),
 		seedVariable: strconv.FormatBool(want.seed != nil), clusterUIDVariable: string(want.clusterUID),

@@ -166,8 +166,9 @@ func (s *scope) unavailable(waiting string) *refusal.Error {
 			controlplanev1.TokenAvailableCondition, controlplanev1.CertificatesAvailableCondition)
 	case s.servedUID == "":
 		ip, hostname := s.addressOf(s.name())
-		return refusal.Wait(controlplanev1.ConnectionDownReason, "Waiting for a server to respond at the endpoint: %v. If this persists, check that %s "+
-			"routes to Service %s", s.unreachable, k3s.EndpointOf(s.withEndpoint()), strings.TrimSpace(s.name()+" "+cmp.Or(hostname, ip)))
+		return refusal.Wait(controlplanev1.ConnectionDownReason, "Waiting for a server with this cluster's CAs to respond at %s. If this persists, "+
+			"check that this endpoint routes to Service %s, whose address is %s. The operator's log has the error",
+			k3s.EndpointOf(s.withEndpoint()), s.name(), cmp.Or(hostname, ip, "unknown"))
 	case !s.record.Served:
 		return refusal.Wait(clusterv1.NotAvailableReason, "Waiting for the first server to restart, which proves that its data is kept")
 	}
