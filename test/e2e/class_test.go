@@ -21,7 +21,13 @@ import (
 // The control plane and the MachineDeployment get the name of the Cluster.
 func clusterClass(t testing.TB, namespace string) []*unstructured.Unstructured {
 	t.Helper()
-	released, err := os.ReadFile(filepath.Join(checkout.Root(), "config", "templates", "clusterclass-k3s-docker.yaml"))
+	return sandboxClass(t, namespace, "k3s-docker")
+}
+
+// sandboxClass is clusterClass for any of the released classes for docker.
+func sandboxClass(t testing.TB, namespace, name string) []*unstructured.Unstructured {
+	t.Helper()
+	released, err := os.ReadFile(filepath.Join(checkout.Root(), "config", "templates", "clusterclass-"+name+".yaml"))
 	require.NoError(t, err)
 	sandbox := strings.NewReplacer(
 		"DevCluster", "SandboxCluster", "DevMachine", "SandboxMachine", "spec/backend/docker", "spec",
@@ -39,12 +45,18 @@ func clusterClass(t testing.TB, namespace string) []*unstructured.Unstructured {
 		kubelet := []any{"provider-id={{ ds.meta_data.provider_id }}"}
 		switch object.GetKind() {
 		case "ClusterClass":
-			dropNamed(t, object, "serverMachines", "spec", "patches")
+			if !strings.HasSuffix(name, "-hosted") {
+				dropNamed(t, object, "serverMachines", "spec", "patches")
+			}
 			dropNamed(t, object, "workerMachines", "spec", "patches")
 			dropNamed(t, object, "nodeImage", "spec", "variables")
 			nameAfterCluster(t, object)
 		case "SandboxClusterTemplate", "SandboxMachineTemplate":
-			set(map[string]any{}, "spec", "template", "spec")
+			spec := map[string]any{}
+			if endpoint, found, _ := unstructured.NestedMap(object.Object, "spec", "template", "spec", "controlPlaneEndpoint"); found {
+				spec["controlPlaneEndpoint"] = endpoint
+			}
+			set(spec, "spec", "template", "spec")
 		case "KThreesControlPlaneTemplate":
 			set(kubelet, "spec", "template", "spec", "kthreesConfigSpec", "agentConfig", "kubeletArgs")
 		case "KThreesConfigTemplate":

@@ -54,6 +54,8 @@ type cluster struct {
 	image string
 	// external says that the servers have a datastore outside, and no etcd members.
 	external bool
+	// hosted says that the control plane is a KThreesHostedControlPlane.
+	hosted bool
 	// pods gives every machine a real kubelet and container runtime. It must be set before the Cluster is created.
 	pods     bool
 	workload *environment.Workload
@@ -370,6 +372,10 @@ func (c *cluster) requireSecretsKept(token []byte) {
 
 // dump logs the objects of the cluster for whoever reads a failure, and the consoles of the machines that have no Node.
 func (c *cluster) dump() {
+	if c.hosted {
+		(&hostedCluster{cluster: c}).dump()
+		return
+	}
 	out, err := c.at.Kubectl(context.Background(), "get", "-n", c.namespace, "cluster,kthreescontrolplane,machine,kthreesconfig,events,"+c.infrastructureKinds(), "-o", "wide")
 	c.t.Logf("%s\n%v", out, err)
 	for _, m := range c.machines() {

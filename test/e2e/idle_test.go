@@ -3,14 +3,11 @@
 package e2e
 
 import (
-	"bufio"
-	"bytes"
 	"context"
 	"fmt"
 	"maps"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -92,27 +89,6 @@ func (c *cluster) awaitReconcile() {
 		}
 		return nil
 	})
-}
-
-// metric reads one of the control plane provider's metrics, or with the begin of its labels some of its series: their
-// sum; 0 when it has no value yet.
-func (c *cluster) metric(name string) float64 {
-	c.t.Helper()
-	metrics, err := c.at.Metrics(context.Background(), c.at.ControlPlane)
-	require.NoError(c.t, err)
-	sum, found := 0.0, false
-	lines := bufio.NewScanner(bytes.NewReader(metrics))
-	for lines.Scan() {
-		series, value, ok := strings.Cut(lines.Text(), " ")
-		if !ok || (series != name && !strings.HasPrefix(series, name+"{") && !strings.HasPrefix(series, name+",")) {
-			continue
-		}
-		number, err := strconv.ParseFloat(value, 64)
-		require.NoError(c.t, err)
-		sum, found = sum+number, true
-	}
-	require.Truef(c.t, found, "the operator has a metric %s", name)
-	return sum
 }
 
 // operatorConnections are the operator's outgoing connections: local and remote address. Connections to its own

@@ -30,7 +30,7 @@ func realK3s() bool { return management.Host.K3sBinary != "" }
 func TestMain(m *testing.M) {
 	ctrl.SetLogger(logr.Discard())
 	// clusterctl reads these variables when it installs the operator.
-	for _, gate := range []string{"EXP_K3S_TOKEN_ROTATION", "EXP_K3S_IN_PLACE_UPDATES"} {
+	for _, gate := range []string{"EXP_K3S_TOKEN_ROTATION", "EXP_K3S_IN_PLACE_UPDATES", "EXP_K3S_HOSTED_CONTROL_PLANE"} {
 		if err := os.Setenv(gate, "true"); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)

@@ -3,9 +3,13 @@
 package e2e
 
 import (
+	"bufio"
+	"bytes"
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -43,4 +47,25 @@ func (c *cluster) operatorRequests(since time.Time, verbs ...string) []string {
 		}
 	}
 	return requests
+}
+
+// metric reads one of the control plane provider's metrics, or with the begin of its labels some of its series: their
+// sum; 0 when it has no value yet.
+func (c *cluster) metric(name string) float64 {
+	c.t.Helper()
+	metrics, err := c.at.Metrics(context.Background(), c.at.ControlPlane)
+	require.NoError(c.t, err)
+	sum, found := 0.0, false
+	lines := bufio.NewScanner(bytes.NewReader(metrics))
+	for lines.Scan() {
+		series, value, ok := strings.Cut(lines.Text(), " ")
+		if !ok || (series != name && !strings.HasPrefix(series, name+"{") && !strings.HasPrefix(series, name+",")) {
+			continue
+		}
+		number, err := strconv.ParseFloat(value, 64)
+		require.NoError(c.t, err)
+		sum, found = sum+number, true
+	}
+	require.Truef(c.t, found, "the operator has a metric %s", name)
+	return sum
 }
