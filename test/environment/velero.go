@@ -16,8 +16,8 @@ import (
 // veleroNamespace holds Velero's objects.
 const veleroNamespace = "velero"
 
-// veleroObjects are what an installation has besides the server. The folder of
-// backups is left to fill in. Its phase is there from the start, since a server
+// veleroObjects are what an installation has besides the server. The folders of
+// backups and snapshots are left to fill in. The former's phase is there from the start, since a server
 // that hasn't looked yet takes another minute to see what backups there are. The
 // Deployment, which the server looks up at the end of a restore, runs nothing.
 const veleroObjects = `apiVersion: v1
@@ -35,6 +35,13 @@ spec:
   backupSyncPeriod: 1s
 status: {phase: Available}
 ---
+apiVersion: velero.io/v1
+kind: VolumeSnapshotLocation
+metadata: {namespace: velero, name: default}
+spec:
+  provider: capk3s.io/folder
+  config: {snapshots: %q, volumes: %q}
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata: {namespace: velero, name: velero}
@@ -47,7 +54,7 @@ spec:
 `
 
 // StartVelero installs Velero and starts its server. All management clusters of
-// an environment keep their backups in one place.
+// an environment keep their backups and volume snapshots in one place.
 func (m *Management) StartVelero(ctx context.Context) (*Process, error) {
 	crds, err := manifest("velero/v*/crds.yaml")
 	if err != nil {
@@ -63,7 +70,8 @@ func (m *Management) StartVelero(ctx context.Context) (*Process, error) {
 	if err := writeFiles(folder, nil); err != nil {
 		return nil, err
 	}
-	if err := m.Apply(ctx, fmt.Appendf(nil, veleroObjects, folder)); err != nil {
+	objects := fmt.Appendf(nil, veleroObjects, folder, filepath.Join(m.env.Dir, "snapshots"), m.env.volumesDir())
+	if err := m.Apply(ctx, objects); err != nil {
 		return nil, err
 	}
 	plugin, err := programs.Find("velero-plugins/velero-plugin-folder")
