@@ -16,7 +16,7 @@ patches:
 # Drop the control plane CRDs, which the control plane provider installs.
 - target:
     kind: CustomResourceDefinition
-    name: kthreescontrolplane.*
+    name: kthrees(hosted)?controlplane.*
   patch: |
     apiVersion: apiextensions.k8s.io/v1
     kind: CustomResourceDefinition

@@ -23,8 +23,10 @@ patches:
     metadata:
       name: ignored
     $patch: delete
+# The hosted kinds have only one API version, so they need no conversion webhook.
 - target:
     kind: CustomResourceDefinition
+    name: kthreescontrolplane.*
   patch: |
     apiVersion: apiextensions.k8s.io/v1
     kind: CustomResourceDefinition

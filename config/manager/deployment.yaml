@@ -32,7 +32,7 @@ spec:
         - "--insecure-diagnostics=${CAPI_INSECURE_DIAGNOSTICS:=false}"
         - "--concurrency=${CAPK3S_CONCURRENCY:=10}"
         - "--v=${CAPK3S_LOG_LEVEL:=0}"
-        - "--feature-gates=MachinePool=${EXP_MACHINE_POOL:=true},MachineTaintPropagation=${EXP_MACHINE_TAINT_PROPAGATION:=false},TokenRotation=${EXP_K3S_TOKEN_ROTATION:=false},InPlaceUpdates=${EXP_K3S_IN_PLACE_UPDATES:=false}"
+        - "--feature-gates=MachinePool=${EXP_MACHINE_POOL:=true},MachineTaintPropagation=${EXP_MACHINE_TAINT_PROPAGATION:=false},TokenRotation=${EXP_K3S_TOKEN_ROTATION:=false},InPlaceUpdates=${EXP_K3S_IN_PLACE_UPDATES:=false},HostedControlPlane=${EXP_K3S_HOSTED_CONTROL_PLANE:=false}"
         env:
         - name: POD_NAMESPACE
           valueFrom:

@@ -2,6 +2,9 @@
 
 API := paths=./bootstrap/api/... paths=./controlplane/api/...
 SANDBOX_API := paths=./test/sandbox/api/...
+# The hosted controller has its own role, which only installations with its feature gate apply.
+HOSTED := controlplane/internal/hosted
+CONTROL_PLANE := controlplane/controllers $(filter-out $(HOSTED),$(wildcard controlplane/internal/*))
 
 .PHONY: generate
 generate: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Generate deepcopy code, CRDs, RBAC roles, templates, the reference pages and the version tables
@@ -12,8 +15,10 @@ generate: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Generate deepcopy code, CRDs, RBA
 	go run ./hack/templates
 	$(CONTROLLER_GEN) rbac:roleName=system-manager paths=./bootstrap/controllers/... paths=./bootstrap/internal/... \
 		output:rbac:artifacts:config=config/rbac/bootstrap
-	$(CONTROLLER_GEN) rbac:roleName=system-manager paths=./controlplane/controllers/... paths=./controlplane/internal/... \
+	$(CONTROLLER_GEN) rbac:roleName=system-manager $(CONTROL_PLANE:%=paths=./%/...) \
 		output:rbac:artifacts:config=config/rbac/controlplane
+	$(CONTROLLER_GEN) rbac:roleName=capi-k3s-hosted-control-plane paths=./$(HOSTED)/... \
+		output:rbac:artifacts:config=config/rbac/hosted
 	go run ./hack/versions
 	go run ./hack/reference
 	$(call api_reference,bootstrap,bootstrap)

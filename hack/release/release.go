@@ -17,6 +17,7 @@ const (
 const (
 	MonitoringFile = "monitoring.yaml"
 	Metal3RBACFile = "metal3-rbac.yaml"
+	HostedRBACFile = "hosted-control-plane-rbac.yaml"
 	SBOMFile       = "sbom.cdx.json"
 	ChecksumsFile  = "SHA256SUMS"
 )
@@ -48,6 +49,9 @@ func Build(o Options) (Files, error) {
 	if files[Metal3RBACFile], err = components("metal3", o); err != nil {
 		return nil, err
 	}
+	if files[HostedRBACFile], err = HostedRBAC(); err != nil {
+		return nil, err
+	}
 	if err := files.addTemplates(); err != nil {
 		return nil, err
 	}
@@ -76,6 +80,11 @@ func Repository(o Options) (Files, error) {
 		}
 	}
 	return files, nil
+}
+
+// HostedRBAC returns the role and the binding that the control plane provider needs for hosted control planes.
+func HostedRBAC() ([]byte, error) {
+	return components("hosted", Options{})
 }
 
 // WriteTo writes the files into a directory, which it creates if necessary.

@@ -23,9 +23,10 @@ import (
 // providers are the two sets of components that clusterctl installs.
 var providers = []struct {
 	file, label, namespace, controllers, group string
+	crds                                       int
 }{
-	{release.BootstrapComponents, "bootstrap-k3s", "capi-k3s-bootstrap-system", "--controllers=bootstrap", "bootstrap.cluster.x-k8s.io"},
-	{release.ControlPlaneComponents, "control-plane-k3s", "capi-k3s-control-plane-system", "--controllers=controlplane", "controlplane.cluster.x-k8s.io"},
+	{release.BootstrapComponents, "bootstrap-k3s", "capi-k3s-bootstrap-system", "--controllers=bootstrap", "bootstrap.cluster.x-k8s.io", 2},
+	{release.ControlPlaneComponents, "control-plane-k3s", "capi-k3s-control-plane-system", "--controllers=controlplane", "controlplane.cluster.x-k8s.io", 4},
 }
 
 func TestManifests_FollowTheContractOfClusterctl(t *testing.T) {
@@ -55,7 +56,7 @@ func TestManifests_FollowTheContractOfClusterctl(t *testing.T) {
 			}
 			assert.Equal(t, 1, kinds["Namespace"])
 			assert.Equal(t, 1, kinds["Deployment"])
-			assert.Equal(t, 2, kinds["CustomResourceDefinition"])
+			assert.Equal(t, provider.crds, kinds["CustomResourceDefinition"])
 		})
 	}
 }
@@ -129,6 +130,11 @@ func TestManifests_TheWebhookHasTheNamesOfClusterAPIK3s(t *testing.T) {
 				if obj.GetKind() != "CustomResourceDefinition" {
 					continue
 				}
+				if strings.HasPrefix(obj.GetName(), "kthreeshosted") { // These have one API version.
+					assert.NotContains(t, obj.Object["spec"], "conversion", obj.GetName())
+					assert.NotContains(t, obj.GetAnnotations(), "cert-manager.io/inject-ca-from", obj.GetName())
+					continue
+				}
 				assert.Equal(t, provider.namespace+"/"+prefix+"serving-cert", obj.GetAnnotations()["cert-manager.io/inject-ca-from"])
 				assert.Equal(t, map[string]any{"strategy": "Webhook", "webhook": map[string]any{
 					"conversionReviewVersions": []any{"v1"},
@@ -194,15 +200,17 @@ func TestManifests_HaveVariablesWithDefaults(t *testing.T) {
 				return deploymentOf(t, components(t, provider.file, variables)).Spec.Template.Spec.Containers[0].Args
 			}
 			assert.Subset(t, args(nil), []string{
-				"--concurrency=10", "--v=0", "--feature-gates=MachinePool=true,MachineTaintPropagation=false,TokenRotation=false,InPlaceUpdates=false",
+				"--concurrency=10", "--v=0",
+				"--feature-gates=MachinePool=true,MachineTaintPropagation=false,TokenRotation=false,InPlaceUpdates=false,HostedControlPlane=false",
 				"--diagnostics-address=:8443", "--insecure-diagnostics=false",
 			})
 			assert.Subset(t, args(map[string]string{
 				"CAPK3S_CONCURRENCY": "50", "CAPK3S_LOG_LEVEL": "5", "EXP_MACHINE_POOL": "false", "EXP_MACHINE_TAINT_PROPAGATION": "true",
 				"CAPI_DIAGNOSTICS_ADDRESS": "localhost:8080", "CAPI_INSECURE_DIAGNOSTICS": "true", "EXP_K3S_TOKEN_ROTATION": "true",
-				"EXP_K3S_IN_PLACE_UPDATES": "true",
+				"EXP_K3S_IN_PLACE_UPDATES": "true", "EXP_K3S_HOSTED_CONTROL_PLANE": "true",
 			}), []string{
-				"--concurrency=50", "--v=5", "--feature-gates=MachinePool=false,MachineTaintPropagation=true,TokenRotation=true,InPlaceUpdates=true",
+				"--concurrency=50", "--v=5",
+				"--feature-gates=MachinePool=false,MachineTaintPropagation=true,TokenRotation=true,InPlaceUpdates=true,HostedControlPlane=true",
 				"--diagnostics-address=localhost:8080", "--insecure-diagnostics=true",
 			})
 		})
