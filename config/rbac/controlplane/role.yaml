@@ -7,23 +7,13 @@ rules:
 - apiGroups:
   - ""
   resources:
-  - persistentvolumeclaims
   - secrets
-  - services
   verbs:
   - create
   - delete
   - get
   - list
   - patch
-  - watch
-- apiGroups:
-  - ""
-  resources:
-  - pods
-  verbs:
-  - delete
-  - list
   - watch
 - apiGroups:
   - apiextensions.k8s.io
@@ -43,17 +33,6 @@ rules:
   - customresourcedefinitions/status
   verbs:
   - patch
-- apiGroups:
-  - apps
-  resources:
-  - statefulsets
-  verbs:
-  - create
-  - delete
-  - get
-  - list
-  - patch
-  - watch
 - apiGroups:
   - bootstrap.cluster.x-k8s.io
   resources:
@@ -106,7 +85,6 @@ rules:
   - controlplane.cluster.x-k8s.io
   resources:
   - kthreescontrolplanes
-  - kthreeshostedcontrolplanes
   verbs:
   - get
   - list
@@ -116,14 +94,12 @@ rules:
   - controlplane.cluster.x-k8s.io
   resources:
   - kthreescontrolplanes/finalizers
-  - kthreeshostedcontrolplanes/finalizers
   verbs:
   - update
 - apiGroups:
   - controlplane.cluster.x-k8s.io
   resources:
   - kthreescontrolplanes/status
-  - kthreeshostedcontrolplanes/status
   verbs:
   - patch
 - apiGroups:
@@ -145,28 +121,6 @@ rules:
   - infrastructure.cluster.x-k8s.io
   resources:
   - '*'
-  verbs:
-  - create
-  - delete
-  - get
-  - list
-  - patch
-  - watch
-- apiGroups:
-  - networking.k8s.io
-  resources:
-  - networkpolicies
-  verbs:
-  - create
-  - delete
-  - get
-  - list
-  - patch
-  - watch
-- apiGroups:
-  - policy
-  resources:
-  - poddisruptionbudgets
   verbs:
   - create
   - delete
