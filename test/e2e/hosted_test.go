@@ -71,7 +71,7 @@ func TestHosted_KeepsItsKeysAndDataThroughDayTwo(t *testing.T) {
 	})
 	require.NoError(t, h.hosting.Publish(patchRelease))
 	h.patchSpec(`{"version":"` + patchRelease + `","storage":{"size":"6Gi"},
-		"files":[{"name":"audit.yaml","content":"{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata, verbs: [create]}]}"}],
+		"files":[{"name":"audit.yaml","content":"apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata, verbs: [create]}]"}],
 		"serverConfig":{"kubeAPIServerArg":["audit-policy-file=/config/files/audit.yaml","audit-log-path=/tmp/audit.log"]}}`)
 	h.awaitSettled(1, 1)
 	assert.Equal(t, patchRelease, h.controlPlane().Status.Version)
