@@ -3,6 +3,7 @@
 package conformance
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -22,7 +23,7 @@ const noOtherToken = fatal + "bootstrap data already found and encrypted with di
 func TestDatastore(t *testing.T) {
 	besideOthers(t)
 	d1, d2, d3 := newMachine(t, "d", 41), newMachine(t, "d", 42), newMachine(t, "d", 43)
-	endpoint := startEtcd(t)
+	endpoint := startEtcd(t, 2379)
 	d1.configure(t, settings{"datastore-endpoint": endpoint, "token": password})
 	d2.configure(t, settings{"datastore-endpoint": endpoint, "token": password, "cluster-init": true})
 	p1, p2 := d1.start(t, "server"), d2.start(t, "server")
@@ -135,15 +136,16 @@ func noEtcd(t *testing.T, m *machine) {
 	assert.NoDirExists(t, m.server("db", "etcd"))
 }
 
-// startEtcd runs an etcd outside of the machines and returns its URL.
-func startEtcd(t *testing.T) string {
+// startEtcd runs an etcd outside of the machines and returns its URL. It also uses the next port.
+func startEtcd(t *testing.T, port int) string {
 	t.Helper()
 	program := filepath.Join(os.Getenv("KUBEBUILDER_ASSETS"), "etcd")
 	if _, err := os.Stat(program); err != nil {
 		program = filepath.Join(cacheDir(), "bin", "etcd")
 	}
-	url := "http://" + gateway + ":2379"
-	runBeside(t, program, "--data-dir", t.TempDir(), "--listen-client-urls", url, "--advertise-client-urls", url, "--log-level", "error")
+	url := fmt.Sprintf("http://%s:%d", gateway, port)
+	runBeside(t, program, "--data-dir", t.TempDir(), "--listen-client-urls", url, "--advertise-client-urls", url,
+		"--listen-peer-urls", fmt.Sprintf("http://127.0.0.1:%d", port+1), "--log-level", "error")
 	return url
 }
 

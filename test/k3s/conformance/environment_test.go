@@ -42,7 +42,7 @@ func findBinary() error {
 	binary = os.Getenv("K3S_BINARY")
 	if binary == "" {
 		emulated = true
-		binary = filepath.Join(cacheDir(), "bin", "k3s-emulator")
+		binary = emulatorBinary()
 	}
 	absolute, err := filepath.Abs(binary)
 	if err != nil {
@@ -54,6 +54,8 @@ func findBinary() error {
 	}
 	return nil
 }
+
+func emulatorBinary() string { return filepath.Join(cacheDir(), "bin", "k3s-emulator") }
 
 func cacheDir() string {
 	if dir := os.Getenv("CAPK3S_CACHE"); dir != "" {

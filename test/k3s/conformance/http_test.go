@@ -27,33 +27,34 @@ type (
 	caller = k3scases.Caller
 )
 
-// dialOn opens a connection from a machine: the socket belongs to the network
-// that its thread is in when it is made.
+// dialOn opens a connection from a machine.
 func dialOn(ctx context.Context, m *machine, network, address string) (net.Conn, error) {
-	type result struct {
-		conn net.Conn
-		err  error
-	}
-	done := make(chan result)
+	return openOn(m, func() (net.Conn, error) {
+		var dialer net.Dialer
+		return dialer.DialContext(ctx, network, address)
+	})
+}
+
+// openOn creates a socket in a machine's network: a socket belongs to the network that its thread is in at that time.
+func openOn[Socket io.Closer](m *machine, open func() (Socket, error)) (Socket, error) {
+	var socket Socket
+	done := make(chan error)
 	go func() {
 		// The thread isn't unlocked: it ends with this goroutine.
 		runtime.LockOSThread()
 		file, err := os.Open(filepath.Join("/run/netns", m.name))
 		if err != nil {
-			done <- result{err: err}
+			done <- err
 			return
 		}
 		defer func() { _ = file.Close() }()
-		if err := unix.Setns(int(file.Fd()), unix.CLONE_NEWNET); err != nil {
-			done <- result{err: err}
-			return
+		if err = unix.Setns(int(file.Fd()), unix.CLONE_NEWNET); err == nil {
+			socket, err = open()
 		}
-		var dialer net.Dialer
-		conn, err := dialer.DialContext(ctx, network, address)
-		done <- result{conn, err}
+		done <- err
 	}()
-	r := <-done
-	return r.conn, r.err
+	err := <-done
+	return socket, err
 }
 
 // url is an address of the machine's supervisor, seen from the network.

@@ -147,6 +147,8 @@ type process struct {
 	cmd    *exec.Cmd
 	log    string
 	exited chan struct{}
+	// signal sends a signal to K3s, which in a pod is not the process of cmd.
+	signal func(os.Signal) error
 }
 
 // start runs K3s with the machine's config.yaml; it ends with the machine.
@@ -167,7 +169,7 @@ func (m *machine) startWithEnv(t *testing.T, env []string, args ...string) *proc
 	cmd.Env = append(append(os.Environ(), "GOMAXPROCS=1"), env...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	require.NoError(t, cmd.Start())
-	p := &process{cmd: cmd, log: logFile, exited: make(chan struct{})}
+	p := &process{cmd: cmd, log: logFile, exited: make(chan struct{}), signal: cmd.Process.Signal}
 	go func() {
 		_ = cmd.Wait()
 		close(p.exited)
@@ -201,12 +203,12 @@ func (p *process) running() bool {
 // stop asks the process to end, and waits for it.
 func (p *process) stop(t *testing.T) {
 	t.Helper()
-	_ = p.cmd.Process.Signal(syscall.SIGTERM)
+	_ = p.signal(syscall.SIGTERM)
 	p.waitExit(t)
 }
 
 func (p *process) kill() {
-	_ = p.cmd.Process.Kill()
+	_ = p.signal(syscall.SIGKILL)
 	<-p.exited
 }
 

@@ -65,7 +65,7 @@ func TestRestart(t *testing.T) {
 	basis.Run(t, "changed setting", basis.Derived("In-place updates", "pkg/configfilearg/parser.go", "pkg/daemons/control/server.go"),
 		func(t *testing.T) { assert.Contains(t, nodePortError(t, m), "32000-32099") })
 	basis.Run(t, "removed tls-san", basis.Derived("In-place updates", "pkg/cluster/https.go", "dynamiclistener/factory/gen.go"), func(t *testing.T) {
-		assert.Contains(t, m.servedNames(t), "first.example", "K3s never removes a name from the certificate")
+		assert.Contains(t, m.servedCertificate(t).DNSNames, "first.example", "K3s never removes a name from the certificate")
 	})
 	m.createNamespace(t, "after")
 	p.stop(t)
@@ -97,7 +97,7 @@ func TestRestart(t *testing.T) {
 		waitMembers(t, m, m)
 	})
 	basis.Run(t, "added tls-san", basis.Derived("In-place updates", "pkg/cluster/https.go", "dynamiclistener/factory/gen.go"),
-		func(t *testing.T) { assert.Contains(t, m.servedNames(t), "second.example") })
+		func(t *testing.T) { assert.Contains(t, m.servedCertificate(t).DNSNames, "second.example") })
 }
 
 // kubectlOnServer checks the default kubeconfig, and that admin.kubeconfig leads to this server's own kube-apiserver.
@@ -154,11 +154,11 @@ func (m *machine) certificates(t *testing.T) map[string]*x509.Certificate {
 	return certificates
 }
 
-// servedNames returns the DNS names of the certificate on port 6443.
-func (m *machine) servedNames(t *testing.T) []string {
+// servedCertificate returns the certificate on port 6443.
+func (m *machine) servedCertificate(t *testing.T) *x509.Certificate {
 	t.Helper()
 	conn, err := tls.Dial("tcp", m.ip+":6443", &tls.Config{InsecureSkipVerify: true})
 	require.NoError(t, err)
 	defer func() { _ = conn.Close() }()
-	return conn.ConnectionState().PeerCertificates[0].DNSNames
+	return conn.ConnectionState().PeerCertificates[0]
 }
