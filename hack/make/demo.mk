@@ -7,6 +7,10 @@ DEMO := $(BIN)/capk3s-demo
 demo: demo-deps demo-binaries plugin ## Create, scale, restart and delete a K3s cluster (KEEP=1 leaves it running, K3S_BINARY= uses a real K3s)
 	@KEEP=$(KEEP) K3S_BINARY=$(K3S_BINARY) exec $(DEMO)
 
+.PHONY: demo-hosted
+demo-hosted: demo-hosted-deps demo-binaries pod-binaries plugin ## Create, upgrade and delete a cluster whose server is a Pod (KEEP=1 leaves it running)
+	@KEEP=$(KEEP) exec $(DEMO) hosted
+
 .PHONY: demo-shell
 demo-shell: demo-program ## Open a shell with kubectl and clusterctl in a demo started with KEEP=1
 	@exec $(DEMO) shell
@@ -15,7 +19,7 @@ demo-shell: demo-program ## Open a shell with kubectl and clusterctl in a demo s
 demo-down: demo-program ## Stop a demo started with KEEP=1
 	@exec $(DEMO) down
 
-demo: demo-program
+demo demo-hosted: demo-program
 .PHONY: demo-program
 demo-program:
 	$(call build,.,the demo,$(notdir $(DEMO)),./test/demo)

@@ -138,7 +138,7 @@ $(VELERO_CRDS):
 
 include $(BINARIES)/oldest.mk $(BINARIES)/pods.mk
 
-.PHONY: deps test-deps demo-deps
+.PHONY: deps test-deps demo-deps demo-hosted-deps
 deps: ## Check for the system binaries that all suites need; as root, install them with apt
 	@$(BINARIES)/deps.sh all
 
@@ -147,3 +147,6 @@ test-deps: ## Check for the system binaries that "make test" and .ci/run need; a
 
 demo-deps:
 	@$(BINARIES)/deps.sh demo
+
+demo-hosted-deps:
+	@$(BINARIES)/deps.sh demo-hosted

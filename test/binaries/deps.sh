@@ -1,13 +1,17 @@
 #!/bin/sh
-# Checks for the system binaries that a target needs: deps.sh demo|test|docker|all. "all" is for the suites that need no root.
+# Checks for the system binaries that a target needs: deps.sh demo|demo-hosted|test|docker|all.
+# "all" is for the suites that need no root.
 # As root on a machine with apt, it installs the missing packages. Otherwise it prints the command that installs them.
 set -eu
 
 # Each entry is BINARY:DEBIAN-PACKAGE.
 needed="ip:iproute2 bwrap:bubblewrap nsenter:util-linux cloud-init:cloud-init"
-[ "$1" = demo ] || needed="$needed jq:jq openssl:openssl curl:curl wget:wget"
+[ "$1" = demo ] || needed="$needed jq:jq"
+case $1 in
+demo*) ;;
 # The tests of the node tasks check their scripts and units.
-[ "$1" = demo ] || needed="$needed shellcheck:shellcheck busybox:busybox systemd-analyze:systemd"
+*) needed="$needed openssl:openssl curl:curl wget:wget shellcheck:shellcheck busybox:busybox systemd-analyze:systemd" ;;
+esac
 [ "$1" != docker ] || needed="$needed mmdebstrap:mmdebstrap iptables:iptables setpriv:util-linux"
 [ -z "${CAPK3S_ONLINE:-}" ] || needed="$needed slirp4netns:slirp4netns"
 

@@ -42,7 +42,11 @@ type demo struct {
 	digest string
 }
 
-func (d *demo) run(ctx context.Context) error {
+// tour creates a cluster and shows some operations on it.
+type tour func(*demo, context.Context) error
+
+// run sets up a management cluster and runs the tour. It then deletes the tour's cluster, or keeps it running.
+func (d *demo) run(ctx context.Context, steps tour) error {
 	d.step("Setting up a management cluster")
 	var err error
 	d.management, err = d.env.StartManagement(ctx, environment.ManagementOptions{
@@ -52,6 +56,17 @@ func (d *demo) run(ctx context.Context) error {
 		return err
 	}
 	defer d.management.Stop()
+	if err := steps(d, ctx); err != nil {
+		return err
+	}
+	if d.keep {
+		return d.detach(ctx)
+	}
+	return d.delete(ctx)
+}
+
+// tourMachines creates, scales and restarts a control plane of Machines.
+func (d *demo) tourMachines(ctx context.Context) error {
 	if err := d.createCluster(ctx); err != nil {
 		return err
 	}
@@ -65,22 +80,22 @@ func (d *demo) run(ctx context.Context) error {
 	if err := d.scale(ctx, 3); err != nil {
 		return err
 	}
-	if err := d.summary(ctx); err != nil {
-		return err
+	return d.summary(ctx)
+}
+
+// apply creates the namespace, and applies a manifest of the checkout in it.
+func (d *demo) apply(ctx context.Context, path string) error {
+	if err := d.management.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}); err != nil {
+		return fmt.Errorf("creating the namespace: %w", err)
 	}
-	if d.keep {
-		return d.detach(ctx)
-	}
-	return d.delete(ctx)
+	_, err := d.management.Kubectl(ctx, "apply", "--namespace="+name, "-f", filepath.Join(checkout.Root(), path))
+	return err
 }
 
 // createCluster applies the manifests and waits for the whole cluster.
 func (d *demo) createCluster(ctx context.Context) error {
 	d.step("Applying %s: Cluster %s with 3 servers and %d workers", sample, name, workers)
-	if err := d.management.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}); err != nil {
-		return fmt.Errorf("creating the namespace: %w", err)
-	}
-	if _, err := d.management.Kubectl(ctx, "apply", "--namespace="+name, "-f", filepath.Join(checkout.Root(), sample)); err != nil {
+	if err := d.apply(ctx, sample); err != nil {
 		return err
 	}
 	if err := d.wait(ctx, "the cluster to be ready", goal{servers: 3}.reached); err != nil {

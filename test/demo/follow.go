@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -16,19 +17,30 @@ import (
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 )
 
-// follower prints one line for each change in a Machine's state.
-type follower struct{ printed map[string]string }
+// follower prints one line for each change in the state of a Machine or a server's Pod.
+type follower struct {
+	printed map[string]string
+	// nodes is the last list that could be read, so that a restart of the API server changes no Machine's state.
+	nodes []corev1.Node
+}
+
+// nodesTimeout keeps the retries of client-go from delaying the output while the workload API server is unreachable.
+const nodesTimeout = 2 * time.Second
 
 func (f *follower) poll(ctx context.Context, d *demo) {
 	machines, sandboxes := &clusterv1.MachineList{}, &infrav1.SandboxMachineList{}
-	for _, list := range []client.ObjectList{machines, sandboxes} {
+	pods := &corev1.PodList{}
+	for _, list := range []client.ObjectList{machines, sandboxes, pods} {
 		if d.management.Client.List(ctx, list, client.InNamespace(name)) != nil {
 			return // The next poll retries.
 		}
 	}
-	var nodes []corev1.Node
 	if d.workload != nil {
-		nodes, _ = d.workload.Nodes(ctx) // The list is empty while the workload API server is unreachable.
+		ctx, cancel := context.WithTimeout(ctx, nodesTimeout)
+		defer cancel()
+		if nodes, err := d.workload.Nodes(ctx); err == nil {
+			f.nodes = nodes
+		}
 	}
 	if f.printed == nil {
 		f.printed = map[string]string{}
@@ -36,8 +48,12 @@ func (f *follower) poll(ctx context.Context, d *demo) {
 	seen := map[string]bool{}
 	for _, machine := range machines.Items {
 		seen[machine.Name] = true
-		text := state(&machine, find(sandboxes.Items, machine.Spec.InfrastructureRef.Name), findNode(nodes, machine.Spec.ProviderID))
+		text := state(&machine, find(sandboxes.Items, machine.Spec.InfrastructureRef.Name), findNode(f.nodes, machine.Spec.ProviderID))
 		f.printChange(d, machine.Name, role(&machine)+" "+text)
+	}
+	for _, pod := range pods.Items {
+		seen[pod.Name] = true
+		f.printChange(d, pod.Name, "server Pod "+podState(&pod))
 	}
 	for machine := range f.printed {
 		if !seen[machine] {
@@ -85,6 +101,19 @@ func state(machine *clusterv1.Machine, sandbox *infrav1.SandboxMachine, node *co
 		}
 	}
 	return text + " (not an etcd voter yet)"
+}
+
+// podState describes the progress of a hosted server in a few words.
+func podState(pod *corev1.Pod) string {
+	switch {
+	case !pod.DeletionTimestamp.IsZero():
+		return "is being deleted"
+	case pod.Spec.NodeName == "":
+		return "is waiting to be scheduled"
+	case len(pod.Status.ContainerStatuses) == 0 || !pod.Status.ContainerStatuses[0].Ready:
+		return "is starting " + pod.Spec.Containers[0].Image
+	}
+	return "is Ready"
 }
 
 // deletionState describes the current deletion step of a Machine.

@@ -2,6 +2,7 @@
 // servers and two workers. It then scales the control plane down, restarts it, scales it up again, and deletes the cluster.
 //
 //	demo         run the demo; with KEEP=1 the cluster keeps running
+//	demo hosted  create, upgrade and delete a cluster with a hosted control plane instead
 //	demo shell   open a shell in the environment of a running demo
 //	demo down    stop a running demo
 package main
@@ -15,8 +16,10 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"github.com/capk3s/capk3s/test/environment"
+	"github.com/go-logr/logr"
+	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/programs"
 )
 
@@ -32,10 +35,15 @@ func run(args []string) error {
 	if err != nil {
 		return err
 	}
-	pidFile := filepath.Join(cache, "demo", "pid")
+	pidFile, logs := filepath.Join(cache, "demo", "pid"), filepath.Join(cache, "demo", "logs")
 	switch {
 	case len(args) == 0:
-		return demonstrate(pidFile, filepath.Join(cache, "demo", "logs"))
+		return demonstrate(pidFile, logs, (*demo).tourMachines)
+	case len(args) == 1 && args[0] == "hosted":
+		if err := os.Setenv(environment.HostedVariable, "true"); err != nil {
+			return fmt.Errorf("enabling the feature gate: %w", err)
+		}
+		return demonstrate(pidFile, logs, (*demo).tourHosted)
 	case len(args) == 1 && args[0] == "shell":
 		return shell(pidFile)
 	case len(args) == 1 && args[0] == "down":
@@ -45,11 +53,12 @@ func run(args []string) error {
 		}
 		return err
 	}
-	return errors.New("usage: demo [shell | down]")
+	return errors.New("usage: demo [hosted | shell | down]")
 }
 
-// demonstrate runs the demo in an isolated environment. The logs are kept until the next run.
-func demonstrate(pidFile, logs string) error {
+// demonstrate runs a tour in an isolated environment. The logs are kept until the next run.
+func demonstrate(pidFile, logs string, steps tour) error {
+	ctrl.SetLogger(logr.Discard())
 	if os.Getenv("CAPK3S_LOGS") == "" {
 		if err := os.Setenv("CAPK3S_LOGS", logs); err != nil {
 			return fmt.Errorf("setting the log directory: %w", err)
@@ -64,7 +73,7 @@ func demonstrate(pidFile, logs string) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	d := &demo{report: newReport(os.Stdout), env: w, keep: os.Getenv("KEEP") != "" && os.Getenv("KEEP") != "0"}
-	if err := d.run(ctx); err != nil {
+	if err := d.run(ctx, steps); err != nil {
 		if ctx.Err() != nil {
 			return errors.New("interrupted; all processes were stopped")
 		}

@@ -16,10 +16,11 @@ import (
 // greeting is the rc file of the demo shell. It replaces the user's rc files, so that they cannot change the prompt or PATH.
 const greeting = `
 echo "This shell is in the demo's environment."
-echo "  kubectl get cluster,kthreescontrolplane,machine     the management cluster"
+echo "  kubectl get cluster-api,pods                        the management cluster"
 echo "  workload get nodes                                  the workload cluster"
 echo "  clusterctl describe cluster example                 an overview of the cluster"
 echo "  clusterctl rollout restart k3cp/example             replace the servers"
+echo "  clusterctl rollout restart k3hcp/example            the same after \"make demo-hosted\""
 echo "  ip netns exec example_MACHINE ...                   the network of a machine"
 kubectl config set-context --current --namespace=example >/dev/null
 workload() { kubectl --kubeconfig=/run/environment/management/example_example.kubeconfig "$@"; }

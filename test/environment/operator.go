@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/hack/release"
 	"github.com/capk3s/capk3s/test/clusterapik3s"
 	"github.com/capk3s/capk3s/test/releases"
@@ -106,6 +107,16 @@ func (m *Management) StartOperator(ctx context.Context) error {
 		*provider.pod = pod
 	}
 	return nil
+}
+
+// HostedVariable is the variable with which clusterctl sets the feature gate HostedControlPlane.
+const HostedVariable = "EXP_K3S_HOSTED_CONTROL_PLANE"
+
+// EnableHosted grants the operator the additional permissions that hosted control planes need. [Env.StartManagement] calls it if
+// [HostedVariable] is true and it installs the checkout's operator. A test that upgrades to that operator must call it itself.
+func (m *Management) EnableHosted(ctx context.Context) error {
+	_, err := m.Kubectl(ctx, "apply", "--server-side", "-k", filepath.Join(checkout.Root(), "config/hosted"))
+	return err
 }
 
 // Operator is the pods of both providers.

@@ -104,6 +104,13 @@ func (m *Management) install(ctx context.Context) error {
 	if err := m.options.Install(ctx, m); err != nil {
 		return err
 	}
+	// clusterctl has passed the same variable to the operator.
+	hosted, _ := strconv.ParseBool(os.Getenv(HostedVariable))
+	if hosted && m.options.Release == nil && !m.options.ClusterAPIK3s {
+		if err := m.EnableHosted(ctx); err != nil {
+			return err
+		}
+	}
 	// The API server may still write the status of what was just installed.
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error { return m.redirectWebhooks(ctx) })
 }
