@@ -16,8 +16,8 @@ import (
 // veleroNamespace holds Velero's objects.
 const veleroNamespace = "velero"
 
-// veleroObjects are what an installation has besides the server. The folders of
-// backups and snapshots are left to fill in. The former's phase is there from the start, since a server
+// veleroObjects are what an installation has besides the server. Its arguments are the folders of
+// backups, snapshots and volumes. The BackupStorageLocation has a phase from the start, since a server
 // that hasn't looked yet takes another minute to see what backups there are. The
 // Deployment, which the server looks up at the end of a restore, runs nothing.
 const veleroObjects = `apiVersion: v1

@@ -1,5 +1,5 @@
-// Package proxy is the control plane endpoint of a sandbox cluster: a TCP proxy
-// that spreads connections over the machines that answer.
+// Package proxy is a TCP proxy that spreads connections over its reachable backends. It is the control plane endpoint of a
+// sandbox cluster, and the load balancer of a Service.
 package proxy
 
 import (

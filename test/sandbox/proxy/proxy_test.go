@@ -3,6 +3,7 @@ package proxy_test
 import (
 	"io"
 	"net"
+	"os"
 	"testing"
 	"time"
 
@@ -83,6 +84,25 @@ func TestProxy_ClosesConnectionsOfABackendThatIsRemoved(t *testing.T) {
 	require.ErrorIs(t, err, io.EOF)
 	_, name = connect()
 	require.Equal(t, "b", name)
+}
+
+func TestProxy_RedirectKeepsConnectionsUntilClose(t *testing.T) {
+	p, connect := newProxy(t)
+	p.Redirect([]string{server(t, "a").Addr().String()})
+	conn, name := connect()
+	require.Equal(t, "a", name)
+	p.Redirect([]string{server(t, "b").Addr().String()})
+	_, name = connect()
+	require.Equal(t, "b", name)
+
+	require.NoError(t, conn.SetReadDeadline(time.Now().Add(100*time.Millisecond)))
+	_, err := conn.Read(make([]byte, 1))
+	require.ErrorIs(t, err, os.ErrDeadlineExceeded, "the connection is still open")
+
+	p.Close()
+	require.NoError(t, conn.SetReadDeadline(time.Now().Add(5*time.Second)))
+	_, err = conn.Read(make([]byte, 1))
+	require.ErrorIs(t, err, io.EOF)
 }
 
 func TestProxy_ClosesConnectionsOfABackendThatDied(t *testing.T) {
