@@ -41,47 +41,75 @@ const (
 	workers = "machineDeploymentClass:\n  names: [worker]"
 )
 
+// classTemplate is a template of a ClusterClass that still has clusterctl variables.
+type classTemplate struct {
+	// patch names the patch that replaces the variables, and match is its selector.
+	patch, match           string
+	apiVersion, kind, name string
+	// annotations are set on the objects that are created from the template. They may be nil.
+	annotations, spec *yaml.Node
+}
+
 func newClass(p *provider, cluster []byte) (*class, error) {
-	name := "k3s-" + p.Name
 	objects, err := decode(cluster)
 	if err != nil {
 		return nil, fmt.Errorf("reading the plain template: %w", err)
 	}
-	specOf := func(kind, name string) *yaml.Node {
-		return find(objects[kind+" "+name], "spec")
-	}
-	control := at(specOf("KThreesControlPlane", "${CLUSTER_NAME}-control-plane"), "kthreesConfigSpec")
-	at(control, "agentConfig")
-	worker := at(specOf("KThreesConfigTemplate", "${CLUSTER_NAME}-md-0"), "template", "spec")
-	at(worker, "agentConfig")
-	infrastructure := specOf(p.Cluster.Kind, "${CLUSTER_NAME}")
-	if p.Cluster.Template.Content != nil {
-		infrastructure = &p.Cluster.Template
-	}
-
 	c := &class{provider: p}
-	for _, t := range []struct {
-		patch      string
-		apiVersion string
-		kind, name string
-		match      string
-		spec       *yaml.Node
-	}{
-		{"infrastructure", p.APIVersion, p.Cluster.Kind + "Template", name, "infrastructureCluster: true", infrastructure},
-		{"servers", "controlplane.cluster.x-k8s.io/v1beta4", "KThreesControlPlaneTemplate", name, servers, object(text("kthreesConfigSpec"), control)},
-		{"serverMachines", p.APIVersion, p.Machine.Kind, name + "-control-plane", servers, at(specOf(p.Machine.Kind, "${CLUSTER_NAME}-control-plane"), "template", "spec")},
-		{"workers", "bootstrap.cluster.x-k8s.io/v1beta4", "KThreesConfigTemplate", name + "-worker", workers, worker},
-		{"workerMachines", p.APIVersion, p.Machine.Kind, name + "-worker", workers, at(specOf(p.Machine.Kind, "${CLUSTER_NAME}-md-0"), "template", "spec")},
-	} {
+	for _, t := range p.classTemplates(objects) {
 		if values := c.patchValues(t.spec, "/spec/template/spec"); len(values) > 0 {
 			c.Patches = append(c.Patches, patch{Name: t.patch, APIVersion: t.apiVersion, Kind: t.kind, Match: t.match, Values: values})
 		}
+		resource := object()
+		if t.annotations != nil {
+			set(resource, "metadata", object(text("annotations"), t.annotations))
+		}
+		set(resource, "spec", t.spec)
 		c.Templates = append(c.Templates, *object(
 			text("apiVersion"), text(t.apiVersion), text("kind"), text(t.kind), text("metadata"), object(text("name"), text(t.name)),
-			text("spec"), object(text("template"), object(text("spec"), t.spec)),
+			text("spec"), object(text("template"), resource),
 		))
 	}
 	return c, nil
+}
+
+// classTemplates derives the templates of the class from the objects of the plain cluster template.
+func (p *provider) classTemplates(objects map[string]*yaml.Node) []classTemplate {
+	const controlPlane, bootstrap = "controlplane.cluster.x-k8s.io/v1beta4", "bootstrap.cluster.x-k8s.io/v1beta4"
+	name := "k3s-" + p.Name
+	specOf := func(kind, suffix string, path ...string) *yaml.Node {
+		return at(find(objects[kind+" ${CLUSTER_NAME}"+suffix], "spec"), path...)
+	}
+
+	infrastructure := specOf(p.Cluster.Kind, "")
+	if p.Cluster.Template.Content != nil {
+		infrastructure = &p.Cluster.Template
+	}
+	annotations := find(at(objects[p.Cluster.Kind+" ${CLUSTER_NAME}"], "metadata"), "annotations")
+	templates := []classTemplate{
+		{"infrastructure", "infrastructureCluster: true", p.APIVersion, p.Cluster.Kind + "Template", name, annotations, infrastructure},
+	}
+
+	kind, control := p.ControlPlaneKind()+"Template", specOf(p.ControlPlaneKind(), "-control-plane")
+	if p.IsHosted {
+		remove(control, "replicas")
+		remove(control, "version")
+		templates = append(templates, classTemplate{"servers", servers, controlPlane, kind, name, nil, control})
+	} else {
+		at(control, "kthreesConfigSpec", "agentConfig")
+		config := object(text("kthreesConfigSpec"), at(control, "kthreesConfigSpec"))
+		machines := specOf(p.Machine.Kind, "-control-plane", "template", "spec")
+		templates = append(templates,
+			classTemplate{"servers", servers, controlPlane, kind, name, nil, config},
+			classTemplate{"serverMachines", servers, p.APIVersion, p.Machine.Kind, name + "-control-plane", nil, machines})
+	}
+
+	worker := specOf("KThreesConfigTemplate", "-md-0", "template", "spec")
+	at(worker, "agentConfig")
+	machines := specOf(p.Machine.Kind, "-md-0", "template", "spec")
+	return append(templates,
+		classTemplate{"workers", workers, bootstrap, "KThreesConfigTemplate", name + "-worker", nil, worker},
+		classTemplate{"workerMachines", workers, p.APIVersion, p.Machine.Kind, name + "-worker", nil, machines})
 }
 
 // decode returns the objects of a manifest by kind and name.

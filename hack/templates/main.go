@@ -1,5 +1,5 @@
 // Command templates generates config/templates. For each infrastructure provider it writes a plain cluster template, a ClusterClass, and a
-// cluster template that uses the class. The provider-specific parts are in the providers directory.
+// cluster template that uses the class, and the same three for a hosted flavor. The provider-specific parts are in the providers directory.
 package main
 
 import (
@@ -29,22 +29,35 @@ func generate(from, to string) error {
 		if err != nil {
 			return err
 		}
-		files, err := p.files()
-		if err != nil {
-			return fmt.Errorf("generating the templates for %s: %w", p.Name, err)
-		}
-		for name, content := range files {
-			if err := os.WriteFile(filepath.Join(to, name), content, 0o600); err != nil {
-				return fmt.Errorf("writing a template: %w", err)
+		for _, flavor := range p.flavors() {
+			if err := flavor.writeTo(to); err != nil {
+				return fmt.Errorf("generating the templates for %s: %w", flavor.Name, err)
 			}
 		}
 	}
 	return nil
 }
 
-// files returns the three templates of a provider, keyed by file name.
+func (p *provider) writeTo(directory string) error {
+	files, err := p.files()
+	if err != nil {
+		return err
+	}
+	for name, content := range files {
+		if err := os.WriteFile(filepath.Join(directory, name), content, 0o600); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// files returns the three templates of a flavor, keyed by file name.
 func (p *provider) files() (map[string][]byte, error) {
-	cluster, err := render("cluster", p)
+	plain := "cluster"
+	if p.IsHosted {
+		plain = "hosted"
+	}
+	cluster, err := render(plain, p)
 	if err != nil {
 		return nil, err
 	}

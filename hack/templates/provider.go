@@ -21,6 +21,8 @@ type provider struct {
 	Cluster    struct {
 		Kind string    `yaml:"kind"`
 		Spec yaml.Node `yaml:"spec"`
+		// Annotations are set only in a hosted flavor.
+		Annotations yaml.Node `yaml:"-"`
 		// Template is the spec to use in the ClusterClass template of this kind. It is empty if Spec can be used.
 		Template yaml.Node `yaml:"template"`
 	} `yaml:"cluster"`
@@ -49,6 +51,11 @@ type provider struct {
 	// VirtualIP is true if the servers must announce the endpoint's address themselves, with kube-vip.
 	VirtualIP       bool             `yaml:"virtualIP"`
 	CloudController *cloudController `yaml:"cloudController"`
+
+	// Hosted describes the provider's hosted flavor. It is nil if there is none.
+	Hosted *hosted `yaml:"hosted"`
+	// IsHosted is true in the copy of the provider that generates the hosted flavor.
+	IsHosted bool `yaml:"-"`
 
 	// Class holds additional settings for the ClusterClass.
 	Class struct {

@@ -28,8 +28,14 @@ var functions = template.FuncMap{
 // {{ }} expressions for other tools.
 func render(name string, data any) ([]byte, error) {
 	name += ".yaml.tmpl"
-	parsed, err := template.New(name).Delims("[[", "]]").Funcs(functions).Option("missingkey=error").ParseFS(sources, name)
-	if err != nil {
+	parsed := template.New(name).Delims("[[", "]]").Funcs(functions).Option("missingkey=error")
+	// include is the template action with additional indentation.
+	parsed.Funcs(template.FuncMap{"include": func(spaces int, name string, data any) (string, error) {
+		var out strings.Builder
+		err := parsed.ExecuteTemplate(&out, name, data)
+		return prefix(strings.Repeat(" ", spaces), out.String()), err
+	}})
+	if _, err := parsed.ParseFS(sources, name, "shared.tmpl"); err != nil {
 		return nil, fmt.Errorf("reading %s: %w", name, err)
 	}
 	var filled, out bytes.Buffer

@@ -71,7 +71,7 @@ var initialisms = map[string]string{
 
 // nameOf converts a clusterctl variable name such as AWS_CONTROL_PLANE_DISK_GIB to a name such as controlPlaneDiskGiB.
 func (c *class) nameOf(variable string) string {
-	for _, prefix := range []string{strings.ToUpper(c.provider.Name) + "_", "HCLOUD_"} {
+	for _, prefix := range []string{strings.ToUpper(strings.TrimSuffix(c.provider.Name, "-hosted")) + "_", "HCLOUD_"} {
 		variable = strings.TrimPrefix(variable, prefix)
 	}
 	var name strings.Builder

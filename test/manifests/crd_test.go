@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// crds are the four CRDs and what the commands of a user of Cluster API rely on.
+// crds are the CRDs and what the commands of a user of Cluster API rely on.
 var crds = map[string]struct {
 	name, shortName string
 	columns         []string
@@ -36,6 +36,14 @@ var crds = map[string]struct {
 		name: "kthreescontrolplanetemplates.controlplane.cluster.x-k8s.io", shortName: "k3cpt",
 		columns: []string{"ClusterClass", "Age"},
 	},
+	hostedKind: {
+		name: "kthreeshostedcontrolplanes.controlplane.cluster.x-k8s.io", shortName: "k3hcp", status: true, scale: true,
+		columns: []string{"Cluster", "Available", "Desired", "Current", "Ready", "Up-to-date", "Endpoint", "Paused", "Initialized", "Age", "Version"},
+	},
+	hostedTemplateKind: {
+		name: "kthreeshostedcontrolplanetemplates.controlplane.cluster.x-k8s.io", shortName: "k3hcpt",
+		columns: []string{"ClusterClass", "Age"},
+	},
 }
 
 func TestCRD_HasWhatUsersOfClusterAPIExpect(t *testing.T) {
@@ -43,7 +51,11 @@ func TestCRD_HasWhatUsersOfClusterAPIExpect(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			crd := getCRD(t, kind)
 			version := stored(crd)
-			assert.Equal(t, "v1beta3_v1beta4", crd.Labels["cluster.x-k8s.io/v1beta2"], "contract label")
+			versions := "v1beta3_v1beta4"
+			if hostedPaths[kind] != "" {
+				versions = "v1beta4"
+			}
+			assert.Equal(t, versions, crd.Labels["cluster.x-k8s.io/v1beta2"], "contract label")
 			assert.Equal(t, apiextensionsv1.NamespaceScoped, crd.Spec.Scope)
 			assert.Equal(t, []string{"cluster-api"}, crd.Spec.Names.Categories)
 			assert.Equal(t, []string{want.shortName}, crd.Spec.Names.ShortNames)
@@ -78,7 +90,7 @@ func TestCRD_HasWhatUsersOfClusterAPIExpect(t *testing.T) {
 func TestCRD_EveryRuleHasARefusedCase(t *testing.T) {
 	for kind := range crds {
 		t.Run(kind, func(t *testing.T) {
-			cases := refusedCases(kind)
+			cases := refusedCases(t, kind)
 			rules := rulesOf("", *stored(getCRD(t, kind)).Schema.OpenAPIV3Schema)
 			require.NotEmpty(t, rules)
 			for _, rule := range rules {
@@ -92,7 +104,8 @@ func TestCRD_EveryRuleHasARefusedCase(t *testing.T) {
 }
 
 // refusedCases returns what the tables of this package see refused for a kind.
-func refusedCases(name string) []refusal {
+func refusedCases(t *testing.T, name string) []refusal {
+	t.Helper()
 	var cases []refusal
 	for _, k := range kinds {
 		for _, c := range slices.Concat(configCases, datastoreConfigCases) {
@@ -102,6 +115,8 @@ func refusedCases(name string) []refusal {
 		}
 	}
 	switch name {
+	case hostedKind, hostedTemplateKind:
+		cases = refusedHostedCases(t, name)
 	case "KThreesConfigTemplate":
 		cases = append(cases, configTemplateRefusal)
 	case "KThreesControlPlaneTemplate":
@@ -156,6 +171,21 @@ func stored(crd *apiextensionsv1.CustomResourceDefinition) *apiextensionsv1.Cust
 		}
 	}
 	return nil // which no API server takes
+}
+
+// schemaAt returns the schema of a field in a kind's current version. The path continues into the items of a list.
+func schemaAt(t *testing.T, kind, path string) apiextensionsv1.JSONSchemaProps {
+	t.Helper()
+	schema := *stored(getCRD(t, kind)).Schema.OpenAPIV3Schema
+	for name := range strings.SplitSeq(path, ".") {
+		if schema.Items != nil {
+			schema = *schema.Items.Schema
+		}
+		var found bool
+		schema, found = schema.Properties[name]
+		require.True(t, found, "%s has no field %s", kind, path)
+	}
+	return schema
 }
 
 func getCRD(t *testing.T, kind string) *apiextensionsv1.CustomResourceDefinition {

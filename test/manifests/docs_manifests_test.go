@@ -64,11 +64,16 @@ func requireManifest(t *testing.T, text string) {
 }
 
 // objectsOf returns the objects of a manifest. A fragment without a kind is merged into a control plane: into spec if
-// the fragment has the key "spec", and otherwise into spec.kthreesConfigSpec.
+// the fragment has the key "spec", and otherwise into spec.kthreesConfigSpec. A fragment with the kind
+// KThreesHostedControlPlane and no apiVersion is the spec of such an object.
 func objectsOf(t *testing.T, text string) []*unstructured.Unstructured {
 	t.Helper()
 	part := map[string]any{}
 	require.NoError(t, yaml.Unmarshal([]byte(text), &part))
+	if part["kind"] == hostedKind && part["apiVersion"] == nil {
+		require.Len(t, part, 2, "a fragment has only kind and spec")
+		return []*unstructured.Unstructured{hosted(t, hostedKind, "", strings.TrimSuffix(toJSON(t, part["spec"])[1:], "}"))}
+	}
 	if part["kind"] != nil {
 		return decode(t, []byte(text))
 	}
@@ -122,7 +127,7 @@ func TestDocs_GeneratedClustersAreAccepted(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, 5, tested, "a command was added, or does not start its line")
+	require.Equal(t, 6, tested, "a command was added, or does not start its line")
 }
 
 // templateRepositories writes the clusterctl configuration that docs/templates.md describes, and returns its directory.

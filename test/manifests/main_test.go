@@ -46,7 +46,8 @@ func requireRefusal(t *testing.T, want refusal, err error) {
 	require.ErrorAs(t, err, &status)
 	require.Truef(t, apierrors.IsInvalid(err), "must be refused as invalid: %v", err)
 	for _, cause := range status.ErrStatus.Details.Causes {
-		if index.ReplaceAllString(cause.Field, "[]") == want.field && strings.Contains(cause.Message, want.message) {
+		field := strings.TrimPrefix(cause.Field, "<nil>") // A rule on the whole object has no field.
+		if index.ReplaceAllString(field, "[]") == want.field && strings.Contains(cause.Message, want.message) {
 			return
 		}
 	}
@@ -61,7 +62,7 @@ func requireNoMention(t *testing.T, message string, err error) {
 	}
 }
 
-// kind is one of the four kinds: how to make a valid object of it and where its configuration of K3s is.
+// kind is a kind with a KThreesConfigSpec: how to make a valid object of it and where its configuration of K3s is.
 type kind struct {
 	name       string
 	configPath string

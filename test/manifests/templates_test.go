@@ -3,6 +3,7 @@ package manifests
 import (
 	"context"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -102,11 +103,11 @@ func metadataRule(service string) []bootstrapv1.File {
 
 const podCIDR, serviceCIDR = "10.52.0.0/16", "10.53.0.0/16"
 
-// templateVariables are the values of those variables that have no default, and ranges that aren't K3s' own.
+// templateVariables are the values of those variables that have no default, and ranges and a port that differ from the defaults.
 var templateVariables = exampleValues()
 
 func exampleValues() map[string]string {
-	values := map[string]string{"POD_CIDR": podCIDR, "SERVICE_CIDR": serviceCIDR}
+	values := map[string]string{"POD_CIDR": podCIDR, "SERVICE_CIDR": serviceCIDR, "CONTROL_PLANE_NODE_PORT": "31000"}
 	for name := range flavours {
 		source, err := os.ReadFile("../../hack/templates/providers/" + name + ".yaml")
 		utilruntime.Must(err)
@@ -125,8 +126,12 @@ const templatesFolder = "../../config/templates"
 func TestTemplates_AreAllTested(t *testing.T) {
 	doc, err := os.ReadFile("../../docs/templates.md")
 	require.NoError(t, err)
+	all := slices.Collect(maps.Keys(flavours))
+	for name := range hostedFlavors {
+		all = append(all, name+hostedSuffix)
+	}
 	var names, files []string
-	for name := range flavours {
+	for _, name := range all {
 		names = append(names, "cluster-template-"+name+".yaml", "cluster-template-"+name+"-topology.yaml", "clusterclass-k3s-"+name+".yaml")
 		assert.Contains(t, string(doc), "\n| `"+name+"` |")
 	}
@@ -201,9 +206,13 @@ func generate(t *testing.T, namespace, file string) []*unstructured.Unstructured
 	content, err := yaml.Marshal(templateVariables)
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(config, content, 0o600))
+	servers := "3"
+	if strings.Contains(file, hostedSuffix) {
+		servers = "1" // The templates use SQLite.
+	}
 	return decode(t, outputOf(t, exec.Command(programs.Require(t, "clusterctl"), "generate", "cluster", "example",
 		"--from", filepath.Join(templatesFolder, file), "--config", config, "--target-namespace", namespace,
-		"--kubernetes-version", "v1.36.3+k3s1", "--control-plane-machine-count", "3", "--worker-machine-count", "2")))
+		"--kubernetes-version", "v1.36.3+k3s1", "--control-plane-machine-count", servers, "--worker-machine-count", "2")))
 }
 
 // outputOf runs a command with clusterctl, which finds no configuration but what it is given.
@@ -238,7 +247,7 @@ func requireAccepted(t *testing.T, namespace string, objs []*unstructured.Unstru
 // referred to.
 func requireReferences(t *testing.T, objs []*unstructured.Unstructured) {
 	t.Helper()
-	roots := []string{"Cluster", "ClusterClass", "MachineDeployment", "MachineHealthCheck"}
+	roots := []string{"Cluster", "ClusterClass", "MachineDeployment", "MachineHealthCheck", "ClusterResourceSet", "ConfigMap"}
 	named := map[string]bool{}
 	for _, obj := range objs {
 		named[obj.GetKind()+" "+obj.GetName()] = false

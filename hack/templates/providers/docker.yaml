@@ -50,3 +50,26 @@ class:
             - name: {{ . }}
               controlPlane: true
             {{- end }}
+hosted:
+  about: |
+    Workers in Docker containers, and a server in a Pod of a kind management cluster, for tests only. Both are on Docker's network
+    kind, so the workers reach the server through a node port. Each cluster needs a different port.
+  cluster:
+    annotations:
+      cluster.x-k8s.io/managed-by: capk3s # The docker provider then creates no load balancer.
+    spec:
+      controlPlaneEndpoint: # The docker provider would default the port to 6443.
+        host: ${MANAGEMENT_NODE_IP}
+        port: ${CONTROL_PLANE_NODE_PORT:=30443}
+      backend:
+        docker: {}
+  controlPlane:
+    controlPlaneEndpoint:
+      host: ${MANAGEMENT_NODE_IP}
+      port: ${CONTROL_PLANE_NODE_PORT:=30443}
+    service:
+      type: NodePort
+      nodePort: ${CONTROL_PLANE_NODE_PORT:=30443}
+      advertiseAddresses: ["${MANAGEMENT_NODE_IP}"]
+examples:
+  MANAGEMENT_NODE_IP: 172.18.0.2

@@ -1,0 +1,29 @@
+# A cluster that uses the ClusterClass in clusterclass-k3s-docker-hosted.yaml. Apply that file to the same namespace first.
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata:
+  name: ${CLUSTER_NAME}
+spec:
+  clusterNetwork:
+    pods:
+      cidrBlocks: ["${POD_CIDR:=10.42.0.0/16}"]
+    services:
+      cidrBlocks: ["${SERVICE_CIDR:=10.43.0.0/16}"]
+  topology:
+    classRef:
+      name: k3s-docker-hosted
+    version: ${KUBERNETES_VERSION}
+    controlPlane:
+      replicas: ${CONTROL_PLANE_MACHINE_COUNT:=1}
+    workers:
+      machineDeployments:
+      - class: worker
+        name: md-0
+        replicas: ${WORKER_MACHINE_COUNT:=0}
+    variables:
+    - name: managementNodeIP
+      value: ${MANAGEMENT_NODE_IP}
+    - name: controlPlaneNodePort
+      value: ${CONTROL_PLANE_NODE_PORT:=30443}
+    - name: nodeImage
+      value: ${DOCKER_NODE_IMAGE:=kindest/node:v1.36.1}
