@@ -3,9 +3,12 @@
 package e2e
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"maps"
 	"net/http"
 	"slices"
@@ -13,8 +16,10 @@ import (
 	"testing"
 
 	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/capk3s/capk3s/hack/release"
 	"github.com/capk3s/capk3s/test/environment"
 )
 
@@ -60,15 +65,19 @@ type permission struct{ verb, resource string }
 
 func (p permission) String() string { return p.verb + " " + p.resource }
 
-// checkPermissions compares what the operator asked of the API server while the tests ran with what its roles allow,
-// and says what is wrong: a request that was refused in the shared management cluster, a Secret that was deleted in any
-// and, if all tests passed, a permission that wasn't used in any.
+// checkPermissions compares the operator's requests during the tests with its roles, including the role for hosted control planes.
+// It reports denied requests, deleted Secrets and, if all tests ran and passed, permissions that no management cluster used.
 func checkPermissions(ctx context.Context, passed bool) ([]string, error) {
 	log, err := management.ReadAuditLog()
 	if err != nil {
 		return nil, err
 	}
+	hosted, err := readHostedRole()
+	if err != nil {
+		return nil, err
+	}
 	all := log
+	var hosting []environment.Request
 	for _, m := range others.started {
 		// In these, clusterctl and crashes take permissions away for moments.
 		other, err := m.ReadAuditLog()
@@ -76,12 +85,27 @@ func checkPermissions(ctx context.Context, passed bool) ([]string, error) {
 			return nil, err
 		}
 		all = append(all, other...)
+		if slices.ContainsFunc(other, reconcilesHosted) {
+			hosting = append(hosting, other...)
+		}
 	}
 	// A run of chosen tests says nothing of what isn't used.
 	judgeUnused := passed && flag.Lookup("test.run").Value.String() == "" && flag.Lookup("test.skip").Value.String() == "" && !testing.Short()
 	var problems []string
 	for _, pod := range management.Operator() {
+		allowed, err := allowedFor(ctx, pod.User)
+		if err != nil {
+			return nil, err
+		}
+		maps.Copy(allowed, hosted.allowedFor(pod.User))
 		_, refused := usedBy(pod.User, log)
+		// Most hosted clusters have their own management cluster. A denial counts there if no role grants the permission.
+		_, refusedElsewhere := usedBy(pod.User, hosting)
+		for p := range refusedElsewhere {
+			if !isAllowed(p, allowed) {
+				refused[p] = true
+			}
+		}
 		for _, p := range sorted(refused) {
 			problems = append(problems, fmt.Sprintf("%s lacks the permission to %s", pod.Name, p))
 		}
@@ -92,9 +116,8 @@ func checkPermissions(ctx context.Context, passed bool) ([]string, error) {
 		if !judgeUnused {
 			continue
 		}
-		allowed, err := allowedFor(ctx, pod.User)
-		if err != nil {
-			return nil, err
+		if realK3s() || environment.CheckPods() != nil { // The tests of hosted control planes were skipped.
+			maps.DeleteFunc(allowed, func(p permission, _ bool) bool { return hosted.permissions[p] })
 		}
 		for _, p := range sorted(allowed) {
 			if !isUsed(p, used) && rarePermissions[pod.Name][p] == "" {
@@ -103,6 +126,54 @@ func checkPermissions(ctx context.Context, passed bool) ([]string, error) {
 		}
 	}
 	return problems, nil
+}
+
+// hostedRole is the released role for hosted control planes. It is read from the release, so that it is checked whichever
+// management clusters have it.
+type hostedRole struct {
+	subjects    []rbacv1.Subject
+	permissions map[permission]bool
+}
+
+func readHostedRole() (*hostedRole, error) {
+	manifest, err := release.HostedRBAC()
+	if err != nil {
+		return nil, err
+	}
+	role := &hostedRole{permissions: map[permission]bool{}}
+	for decoder := yaml.NewYAMLToJSONDecoder(bytes.NewReader(manifest)); ; {
+		var object struct {
+			Rules    []rbacv1.PolicyRule `json:"rules"`
+			Subjects []rbacv1.Subject    `json:"subjects"`
+		}
+		if err := decoder.Decode(&object); errors.Is(err, io.EOF) {
+			return role, nil
+		} else if err != nil {
+			return nil, fmt.Errorf("decoding %s: %w", release.HostedRBACFile, err)
+		}
+		addRules(role.permissions, object.Rules)
+		role.subjects = append(role.subjects, object.Subjects...)
+	}
+}
+
+// allowedFor returns the role's permissions if it is bound to the user, and otherwise nil.
+func (r *hostedRole) allowedFor(user string) map[permission]bool {
+	if !hasSubject(r.subjects, user) {
+		return nil
+	}
+	return r.permissions
+}
+
+// reconcilesHosted reports whether a request shows that its management cluster has a hosted control plane.
+func reconcilesHosted(request environment.Request) bool {
+	return request.Object.Resource == "kthreeshostedcontrolplanes" && request.Verb == "patch"
+}
+
+// isAllowed reports whether a permission is granted, either by name or for all resources of its group.
+func isAllowed(p permission, allowed map[permission]bool) bool {
+	name, _, _ := strings.Cut(p.resource, "/")
+	_, group, _ := strings.Cut(name, ".")
+	return allowed[p] || allowed[permission{p.verb, resourceName(group, "*")}]
 }
 
 func sorted(permissions map[permission]bool) []permission {
