@@ -70,6 +70,9 @@ var hostedSettingsCases = []hostedCase{
 		"host name as an address", `service: {advertiseAddresses: [lb.example.com]}`,
 		refusal{"service.advertiseAddresses", "put a name in controlPlaneEndpoint instead"},
 	},
+	{"private address", `service: {advertiseAddresses: [172.18.0.2]}`, refusal{}},
+	{"loopback address", `service: {advertiseAddresses: [127.0.0.1]}`, refusal{"service.advertiseAddresses", "that workers can reach"}},
+	{"unspecified address", `service: {advertiseAddresses: ["::"]}`, refusal{"service.advertiseAddresses", "that workers can reach"}},
 	{
 		"duplicate address", `service: {advertiseAddresses: [192.0.2.1, 192.0.2.1]}`,
 		refusal{"service.advertiseAddresses", "remove the duplicates"},
@@ -236,6 +239,7 @@ func TestHosted_ExtraConfigRefusesMachineSettings(t *testing.T) {
 		"egress-selector-mode":   "remove egressSelectorMode",
 		"embedded-registry":      "remove embeddedRegistry",
 		"node-label":             "set it in the workers' KThreesConfigTemplate",
+		"supervisor-port":        "always listen on port 6443",
 		"token":                  "Secret CLUSTER-token",
 		"write-kubeconfig":       "the operator manages the files",
 	}
