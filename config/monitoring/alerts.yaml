@@ -6,11 +6,12 @@ spec:
   groups:
   - name: capk3s
     rules:
+    # A selector on __name__ matches the metrics of both control plane kinds.
     - alert: CAPK3sControlPlaneUnavailable
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="Available", status="True"}) == 0
-        and on (namespace, name) capi_kthreescontrolplane_status_condition{type="Initialized", status="True"} == 1
-        unless on (namespace, name) capi_kthreescontrolplane_status_condition{type="Deleting", status="True"} == 1
+        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Available", status="True", reason!="ScaledToZero"}) == 0
+        and on (namespace, name, cluster_name) {__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Initialized", status="True"} == 1
+        unless on (namespace, name, cluster_name) {__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="Deleting", status="True"} == 1
       for: 10m
       labels: {severity: critical}
       annotations:
@@ -26,7 +27,7 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sTokenUnavailable
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="TokenAvailable", status="False"}) == 1
+        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="TokenAvailable", status="False"}) == 1
       for: 5m
       labels: {severity: critical}
       annotations:
@@ -59,7 +60,7 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sCertificatesUnavailable
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="CertificatesAvailable", status="False"}) == 1
+        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="CertificatesAvailable", status="False"}) == 1
       for: 5m
       labels: {severity: critical}
       annotations:
@@ -67,7 +68,7 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sCertificateAuthorityExpiresSoon
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="CertificatesAvailable", status="True", reason="CertificatesExpireSoon"}) == 1
+        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="CertificatesAvailable", status="True", reason="CertificatesExpireSoon"}) == 1
       labels: {severity: warning}
       annotations:
         summary: A certificate authority or the kubeconfig of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} expires within 90 days.
@@ -89,8 +90,8 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sRolloutStuck
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="RollingOut", status="True"}) == 1
-        and on (namespace, name) changes(capi_kthreescontrolplane_status_replicas_uptodate[30m]) == 0
+        sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="RollingOut", status="True"}) == 1
+        and on (namespace, name, cluster_name) changes({__name__=~"capi_kthrees(hosted)?controlplane_status_replicas_uptodate"}[30m]) == 0
       for: 30m
       labels: {severity: warning}
       annotations:
@@ -105,6 +106,42 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: The in-place update of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has failed, is blocked or is overdue.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+    - alert: CAPK3sHostedDataLost
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_condition{type="Available", status="False", reason="DataLost"}) > 0
+        unless on (namespace, name) capi_kthreeshostedcontrolplane_status_condition{type="Deleting", status="True"} == 1
+      for: 1m
+      labels: {severity: critical}
+      annotations:
+        summary: The volume or the database of hosted cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has lost its data. No server becomes ready until the data is restored.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+    - alert: CAPK3sHostedClaimDeleting
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_condition{type="ResourcesReady", status="False", reason="ClaimDeleting"}) > 0
+        unless on (namespace, name) capi_kthreeshostedcontrolplane_status_condition{type="Deleting", status="True"} == 1
+      for: 1m
+      labels: {severity: critical}
+      annotations:
+        summary: The claim of hosted cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} is being deleted. Its data may be lost as soon as the Pod stops.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+    - alert: CAPK3sHostedResourcesNotReady
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_condition{type="ResourcesReady", status="False", reason!="ClaimDeleting"}) > 0
+        unless on (namespace, name) capi_kthreeshostedcontrolplane_status_condition{type="Deleting", status="True"} == 1
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        summary: The Services, the claim or other objects of hosted cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} do not match its spec.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+    - alert: CAPK3sHostedNotReconciled
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_info{cluster_name!=""})
+        unless on (namespace, name) capi_kthreeshostedcontrolplane_status_condition
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        summary: The hosted control plane of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has no status. The feature gate HostedControlPlane or its role is probably missing.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sOperatorDown
       expr: |

@@ -80,6 +80,70 @@ spec:
           path: [status, token, rotation, phase]
           labelName: phase
           list: [Pending, Preparing, Staging, Reencrypting, Restarting, Committing, CleaningUp, Canceling, Completed, Canceled, Refused]
+  - groupVersionKind: {group: controlplane.cluster.x-k8s.io, version: v1beta4, kind: KThreesHostedControlPlane}
+    metricNamePrefix: capi_kthreeshostedcontrolplane
+    labelsFromPath:
+      namespace: [metadata, namespace]
+      name: [metadata, name]
+      uid: [metadata, uid]
+      cluster_name: [metadata, ownerReferences, "[kind=Cluster]", name]
+    metrics:
+    - name: info
+      help: Information about a kthreeshostedcontrolplane.
+      each:
+        type: Info
+        info:
+          labelsFromPath:
+            version: [spec, version]
+    - name: spec_replicas
+      help: The number of desired servers for a kthreeshostedcontrolplane.
+      each:
+        type: Gauge
+        gauge: {path: [spec, replicas]}
+    - name: status_replicas
+      help: The number of replicas per kthreeshostedcontrolplane.
+      each:
+        type: Gauge
+        gauge: {path: [status, replicas], nilIsZero: true}
+    - name: status_replicas_available
+      help: The number of available replicas per kthreeshostedcontrolplane.
+      each:
+        type: Gauge
+        gauge: {path: [status, availableReplicas], nilIsZero: true}
+    - name: status_replicas_ready
+      help: The number of ready replicas per kthreeshostedcontrolplane.
+      each:
+        type: Gauge
+        gauge: {path: [status, readyReplicas], nilIsZero: true}
+    - name: status_replicas_uptodate
+      help: The number of up-to-date replicas per kthreeshostedcontrolplane.
+      each:
+        type: Gauge
+        gauge: {path: [status, upToDateReplicas], nilIsZero: true}
+    - name: status_condition
+      help: The condition of a kthreeshostedcontrolplane.
+      errorLogV: 4 # The status is missing while the feature gate is off, so do not log its absence.
+      each:
+        type: StateSet
+        stateSet:
+          path: [status, conditions]
+          valueFrom: [status]
+          labelName: status
+          list: ["True", "False", Unknown]
+          labelsFromPath:
+            type: [type]
+            reason: [reason]
+    - name: status_condition_last_transition_time
+      help: The last transition time of a kthreeshostedcontrolplane's condition.
+      errorLogV: 4 # The status is missing while the feature gate is off, so do not log its absence.
+      each:
+        type: Gauge
+        gauge:
+          path: [status, conditions]
+          valueFrom: [lastTransitionTime]
+          labelsFromPath:
+            type: [type]
+            status: [status]
   - groupVersionKind: {group: bootstrap.cluster.x-k8s.io, version: v1beta4, kind: KThreesConfig}
     metricNamePrefix: capi_kthreesconfig
     labelsFromPath:

@@ -65,5 +65,5 @@ rules:
   resources: [kthreesconfigs]
   verbs: [list, watch]
 - apiGroups: [controlplane.cluster.x-k8s.io]
-  resources: [kthreescontrolplanes]
+  resources: [kthreescontrolplanes, kthreeshostedcontrolplanes]
   verbs: [list, watch]

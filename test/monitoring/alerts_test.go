@@ -92,6 +92,37 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 			updatingInPlace(metav1.ConditionFalse, controlplanev1.UpdateFailedReason)(s)
 			condition(controlplanev1.DeletingCondition, metav1.ConditionTrue, controlplanev1.WaitingForWorkersDeletionReason)(s)
 		}},
+
+		"hosted: nothing is wrong": {is: hosted()},
+		"hosted: scaled to zero":   {is: hosted(unavailable(controlplanev1.ScaledToZeroReason))},
+		"hosted: unavailable":      {is: hosted(unavailable(clusterv1.NotAvailableReason)), want: []string{"CAPK3sControlPlaneUnavailable"}},
+		"hosted: being created": {is: hosted(unavailable(clusterv1.NotAvailableReason),
+			condition(controlplanev1.InitializedCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason))},
+		"hosted: being deleted": {is: hosted(unavailable(controlplanev1.DataLostReason), resourcesNotReady(controlplanev1.ClaimDeletingReason),
+			condition(controlplanev1.DeletingCondition, metav1.ConditionTrue, controlplanev1.WaitingForServersDeletionReason))},
+		"hosted: the data is lost": {
+			is: hosted(unavailable(controlplanev1.DataLostReason)), want: []string{"CAPK3sControlPlaneUnavailable", "CAPK3sHostedDataLost"},
+		},
+		"hosted: the claim is being deleted": {is: hosted(resourcesNotReady(controlplanev1.ClaimDeletingReason)), want: []string{"CAPK3sHostedClaimDeleting"}},
+		"hosted: a name is taken":            {is: hosted(resourcesNotReady(controlplanev1.ForeignObjectReason)), want: []string{"CAPK3sHostedResourcesNotReady"}},
+		"hosted: the token is lost": {
+			is:   hosted(condition(controlplanev1.TokenAvailableCondition, metav1.ConditionFalse, controlplanev1.TokenLostReason)),
+			want: []string{"CAPK3sTokenUnavailable"},
+		},
+		"hosted: certificate authorities are lost": {
+			is:   hosted(condition(controlplanev1.CertificatesAvailableCondition, metav1.ConditionFalse, controlplanev1.CertificatesLostReason)),
+			want: []string{"CAPK3sCertificatesUnavailable"},
+		},
+		"hosted: a certificate authority expires soon": {
+			is:   hosted(condition(controlplanev1.CertificatesAvailableCondition, metav1.ConditionTrue, controlplanev1.CertificatesExpireSoonReason)),
+			want: []string{"CAPK3sCertificateAuthorityExpiresSoon"},
+		},
+		"hosted: a rollout replaces no Pod": {is: hosted(rollingOut(1)), want: []string{"CAPK3sRolloutStuck"}},
+		"hosted: a rollout progresses":      {was: hosted(rollingOut(1)), is: hosted(rollingOut(2))},
+		"hosted: the feature gate is off": {
+			is:   hosted(func(s *state) { s.controlPlane.Status = controlplanev1.KThreesControlPlaneStatus{} }),
+			want: []string{"CAPK3sHostedNotReconciled"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			is := healthy(tt.is)

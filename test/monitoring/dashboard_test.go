@@ -2,6 +2,7 @@ package monitoring
 
 import (
 	"encoding/json"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -58,7 +59,8 @@ func panels(t *testing.T) []panel {
 
 // Each selector finds something, so that none has a wrong metric, label or condition.
 func TestDashboard_QueriesFindWhatTheyAskFor(t *testing.T) {
-	everything := scrape(t, healthy(nil), healthy(nil))
+	everything, onlyHosted := scrape(t, healthy(nil), healthy(nil)), scrape(t, healthy(hosted()), healthy(hosted()))
+	notHosted := regexp.MustCompile(`EtcdClusterHealthy|SnapshotsUpToDate|_status_token_`)
 	variables := strings.NewReplacer("$namespace", "default", "$cluster", "example")
 	selectors := 0
 	for _, panel := range panels(t) {
@@ -69,6 +71,9 @@ func TestDashboard_QueriesFindWhatTheyAskFor(t *testing.T) {
 				if selector, ok := node.(*parser.VectorSelector); ok {
 					selectors++
 					assert.NotEmpty(t, everything.query(t, selector.String()), "%s: %s", panel.Title, selector)
+					if !notHosted.MatchString(selector.String()) {
+						assert.NotEmpty(t, onlyHosted.query(t, selector.String()), "hosted: %s: %s", panel.Title, selector)
+					}
 				}
 				return nil
 			})
@@ -103,5 +108,17 @@ func TestDashboard_CountsSnapshotsThatAreKnownToBeOverdue(t *testing.T) {
 		found := scrape(t, is, is).query(t, all[i].Targets[0].Expr)
 		require.Len(t, found, 1, tt.reason)
 		assert.Equal(t, tt.want, int(found[0].F), tt.reason)
+	}
+}
+
+func TestDashboard_DoesNotCountAStoppedHostedClusterAsUnavailable(t *testing.T) {
+	all := panels(t)
+	i := slices.IndexFunc(all, func(p panel) bool { return p.Title == "Unavailable" })
+	require.GreaterOrEqual(t, i, 0)
+	for reason, want := range map[string]int{controlplanev1.ScaledToZeroReason: 0, controlplanev1.DataLostReason: 1} {
+		is := healthy(hosted(unavailable(reason)))
+		found := scrape(t, is, is).query(t, all[i].Targets[0].Expr)
+		require.Len(t, found, 1, reason)
+		assert.Equal(t, want, int(found[0].F), reason)
 	}
 }

@@ -1,6 +1,7 @@
 package monitoring
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -33,13 +34,13 @@ func TestHealthChecks_SayWhatTheControlPlaneDoes(t *testing.T) {
 		},
 		"replacing servers": {is: rollingOut(1), argo: "Progressing", flux: "InProgress"},
 		"no update in place": {
-			is:   condition(controlplanev1.UpdatingInPlaceCondition, metav1.ConditionFalse, controlplanev1.NotUpdatingReason),
+			is:   updatingInPlace(metav1.ConditionFalse, controlplanev1.NotUpdatingReason),
 			argo: "Healthy", flux: "Current",
 		},
 		"rolled back": {
 			is: func(s *state) {
 				rollingOut(1)(s)
-				condition(controlplanev1.UpdatingInPlaceCondition, metav1.ConditionFalse, controlplanev1.RolledBackReason)(s)
+				updatingInPlace(metav1.ConditionFalse, controlplanev1.RolledBackReason)(s)
 			},
 			argo: "Degraded", flux: "InProgress",
 		},
@@ -55,9 +56,22 @@ func TestHealthChecks_SayWhatTheControlPlaneDoes(t *testing.T) {
 			is:   condition(clusterv1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason),
 			argo: "Suspended", flux: "Current",
 		},
+
+		"hosted: ready": {is: hosted(), argo: "Healthy", flux: "Current"},
+		"hosted: created": {
+			is: hosted(unavailable(clusterv1.NotAvailableReason), resourcesNotReady(controlplanev1.WaitingForCredentialsReason),
+				condition(controlplanev1.InitializedCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason)),
+			argo: "Progressing", flux: "InProgress",
+		},
+		"hosted: replacing Pods":             {is: hosted(rollingOut(1)), argo: "Progressing", flux: "InProgress"},
+		"hosted: scaled to zero":             {is: hosted(unavailable(controlplanev1.ScaledToZeroReason)), argo: "Healthy", flux: "Current"},
+		"hosted: unavailable":                {is: hosted(unavailable(clusterv1.NotAvailableReason)), argo: "Degraded", flux: "InProgress"},
+		"hosted: the data is lost":           {is: hosted(unavailable(controlplanev1.DataLostReason), rollingOut(0)), argo: "Degraded", flux: "Failed"},
+		"hosted: a new Service has no IP":    {is: hosted(resourcesNotReady(controlplanev1.WaitingForAddressReason)), argo: "Progressing", flux: "InProgress"},
+		"hosted: the claim is being deleted": {is: hosted(resourcesNotReady(controlplanev1.ClaimDeletingReason)), argo: "Degraded", flux: "InProgress"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			obj, err := runtime.DefaultUnstructuredConverter.ToUnstructured(healthy(tt.is).controlPlane)
+			obj, err := runtime.DefaultUnstructuredConverter.ToUnstructured(healthy(tt.is).object())
 			require.NoError(t, err)
 			assert.Equal(t, tt.argo, argoHealth(t, obj))
 			assert.Equal(t, tt.flux, fluxHealth(t, obj))
@@ -67,7 +81,9 @@ func TestHealthChecks_SayWhatTheControlPlaneDoes(t *testing.T) {
 
 // An object that was just created has no status.
 func TestHealthChecks_ArgoWaitsForAStatus(t *testing.T) {
-	assert.Equal(t, "Progressing", argoHealth(t, map[string]any{"metadata": map[string]any{"generation": int64(1)}}))
+	for _, kind := range []string{controlplanev1.KThreesControlPlaneKind, controlplanev1.KThreesHostedControlPlaneKind} {
+		assert.Equal(t, "Progressing", argoHealth(t, map[string]any{"kind": kind, "metadata": map[string]any{"generation": int64(1)}}), kind)
+	}
 }
 
 // argoHealth runs the script of the docs as Argo CD does: with few libraries, and the object as the variable obj.
@@ -75,7 +91,7 @@ func argoHealth(t *testing.T, obj map[string]any) string {
 	t.Helper()
 	settings := corev1.ConfigMap{}
 	require.NoError(t, yaml.UnmarshalStrict(example(t, "kind: ConfigMap"), &settings))
-	script := settings.Data["resource.customizations.health."+controlplanev1.GroupVersion.Group+"_KThreesControlPlane"]
+	script := settings.Data["resource.customizations.health."+controlplanev1.GroupVersion.Group+"_"+obj["kind"].(string)]
 	require.NotEmpty(t, script)
 	state := lua.NewState(lua.Options{SkipOpenLibs: true})
 	defer state.Close()
@@ -113,16 +129,15 @@ func luaValue(state *lua.LState, value any) lua.LValue {
 // fluxHealth evaluates the expressions of the docs in the order and the environment of Flux.
 func fluxHealth(t *testing.T, obj map[string]any) string {
 	t.Helper()
+	type healthCheck struct{ APIVersion, Kind, InProgress, Failed, Current string }
 	var kustomization struct {
-		Spec struct {
-			HealthCheckExprs []struct{ APIVersion, Kind, InProgress, Failed, Current string }
-		}
+		Spec struct{ HealthCheckExprs []healthCheck }
 	}
 	require.NoError(t, yaml.Unmarshal(example(t, "kind: Kustomization"), &kustomization))
-	require.Len(t, kustomization.Spec.HealthCheckExprs, 1)
-	check := kustomization.Spec.HealthCheckExprs[0]
+	checks := slices.DeleteFunc(kustomization.Spec.HealthCheckExprs, func(c healthCheck) bool { return c.Kind != obj["kind"] })
+	require.Len(t, checks, 1)
+	check := checks[0]
 	require.Equal(t, obj["apiVersion"], check.APIVersion)
-	require.Equal(t, obj["kind"], check.Kind)
 	if obj["metadata"].(map[string]any)["generation"] != obj["status"].(map[string]any)["observedGeneration"] {
 		return "InProgress"
 	}

@@ -63,7 +63,7 @@ func scrape(t *testing.T, was, is state) seriesSet {
 
 func samplesOf(t *testing.T, s state) []sample {
 	t.Helper()
-	samples := append(stateSamples(t, s.controlPlane), stateSamples(t, s.config)...)
+	samples := append(stateSamples(t, s.object()), stateSamples(t, s.config)...)
 	for job, up := range s.up {
 		samples = append(samples, sample{[]string{model.MetricNameLabel, "up", "job", job}, up})
 		samples = append(samples, operatorSamples(job)...)

@@ -3,9 +3,11 @@ package monitoring
 import (
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -20,7 +22,9 @@ const tokenAge = 40 * 24 * time.Hour
 // state is what there is to scrape.
 type state struct {
 	controlPlane *controlplanev1.KThreesControlPlane
-	config       *bootstrapv1.KThreesConfig
+	// hosted, if it is set, is scraped instead of controlPlane.
+	hosted *controlplanev1.KThreesHostedControlPlane
+	config *bootstrapv1.KThreesConfig
 	// up has the providers that Prometheus finds, with 1 for those that answer.
 	up map[string]float64
 }
@@ -72,6 +76,46 @@ func healthy(change func(*state)) state {
 		change(&s)
 	}
 	return s
+}
+
+// object returns the control plane, of either kind.
+func (s state) object() client.Object {
+	if s.hosted != nil {
+		return s.hosted
+	}
+	return s.controlPlane
+}
+
+// hosted applies the changes, and then replaces the control plane with a hosted control plane in the same state.
+func hosted(changes ...func(*state)) func(*state) {
+	return func(s *state) {
+		spec, status := &s.controlPlane.Spec, &s.controlPlane.Status
+		meta.RemoveStatusCondition(&status.Conditions, controlplanev1.EtcdClusterHealthyCondition)
+		meta.RemoveStatusCondition(&status.Conditions, controlplanev1.SnapshotsUpToDateCondition)
+		status.Conditions = append(status.Conditions, metav1.Condition{
+			Type: controlplanev1.ResourcesReadyCondition, Status: metav1.ConditionTrue, Reason: clusterv1.ReadyReason,
+		})
+		for _, change := range changes {
+			change(s)
+		}
+		s.hosted = &controlplanev1.KThreesHostedControlPlane{
+			TypeMeta:   metav1.TypeMeta{APIVersion: controlplanev1.GroupVersion.String(), Kind: controlplanev1.KThreesHostedControlPlaneKind},
+			ObjectMeta: s.controlPlane.ObjectMeta,
+			Spec:       controlplanev1.KThreesHostedControlPlaneSpec{Replicas: spec.Replicas, Version: spec.Version},
+			Status: controlplanev1.KThreesHostedControlPlaneStatus{
+				ObservedGeneration: status.ObservedGeneration, Conditions: status.Conditions, Replicas: status.Replicas,
+				ReadyReplicas: status.ReadyReplicas, AvailableReplicas: status.AvailableReplicas, UpToDateReplicas: status.UpToDateReplicas,
+			},
+		}
+	}
+}
+
+func unavailable(reason string) func(*state) {
+	return condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, reason)
+}
+
+func resourcesNotReady(reason string) func(*state) {
+	return condition(controlplanev1.ResourcesReadyCondition, metav1.ConditionFalse, reason)
 }
 
 // condition changes one of the conditions of the control plane.
