@@ -79,7 +79,7 @@ func TestHosted_KeepsItsKeysAndDataThroughDayTwo(t *testing.T) {
 	h.kubectl("exec", h.name+"-0", "--", "test", "-s", "/tmp/audit.log")
 	h.awaitKeys(keys)
 
-	h.clusterctl("certificates", "rotate", h.name, "--yes")
+	h.clusterctl("certificates", "rotate", h.name)
 	h.awaitCondition(controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesRotatingReason)
 	h.workload.Close()
 	h.workload = nil
