@@ -23,9 +23,9 @@ func infrastructureProvisioned(cluster *clusterv1.Cluster) bool {
 
 // provisionInfrastructure sets the endpoint of the infrastructure cluster and marks it as provisioned, if the user has made the
 // operator its manager. That is how a provider that cannot disable its load balancer is used with a hosted control plane. It waits
-// until the endpoint works, because Cluster API copies an endpoint only once.
+// for the initialization, because Cluster API copies an endpoint only once, and retries a failed connection only after 30 seconds.
 func (r *Reconciler) provisionInfrastructure(ctx context.Context, s *scope) error {
-	if s.servedUID == "" || infrastructureProvisioned(s.cluster) {
+	if s.servedUID == "" || !s.record.Served || infrastructureProvisioned(s.cluster) {
 		return nil
 	}
 	infrastructure, err := external.GetObjectFromContractVersionedRef(ctx, r.Client, s.cluster.Spec.InfrastructureRef, s.cluster.Namespace)
