@@ -95,7 +95,8 @@ func TestHosted_AnEmptiedDatabaseNeverBecomesATrustedCluster(t *testing.T) {
 	database.run(t, "psql", "--command=TRUNCATE kine")
 	emptied := time.Now()
 	h.awaitRefusal()
-	t.Logf("the server was stopped %s after its database was emptied", time.Since(emptied).Round(time.Second))
+	stopped := h.serverPods()[0].Status.ContainerStatuses[0].LastTerminationState.Terminated.FinishedAt
+	t.Logf("the server was stopped %s after its database was emptied", stopped.Sub(emptied).Round(time.Second))
 	// K3s has started again, and has filled the database with a new cluster. Whoever trusts the cluster's CAs refuses it.
 	h.eventually("a server with different CAs", func(ctx context.Context) error {
 		pod := h.serverPods()[0]
