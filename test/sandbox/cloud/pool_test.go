@@ -17,12 +17,12 @@ func TestPool_ReusesAnAddressOnlyOnRequest(t *testing.T) {
 	}
 	acquire("10.0.0.6", "10.0.0.6")
 	acquire("", "10.0.0.5")
-	_, err := pool.acquire("10.0.0.5")
-	require.EqualError(t, err, "address 10.0.0.5 belongs to a different Service")
-
 	pool.release(netip.MustParseAddr("10.0.0.5"))
 	acquire("", "10.0.0.7")
 	acquire("10.0.0.5", "10.0.0.5")
+
+	_, err := pool.acquire("10.0.0.5")
+	require.EqualError(t, err, "address 10.0.0.5 belongs to a different Service")
 	_, err = pool.acquire("")
 	require.EqualError(t, err, "address 10.0.0.8 is not in the pool 10.0.0.0/29")
 }
