@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -103,10 +104,15 @@ func TestManifests_AreAcceptedByTheAPIServer(t *testing.T) {
 	}
 }
 
+// repository renders the providers' manifests only once, because kustomize needs about a second for them.
+var repository = sync.OnceValues(func() (release.Files, error) {
+	return release.Repository(release.Options{Version: "v0.6.0", Image: "ghcr.io/capk3s/capk3s"})
+})
+
 // components are what clusterctl would install of a release, with its variables as given or their defaults.
 func components(t *testing.T, file string, variables map[string]string) []*unstructured.Unstructured {
 	t.Helper()
-	files, err := release.Repository(release.Options{Version: "v0.6.0", Image: "ghcr.io/capk3s/capk3s"})
+	files, err := repository()
 	require.NoError(t, err)
 	content, err := yamlprocessor.NewSimpleProcessor().Process(files[file], func(name string) (string, error) {
 		if value, ok := variables[name]; ok {
