@@ -16,8 +16,8 @@ import (
 )
 
 // The backup of a hosted cluster holds its CAs but not its data. A server that was seeded with those CAs would start an empty
-// cluster that the workers trust. The operator seeds no server once the record has the cluster's UID, so the checks in this file
-// ensure that every restored control plane has such a record.
+// cluster that the workers trust. The operator seeds no server once the record shows a finished initialization, so the
+// checks in this file ensure that every restored control plane has such a record.
 
 // hostedIn returns the KThreesHostedControlPlane among the objects, or nil if there is none.
 func hostedIn(objects ...unstructured.Unstructured) (*controlplanev1.KThreesHostedControlPlane, error) {
@@ -34,7 +34,7 @@ var errInitAllowed = errors.New("it has the annotation " + controlplanev1.AllowI
 
 // initializedRecord returns a hosted control plane's record, or an error if the operator could seed a new cluster for it.
 func initializedRecord(hosted *controlplanev1.KThreesHostedControlPlane) (*initialization.Record, error) {
-	record, err := (&clusterScope{hosted: hosted}).common().record()
+	record, err := initialization.Decode(hosted)
 	switch {
 	case err != nil:
 		return nil, err
@@ -72,7 +72,7 @@ func checkHostedRestore(ctx context.Context, m *management, saved *controlplanev
 	if err := existing.readControlPlane(ctx, saved.Namespace, reference{kindHosted, saved.Name}); err != nil {
 		return client.IgnoreNotFound(err)
 	}
-	current, err := existing.common().record()
+	current, err := initialization.Decode(existing.hosted)
 	switch {
 	case err != nil:
 	case existing.hosted.Annotations[controlplanev1.AllowInitAnnotation] == "true":

@@ -59,7 +59,10 @@ func (c commonFields) String() string {
 
 // record returns the control plane's initialization record, or nil if it has none.
 func (c commonFields) record() (*initialization.Record, error) {
-	return initialization.RecordOf(&controlplanev1.KThreesControlPlane{ObjectMeta: *c.meta})
+	if controlPlane, ok := c.object.(*controlplanev1.KThreesControlPlane); ok {
+		return initialization.RecordOf(controlPlane)
+	}
+	return initialization.Decode(c.object)
 }
 
 // common returns the shared fields of the control plane as it was last read.

@@ -83,7 +83,7 @@ func TestHosted_RestartsAreRefusedIfUselessOrDestructive(t *testing.T) {
 	h := newHostedFixture(t)
 	refused := func(why string) {
 		t.Helper()
-		for command, code := range map[string]int{"rollout restart c": 2, "certificates rotate c": 2, "upgrade c --version v1.36.4+k3s1": 1} {
+		for command, code := range map[string]int{"rollout restart c": 2, "certificates rotate c": 2, "upgrade c --version v1.36.4+k3s1 --timeout 10s": 1} {
 			r := h.run(t, strings.Fields(command)...)
 			assert.Equal(t, code, r.code, command)
 			assert.Contains(t, r.out+r.err, why, command)
@@ -98,6 +98,9 @@ func TestHosted_RestartsAreRefusedIfUselessOrDestructive(t *testing.T) {
 	refused("the claim with the cluster's data is being deleted")
 	env.Refresh(t, h.hosted)
 	assert.Equal(t, *before, h.hosted.Spec)
+
+	h.reportFalse(t, controlplanev1.ResourcesReadyCondition, controlplanev1.ForeignObjectReason, "")
+	assert.Regexp(t, "Refused +the operator cannot apply", h.run(t, "upgrade", "c", "--version", "v1.36.4+k3s1", "--dry-run").out)
 }
 
 func TestHosted_RolloutStatusWaitsForOldPodsThatTheStatusDoesNotReport(t *testing.T) {
@@ -128,15 +131,14 @@ func TestHosted_RolloutStatusWaitsForOldPodsThatTheStatusDoesNotReport(t *testin
 	waits("has not processed the latest spec")
 	h.reportRolledOut(t)
 	waits("successfully rolled out")
-	h.changeStatus(t, func(s *controlplanev1.KThreesHostedControlPlaneStatus) {
-		s.Initialization.ControlPlaneInitialized = ptr.To(false)
-	})
-	waits("not initialized yet")
+	h.reportFalse(t, controlplanev1.AvailableCondition, controlplanev1.DataLostReason, "The endpoint serves a different cluster")
+	waits("the control plane is not available\n  The endpoint serves a different cluster\n")
+	h.reportFalse(t, controlplanev1.ResourcesReadyCondition, controlplanev1.SpecInvalidReason, "The spec is invalid")
+	waits("cannot apply the spec yet\n  The spec is invalid\n")
 	h.changeStatus(t, func(s *controlplanev1.KThreesHostedControlPlaneStatus) { s.AvailableReplicas = ptr.To[int32](0) })
 	waits("0 of 1 updated Pods are available")
 	h.changeStatus(t, func(s *controlplanev1.KThreesHostedControlPlaneStatus) { s.UpToDateReplicas = ptr.To[int32](0) })
-	h.reportFalse(t, controlplanev1.ResourcesReadyCondition, controlplanev1.WaitingForAddressReason, "Waiting for an address")
-	waits("0 of 1 Pods have been updated\n  Waiting for an address\n")
+	waits("0 of 1 Pods have been updated")
 }
 
 func TestHosted_StatusShowsThePodsAndLostData(t *testing.T) {
@@ -203,7 +205,7 @@ func TestHosted_RefusedClustersDoNotStopTheUpgradeOfAFleet(t *testing.T) {
 	h.changeHosted(t, func(cp *controlplanev1.KThreesHostedControlPlane) {
 		cp.Spec.Version, cp.Spec.Replicas = newer, ptr.To[int32](0)
 	})
-	result, _ = runJSON[upgrade](t, f.fixture, "upgrade", "h", "--version", newer)
+	result, _ = runJSON[upgrade](t, f.fixture, "upgrade", "h", "--version", newer, "--timeout", "10s")
 	assert.Equal(t, map[string]string{"h": "Refused"}, result.states())
 }
 

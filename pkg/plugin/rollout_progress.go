@@ -153,8 +153,11 @@ func (r *rolloutState) waitsFor(now time.Time) string {
 		return fmt.Sprintf("%d of %d updated %s are available", counts.Available, counts.Desired, units)
 	case counts.Old+counts.Updated > counts.Desired:
 		return fmt.Sprintf("%d of %d %s are pending deletion", counts.Old+counts.Updated-counts.Desired, counts.Old+counts.Updated, units)
-	case r.hosted != nil && r.desired > 0 && !ptr.Deref(r.hosted.Initialization.ControlPlaneInitialized, false):
-		return "the control plane is not initialized yet"
+	case conditions.IsFalse(r.object, controlplanev1.ResourcesReadyCondition):
+		// The operator cannot compare the Pods with a spec that it cannot apply, so it reports them as up to date.
+		return "the operator cannot apply the spec yet"
+	case r.hosted != nil && r.desired > 0 && !conditions.IsTrue(r.object, controlplanev1.AvailableCondition):
+		return "the control plane is not available"
 	case conditions.GetReason(r.object, controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason:
 		return "the certificate authorities are being rotated"
 	case conditions.IsTrue(r.object, clusterv1.RollingOutCondition),

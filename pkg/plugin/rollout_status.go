@@ -75,6 +75,7 @@ The command keeps waiting while:
   - the latest spec or topology has not been reconciled;
   - the object or its Cluster is paused, or rollout.after is in the future;
   - the CAs are being rotated, or a snapshot is being restored;
+  - a hosted control plane is unavailable, or ResourcesReady is false;
   - the management cluster is unreachable after the first successful request.
 
 The exit code is 0 when the rollout is complete, and 1 after --timeout. It is also 1 as soon as the condition UpdatingInPlace

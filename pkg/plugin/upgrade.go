@@ -93,7 +93,8 @@ UpdatingInPlace reports RolledBack, UpdateFailed, UpdateOverdue, ReplacementRequ
 UpdateRefused, the command keeps waiting, because the operator tries again.
 
 The Pods of a hosted control plane are replaced one at a time. With a single server, the Kubernetes API is unavailable in the
-meantime. A hosted cluster is refused if it is scaled to zero, or if you cannot read its control plane.
+meantime. A hosted cluster is refused if it is scaled to zero, if its condition ResourcesReady is false, or if you cannot
+read its control plane.
 
 You can interrupt the command at any time: rollouts that have started continue, and the same command resumes the upgrade.
 

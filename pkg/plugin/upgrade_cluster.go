@@ -196,6 +196,8 @@ func (s *clusterScope) checkUpgrade(ctx context.Context, steps [][]*versionedObj
 		return nil
 	case !conditions.IsTrue(s.common().object, controlplanev1.AvailableCondition):
 		return refusal.New(upgradeRefused, "the control plane is not available. For details, run: %s", s.command("status"))
+	case conditions.IsFalse(s.common().object, controlplanev1.ResourcesReadyCondition):
+		return refusal.New(upgradeRefused, "the operator cannot apply the control plane's spec. For details, run: %s", s.command("status"))
 	}
 	if err := s.checkInPlaceUpgrade(); err != nil {
 		return err
