@@ -134,6 +134,15 @@ spec:
       annotations:
         summary: The Services, the claim or other objects of hosted cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} do not match its spec.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+    - alert: CAPK3sHostedServerNotReady
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_replicas_ready > 0)
+        < sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_spec_replicas)
+      for: 30m
+      labels: {severity: warning}
+      annotations:
+        summary: Only some of the servers of hosted cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} are ready.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
     - alert: CAPK3sHostedNotReconciled
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_info{cluster_name!=""})

@@ -94,8 +94,10 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 		}},
 
 		"hosted: nothing is wrong": {is: hosted()},
-		"hosted: scaled to zero":   {is: hosted(unavailable(controlplanev1.ScaledToZeroReason))},
-		"hosted: unavailable":      {is: hosted(unavailable(clusterv1.NotAvailableReason)), want: []string{"CAPK3sControlPlaneUnavailable"}},
+		"hosted: scaled to zero": {is: hosted(unavailable(controlplanev1.ScaledToZeroReason), func(s *state) {
+			*s.controlPlane.Spec.Replicas, *s.controlPlane.Status.ReadyReplicas = 0, 0
+		})},
+		"hosted: unavailable": {is: hosted(unavailable(clusterv1.NotAvailableReason)), want: []string{"CAPK3sControlPlaneUnavailable"}},
 		"hosted: being created": {is: hosted(unavailable(clusterv1.NotAvailableReason),
 			condition(controlplanev1.InitializedCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason))},
 		"hosted: being deleted": {is: hosted(unavailable(controlplanev1.DataLostReason), resourcesNotReady(controlplanev1.ClaimDeletingReason),
@@ -119,6 +121,9 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 		},
 		"hosted: a rollout replaces no Pod": {is: hosted(rollingOut(1)), want: []string{"CAPK3sRolloutStuck"}},
 		"hosted: a rollout progresses":      {was: hosted(rollingOut(1)), is: hosted(rollingOut(2))},
+		"hosted: one of three servers is not ready": {
+			is: hosted(func(s *state) { *s.controlPlane.Status.ReadyReplicas = 2 }), want: []string{"CAPK3sHostedServerNotReady"},
+		},
 		"hosted: the feature gate is off": {
 			is:   hosted(func(s *state) { s.controlPlane.Status = controlplanev1.KThreesControlPlaneStatus{} }),
 			want: []string{"CAPK3sHostedNotReconciled"},
