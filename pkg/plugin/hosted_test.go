@@ -166,7 +166,7 @@ func TestHosted_WithoutAStatusPointsToTheFeatureGateAndTheRole(t *testing.T) {
 	h := newHostedFixture(t)
 	assert.NotContains(t, h.run(t, "status", "c").out, "feature gate")
 	h.recreate(t)
-	for _, command := range []string{"status c", "rollout status c --watch=false", "upgrade c --version " + h.hosted.Spec.Version} {
+	for _, command := range []string{"status c", "rollout status c --watch=false", "upgrade c --timeout 5s --version " + h.hosted.Spec.Version} {
 		assert.Regexp(t, `feature gate HostedControlPlane .* hosted-control-plane-rbac.yaml`, h.run(t, strings.Fields(command)...).out, command)
 	}
 }
