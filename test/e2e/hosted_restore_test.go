@@ -90,7 +90,7 @@ func (h *hostedCluster) runVelero(kind, name, fields string) {
 
 // TestHosted_AMoveIsBlockedAndThenKeepsTheVolume follows the procedure in docs/hosted.md.
 func TestHosted_AMoveIsBlockedAndThenKeepsTheVolume(t *testing.T) {
-	parallel(t, 7)
+	parallel(t, 10) // clusterctl waits more than six minutes for a blocked move.
 	source, target := startManagement(t, 20, "hosted-source", withHostedOperator), startManagement(t, 21, "hosted-target", withHostedOperator)
 	h := prepareHosted(t, source, "hosted-move").start(1, atAddress(2))
 	h.awaitSettled(1, 1)
@@ -104,6 +104,7 @@ func TestHosted_AMoveIsBlockedAndThenKeepsTheVolume(t *testing.T) {
 	assert.True(t, *get(h.cluster, &clusterv1.Cluster{}).Spec.Paused, "clusterctl leaves the Cluster paused")
 
 	h.annotate(controlplanev1.AllowMoveAnnotation)
+	h.patch(get(h.cluster, &clusterv1.Cluster{}), `{"spec":{"paused":false}}`)
 	h.move(target)
 	h.at = source
 	h.eventually("the source's server to stop", func(context.Context) error {
