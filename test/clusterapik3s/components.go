@@ -68,7 +68,10 @@ func CRDs(group string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 		if err := yaml.UnmarshalStrict(content, crd); err != nil {
 			return nil, fmt.Errorf("decoding %s: %w", file, err)
 		}
-		crds = append(crds, asBefore(crd))
+		// The hosted kinds have none of the older versions, because cluster-api-k3s does not have them.
+		if before := asBefore(crd); len(before.Spec.Versions) > 0 {
+			crds = append(crds, before)
+		}
 	}
 	return crds, nil
 }
