@@ -2,19 +2,12 @@ package hosted
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
-	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
-	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
 	policyv1ac "k8s.io/client-go/applyconfigurations/policy/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -24,13 +17,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-const (
-	// fieldManager owns the fields that the controller applies.
-	fieldManager = "capk3s-hosted"
-
-	// uploadOperation identifies the upload of new CAs in [memory.retries].
-	uploadOperation = "CertificateAuthorities"
-)
+// uploadOperation identifies the upload of new CAs in [memory.retries].
+const uploadOperation = "CertificateAuthorities"
 
 // act carries out a plan. Nothing else is written unless the record is saved, and no Pod is created unless its NetworkPolicy and
 // its Secrets exist.
@@ -99,27 +87,10 @@ func saveRecord(ctx context.Context, s *scope, p *plan) (err error) {
 	return nil
 }
 
-// isApplied reports whether the fields that the controller has applied to an object, which may be nil, are the desired ones.
-func isApplied[T any, C runtime.ApplyConfiguration](live *T, desired C, extract func(*T, string) (C, error)) bool {
-	if live == nil {
-		return false
-	}
-	applied, err := extract(live, fieldManager)
-	return err == nil && equality.Semantic.DeepEqual(applied, desired)
-}
-
-// apply writes an object with server-side apply, unless it already has the desired fields.
-func apply[T any, C runtime.ApplyConfiguration](ctx context.Context, c client.Client, live *T, desired C, extract func(*T, string) (C, error)) error {
-	if isApplied(live, desired, extract) {
-		return nil
-	}
-	return c.Apply(ctx, desired, client.FieldOwner(fieldManager), client.ForceOwnership)
-}
-
 func (r *Reconciler) applyNetwork(ctx context.Context, s *scope) error {
 	errs := []error{apply(ctx, r.Client, s.policy, s.desiredPolicy(), networkingv1ac.ExtractNetworkPolicy)}
 	for _, name := range s.serviceNames() {
-		errs = append(errs, apply(ctx, r.Client, s.services[name], s.desiredService(name), corev1ac.ExtractService))
+		errs = append(errs, r.applyService(ctx, s.services[name], s.desiredService(name)))
 	}
 	for _, service := range s.unusedServices() {
 		errs = append(errs, r.delete(ctx, service))
@@ -144,26 +115,6 @@ func (r *Reconciler) applyServers(ctx context.Context, s *scope, want *servers) 
 	return errors.Join(
 		r.applyStatefulSet(ctx, s.statefulSet, s.desiredStatefulSet(want, &r.PodOptions)),
 		apply(ctx, r.Client, s.budget, s.desiredBudget(), policyv1ac.ExtractPodDisruptionBudget))
-}
-
-// applyStatefulSet first replaces the whole Pod template. Server-side apply alone would keep the fields that a different client
-// owns too, as a restore tool does, such as the volume with the CAs or the UID of a lost cluster.
-func (r *Reconciler) applyStatefulSet(ctx context.Context, live *appsv1.StatefulSet, desired *appsv1ac.StatefulSetApplyConfiguration) error {
-	if isApplied(live, desired, appsv1ac.ExtractStatefulSet) {
-		return nil
-	}
-	if live != nil {
-		template, err := json.Marshal(desired.Spec.Template)
-		if err != nil {
-			return err
-		}
-		patch := fmt.Appendf(nil, `[{"op":"replace","path":"/spec/template","value":%s},{"op":"replace","path":"/spec/replicas","value":%d}]`,
-			template, *desired.Spec.Replicas)
-		if err := r.Client.Patch(ctx, live.DeepCopy(), client.RawPatch(types.JSONPatchType, patch)); client.IgnoreNotFound(err) != nil {
-			return err
-		}
-	}
-	return r.Client.Apply(ctx, desired, client.FieldOwner(fieldManager), client.ForceOwnership)
 }
 
 // scaleDown lowers the replicas of a StatefulSet that cannot be applied, because a restore begins with stopping the servers.

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
@@ -24,6 +26,9 @@ const (
 
 	// filePrefix is prepended to the name of an entry of spec.files to form its key in the config Secret.
 	filePrefix = "file."
+
+	// maxFilesSize leaves room for config.yaml in the config Secret.
+	maxFilesSize = corev1.MaxSecretSize - 128<<10
 )
 
 var datastorePattern = regexp.MustCompile(hostedserver.DatastorePattern)
@@ -51,9 +56,8 @@ func (r *Reconciler) readConfig(ctx context.Context, s *scope) error {
 	if problem != nil {
 		c.problems = append(c.problems, problem.Error())
 	} else {
-		if _, c.warnings = server.Config.WithoutIgnored(s.spec().Version); !s.usesSQLite() && !datastorePattern.MatchString(server.Config.Effective("datastore-endpoint")) {
-			c.problems = append(c.problems, "serverConfig.datastore: the endpoint "+hostedserver.DatastoreAdvice)
-		}
+		c.problems = append(c.problems, s.checkContent(server)...)
+		_, c.warnings = server.Config.WithoutIgnored(s.spec().Version)
 	}
 	for _, problem := range k3s.CheckServer(spec, endpoint, s.spec().Version) {
 		if problem.Fatal {
@@ -90,7 +94,7 @@ func (f *facts) checkSpec(allowedAnnotations []string) (problems []string) {
 	// The CRD checks the version against the status, which a restore or a move drops.
 	if i := slices.IndexFunc(f.pods, func(pod server) bool {
 		return pod.ready() && (k3s.Compare(f.spec().Version, pod.version()) < 0 || k3s.SkipsMinor(pod.version(), f.spec().Version))
-	}); i >= 0 && f.record.Served {
+	}); i >= 0 {
 		problems = append(problems, fmt.Sprintf("version is %s, but Pod %s runs %s. Use that version, or a newer one that skips no minor version",
 			f.spec().Version, f.pods[i].Name, f.pods[i].version()))
 	}
@@ -102,6 +106,21 @@ func (f *facts) checkSpec(allowedAnnotations []string) (problems []string) {
 			problems = append(problems, fmt.Sprintf("service: the annotation %s is not allowed. Remove it, or ask the management cluster's "+
 				"administrator to add it to the operator's flag --hosted-service-annotations", key))
 		}
+	}
+	return problems
+}
+
+// checkContent checks the values that may come from Secrets.
+func (f *facts) checkContent(server *rendered.Server) (problems []string) {
+	if !f.usesSQLite() && !datastorePattern.MatchString(server.Config.Effective("datastore-endpoint")) {
+		problems = append(problems, "serverConfig.datastore: the endpoint "+hostedserver.DatastoreAdvice)
+	}
+	size := 0
+	for _, content := range server.Files {
+		size += len(content)
+	}
+	if size > maxFilesSize {
+		problems = append(problems, fmt.Sprintf("files: %d bytes do not fit into the servers' Secret. Use at most %d bytes", size, maxFilesSize))
 	}
 	return problems
 }

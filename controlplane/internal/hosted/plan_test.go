@@ -3,6 +3,7 @@ package hosted
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -121,6 +122,9 @@ func TestDecide_RestartsOneServerAtATime(t *testing.T) {
 			s.stop(0, "")
 			s.claim.DeletionTimestamp = &created
 		}, "", 1, controlplanev1.ClaimDeletingReason},
+		"oversized files": {1, func(s *scope) {
+			s.spec().Files = []controlplanev1.HostedFile{{Name: "f", Content: strings.Repeat("x", maxFilesSize+1)}}
+		}, "", 1, controlplanev1.SpecInvalidReason},
 		"a downgrade":            {1, func(s *scope) { s.spec().Version = "v1.36.2+k3s1" }, "", 1, controlplanev1.SpecInvalidReason},
 		"a skipped minor":        {1, func(s *scope) { s.spec().Version = "v1.38.0+k3s1" }, "", 1, controlplanev1.SpecInvalidReason},
 		"a datastore in the Pod": {3, func(s *scope) { s.spec().ServerConfig.Datastore.Endpoint = "sqlite:///tmp/x" }, "", 3, controlplanev1.SpecInvalidReason},
