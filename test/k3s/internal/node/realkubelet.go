@@ -10,42 +10,30 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/capk3s/capk3s/test/sandbox/cri"
 )
 
-// kubeletConfig has K3s' settings first. The others let the kubelet run in a sandbox without changing the host: it
-// manages no cgroups, evicts no pods, and fails rather than write a kernel setting.
+// kubeletConfig has K3s' settings. It is completed by [cri.KubeletSettings].
 const kubeletConfig = `apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 authentication: {x509: {clientCAFile: %q}}
 tlsCertFile: %q
 tlsPrivateKeyFile: %q
 containerRuntimeEndpoint: unix://%s
-failSwapOn: false
 serializeImagePulls: false
-volumePluginDir: /var/lib/kubelet/volumeplugins
-
-cgroupDriver: cgroupfs
-cgroupsPerQOS: false
-enforceNodeAllocatable: [none]
-evictionHard: {memory.available: "0%%"}
-failCgroupV1: false
-featureGates: {KubeletInUserNamespace: true}
-imageGCHighThresholdPercent: 100
-localStorageCapacityIsolation: false
-makeIPTablesUtilChains: false
-protectKernelDefaults: true
-resolvConf: ""
 `
 
 // startRealKubelet starts containerd and the kubelet. The agent must have written the kubelet's kubeconfig.
 func startRealKubelet(ctx context.Context, spec *Spec) error {
-	if err := startContainerd(ctx, spec); err != nil {
+	socket, err := startContainerd(ctx, spec)
+	if err != nil {
 		return err
 	}
 	path := func(name string) string { return filepath.Join(spec.agentDir, name) }
 	config, dropIns := path("etc/kubelet.conf"), path("etc/kubelet.conf.d")
-	content := fmt.Sprintf(kubeletConfig, path("client-ca.crt"), path("serving-kubelet.crt"), path("serving-kubelet.key"), containerdSocket)
-	if err := writeFile(config, content, 0o600); err != nil {
+	content := fmt.Sprintf(kubeletConfig, path("client-ca.crt"), path("serving-kubelet.crt"), path("serving-kubelet.key"), socket)
+	if err := writeFile(config, content+cri.KubeletSettings, 0o600); err != nil {
 		return fmt.Errorf("configuring the kubelet: %w", err)
 	}
 	if err := os.MkdirAll(dropIns, 0o700); err != nil {

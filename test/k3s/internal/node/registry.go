@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -14,19 +15,17 @@ import (
 	"sync"
 
 	"github.com/capk3s/capk3s/test/k3s/internal/version"
+	"github.com/capk3s/capk3s/test/sandbox/cri"
 	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
-const (
-	pauseRepository   = "rancher/mirrored-pause"
-	upgradeRepository = "rancher/k3s-upgrade"
-)
+const upgradeRepository = "rancher/k3s-upgrade"
 
 // registry stands in for Docker Hub. It serves the pause image, and the upgrade image of each published release and of the
 // release that is running. It builds an image when its tag is requested.
 type registry struct {
-	// busybox returns the base layer of all images.
-	busybox func() ([]byte, error)
+	// busybox returns the base layer of all images. The real upgrade image is based on Alpine, so its tools are also BusyBox's.
+	busybox func() (*cri.Layer, error)
 	// releases is the directory of the published binaries.
 	releases string
 
@@ -42,7 +41,7 @@ func startRegistry(ctx context.Context) (string, error) {
 		return "", err
 	}
 	r := &registry{
-		busybox:  sync.OnceValues(func() ([]byte, error) { return busyboxLayer(runtimeDir + "/busybox") }),
+		busybox:  sync.OnceValues(func() (*cri.Layer, error) { return cri.BusyBoxLayer(runtimeDir + "/busybox") }),
 		releases: release.Dir,
 		blobs:    map[string][]byte{},
 	}
@@ -64,9 +63,9 @@ func (r *registry) handler() http.Handler {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
 			return
 		case req.PathValue("kind") == "manifests":
-			w.Header().Set("Content-Type", manifestType)
+			w.Header().Set("Content-Type", cri.ManifestType)
 		}
-		w.Header().Set("Docker-Content-Digest", digest(content))
+		w.Header().Set("Docker-Content-Digest", cri.Digest(content))
 		w.Header().Set("Content-Length", strconv.Itoa(len(content)))
 		_, _ = w.Write(content)
 	})
@@ -85,21 +84,35 @@ func (r *registry) find(repository, reference string) ([]byte, error) {
 		return nil, fmt.Errorf("building the base layer: %v", err) //nolint:errorlint // A missing BusyBox is not a missing tag.
 	}
 	switch repository {
-	case pauseRepository:
-		return addImage(r.blobs, `["/bin/sleep", "inf"]`, base), nil
+	case cri.PauseRepository:
+		return r.add(cri.Pause(base))
 	case upgradeRepository:
 		binary, err := r.binary(strings.Replace(reference, "-k3s", "+k3s", 1))
 		if err != nil {
 			return nil, err
 		}
-		k3s, err := archive([]entry{{name: "opt/"}, {name: "opt/k3s", content: binary}})
+		k3s, err := cri.NewLayer(cri.Entry{Name: "opt/"}, cri.Entry{Name: "opt/k3s", Content: binary})
 		if err != nil {
 			return nil, err
 		}
 		// The image lacks the script, so a Pod must set its own command.
-		return addImage(r.blobs, `["/bin/upgrade.sh"]`, base, k3s), nil
+		return r.add(cri.Image{Entrypoint: []string{"/bin/upgrade.sh"}, Layers: []*cri.Layer{base, k3s}})
 	}
 	return nil, fs.ErrNotExist
+}
+
+// add adds the parts of an image to the blobs, and returns its manifest.
+func (r *registry) add(image cri.Image) ([]byte, error) {
+	for _, layer := range image.Layers {
+		var blob bytes.Buffer
+		if err := layer.Write(&blob); err != nil {
+			return nil, err
+		}
+		r.blobs[layer.Digest()] = blob.Bytes()
+	}
+	config, manifest := image.Config(), image.Manifest()
+	r.blobs[cri.Digest(config)], r.blobs[cri.Digest(manifest)] = config, manifest
+	return manifest, nil
 }
 
 func (r *registry) binary(k3sVersion string) ([]byte, error) {
