@@ -309,6 +309,12 @@ func (m *Management) applyFolder(ctx context.Context, folder string) error {
 	if _, err := m.Kubectl(ctx, "apply", "--server-side", "-k", filepath.Join(checkout.Root(), folder)); err != nil {
 		return err
 	}
-	_, err := m.Kubectl(ctx, "wait", "--for=condition=Established", "crd", "--all")
+	return m.awaitCRDs(ctx)
+}
+
+// awaitCRDs waits until all CRDs are served. kubectl's default of 30 seconds is too short while several API servers compile
+// their validation rules at once.
+func (m *Management) awaitCRDs(ctx context.Context) error {
+	_, err := m.Kubectl(ctx, "wait", "--for=condition=Established", "crd", "--all", "--timeout=5m")
 	return err
 }

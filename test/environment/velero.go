@@ -63,7 +63,7 @@ func (m *Management) StartVelero(ctx context.Context) (*Process, error) {
 	if _, err := m.Kubectl(ctx, "apply", "--server-side", "-f", crds); err != nil {
 		return nil, err
 	}
-	if _, err := m.Kubectl(ctx, "wait", "--for=condition=Established", "crd", "--all"); err != nil {
+	if err := m.awaitCRDs(ctx); err != nil {
 		return nil, err
 	}
 	folder := filepath.Join(m.env.Dir, "backups")
