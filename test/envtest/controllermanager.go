@@ -19,8 +19,9 @@ import (
 	"github.com/capk3s/capk3s/test/programs"
 )
 
-// StartControllerManager runs a real kube-controller-manager with garbage collection and namespace deletion until the
-// test ends. Tests that overlap share one process. It returns once the garbage collector has removed a probe object.
+// StartControllerManager runs a real kube-controller-manager with garbage collection, namespace deletion, StatefulSets and
+// claim protection until the test ends. Tests that overlap share one process. It returns once the garbage collector has
+// removed a probe object.
 //
 // The garbage collector acts on all namespaces, so do not call it in parallel with tests that use owners that do not exist.
 func (e *Env) StartControllerManager(t testing.TB) {
@@ -62,7 +63,7 @@ func (m *controllerManager) acquire(program string, kubeconfig []byte) (err erro
 	defer log.Close()
 	cmd := exec.Command(program,
 		"--kubeconfig="+filepath.Join(m.dir, "kubeconfig"),
-		"--controllers=garbage-collector-controller,namespace-controller",
+		"--controllers=garbage-collector-controller,namespace-controller,statefulset-controller,persistentvolumeclaim-protection-controller",
 		"--leader-elect=false",
 		"--secure-port=0",
 		"--kube-api-qps=1000", "--kube-api-burst=2000")

@@ -38,7 +38,7 @@ var backedUp = []schema.GroupVersionKind{
 func (s *fixture) backup() []*unstructured.Unstructured {
 	s.Helper()
 	var objects []*unstructured.Unstructured
-	for _, kind := range backedUp {
+	for _, kind := range slices.Concat(s.moreKinds, backedUp) {
 		found := &unstructured.UnstructuredList{}
 		found.SetGroupVersionKind(kind)
 		for _, object := range list(s, found).Items {
@@ -65,7 +65,7 @@ func (s *fixture) wipe() {
 func (s *fixture) deleteObjects() {
 	s.Helper()
 	for _, object := range s.backup() {
-		require.NoError(s, client.IgnoreNotFound(s.env.Client.Delete(background, object, client.PropagationPolicy("Background"))))
+		require.NoError(s, client.IgnoreNotFound(s.env.Client.Delete(background, object, client.PropagationPolicy("Background"), client.GracePeriodSeconds(0))))
 		err := s.env.Client.Patch(background, object, client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`)))
 		require.NoError(s, client.IgnoreNotFound(err))
 	}

@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
@@ -34,6 +35,9 @@ type fixture struct {
 	env     *envtest.Env
 	name    string
 	servers *workload
+
+	// moreKinds are the kinds that the cluster has in addition to [backedUp].
+	moreKinds []schema.GroupVersionKind
 
 	// clock and workloads are those of the cluster's operator.
 	clock     skippingClock

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 
 	"github.com/stretchr/testify/require"
 
@@ -71,23 +72,33 @@ const apart = 4
 // It prints under the name how many did.
 func atEveryWrite(t *testing.T, name string, live func(o *operator, beginFaults func())) {
 	t.Helper()
+	inEveryLife(t, name, func(t *testing.T, faults *schedule, beginFaults func()) int {
+		o := newOperator(newFixture(t), faults)
+		live(o, beginFaults)
+		return o.processes
+	})
+}
+
+// inEveryLife is [atEveryWrite] for any kind of cluster. live returns the number of the operator's processes.
+func inEveryLife(t *testing.T, name string, live func(t *testing.T, faults *schedule, beginFaults func()) int) {
+	t.Helper()
 	var points, processes atomic.Int64
 	t.Run("lives", func(t *testing.T) {
 		for round := range thoroughness(t) {
 			for first := 1; first <= apart; first++ {
 				t.Run(fmt.Sprintf("round %d, from write %d", round, first), func(t *testing.T) {
 					t.Parallel()
-					o := newOperator(newFixture(t), &schedule{shift: round})
-					o.Cleanup(func() {
-						if o.Failed() {
-							o.Logf("%d processes; faults: %v", o.processes, o.schedule.hits)
+					s := &schedule{shift: round}
+					t.Cleanup(func() {
+						if t.Failed() {
+							t.Logf("faults: %v", s.hits)
 						}
 					})
-					live(o, func() { o.schedule.begin(first, apart) })
-					require.GreaterOrEqual(t, len(o.schedule.hits), len(faults), "faults injected: each kind must occur in every life")
-					require.Greater(t, o.processes, 1, "processes of the operator")
-					points.Add(int64(len(o.schedule.hits)))
-					processes.Add(int64(o.processes))
+					started := live(t, s, func() { s.begin(first, apart) })
+					require.GreaterOrEqual(t, len(s.hits), len(faults), "faults injected: each kind must occur in every life")
+					require.Greater(t, started, 1, "processes of the operator")
+					points.Add(int64(len(s.hits)))
+					processes.Add(int64(started))
 				})
 			}
 		}
@@ -128,6 +139,13 @@ type process struct {
 
 	mu   sync.Mutex
 	dead bool
+}
+
+// connect returns a configuration for the management cluster whose writes fail according to the process' schedule.
+func (p *process) connect() *rest.Config {
+	config := rest.CopyConfig(env.Config)
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return &connection{process: p, next: next} })
+	return config
 }
 
 // connection is one of the process's, of which each client has its own.

@@ -73,6 +73,9 @@ func (p *infrastructure) cluster(ctx context.Context, req ctrl.Request) (ctrl.Re
 	if err := p.client.Get(ctx, req.NamespacedName, infra); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+	if annotations.IsExternallyManaged(infra) {
+		return ctrl.Result{}, nil
+	}
 	return ctrl.Result{}, p.setProvisioned(ctx, infra)
 }
 

@@ -2,6 +2,8 @@ package integration
 
 import (
 	"context"
+	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -26,7 +28,7 @@ func TestLag_NoServerIsMadeOrDeletedTwice(t *testing.T) {
 	t.Parallel()
 	s := newFixture(t)
 	census := s.startCensus()
-	s.startManager(managerSettings{options: func(o *ctrl.Options) { o.Cache.NewInformer = lagging(o.Cache.NewInformer) }})
+	s.startManager(managerSettings{options: func(o *ctrl.Options) { o.Cache.NewInformer = lagging(o.Cache.NewInformer, &clusterv1.Machine{}) }})
 	s.await("the first server", func() {}, func() error { return s.settled(1, 0) })
 	s.remember()
 	s.scale(3)
@@ -41,10 +43,10 @@ func TestLag_NoServerIsMadeOrDeletedTwice(t *testing.T) {
 	s.requireSecretsKept()
 }
 
-// lagging makes informers of which those of Machines hear of changes later.
-func lagging(informers toolsInformer) toolsInformer {
+// lagging wraps a constructor of informers, so that those of the given kinds receive their events late.
+func lagging(informers toolsInformer, kinds ...client.Object) toolsInformer {
 	return func(lw toolscache.ListerWatcher, object runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
-		if _, ok := object.(*clusterv1.Machine); ok {
+		if slices.ContainsFunc(kinds, func(kind client.Object) bool { return reflect.TypeOf(kind) == reflect.TypeOf(object) }) {
 			lw = laggard{lw}
 		}
 		return informers(lw, object, resync, indexers)

@@ -40,6 +40,9 @@ type managerSettings struct {
 	// wrap intercepts its requests to the management cluster, and options changes its manager. Both may be nil.
 	wrap    transport.WrapperFunc
 	options func(*ctrl.Options)
+
+	// hosted adds the controllers for hosted control planes and for per-machine worker tokens.
+	hosted bool
 }
 
 // newManagedFixture is newFixture with an operator that watches the cluster's namespace until the test ends.
@@ -87,6 +90,14 @@ func runManager(t testing.TB, settings managerSettings) clustercache.ClusterCach
 	require.NoError(t, (&bootstrapcontrollers.Reconciler{
 		Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder,
 	}).SetupWithManager(ctx, mgr, options))
+	if settings.hosted {
+		require.NoError(t, (&controlplanecontrollers.HostedReconciler{
+			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, Clock: settings.clock,
+		}).SetupWithManager(ctx, mgr, options))
+		require.NoError(t, (&controlplanecontrollers.WorkerTokenReconciler{
+			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), ClusterCache: workloads, Recorder: recorder, Clock: settings.clock,
+		}).SetupWithManager(ctx, mgr, options))
+	}
 
 	done := make(chan error, 1)
 	go func() { done <- mgr.Start(ctx) }()

@@ -2,10 +2,8 @@ package integration
 
 import (
 	"context"
-	"net/http"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -43,8 +41,7 @@ func (o *operator) restart() {
 	o.Helper()
 	o.processes++
 	o.process = &process{schedule: o.schedule}
-	config := rest.CopyConfig(o.env.Config)
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return &connection{process: o.process, next: next} })
+	config := o.process.connect()
 	uncached, err := client.New(config, client.Options{Scheme: o.env.Scheme, Mapper: o.env.Client.RESTMapper()})
 	require.NoError(o, err)
 	recorder := &recorder{sink: spoken}

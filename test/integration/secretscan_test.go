@@ -9,6 +9,7 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -60,6 +61,7 @@ func (s *fixture) requireNoSecretsLeaked() {
 	for _, objects := range []client.ObjectList{
 		&controlplanev1.KThreesControlPlaneList{}, &bootstrapv1.KThreesConfigList{}, &clusterv1.MachineList{},
 		&clusterv1.ClusterList{}, &corev1.EventList{}, &corev1.ConfigMapList{},
+		&controlplanev1.KThreesHostedControlPlaneList{}, &appsv1.StatefulSetList{},
 	} {
 		text, err := json.Marshal(list(s, objects))
 		require.NoError(s, err)
@@ -67,7 +69,7 @@ func (s *fixture) requireNoSecretsLeaked() {
 	}
 	serverToken, agentToken := s.servers.k3s.Tokens()
 	guard := secretscan.New()
-	for _, secret := range []string{serverToken, agentToken} {
+	for _, secret := range []string{serverToken, agentToken, string(s.secrets[s.name+"-token"]["value"])} {
 		guard.LearnToken(s.name, secret)
 	}
 	require.Empty(s, guard.Find(said))

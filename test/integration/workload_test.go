@@ -31,6 +31,8 @@ type workload struct {
 	balancer balancer
 	// withoutProviderIDs makes new Nodes register without a provider ID.
 	withoutProviderIDs atomic.Bool
+	// hosted is the endpoint if the servers are Pods. No server then runs in k3s.
+	hosted *serviceEndpoint
 
 	mu sync.Mutex
 	// firstServers are the Machines that were told to initialize the cluster, in that order.
@@ -88,6 +90,9 @@ func (w *workload) boot(machine string, server bool, data []byte) error {
 	boot, err := parseBootstrapData(data)
 	if err != nil {
 		return err
+	}
+	if w.hosted != nil {
+		return w.hosted.joinAgent(boot.token)
 	}
 	config := fakek3s.Config{Name: machine, Token: boot.token, AgentToken: boot.agentToken, Files: boot.files}
 	w.mu.Lock()
