@@ -51,8 +51,8 @@ var hostedKinds = []schema.GroupVersionKind{
 	policyv1.SchemeGroupVersion.WithKind("PodDisruptionBudget"),
 }
 
-// hostedCluster is a cluster with a KThreesHostedControlPlane. Each step runs one reconcile, unless the operator is down or runs
-// in a manager, then syncs the node and checks the invariants.
+// hostedCluster is a cluster with a KThreesHostedControlPlane. Each step runs one reconcile, syncs the node, and checks the
+// invariants.
 type hostedCluster struct {
 	*fixture
 	node *hostingNode
@@ -62,7 +62,9 @@ type hostedCluster struct {
 	process    *process
 	processes  int
 	reconciler *controlplanecontrollers.HostedReconciler
-	stepless   bool
+
+	// managed is true if the operator runs in a manager instead of in steps.
+	managed bool
 
 	// workers is the cluster that workers belong to. It is empty until the control plane has reported its initialization.
 	workers struct {
@@ -72,6 +74,9 @@ type hostedCluster struct {
 
 	// rotating allows the CA Secrets to change.
 	rotating bool
+
+	// minReady is the number of servers that must be ready after each step.
+	minReady int
 }
 
 // hostedManifest holds the objects that a user writes for a hosted cluster.
@@ -191,7 +196,7 @@ func (h *hostedCluster) delete(objects ...client.Object) {
 
 func (h *hostedCluster) step() {
 	h.Helper()
-	if !h.stepless {
+	if !h.managed {
 		h.reconcile()
 	}
 	h.stepNode()
@@ -221,6 +226,8 @@ func (h *hostedCluster) stepNode() {
 	h.node.sync(secrets)
 	h.requireSameKeys(secrets)
 	h.requireSameCluster()
+	ready := slices.DeleteFunc(h.node.running(), func(b *sandbox) bool { return !b.ready })
+	require.GreaterOrEqual(h, len(ready), h.minReady, "ready servers")
 }
 
 func (h *hostedCluster) allSecrets() map[string]map[string][]byte {
@@ -322,7 +329,7 @@ func (h *hostedCluster) awaitReason(condition, reason string) string {
 	return conditions.GetMessage(h.controlPlane(), condition)
 }
 
-// stepFor takes a number of steps, which is enough for the operator and the node to act if they are going to.
+// stepFor takes a number of steps, for a test that expects something not to happen.
 func (h *hostedCluster) stepFor(steps int, step func()) {
 	h.Helper()
 	h.await(fmt.Sprint(steps, " steps"), step, func() error {
@@ -360,22 +367,15 @@ func (h *hostedCluster) restartsDuring(run func()) []string {
 // store returns the datastore of the running servers.
 func (h *hostedCluster) store() *datastore { return h.node.running()[0].server.store }
 
-// remaining returns the kinds and names of the cluster's objects, except those of the given kinds.
-func (h *hostedCluster) remaining(except ...string) (names []string) {
-	h.Helper()
-	for _, object := range h.backup() {
-		if !slices.Contains(except, object.GetKind()) {
-			names = append(names, object.GetKind()+" "+object.GetName())
-		}
-	}
-	return names
-}
-
-// awaitRemaining waits until [hostedCluster.remaining] returns only the wanted objects.
+// awaitRemaining waits until only the wanted objects are left, each given as its kind and name.
 func (h *hostedCluster) awaitRemaining(step func(), wanted ...string) {
 	h.Helper()
 	h.await("the deletion", step, func() error {
-		if left := h.remaining(); !slices.Equal(left, wanted) {
+		var left []string
+		for _, object := range h.backup() {
+			left = append(left, object.GetKind()+" "+object.GetName())
+		}
+		if !slices.Equal(left, wanted) {
 			return fmt.Errorf("these objects are left: %v", left)
 		}
 		return nil

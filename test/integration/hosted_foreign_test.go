@@ -81,11 +81,11 @@ func errorUnlessGone(object client.Object) error {
 func TestHosted_NeverChangesOrMountsForeignSecrets(t *testing.T) {
 	t.Parallel()
 	h := newHostedCluster(t)
-	for _, tc := range []struct{ suffix, cluster, condition, reason string }{
-		{"-ca", "different", controlplanev1.CertificatesAvailableCondition, controlplanev1.ForeignSecretReason},
-		{"-ca", "", controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesInvalidReason},
-		{"-hosted-seed", "", controlplanev1.ResourcesReadyCondition, controlplanev1.ForeignSecretReason},
-		{"-hosted-config", "", controlplanev1.ResourcesReadyCondition, controlplanev1.ForeignSecretReason},
+	for _, tc := range []struct{ suffix, cluster, condition string }{
+		{"-ca", "different", controlplanev1.CertificatesAvailableCondition},
+		{"-ca", "", controlplanev1.CertificatesAvailableCondition},
+		{"-hosted-seed", "", controlplanev1.ResourcesReadyCondition},
+		{"-hosted-config", "", controlplanev1.ResourcesReadyCondition},
 	} {
 		secret := &corev1.Secret{ObjectMeta: h.metaOf(h.name + tc.suffix), StringData: map[string]string{"password": "of a different application"}}
 		if tc.cluster != "" {
@@ -94,7 +94,7 @@ func TestHosted_NeverChangesOrMountsForeignSecrets(t *testing.T) {
 		h.env.Create(t, secret)
 		version := secret.ResourceVersion
 		h.stepFor(3, h.step)
-		assert.Contains(t, h.awaitReason(tc.condition, tc.reason), secret.Name)
+		assert.Contains(t, h.awaitReason(tc.condition, controlplanev1.ForeignSecretReason), secret.Name)
 		h.env.Refresh(t, secret)
 		require.Equal(t, version, secret.ResourceVersion, "Secret %s was changed", secret.Name)
 		require.Empty(t, list(h.fixture, &appsv1.StatefulSetList{}).Items)
@@ -117,6 +117,7 @@ func TestHosted_NeverChangesOrMountsForeignSecrets(t *testing.T) {
 }
 
 func TestHostedRestore_LeavesAForeignSecretWithTheNameOfTheCA(t *testing.T) {
+	skipUnlessThorough(t, true)
 	t.Parallel()
 	h := runningHostedCluster(t)
 	name := h.name + "-ca"

@@ -161,22 +161,22 @@ func (h *hostedCluster) requireRollingRestart(change func()) {
 		names = append(names, b.pod.Name)
 	}
 	before := len(h.node.started)
+	h.minReady = len(names) - 1
 	change()
 	h.await("the restarts", h.step, func() error {
-		ready := slices.DeleteFunc(h.node.running(), func(b *sandbox) bool { return !b.ready })
-		require.GreaterOrEqual(h, len(ready), len(names)-1, "ready servers")
 		if len(h.node.started) < before+len(names) {
 			return fmt.Errorf("only %v have restarted", h.node.started[before:])
 		}
 		return h.settled()
 	})
+	h.minReady = 0
 	require.ElementsMatch(h, names, h.node.started[before:])
 }
 
 // startManager replaces the operator's steps with a manager, whose cache receives the events of the given kinds late.
 func (h *hostedCluster) startManager(lagged ...client.Object) {
 	h.Helper()
-	h.stepless = true
+	h.managed = true
 	hosted, err := labels.Parse(controlplanev1.HostedLabel)
 	require.NoError(h, err)
 	h.fixture.startManager(managerSettings{hosted: true, options: func(o *ctrl.Options) {
@@ -284,7 +284,7 @@ func TestHosted_BlocksAMoveUntilItIsAllowed(t *testing.T) {
 	// clusterctl removes the finalizers in the source cluster, and leaves the rest to the garbage collector.
 	moved := onlyKinds(h.backup(), "Cluster", builder.GenericInfrastructureClusterKind, controlplanev1.KThreesHostedControlPlaneKind, "Secret")
 	for _, object := range moved {
-		object := object.DeepCopy()
+		object := object.DeepCopy() // Patch overwrites it.
 		require.NoError(t, client.IgnoreNotFound(h.env.Client.Patch(background, object, client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`)))))
 		require.NoError(t, client.IgnoreNotFound(h.env.Client.Delete(background, object)))
 	}

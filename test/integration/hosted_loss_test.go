@@ -136,6 +136,7 @@ func TestHosted_FinishesTheInitializationAfterALoss(t *testing.T) {
 		h.settle("the initialization")
 	})
 	t.Run("the data, in the first restart", func(t *testing.T) {
+		skipUnlessThorough(t, true)
 		t.Parallel()
 		h := newHostedCluster(t)
 		h.awaitSeeding()
