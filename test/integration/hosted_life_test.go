@@ -204,14 +204,6 @@ func TestHosted_LaggingCacheCausesNoExtraRestart(t *testing.T) {
 	}
 }
 
-// skipUnlessThorough skips an exhaustive variant of a test at the default thoroughness.
-func skipUnlessThorough(t *testing.T, exhaustive bool) {
-	t.Helper()
-	if exhaustive && thoroughness(t) == 1 {
-		t.Skip("INTEGRATION_THOROUGHNESS is 1")
-	}
-}
-
 func TestHosted_WorkersJoinAndAreDeletedFirst(t *testing.T) {
 	t.Parallel()
 	h := newHostedCluster(t)
@@ -254,6 +246,9 @@ func TestHosted_DeletingOnlyTheControlPlaneKeepsTheData(t *testing.T) {
 	h.env.Create(t, &controlplanev1.KThreesHostedControlPlane{ObjectMeta: h.metaOf(hostedName), Spec: cp.Spec})
 	h.awaitReason(controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesLostReason)
 	require.Empty(t, h.readSecrets(), "no key is generated")
+	if thoroughness(t) == 1 {
+		return
+	}
 
 	for _, secret := range secrets {
 		if h.isKept(secret.Name) {

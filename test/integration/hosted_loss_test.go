@@ -114,6 +114,7 @@ func (h *hostedCluster) awaitSeeding() {
 }
 
 func TestHosted_FinishesTheInitializationAfterALoss(t *testing.T) {
+	skipUnlessThorough(t, true)
 	t.Parallel()
 	t.Run("the record, while seeding", func(t *testing.T) {
 		t.Parallel()
@@ -136,7 +137,6 @@ func TestHosted_FinishesTheInitializationAfterALoss(t *testing.T) {
 		h.settle("the initialization")
 	})
 	t.Run("the data, in the first restart", func(t *testing.T) {
-		skipUnlessThorough(t, true)
 		t.Parallel()
 		h := newHostedCluster(t)
 		h.awaitSeeding()
@@ -183,6 +183,8 @@ func TestHosted_StartsNoEmptyClusterUnlessAllowed(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string][]func(*hostedManifest){"SQLite": nil, "external datastore": {withDatabase(2)}} {
 		t.Run(name, func(t *testing.T) {
+			// The tests of a deleted claim and of a restore without data also cover SQLite.
+			skipUnlessThorough(t, change == nil)
 			t.Parallel()
 			h := runningHostedCluster(t, change...)
 			store, replicas := h.store(), *h.controlPlane().Spec.Replicas

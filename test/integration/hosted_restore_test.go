@@ -148,6 +148,9 @@ func TestHostedRestore_WithoutDataStartsNoEmptyCluster(t *testing.T) {
 	h.requireDataLost()
 	require.Empty(t, list(h.fixture, &corev1.PersistentVolumeClaimList{}).Items)
 	h.initializeAgain()
+	if thoroughness(t) == 1 {
+		return
+	}
 
 	// Only the claim shows that this cluster is not new.
 	objects := h.veleroBackup(slices.DeleteFunc(slices.Clone(veleroOrder), func(kind string) bool { return kind == "Pod" || kind == "StatefulSet" }))
@@ -158,6 +161,7 @@ func TestHostedRestore_WithoutDataStartsNoEmptyCluster(t *testing.T) {
 
 // The client that restores an object becomes a manager of its fields, so server-side apply alone no longer removes them.
 func TestHostedRestore_RemovedSettingsTakeEffect(t *testing.T) {
+	skipUnlessThorough(t, true)
 	t.Parallel()
 	h := newHostedCluster(t, func(m *hostedManifest) {
 		m.Spec.NodeSelector = map[string]string{"pool": "previous"}
@@ -185,10 +189,11 @@ func TestHostedRestore_FromTheInitializationDoesNotSeedAgain(t *testing.T) {
 	objects := h.veleroBackup(veleroOrder)
 	h.settle("the initialization")
 
-	h.restoreAfterLoss(objects)
-	h.requireRestored()
-	assert.Nil(t, volumeAt(h.node.running()[0].pod, "/seed"))
-
+	if thoroughness(t) > 1 {
+		h.restoreAfterLoss(objects)
+		h.requireRestored()
+		assert.Nil(t, volumeAt(h.node.running()[0].pod, "/seed"))
+	}
 	h.restoreAfterLoss(mapped(objects, withEmptyVolume))
 	h.requireDataLost()
 }

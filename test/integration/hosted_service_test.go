@@ -79,6 +79,7 @@ func TestHosted_DefaultsTheEndpointToTheServiceAddress(t *testing.T) {
 func TestHosted_AdvertisesTheAddressOfEachServiceType(t *testing.T) {
 	t.Parallel()
 	t.Run("NodePort", func(t *testing.T) {
+		skipUnlessThorough(t, true)
 		t.Parallel()
 		h := runningHostedCluster(t, withNodePort(30002))
 		h.requireAtRest()
@@ -87,6 +88,7 @@ func TestHosted_AdvertisesTheAddressOfEachServiceType(t *testing.T) {
 		assert.Equal(t, "203.0.113.1", h.node.running()[0].advertised())
 	})
 	t.Run("ClusterIP", func(t *testing.T) {
+		skipUnlessThorough(t, true)
 		t.Parallel()
 		h := runningHostedCluster(t, withClusterIP)
 		h.requireAtRest()

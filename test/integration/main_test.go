@@ -24,12 +24,21 @@ var env *envtest.Env
 // all are the pretended workload clusters.
 var all = &fleet{clusters: map[string]*workload{}}
 
-// thoroughness multiplies the lives and the restores that are tried. At 5, every write meets every fault.
+// thoroughness multiplies the lives and the restores that are tried. Above 1, the exhaustive variants of the hosted scenarios run
+// too. At 5, every write meets every fault.
 func thoroughness(t *testing.T) int {
 	t.Helper()
 	n, err := strconv.Atoi(cmp.Or(os.Getenv("INTEGRATION_THOROUGHNESS"), "1"))
 	require.True(t, err == nil && n >= 1, "INTEGRATION_THOROUGHNESS must be a positive integer")
 	return n
+}
+
+// skipUnlessThorough skips an exhaustive variant of a test at the default thoroughness.
+func skipUnlessThorough(t *testing.T, exhaustive bool) {
+	t.Helper()
+	if exhaustive && thoroughness(t) == 1 {
+		t.Skip("INTEGRATION_THOROUGHNESS is 1")
+	}
 }
 
 func TestMain(m *testing.M) {
