@@ -86,6 +86,10 @@ type memory struct {
 	takeovers       clustersecret.Takeovers
 	retries         backoff.Retries
 	recordsRevision int64
+
+	// unreachableSince is when the endpoint began to fail although a Pod is ready, or zero. No request is sent before nextProbe, so
+	// that endpoints that time out do not delay other clusters.
+	unreachableSince, nextProbe time.Time
 }
 
 // scope holds everything that one reconcile has read.
@@ -226,7 +230,7 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 	if refusal.In(actErr) != nil {
 		return poll, credentialsErr
 	}
-	return s.requeueAfter(&p), errors.Join(credentialsErr, actErr)
+	return s.requeueAfter(), errors.Join(credentialsErr, actErr)
 }
 
 // memoryOf returns the state of a cluster. It resets the state if the Cluster or the control plane was recreated.

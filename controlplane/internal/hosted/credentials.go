@@ -23,7 +23,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-var errNoServerReady = errors.New("no server is ready")
+var errUnreachable = errors.New("no server is ready, or the last request to the endpoint failed")
 
 func (r *Reconciler) owner(s *scope) clustersecret.Owner {
 	return clustersecret.Owner{
@@ -62,8 +62,8 @@ func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope) error {
 		OnlySecretsLeft: len(s.record.Certificates) == 0 && !s.anyReady(),
 		NeedsNewServer:  copied.Server == "",
 		Reachable: func(context.Context) error {
-			if !s.anyReady() {
-				return errNoServerReady
+			if !s.anyReady() || s.now.Before(s.memory.nextProbe) {
+				return errUnreachable
 			}
 			return nil
 		},
@@ -92,17 +92,27 @@ func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope) error {
 
 // observe asks a server at the endpoint for the cluster's UID. It sends no request unless a Pod is ready.
 func (s *scope) observe(ctx context.Context) {
+	m := s.memory
 	if !s.anyReady() {
+		m.unreachableSince, m.nextProbe = time.Time{}, time.Time{}
 		return
 	}
-	supervisor, err := s.memory.credentials.Supervisor(s.withEndpoint(), s.credentials.Certificates, s.record, s.now)
-	if err == nil {
-		s.servedUID, err = supervisor.ClusterUID(ctx)
+	supervisor, err := m.credentials.Supervisor(s.withEndpoint(), s.credentials.Certificates, s.record, s.now)
+	if err != nil || s.now.Before(m.nextProbe) {
+		// Without CAs or an endpoint there is no client, which other conditions report.
+		return
 	}
-	if err != nil {
-		// The error stays out of the conditions, because its text can vary, and each new message causes a status write.
-		ctrl.LoggerFrom(ctx).Info("Failed to reach a server at the control plane endpoint", "cause", err.Error())
+	if s.servedUID, err = supervisor.ClusterUID(ctx); err == nil {
+		m.unreachableSince = time.Time{}
+		return
 	}
+	// The error stays out of the conditions, because its text can vary, and each new message causes a status write.
+	ctrl.LoggerFrom(ctx).Info("Failed to reach a server at the control plane endpoint", "cause", err.Error())
+	// A load balancer usually forwards to a Pod soon after it has become ready, so the delay starts short and grows.
+	if m.unreachableSince.IsZero() {
+		m.unreachableSince = s.now
+	}
+	m.nextProbe = s.now.Add(min(max(s.now.Sub(m.unreachableSince)/2, staleRetry), time.Minute))
 }
 
 // seedData returns the data of the seed Secret. Its keys are the files' paths, with underscores in place of the slashes.

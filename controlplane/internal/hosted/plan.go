@@ -221,20 +221,15 @@ func names(pods []server) []string {
 }
 
 // requeueAfter returns when to reconcile again if no watch event arrives.
-func (s *scope) requeueAfter(p *plan) time.Duration {
+func (s *scope) requeueAfter() time.Duration {
 	// A change of the token on the servers, or of a referenced Secret without the cluster name label, causes no watch event.
-	delays := []time.Duration{token.CheckInterval, s.spec().Rollout.After.Sub(s.now), s.spec().Rollout.RotateCAsAfter.Sub(s.now)}
+	rollout := s.spec().Rollout
+	delays := []time.Duration{token.CheckInterval, rollout.After.Sub(s.now), rollout.RotateCAsAfter.Sub(s.now), s.memory.nextProbe.Sub(s.now)}
 	for _, refused := range s.credentials.Refusals() {
 		delays = append(delays, refused.RetryAfter)
 	}
 	if s.foreign != nil || len(s.config.problems) > 0 || s.uploadFailure != nil || s.servedUID != "" && !infrastructureProvisioned(s.cluster) {
 		delays = append(delays, poll)
-	}
-	for _, pod := range s.pods {
-		if pod.ready() && s.servedUID == "" && p.restart == nil {
-			// A load balancer usually forwards to a Pod soon after it has become ready. Poll less often if this one does not.
-			delays = append(delays, min(max(s.now.Sub(pod.readySince())/2, staleRetry), time.Minute))
-		}
 	}
 	return slices.Min(slices.DeleteFunc(delays, func(delay time.Duration) bool { return delay <= 0 }))
 }

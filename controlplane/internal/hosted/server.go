@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -54,8 +53,6 @@ func (s server) condition(conditionType corev1.PodConditionType) corev1.PodCondi
 func (s server) ready() bool {
 	return !s.deleting() && s.condition(corev1.PodReady).Status == corev1.ConditionTrue
 }
-
-func (s server) readySince() time.Time { return s.condition(corev1.PodReady).LastTransitionTime.Time }
 
 func (f *facts) anyReady() bool { return slices.ContainsFunc(f.pods, server.ready) }
 
