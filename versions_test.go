@@ -118,13 +118,14 @@ func storeIn(t *testing.T, version string, url *string) {
 	}
 }
 
+// ourCRDs returns this project's CRDs that have older API versions. The hosted kinds have only the current version.
 func ourCRDs(t *testing.T, env *envtest.Env) []apiextensionsv1.CustomResourceDefinition {
 	t.Helper()
 	all := &apiextensionsv1.CustomResourceDefinitionList{}
 	require.NoError(t, env.Client.List(context.Background(), all))
 	var ours []apiextensionsv1.CustomResourceDefinition
 	for _, crd := range all.Items {
-		if strings.HasPrefix(crd.Spec.Names.Kind, "KThrees") {
+		if strings.HasPrefix(crd.Spec.Names.Kind, "KThrees") && !strings.HasPrefix(crd.Spec.Names.Kind, "KThreesHosted") {
 			ours = append(ours, crd)
 		}
 	}

@@ -69,7 +69,7 @@ func (c *releasedCluster) components(at *environment.Management) map[string]*uns
 	return components
 }
 
-// awaitMigrated waits until the API server stores all four kinds only in the current version.
+// awaitMigrated waits until the API server stores all six kinds only in the current version.
 func (c *releasedCluster) awaitMigrated() {
 	c.t.Helper()
 	c.eventually("the migration of stored objects", func(ctx context.Context) error {
@@ -80,7 +80,7 @@ func (c *releasedCluster) awaitMigrated() {
 		ours := slices.DeleteFunc(crds.Items, func(crd apiextensionsv1.CustomResourceDefinition) bool {
 			return !strings.HasPrefix(crd.Name, "kthrees")
 		})
-		require.Len(c.t, ours, 4)
+		require.Len(c.t, ours, 6)
 		for i := range ours {
 			if versions := ours[i].Status.StoredVersions; !slices.Equal(versions, []string{controlplanev1.GroupVersion.Version}) {
 				return fmt.Errorf("CRD %s has stored versions %v", ours[i].Name, versions)

@@ -25,6 +25,9 @@ import (
 	"github.com/capk3s/capk3s/internal/v1beta3"
 )
 
+// v1beta3Kinds are the kinds that v1beta3 has. The hosted kinds exist only in later versions.
+var v1beta3Kinds = []string{"KThreesConfig", "KThreesConfigTemplate", "KThreesControlPlane", "KThreesControlPlaneTemplate"}
+
 // v1beta3Object returns an object of a kind in v1beta3, with settings for its KThreesConfigSpec and, if the kind has them, for
 // the fields of a control plane.
 func v1beta3Object(t *testing.T, kind, config, controlPlane string) *unstructured.Unstructured {
@@ -68,7 +71,7 @@ func TestV1Beta3_ValuesThatOnlyItAcceptsCanBeAppliedAndMoved(t *testing.T) {
 		"Go template": `machineNaming: {template: "a-{{- .random }}"}, rollout: {before: {certificatesExpiryDays: 301}}`,
 		"bad name":    `machineNaming: {template: "a..{{ .random }}"}, rollout: {before: {certificatesExpiryDays: 300}}`,
 	} {
-		for kind := range crds {
+		for _, kind := range v1beta3Kinds {
 			t.Run(name+" "+kind, func(t *testing.T) {
 				manifest := v1beta3Object(t, kind, config, controlPlane)
 				first := applyAs(t, "user", manifest)
@@ -146,7 +149,7 @@ func TestV1Beta3_RefusesInvalidAndForeignObjects(t *testing.T) {
 
 func TestV1Beta3_IsDeprecated(t *testing.T) {
 	t.Parallel()
-	for kind := range crds {
+	for _, kind := range v1beta3Kinds {
 		object := v1beta3Object(t, kind, "format: ignition", "")
 		var warnings bytes.Buffer
 		config := rest.CopyConfig(env.Config)
@@ -167,7 +170,7 @@ func TestV1Beta3_KeepsTheSharedShellWithoutAWebhook(t *testing.T) {
 	content, err := built.AsYaml()
 	require.NoError(t, err)
 	const shared = "default: Shared"
-	require.Equal(t, len(crds), strings.Count(string(content), shared))
+	require.Equal(t, len(v1beta3Kinds), strings.Count(string(content), shared))
 	files, err := release.Repository(release.Options{Version: "v0.6.0", Image: "example.com/image"})
 	require.NoError(t, err)
 	for _, file := range []string{release.BootstrapComponents, release.ControlPlaneComponents} {
