@@ -20,6 +20,9 @@ import (
 	"github.com/capk3s/capk3s/test/environment"
 )
 
+// runStarted separates the records of this run from those that earlier runs have left in the directory CAPK3S_LOGS.
+var runStarted = time.Now()
+
 // etcdEvents are what happened to the cluster's etcd, in the order of time: what all servers that it ever had recorded
 // or, since real K3s records nothing, what was seen from outside.
 func (c *cluster) etcdEvents() []environment.EtcdEvent {
@@ -38,7 +41,9 @@ func (c *cluster) etcdEvents() []environment.EtcdEvent {
 		for lines.Scan() {
 			var event environment.EtcdEvent
 			require.NoError(c.t, json.Unmarshal(lines.Bytes(), &event))
-			events = append(events, event)
+			if event.Time.After(runStarted) {
+				events = append(events, event)
+			}
 		}
 	}
 	slices.SortFunc(events, func(a, b environment.EtcdEvent) int { return a.Time.Compare(b.Time) })
