@@ -368,8 +368,7 @@ func (w *hostedWeb) checkDeletion() {
 	_, err := fetchPage(w.t.Context(), "http://"+address)
 	assert.ErrorContains(w.t, err, "connection refused")
 
-	logs, err := filepath.Glob(filepath.Join(w.hosting.LogDir, w.namespace+"_web-0_*"))
-	require.NoError(w.t, err)
+	logs := currentLogs(w.t, filepath.Join(w.hosting.LogDir, w.namespace+"_web-0_*"))
 	require.Len(w.t, logs, 1)
 	log, err := os.ReadFile(logs[0])
 	require.NoError(w.t, err)

@@ -20,8 +20,18 @@ import (
 	"github.com/capk3s/capk3s/test/environment"
 )
 
-// runStarted separates the records of this run from those that earlier runs have left in the directory CAPK3S_LOGS.
 var runStarted = time.Now()
+
+// currentLogs returns the files that match a pattern, except those that earlier runs have left in the directory CAPK3S_LOGS.
+func currentLogs(t require.TestingT, pattern string) []string {
+	files, err := filepath.Glob(pattern)
+	require.NoError(t, err)
+	return slices.DeleteFunc(files, func(file string) bool {
+		info, err := os.Stat(file)
+		require.NoError(t, err)
+		return info.ModTime().Before(runStarted)
+	})
+}
 
 // etcdEvents are what happened to the cluster's etcd, in the order of time: what all servers that it ever had recorded
 // or, since real K3s records nothing, what was seen from outside.
@@ -30,8 +40,7 @@ func (c *cluster) etcdEvents() []environment.EtcdEvent {
 	if c.history != nil {
 		return c.history.Events(c.t.Context())
 	}
-	files, err := filepath.Glob(filepath.Join(c.at.Host.LogDir, c.namespace+"_*", "k3s", "etcd-members.jsonl"))
-	require.NoError(c.t, err)
+	files := currentLogs(c.t, filepath.Join(c.at.Host.LogDir, c.namespace+"_*", "k3s", "etcd-members.jsonl"))
 	require.NotEmpty(c.t, files)
 	var events []environment.EtcdEvent
 	for _, file := range files {
@@ -41,9 +50,7 @@ func (c *cluster) etcdEvents() []environment.EtcdEvent {
 		for lines.Scan() {
 			var event environment.EtcdEvent
 			require.NoError(c.t, json.Unmarshal(lines.Bytes(), &event))
-			if event.Time.After(runStarted) {
-				events = append(events, event)
-			}
+			events = append(events, event)
 		}
 	}
 	slices.SortFunc(events, func(a, b environment.EtcdEvent) int { return a.Time.Compare(b.Time) })
