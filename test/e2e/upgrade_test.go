@@ -116,6 +116,9 @@ func (c *releasedCluster) upgrade(selection []string) time.Time {
 	}
 	assert.Contains(c.t, plan, "clusterctl upgrade apply --contract v1beta2")
 
+	// The suite enables hosted control planes. Their role is not among the components, and must survive the upgrade.
+	require.NoError(c.t, c.at.EnableHosted(c.t.Context()))
+
 	// clusterctl begins by scaling the Deployments to zero, and no kubelet is here to stop their pods.
 	for _, pod := range c.at.Operator() {
 		pod.Stop()
