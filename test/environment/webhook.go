@@ -11,7 +11,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -43,7 +45,9 @@ func (m *Management) serveWebhook(ctx context.Context, pod *Pod, namespace strin
 		}
 		before := crd.DeepCopy()
 		crd.Spec.Conversion.Webhook.ClientConfig.CABundle = m.ca.pem
-		if err := m.Client.Patch(ctx, crd, client.MergeFrom(before)); err != nil {
+		// Retry as cert-manager does, because a busy API server can time out while it compiles the CRD's validation rules.
+		patch := func() error { return m.Client.Patch(ctx, crd, client.MergeFrom(before)) }
+		if err := retry.OnError(retry.DefaultRetry, apierrors.IsTimeout, patch); err != nil {
 			return "", fmt.Errorf("having %s trust the webhook: %w", crd.Name, err)
 		}
 	}
