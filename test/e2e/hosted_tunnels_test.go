@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -41,6 +42,7 @@ func TestHosted_ThreeServersAllReachTheWorkers(t *testing.T) {
 
 	h.scaleServers(3)
 	h.awaitSettled(3, 1)
+	h.awaitNoTunnelToEndpoint(worker)
 	h.awaitAdvertised(3)
 	for _, call := range calls {
 		// A worker opens its tunnel some seconds after a server has advertised its address.
@@ -124,6 +126,20 @@ func (h *hostedCluster) countFailures(call tunnelCall) (failures int) {
 	}
 	h.t.Logf("%d of %d calls failed", failures, tunnelCalls)
 	return failures
+}
+
+// awaitNoTunnelToEndpoint waits until a worker has closed its tunnel to the endpoint, which a single server advertises. That address
+// stays in the EndpointSlice until its lease expires, and closing the tunnel cuts the calls that are using it.
+func (h *hostedCluster) awaitNoTunnelToEndpoint(worker *clusterv1.Machine) {
+	h.t.Helper()
+	endpoint := h.controlPlane().Spec.ControlPlaneEndpoint.String()
+	h.eventually("the tunnel to the endpoint to close", func(context.Context) error {
+		log, err := os.ReadFile(filepath.Join(h.at.Host.LogDir, h.namespace+"_"+worker.Name, "k3s-agent.log"))
+		if err == nil && strings.LastIndex(string(log), "Stopped tunnel to "+endpoint) <= strings.LastIndex(string(log), "Started tunnel to "+endpoint) {
+			return fmt.Errorf("the worker has a tunnel to %s", endpoint)
+		}
+		return err
+	})
 }
 
 func (h *hostedCluster) awaitAdvertised(addresses int) {
