@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -134,7 +133,7 @@ func (h *hostedCluster) awaitNoTunnelToEndpoint(worker *clusterv1.Machine) {
 	h.t.Helper()
 	endpoint := h.controlPlane().Spec.ControlPlaneEndpoint.String()
 	h.eventually("the tunnel to the endpoint to close", func(context.Context) error {
-		log, err := os.ReadFile(filepath.Join(h.at.Host.LogDir, h.namespace+"_"+worker.Name, "k3s-agent.log"))
+		log, err := h.sandboxOf(worker).ReadFile(agentLogPath)
 		if err == nil && strings.LastIndex(string(log), "Stopped tunnel to "+endpoint) <= strings.LastIndex(string(log), "Started tunnel to "+endpoint) {
 			return fmt.Errorf("the worker has a tunnel to %s", endpoint)
 		}
