@@ -29,6 +29,7 @@ func TestDrain_WaitsUntilTheDisruptionBudgetAllowsTheEviction(t *testing.T) {
 	parallel(t, 2)
 	c := newCluster(t, "budget", 1, 1, withPods)
 	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: version})
+	c.awaitMovable() // The Pods need the Machines' Node references.
 	controllers, err := c.at.StartControllers(t.Context(), c.workload, "disruption-controller")
 	require.NoError(t, err)
 	t.Cleanup(controllers.Kill)
