@@ -59,7 +59,8 @@ func (r *Reconciler) applyService(ctx context.Context, live *corev1.Service, des
 }
 
 // applyStatefulSet first replaces the whole Pod template. Server-side apply alone would keep the fields that a different client
-// owns too, as a restore tool does, such as the volume with the CAs or the UID of a lost cluster.
+// owns too, as a restore tool does, such as the volume with the CAs or the UID of a lost cluster. That write has an optimistic
+// lock, because a plan from a stale StatefulSet could undo a scale-up.
 func (r *Reconciler) applyStatefulSet(ctx context.Context, live *appsv1.StatefulSet, desired *appsv1ac.StatefulSetApplyConfiguration) error {
 	if isApplied(live, desired, appsv1ac.ExtractStatefulSet) {
 		return nil
@@ -69,8 +70,8 @@ func (r *Reconciler) applyStatefulSet(ctx context.Context, live *appsv1.Stateful
 		if err != nil {
 			return err
 		}
-		patch := fmt.Appendf(nil, `[{"op":"replace","path":"/spec/template","value":%s},{"op":"replace","path":"/spec/replicas","value":%d}]`,
-			template, *desired.Spec.Replicas)
+		patch := fmt.Appendf(nil, `[{"op":"replace","path":"/metadata/resourceVersion","value":%q},{"op":"replace","path":"/spec/template","value":%s},`+
+			`{"op":"replace","path":"/spec/replicas","value":%d}]`, live.ResourceVersion, template, *desired.Spec.Replicas)
 		if err := r.Client.Patch(ctx, live.DeepCopy(), client.RawPatch(types.JSONPatchType, patch)); client.IgnoreNotFound(err) != nil {
 			return err
 		}
