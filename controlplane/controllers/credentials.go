@@ -129,7 +129,7 @@ func planCARotation(s *scope, p *plan) {
 	case set.Rotates(s.record.Certificates):
 		// Wait until the kubeconfig Secret is updated, because servers with the new CAs may reject the old kubeconfig. Also
 		// verify the cluster's UID, so that the CAs are not uploaded to a different cluster.
-		if s.credentials.KubeconfigErr == nil && noRecentUploadFailure(s) == nil && servesRecordedCluster(s) {
+		if !set.Renewing() && s.credentials.KubeconfigErr == nil && noRecentUploadFailure(s) == nil && servesRecordedCluster(s) {
 			p.planCAUpload(s, s.draftRecord())
 		}
 	case rotating && initialization.ReinitAllowed(s.ControlPlane) && membersKnown(s) == nil && !servesRecordedCluster(s):

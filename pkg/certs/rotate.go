@@ -42,6 +42,10 @@ func (s *Set) Rotates(installed map[string]string) bool {
 	return false
 }
 
+// Renewing reports whether a rotation is still writing new CAs to the Secrets, or the set was read from a cache that has only some
+// of these writes. Do not install such a set: the remaining CAs would need a second rollout of the servers.
+func (s *Set) Renewing() bool { return s.renewing }
+
 // replaces reports whether a rotation has stored a new CA for purpose while the servers still have the previous CA. installed
 // holds the fingerprints of the CAs on the servers.
 func (s *Set) replaces(purpose string, installed map[string]string) bool {
@@ -64,8 +68,8 @@ func (s *Set) Bootstrap(now time.Time) k3s.Bootstrap {
 }
 
 // rotate generates replacements for the CAs that are due for rotation, and removes a replaced CA from its Secret once no server
-// uses it. It writes the Secrets but does not modify the set argument, which [Reconcile] returns to its caller. The caller
-// therefore gets the new CAs only in the next reconcile.
+// uses it. It writes the Secrets but does not change the CAs in the set argument, which [Reconcile] returns to its caller. The
+// caller therefore gets the new CAs only in the next reconcile.
 func (r *reconciler) rotate(ctx context.Context, secrets map[Purpose]*corev1.Secret, set *Set) error {
 	var due []profile
 	for _, profile := range profiles {
@@ -94,6 +98,7 @@ func (r *reconciler) rotate(ctx context.Context, secrets map[Purpose]*corev1.Sec
 		return refusal.New(controlplanev1.CertificatesRotationRefusedReason,
 			"Cannot rotate the certificate authorities as requested by spec.rollout.rotateCAsAfter: %s", why).RetryIn(rotationRetry)
 	}
+	set.renewing = true
 	return r.renew(ctx, secrets, set, due)
 }
 

@@ -107,11 +107,14 @@ func TestReconcile_ResumesAnInterruptedRotation(t *testing.T) {
 	require.NotNil(t, set, "the cluster goes on with what it has")
 
 	f.Client = counting
-	_, err = f.reconcile()
+	set, err = f.reconcile()
 	require.NoError(t, err)
+	require.True(t, set.Rotates(f.Fingerprints))
+	require.True(t, set.Renewing(), "the set has only some of the new CAs")
 	require.Len(t, f.cached.Writes(), len(authorities), "each is made once")
-	_, err = f.reconcile()
+	set, err = f.reconcile()
 	require.NoError(t, err)
+	require.False(t, set.Renewing())
 	require.Zero(t, f.verified)
 }
 

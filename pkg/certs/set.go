@@ -15,6 +15,9 @@ type Set struct {
 	// the replaced CA.
 	previous map[string]string
 
+	// renewing is true if a rotation had not replaced all CAs that are due when the Secrets were read.
+	renewing bool
+
 	// previousBundles holds the certificate bundles of the CAs that a rotation replaced.
 	previousBundles map[Purpose][]byte
 

@@ -68,7 +68,7 @@ func decide(s *scope) plan {
 	p.endReinit = s.reinitAllowed() && (serving || started && phase == initialization.NotStarted)
 
 	// Wait for the kubeconfig, because servers with the new CAs may reject the previous one.
-	if serving && set.Rotates(p.record.Certificates) && s.credentials.KubeconfigErr == nil && s.uploadFailure == nil {
+	if serving && set.Rotates(p.record.Certificates) && !set.Renewing() && s.credentials.KubeconfigErr == nil && s.uploadFailure == nil {
 		p.uploadCAs, p.record.FormerCAs = true, names(s.pods)
 		p.record.Certificates = credentials.UploadedFingerprints(set, s.record, "")
 	}
