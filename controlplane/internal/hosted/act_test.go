@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -43,4 +44,22 @@ func TestAct_WritesNothingElseIfTheRecordIsNotSaved(t *testing.T) {
 
 	require.ErrorIs(t, r.act(t.Context(), s, &p), errRefused)
 	assert.Equal(t, []string{"patch *v1beta4.KThreesHostedControlPlane"}, writes)
+}
+
+func TestApplyStatefulSet_DoesNotUndoAScaleUpFromAStaleCache(t *testing.T) {
+	s := running(t, 2)
+	r, current := &Reconciler{Client: fake.NewClientBuilder().Build()}, s.statefulSet
+	current.Spec.Replicas = new(int32(1))
+	require.NoError(t, r.Client.Create(t.Context(), current))
+	s.statefulSet = current.DeepCopy()
+	current.Spec.Replicas = new(int32(2))
+	require.NoError(t, r.Client.Update(t.Context(), current))
+
+	s.spec().Version, s.pods = "v1.36.4+k3s1", s.pods[:1]
+	p := decide(s)
+	require.EqualValues(t, 1, p.servers.replicas, "new servers wait for the rollout")
+	err := r.applyStatefulSet(t.Context(), s.statefulSet, s.desiredStatefulSet(p.servers, &PodOptions{}))
+	assert.True(t, apierrors.IsConflict(err), "%v", err)
+	require.NoError(t, r.Client.Get(t.Context(), client.ObjectKeyFromObject(current), current))
+	assert.EqualValues(t, 2, *current.Spec.Replicas)
 }
