@@ -32,13 +32,9 @@ func managementCacheOptions(scheme *runtime.Scheme, o *options) (cache.Options, 
 	}
 	cacheOptions := cache.Options{
 		SyncPeriod:       &o.syncPeriod,
-		DefaultTransform: keepAppliedFields,
-		ByObject: map[client.Object]cache.ByObject{
-			// Keep all managedFields on Secrets. The controllers read them to detect Secrets whose data was written by
-			// cluster-api-k3s.
-			&corev1.Secret{}: {Label: secrets, Transform: func(secret any) (any, error) { return secret, nil }},
-		},
-		NewInformer: capicontrollerutil.NewInformerFunc(scheme, managerName),
+		DefaultTransform: managementTransform(o),
+		ByObject:         map[client.Object]cache.ByObject{&corev1.Secret{}: {Label: secrets}},
+		NewInformer:      capicontrollerutil.NewInformerFunc(scheme, managerName),
 	}
 	hosted, err := labels.NewRequirement(controlplanev1.HostedLabel, selection.Exists, nil)
 	if err != nil {

@@ -30,6 +30,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/cachetrim"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/test/envtest"
@@ -46,7 +47,8 @@ const (
 	agentToken  = "the-agents-token"
 )
 
-// fixture is a cluster in a namespace of its own, with a reconciler whose requests are counted.
+// fixture is a cluster in a namespace of its own, with a reconciler whose requests are counted. The reconciler's Client
+// returns objects as the operator's cache holds them, so a test fails if the controller reads a field that the cache omits.
 type fixture struct {
 	t        testing.TB
 	cluster  *clusterv1.Cluster
@@ -67,7 +69,7 @@ func newFixture(t testing.TB) *fixture {
 	recorder := events.NewFakeRecorder(100)
 	f := &fixture{
 		t: t, cluster: cluster, counter: counter, recorder: recorder,
-		r: &Reconciler{Client: counting, APIReader: counting, Recorder: recorder},
+		r: &Reconciler{Client: trimmed(counting, cachetrim.ForBootstrap), APIReader: counting, Recorder: recorder},
 	}
 	f.root = newCA(t, nil)
 	f.serverCA = newCA(t, f.root)

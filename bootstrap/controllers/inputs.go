@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -17,7 +16,6 @@ import (
 	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -29,7 +27,7 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 	node := &nodeconfig.Node{Role: role, Version: s.owner.version, Endpoint: k3s.EndpointOf(s.cluster), WorkerTaints: speccheck.WorkerTaints()}
 	key := client.ObjectKeyFromObject(s.cluster)
 	var err error
-	if node.Certs, err = certs.Lookup(ctx, r.Client, key); err != nil {
+	if node.Certs, err = certs.Lookup(ctx, r.inputs(s), key); err != nil {
 		return nil, setUnavailable(s.config, err, bootstrapv1.CertificatesAvailableCondition, bootstrapv1.WaitingForCertificatesReason,
 			"Waiting for the certificate authorities of Cluster "+s.cluster.Name)
 	}
@@ -40,7 +38,7 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 	}
 	setAvailableCondition(s.config, bootstrapv1.TokenAvailableCondition)
 	if role != bootdata.Worker {
-		history, err := token.ReadKept(ctx, key, r.Client)
+		history, err := token.ReadKept(ctx, key, r.inputs(s))
 		if err != nil {
 			return nil, err
 		}
@@ -51,7 +49,7 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 			return nil, err
 		}
 	}
-	if node.Content, err = nodeconfig.ReadContent(&s.config.Spec, role, r.secretGetter(ctx, s.config)); err != nil {
+	if node.Content, err = nodeconfig.ReadContent(&s.config.Spec, role, r.secretGetter(ctx, s)); err != nil {
 		return nil, specRefusal(err)
 	}
 	if node.Network, err = clusternetwork.OfConfig(s.config); err != nil {
@@ -60,18 +58,13 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 	return node, nil
 }
 
-// secretGetter returns a function that reads the Secrets that a KThreesConfig references. If a Secret is not in the cache, the
-// function also watches it, so that creating or changing the Secret triggers a reconcile.
-func (r *Reconciler) secretGetter(ctx context.Context, config *bootstrapv1.KThreesConfig) nodeconfig.SecretGetter {
+// secretGetter returns a function that reads the Secrets that a KThreesConfig references.
+func (r *Reconciler) secretGetter(ctx context.Context, s *scope) nodeconfig.SecretGetter {
 	return func(name string) (*corev1.Secret, error) {
-		key := client.ObjectKey{Namespace: config.Namespace, Name: name}
-		secret, err := clustersecret.Read(ctx, key, r.Client, r.APIReader)
-		if apierrors.IsNotFound(err) {
-			r.unlabelled.await(key, "", client.ObjectKeyFromObject(config))
-		} else if err == nil && secret.Labels[clusterv1.ClusterNameLabel] == "" {
-			// The Secret exists, but the manager does not watch it, because it lacks the cluster name label. Watch it here: the
-			// user may need to fix its content, and a MachinePool's bootstrap data must reflect every change to the Secret.
-			r.unlabelled.await(key, secret.ResourceVersion, client.ObjectKeyFromObject(config))
+		secret, err := r.readReferencedSecret(ctx, r.inputs(s), s.config, name)
+		if err == nil {
+			// The reader has not recorded the version if the Secret is not in the cache.
+			s.inputVersions[name] = secret.ResourceVersion
 		}
 		return secret, err
 	}

@@ -45,7 +45,7 @@ func joinTokenIsSupported(s *scope) *refusal.Error {
 func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.Node) (err error) {
 	if s.config.Spec.JoinToken != bootstrapv1.PerMachineJoinToken {
 		serverCA, _ := node.Certs.Pair(certs.ServerCA)
-		lookup, reader := token.Lookup, client.Reader(r.Client)
+		lookup, reader := token.Lookup, r.inputs(s)
 		if node.Role == bootdata.RestoredServer {
 			lookup, reader = token.LookupForRestore, r.APIReader
 		}
@@ -71,7 +71,7 @@ func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.N
 func (r *Reconciler) readMachineToken(ctx context.Context, s *scope, authorities *certs.Set) (joinsecret.Token, error) {
 	machine := s.owner.machine()
 	name := joinsecret.Name(machine.Name)
-	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: name}, r.Client)
+	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: name}, r.inputs(s))
 	if apierrors.IsNotFound(err) {
 		return joinsecret.Token{}, refusal.Wait(bootstrapv1.WaitingForTokenReason,
 			"Waiting for the control plane provider to create Secret %s. If this persists, see the %s condition of Machine %s",

@@ -7,14 +7,11 @@ import (
 	"fmt"
 	"maps"
 	"sync"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/events"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/bootstrap/kubeadm/pkg/locking"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/labels"
 	"sigs.k8s.io/cluster-api/util/paused"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -24,18 +21,13 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
-	"github.com/capk3s/capk3s/internal/legacy"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
-// lockRetry is the requeue interval while a server waits for the init lock. The lock's ConfigMap is polled rather than watched,
-// because the lock is only contended while the first server starts.
-const lockRetry = 10 * time.Second
-
 // Reconciler generates the bootstrap data of KThreesConfigs.
 type Reconciler struct {
-	// Client reads from a cache that holds only Secrets with the cluster name label.
+	// Client reads from a cache that holds only Secrets with the cluster name label. The operator's cache also omits
+	// the content of Secrets, which is then read with APIReader. A complete cache or an uncached client works too.
 	Client client.Client
 
 	// APIReader reads directly from the API server, bypassing the cache.
@@ -52,7 +44,14 @@ type Reconciler struct {
 	// ObjectKey to its UID.
 	initLocksReleased sync.Map
 
-	unlabelled unlabelledSecrets
+	// poolChecks maps the ObjectKey of a MachinePool's KThreesConfig to its last [poolCheck].
+	poolChecks sync.Map
+
+	// cache is the manager's cache, which has the indexes. It is nil until SetupWithManager is called.
+	cache client.Reader
+
+	recentSecrets recentSecrets
+	unlabelled    unlabelledSecrets
 }
 
 // +kubebuilder:rbac:groups=bootstrap.cluster.x-k8s.io,resources=kthreesconfigs,verbs=get;list;watch;patch
@@ -90,6 +89,7 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, er
 	if err := r.Client.Get(ctx, key, config); err != nil {
 		if apierrors.IsNotFound(err) {
 			r.initLocksReleased.Delete(key)
+			r.poolChecks.Delete(key)
 		}
 		return nil, client.IgnoreNotFound(err)
 	}
@@ -109,26 +109,23 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, er
 		}
 		return nil, fmt.Errorf("reading Cluster %s: %w", owner.cluster, err)
 	}
-	return &scope{config: config, owner: owner, cluster: cluster}, nil
+	return &scope{config: config, owner: owner, cluster: cluster, inputVersions: map[string]string{}}, nil
 }
 
 // reconcile generates the bootstrap data, unless the Machine already has it. If the data is not available, it returns a
 // [*refusal.Error] that explains why.
 func (r *Reconciler) reconcile(ctx context.Context, s *scope) error {
 	name := cmp.Or(s.owner.dataSecretName, s.config.Name)
-	// The API reader is a fallback, because the cache holds only Secrets with the cluster name label.
-	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: s.config.Namespace, Name: name}, r.Client, r.APIReader)
-	if client.IgnoreNotFound(err) != nil {
+	if err := r.readDataSecret(ctx, s, name); err != nil {
 		return err
 	}
-	s.secret = secret
 	if s.dataIsFinal() {
 		return r.keepData(ctx, s, name)
 	}
-	if secret != nil && !isDataSecretOf(secret, s.config, s.cluster.Name) {
-		return foreignSecretRefusal(secret)
+	if s.secret != nil && !isDataSecretOf(s.secret, s.config, s.cluster.Name) {
+		return foreignSecretRefusal(s.secret)
 	}
-	if secret != nil && s.owner.kind == machinePoolKind {
+	if s.secret != nil && s.owner.kind == machinePoolKind {
 		// A MachinePool keeps using its existing data until new data can be rendered.
 		setDataSecret(s.config, name)
 	}
@@ -164,6 +161,9 @@ func (r *Reconciler) generateData(ctx context.Context, s *scope) error {
 	if err != nil {
 		return err
 	}
+	if r.poolIsUnchanged(ctx, s) {
+		return nil
+	}
 	node, err := r.readNode(ctx, s, role)
 	if err != nil {
 		return err
@@ -172,8 +172,15 @@ func (r *Reconciler) generateData(ctx context.Context, s *scope) error {
 	if err != nil {
 		return err
 	}
+	if err := r.completeDataSecret(ctx, s); err != nil {
+		return err
+	}
 	if s.owner.kind == machinePoolKind && poolIsCurrent(s, node, content) {
-		return r.writeDataSecret(ctx, s, node, s.secret.Data)
+		if err := r.writeDataSecret(ctx, s, node, s.secret.Data); err != nil {
+			return err
+		}
+		r.rememberPool(s)
+		return nil
 	}
 	if err := r.confirmUnused(ctx, s); err != nil {
 		return err
@@ -221,7 +228,7 @@ func secretData(s *scope, node *nodeconfig.Node) (map[string][]byte, error) {
 	return content, checkFitsSecret(content)
 }
 
-// confirmUnused returns errStaleOwner if the Machine already uses bootstrap data, which must not be overwritten. It bypasses the
+// confirmUnused returns errStaleCache if the Machine already uses bootstrap data, which must not be overwritten. It bypasses the
 // cache, which may not show the Machine's dataSecretName yet.
 func (r *Reconciler) confirmUnused(ctx context.Context, s *scope) error {
 	live, err := readOwner(ctx, r.APIReader, s.owner.kind, client.ObjectKeyFromObject(s.owner), s.config.Name)
@@ -229,48 +236,10 @@ func (r *Reconciler) confirmUnused(ctx context.Context, s *scope) error {
 		return err
 	}
 	if live == nil || live.dataSecretName != "" {
-		return errStaleOwner
+		return errStaleCache
 	}
 	return nil
 }
 
-var errStaleOwner = errors.New("the cached Machine or MachinePool is stale")
-
-// takeInitLock acquires the lock that allows only one server to initialize the cluster. The lock is an extra safeguard, because
-// the control plane controller already assigns the init role to only one Machine.
-func (r *Reconciler) takeInitLock(ctx context.Context, s *scope) error {
-	servers := &clusterv1.MachineList{}
-	err := r.Client.List(ctx, servers, client.InNamespace(s.config.Namespace),
-		client.MatchingLabels{clusterv1.ClusterNameLabel: s.cluster.Name}, client.HasLabels{clusterv1.MachineControlPlaneLabel})
-	if err != nil {
-		return fmt.Errorf("listing the servers of Cluster %s: %w", s.cluster.Name, err)
-	}
-	if r := noOtherFirstServer(s, servers.Items); r != nil {
-		return r
-	}
-	if locking.NewControlPlaneInitMutex(r.Client).Lock(ctx, s.cluster, s.owner.machine()) {
-		return nil
-	}
-	return refusal.Wait(bootstrapv1.WaitingForInitLockReason, "Waiting for the init lock of Cluster %s (ConfigMap %s-lock), which a different Machine holds",
-		s.cluster.Name, s.cluster.Name).RetryIn(lockRetry)
-}
-
-// releaseInitLock releases the init lock once the control plane is initialized. Each attempt costs an API request, so the lock is
-// released only once per KThreesConfig.
-func (r *Reconciler) releaseInitLock(ctx context.Context, s *scope) error {
-	// Release the lock when reconciling any server that does not have the join role. This includes servers with no role
-	// annotation: the cluster-api-k3s provider created those servers, and may have left the lock in place.
-	if !s.owner.controlPlane || legacy.BootstrapRole(s.config) == bootstrapv1.RoleJoin ||
-		!conditions.IsTrue(s.cluster, clusterv1.ClusterControlPlaneInitializedCondition) {
-		return nil
-	}
-	key := client.ObjectKeyFromObject(s.config)
-	if uid, _ := r.initLocksReleased.Load(key); uid == s.config.UID {
-		return nil
-	}
-	if !locking.NewControlPlaneInitMutex(r.Client).Unlock(ctx, s.cluster) {
-		return fmt.Errorf("failed to release the init lock of Cluster %s", s.cluster.Name)
-	}
-	r.initLocksReleased.Store(key, s.config.UID)
-	return nil
-}
+// errStaleCache means that the cached Machine, MachinePool or bootstrap data Secret differs from the stored object.
+var errStaleCache = errors.New("the cache is stale")

@@ -2,7 +2,6 @@ package controllers
 
 import (
 	"context"
-	"fmt"
 	"net/netip"
 	"slices"
 
@@ -15,10 +14,11 @@ import (
 func (r *Reconciler) readPeers(ctx context.Context, s *scope) ([]netip.Addr, error) {
 	// Include Machines that are being deleted, because a new server may need to copy the etcd data from them. A pre-terminate
 	// hook keeps each of those Machines running until its etcd member is removed.
-	servers, err := collections.GetFilteredMachinesForCluster(ctx, r.Client, s.cluster, collections.ControlPlaneMachines(s.cluster.Name))
+	list, err := r.listServers(ctx, s.cluster)
 	if err != nil {
-		return nil, fmt.Errorf("listing the servers of Cluster %s: %w", s.cluster.Name, err)
+		return nil, err
 	}
+	servers := collections.FromMachineList(list)
 	delete(servers, s.owner.GetName())
 	var peers []netip.Addr
 	for _, addressType := range []clusterv1.MachineAddressType{clusterv1.MachineInternalIP, clusterv1.MachineExternalIP} {

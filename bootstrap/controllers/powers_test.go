@@ -16,6 +16,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/cachetrim"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -27,7 +28,7 @@ func (f *fixture) restrict() *fixture {
 	restricted, err := client.NewWithWatch(config, client.Options{Scheme: env.Scheme})
 	require.NoError(f.t, err)
 	restricted, f.counter = envtest.Count(restricted)
-	f.r.Client, f.r.APIReader = restricted, restricted
+	f.r.Client, f.r.APIReader = trimmed(restricted, cachetrim.ForBootstrap), restricted
 	return f
 }
 

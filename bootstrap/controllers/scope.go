@@ -15,8 +15,11 @@ type scope struct {
 	cluster *clusterv1.Cluster
 
 	// secret is the bootstrap data Secret, or nil if it does not exist. It is looked up by name, so it may belong to a different
-	// owner.
+	// owner. It may lack its content until [Reconciler.completeDataSecret] is called.
 	secret *corev1.Secret
+
+	// inputVersions maps the name of each Secret that was read for rendering to its resourceVersion.
+	inputVersions map[string]string
 
 	// joinToken is the full form of the Machine's own token. It is empty unless spec.joinToken is PerMachine.
 	joinToken string

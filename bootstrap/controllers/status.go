@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/cachetrim"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -30,8 +31,8 @@ func (r *Reconciler) report(ctx context.Context, s *scope, original *bootstrapv1
 		result.RequeueAfter = refused.RetryAfter
 		r.setRefused(s.config, refused)
 		err = nil
-	case errors.Is(err, errStaleOwner):
-		// No requeue is needed: the Machine or MachinePool watch will trigger a reconcile when the cache catches up.
+	case errors.Is(err, errStaleCache):
+		// No requeue is needed: the watch of the stale object will trigger a reconcile when the cache catches up.
 		return ctrl.Result{}, nil
 	case !conditions.IsTrue(s.config, bootstrapv1.DataSecretAvailableCondition):
 		setCondition(s.config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionFalse, bootstrapv1.InternalErrorReason,
@@ -56,7 +57,7 @@ func setAvailable(s *scope) {
 	setAvailableCondition(s.config, bootstrapv1.TokenAvailableCondition)
 	message := ""
 	if s.secret != nil && !s.owner.onDocker() {
-		message = sizeWarning(len(s.secret.Data[valueKey]))
+		message = sizeWarning(cachetrim.ValueSize(s.secret))
 	}
 	setCondition(s.config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionTrue, bootstrapv1.AvailableReason, message)
 }

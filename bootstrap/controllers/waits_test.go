@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/cachetrim"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -207,7 +208,7 @@ func TestReconcile_ErrorsAreReturned(t *testing.T) {
 	broken := errors.New("broken")
 	for nth := 1; nth <= 40; nth++ {
 		failing := envtest.FailOn(env.Client, envtest.Get, nth, broken)
-		f.r.Client, f.r.APIReader = failing, failing
+		f.r.Client, f.r.APIReader = trimmed(failing, cachetrim.ForBootstrap), failing
 		_, err := f.reconcile(config)
 		if conditions.IsTrue(config, bootstrapv1.DataSecretAvailableCondition) {
 			require.Greater(t, nth, 10, "every read was tried")

@@ -3,8 +3,10 @@ package controllers
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -22,15 +24,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 )
 
 // SetupWithManager adds the controller to a manager. The manager should cache only Secrets with the cluster name label.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", "kthreesconfig")
-	if err := mgr.GetFieldIndexer().IndexField(ctx, &bootstrapv1.KThreesConfig{}, secretIndex, secretKeys); err != nil {
-		return fmt.Errorf("indexing KThreesConfigs by their Secrets: %w", err)
+	if err := addIndexes(ctx, mgr.GetFieldIndexer()); err != nil {
+		return err
 	}
+	r.cache = mgr.GetCache()
 	var err error
 	if r.unlabelled.client, err = client.NewWithWatch(mgr.GetConfig(), client.Options{HTTPClient: mgr.GetHTTPClient(), Mapper: mgr.GetRESTMapper()}); err != nil {
 		return fmt.Errorf("creating the client that watches Secrets: %w", err)
@@ -40,13 +42,15 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 			builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
 		Named("kthreesconfig").
 		WithOptions(options).
-		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(machineToConfig)).
+		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(machineToConfig), builder.WithPredicates(ownerPredicate())).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.clusterToConfigs),
 			builder.WithPredicates(clusterPredicate())).
-		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(r.secretToConfigs)).
+		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(r.secretToConfigs),
+			// Ignore resyncs. Each KThreesConfig has a resync of its own.
+			builder.WithPredicates(predicate.ResourceVersionChangedPredicate{})).
 		WatchesRawSource(source.Func(r.unlabelled.start))
 	if feature.Gates.Enabled(feature.MachinePool) {
-		b = b.Watches(&clusterv1.MachinePool{}, handler.EnqueueRequestsFromMapFunc(machinePoolToConfig))
+		b = b.Watches(&clusterv1.MachinePool{}, handler.EnqueueRequestsFromMapFunc(machinePoolToConfig), builder.WithPredicates(ownerPredicate()))
 	}
 	if err := b.Complete(r); err != nil {
 		return fmt.Errorf("setting up the KThreesConfig controller: %w", err)
@@ -69,19 +73,45 @@ func requestFor(namespace, name string) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}}}
 }
 
+// ownerPredicate filters out updates of a Machine or MachinePool unless they change a field that the reconciler reads.
+func ownerPredicate() predicate.Predicate {
+	type fields struct {
+		owner    owner
+		uid      types.UID
+		config   string
+		deleting bool
+	}
+	of := func(object client.Object) fields {
+		f := fields{uid: object.GetUID(), deleting: !object.GetDeletionTimestamp().IsZero()}
+		switch o := object.(type) {
+		case *clusterv1.Machine:
+			f.config = configNameOf(o.Spec.Bootstrap)
+			f.owner = *ownerFromMachine(o, f.config)
+		case *clusterv1.MachinePool:
+			f.config = configNameOf(o.Spec.Template.Spec.Bootstrap)
+			f.owner = *ownerFromMachinePool(o, f.config)
+		}
+		f.owner.Object = nil
+		return f
+	}
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return of(e.ObjectOld) != of(e.ObjectNew) }}
+}
+
 // clusterPredicate filters out Cluster updates unless they change a field that a KThreesConfig may be waiting for.
 func clusterPredicate() predicate.Predicate {
 	type waitedFor struct {
 		paused, provisioned, initialized bool
 		endpoint                         clusterv1.APIEndpoint
+		controlPlane                     clusterv1.ContractVersionedObjectReference
 	}
 	of := func(object client.Object) waitedFor {
 		cluster := object.(*clusterv1.Cluster)
 		return waitedFor{
-			paused:      ptr.Deref(cluster.Spec.Paused, false),
-			provisioned: ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false),
-			initialized: conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneInitializedCondition),
-			endpoint:    cluster.Spec.ControlPlaneEndpoint,
+			paused:       ptr.Deref(cluster.Spec.Paused, false),
+			provisioned:  ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false),
+			initialized:  conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneInitializedCondition),
+			endpoint:     cluster.Spec.ControlPlaneEndpoint,
+			controlPlane: cluster.Spec.ControlPlaneRef,
 		}
 	}
 	return predicate.Funcs{
@@ -91,48 +121,27 @@ func clusterPredicate() predicate.Predicate {
 }
 
 func (r *Reconciler) clusterToConfigs(ctx context.Context, object client.Object) []reconcile.Request {
-	return r.requests(ctx, object.GetNamespace(), client.MatchingLabels{clusterv1.ClusterNameLabel: object.GetName()})
+	return r.requests(ctx, object.GetNamespace(), client.MatchingFields{clusterIndex: object.GetName()})
 }
 
-// secretIndex is the name of the index that maps a Secret to the configs that depend on it.
-const secretIndex = "secrets"
-
-// clusterIndexKey returns the index key for a cluster's token and CAs. The slash prevents a collision with a Secret name.
-func clusterIndexKey(cluster string) string { return "cluster/" + cluster }
-
-// secretKeys returns the index keys for the Secrets that a KThreesConfig depends on. The bootstrap data Secret is always
-// included. The token, the CAs and the Secrets referenced in the spec are included only while the bootstrap data may still be
-// rendered.
-func secretKeys(object client.Object) []string {
-	config := object.(*bootstrapv1.KThreesConfig)
-	keys := []string{config.Name}
-	if conditions.IsTrue(config, bootstrapv1.DataSecretAvailableCondition) && !isOwnedByMachinePool(config) {
-		return keys
+// secretToConfigs maps a Secret to the config whose bootstrap data it may hold, and to the configs that render their data from it.
+func (r *Reconciler) secretToConfigs(ctx context.Context, secret client.Object) []reconcile.Request {
+	namespace, name := secret.GetNamespace(), secret.GetName()
+	requests := r.requests(ctx, namespace, client.MatchingFields{secretIndex: name})
+	if err := r.cache.Get(ctx, client.ObjectKeyFromObject(secret), &bootstrapv1.KThreesConfig{}); !apierrors.IsNotFound(err) {
+		requests = append(requests, requestFor(namespace, name)...)
 	}
-	if cluster := config.Labels[clusterv1.ClusterNameLabel]; cluster != "" {
-		keys = append(keys, clusterIndexKey(cluster))
-	}
-	for _, source := range bootdata.SecretsOf(&config.Spec) {
-		if source.Name != "" {
-			keys = append(keys, source.Name)
-		}
-	}
-	return keys
-}
-
-// secretToConfigs maps a Secret to the configs that depend on it. It uses an index, because there may be thousands of Secrets.
-func (r *Reconciler) secretToConfigs(ctx context.Context, object client.Object) []reconcile.Request {
-	requests := r.requests(ctx, object.GetNamespace(), client.MatchingFields{secretIndex: object.GetName()})
-	if cluster := object.GetLabels()[clusterv1.ClusterNameLabel]; cluster != "" {
-		requests = append(requests, r.requests(ctx, object.GetNamespace(), client.MatchingFields{secretIndex: clusterIndexKey(cluster)})...)
+	// Check the name as well as the label. Otherwise each new bootstrap data Secret would wake all waiting configs of the cluster.
+	if cluster := secret.GetLabels()[clusterv1.ClusterNameLabel]; slices.Contains(clusterSecretNames(cluster), name) {
+		requests = append(requests, r.requests(ctx, namespace, client.MatchingFields{secretIndex: credentialsKey(cluster)})...)
 	}
 	return requests
 }
 
-func (r *Reconciler) requests(ctx context.Context, namespace string, matching client.ListOption) []reconcile.Request {
+func (r *Reconciler) requests(ctx context.Context, namespace string, matching client.MatchingFields) []reconcile.Request {
 	configs := &bootstrapv1.KThreesConfigList{}
 	// Disable deep copies. Only the names are read, and copying hundreds of KThreesConfigs would be expensive.
-	if err := r.Client.List(ctx, configs, client.InNamespace(namespace), matching, client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.cache.List(ctx, configs, client.InNamespace(namespace), matching, client.UnsafeDisableDeepCopy); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list KThreesConfigs")
 		return nil
 	}

@@ -27,14 +27,16 @@ import (
 	"sigs.k8s.io/yaml"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/cachetrim"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
 // soon is the time in which a change must take effect. It is shorter than every timer of the controller.
 const soon = 9 * time.Second
 
-// startManager runs the controller in a manager that has only the permissions of the provider's role.
-func (f *fixture) startManager() {
+// startManager runs the controller in a manager that has only the permissions of the provider's role, and the cache of a
+// process that runs only this provider.
+func (f *fixture) startManager() *Reconciler {
 	f.t.Helper()
 	config := rest.CopyConfig(env.Config)
 	config.Impersonate = rest.ImpersonationConfig{UserName: f.grantRole()}
@@ -44,6 +46,7 @@ func (f *fixture) startManager() {
 		Scheme:  env.Scheme,
 		Metrics: server.Options{BindAddress: "0"},
 		Cache: cache.Options{
+			DefaultTransform:  cachetrim.ForBootstrap,
 			DefaultNamespaces: map[string]cache.Config{f.cluster.Namespace: {}},
 			ByObject:          map[client.Object]cache.ByObject{&corev1.Secret{}: {Label: labels.NewSelector().Add(*labelled)}},
 		},
@@ -61,6 +64,7 @@ func (f *fixture) startManager() {
 		require.NoError(f.t, <-done)
 	})
 	require.True(f.t, mgr.GetCache().WaitForCacheSync(running))
+	return r
 }
 
 // grantRole binds the generated role to a user, and returns the user's name once the binding is effective. It adds get wherever

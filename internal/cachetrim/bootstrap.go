@@ -1,0 +1,60 @@
+package cachetrim
+
+import (
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/conditions"
+)
+
+// ForBootstrap is the cache transform of a process that runs only the bootstrap provider. It omits the content of all Secrets and
+// all managed fields. Machines, MachinePools and Clusters, which the provider never writes, keep only the fields that it reads.
+func ForBootstrap(object any) (any, error) {
+	switch o := object.(type) {
+	case *corev1.Secret:
+		return omitContent(o), nil
+	case *clusterv1.Machine:
+		return bootstrapMachine(o), nil
+	case *clusterv1.MachinePool:
+		trimmed := &clusterv1.MachinePool{TypeMeta: o.TypeMeta, ObjectMeta: identity(&o.ObjectMeta)}
+		trimmed.Spec.ClusterName, trimmed.Spec.Template.Spec = o.Spec.ClusterName, bootstrapMachineSpec(&o.Spec.Template.Spec)
+		return trimmed, nil
+	case *clusterv1.Cluster:
+		return bootstrapCluster(o), nil
+	case metav1.Object:
+		o.SetManagedFields(nil)
+	}
+	return object, nil
+}
+
+func bootstrapMachine(machine *clusterv1.Machine) *clusterv1.Machine {
+	trimmed := &clusterv1.Machine{TypeMeta: machine.TypeMeta, ObjectMeta: identity(&machine.ObjectMeta), Spec: bootstrapMachineSpec(&machine.Spec)}
+	trimmed.Status.NodeRef = machine.Status.NodeRef
+	if util.IsControlPlaneMachine(machine) {
+		// Only servers are listed by label, and a joining server is given the addresses of the others.
+		trimmed.Labels, trimmed.Status.Addresses = machine.Labels, machine.Status.Addresses
+	}
+	return trimmed
+}
+
+func bootstrapMachineSpec(spec *clusterv1.MachineSpec) clusterv1.MachineSpec {
+	return clusterv1.MachineSpec{
+		ClusterName: spec.ClusterName, Version: spec.Version, Bootstrap: spec.Bootstrap,
+		InfrastructureRef: clusterv1.ContractVersionedObjectReference{Kind: spec.InfrastructureRef.Kind},
+	}
+}
+
+func bootstrapCluster(cluster *clusterv1.Cluster) *clusterv1.Cluster {
+	trimmed := &clusterv1.Cluster{
+		TypeMeta: cluster.TypeMeta, ObjectMeta: identity(&cluster.ObjectMeta),
+		Spec: clusterv1.ClusterSpec{
+			Paused: cluster.Spec.Paused, ControlPlaneEndpoint: cluster.Spec.ControlPlaneEndpoint, ControlPlaneRef: cluster.Spec.ControlPlaneRef,
+		},
+		Status: clusterv1.ClusterStatus{Initialization: cluster.Status.Initialization},
+	}
+	if initialized := conditions.Get(cluster, clusterv1.ClusterControlPlaneInitializedCondition); initialized != nil {
+		trimmed.Status.Conditions = []metav1.Condition{*initialized}
+	}
+	return trimmed
+}
