@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/selection"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,8 +19,6 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
-	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // managementCacheOptions limits the management cluster cache to the objects and fields that the controllers read, to save memory.
@@ -88,25 +85,4 @@ func keepAppliedFields(object any) (any, error) {
 	}
 	accessor.SetManagedFields(applied)
 	return object, nil
-}
-
-// clusterCacheOptions limits each workload cluster's cache to the server Nodes. It rejects kubeconfigs that reference files or commands,
-// because a tenant could use them to read the operator's files or run code in its Pod.
-func clusterCacheOptions(secrets client.Reader, o *options) (clustercache.Options, error) {
-	servers, err := labels.NewRequirement(k3s.ControlPlaneLabel, selection.Exists, nil)
-	if err != nil {
-		return clustercache.Options{}, fmt.Errorf("selecting Nodes: %w", err)
-	}
-	return clustercache.Options{
-		SecretClient:     certs.NewKubeconfigReader(secrets),
-		WatchFilterValue: o.watchFilter,
-		ClusterFilter: func(cluster *clusterv1.Cluster) bool {
-			return controlplanev1.IsK3sControlPlane(cluster.Spec.ControlPlaneRef)
-		},
-		Cache: clustercache.CacheOptions{
-			DefaultTransform: cache.TransformStripManagedFields(),
-			ByObject:         map[client.Object]cache.ByObject{&corev1.Node{}: {Label: labels.NewSelector().Add(*servers)}},
-		},
-		Client: clustercache.ClientOptions{QPS: o.clusterCacheQPS, Burst: o.clusterCacheBurst, UserAgent: managerName},
-	}, nil
 }

@@ -35,6 +35,8 @@ import (
 	bootstrapcontrollers "github.com/capk3s/capk3s/bootstrap/controllers"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
+	"github.com/capk3s/capk3s/internal/connections"
+	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/eventlog"
 )
 
@@ -44,9 +46,6 @@ const managerName = "capk3s-manager"
 // gcPercent is the garbage collection target unless GOGC is set. With Go's default of 100 and many clusters, more than half of the
 // manager's memory would be uncollected garbage.
 const gcPercent = 50
-
-// connectRetry is the interval between attempts to connect to an unreachable workload cluster.
-const connectRetry = 5 * time.Second
 
 // options holds the manager's command-line flags.
 type options struct {
@@ -314,17 +313,25 @@ func addHooks(ctx context.Context, mgr ctrl.Manager, o *options) error {
 
 // newClusterCache returns a ClusterCache for the workload clusters whose control plane belongs to this provider.
 func newClusterCache(ctx context.Context, mgr ctrl.Manager, o *options) (clustercache.ClusterCache, error) {
-	cacheOptions, err := clusterCacheOptions(mgr.GetClient(), o)
-	if err != nil {
-		return nil, err
-	}
-	clusterCache, err := clustercache.SetupWithManager(ctx, mgr, cacheOptions, controller.Options{MaxConcurrentReconciles: 10 * o.concurrency})
+	clusterCache, err := connections.SetupWithManager(ctx, mgr, connectionOptions(mgr.GetClient(), o), controller.Options{MaxConcurrentReconciles: 10 * o.concurrency})
 	if err != nil {
 		return nil, fmt.Errorf("setting up access to workload clusters: %w", err)
 	}
-	// Shorten the default retry interval of 30s, which would delay noticing that a new control plane is reachable.
-	if c, ok := clusterCache.(interface{ SetConnectionCreationRetryInterval(time.Duration) }); ok {
-		c.SetConnectionCreationRetryInterval(connectRetry)
-	}
 	return clusterCache, nil
+}
+
+// connectionOptions selects the Clusters with a K3s control plane. It rejects kubeconfigs that reference files or commands, because
+// a tenant could use them to read the operator's files or run code in its Pod.
+func connectionOptions(secrets client.Reader, o *options) connections.Options {
+	return connections.Options{
+		Kubeconfigs:      certs.NewKubeconfigReader(secrets),
+		Secrets:          secrets,
+		WatchFilterValue: o.watchFilter,
+		ClusterFilter: func(cluster *clusterv1.Cluster) bool {
+			return controlplanev1.IsK3sControlPlane(cluster.Spec.ControlPlaneRef)
+		},
+		QPS:       o.clusterCacheQPS,
+		Burst:     o.clusterCacheBurst,
+		UserAgent: managerName,
+	}
 }

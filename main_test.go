@@ -111,9 +111,8 @@ func TestClusterCache_ReadsNoFilesForAKubeconfig(t *testing.T) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant", Name: "c-kubeconfig"}, Data: map[string][]byte{
 		"value": []byte("{kind: Config, users: [{name: u, user: {tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token}}]}"),
 	}}
-	o, err := clusterCacheOptions(fake.NewFakeClient(secret), &options{})
-	require.NoError(t, err)
-	_, err = kubeconfig.FromSecret(context.Background(), o.SecretClient, client.ObjectKey{Namespace: "tenant", Name: "c"})
+	o := connectionOptions(fake.NewFakeClient(secret), &options{})
+	_, err := kubeconfig.FromSecret(context.Background(), o.Kubeconfigs, client.ObjectKey{Namespace: "tenant", Name: "c"})
 	require.ErrorContains(t, err, "tokenFile")
 }
 

@@ -24,6 +24,8 @@ import (
 
 	bootstrapcontrollers "github.com/capk3s/capk3s/bootstrap/controllers"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
+	workloadconnections "github.com/capk3s/capk3s/internal/connections"
+	"github.com/capk3s/capk3s/pkg/certs"
 )
 
 // managerSettings describe an operator that runs in a manager.
@@ -43,6 +45,9 @@ type managerSettings struct {
 
 	// hosted adds the controllers for hosted control planes and for per-machine worker tokens.
 	hosted bool
+
+	// clusterAPICache uses Cluster API's cluster cache instead of package connections.
+	clusterAPICache bool
 }
 
 // newManagedFixture is newFixture with an operator that watches the cluster's namespace until the test ends.
@@ -77,11 +82,7 @@ func runManager(t testing.TB, settings managerSettings) clustercache.ClusterCach
 	})
 	ctx, cancel := context.WithCancel(background)
 	t.Cleanup(cancel)
-	workloads, err := clustercache.SetupWithManager(ctx, mgr, clustercache.Options{
-		SecretClient: mgr.GetClient(), Client: setup.ClusterCacheClientOptions("operator", 1000, 2000),
-	}, controller.Options{MaxConcurrentReconciles: connections})
-	require.NoError(t, err)
-	reconnectSoon(workloads)
+	workloads := newClusterCache(ctx, t, mgr, settings)
 	recorder := &recorder{sink: spoken}
 	options := controller.Options{MaxConcurrentReconciles: cmp.Or(settings.workers, concurrency)}
 	require.NoError(t, (&controlplanecontrollers.Reconciler{
@@ -104,7 +105,6 @@ func runManager(t testing.TB, settings managerSettings) clustercache.ClusterCach
 	t.Cleanup(func() {
 		cancel()
 		require.NoError(t, <-done)
-		workloads.(interface{ Shutdown() }).Shutdown()
 	})
 	require.True(t, mgr.GetCache().WaitForCacheSync(ctx))
 	return workloads
@@ -115,4 +115,33 @@ func cachingSecrets(o *ctrl.Options) {
 	labelled, _ := labels.NewRequirement(clusterv1.ClusterNameLabel, selection.Exists, nil)
 	o.Cache.ByObject = map[client.Object]cache.ByObject{&corev1.Secret{}: {Label: labels.NewSelector().Add(*labelled)}}
 	o.Client.Cache.DisableFor = []client.Object{&corev1.ConfigMap{}}
+}
+
+// newClusterCache returns an operator's access to the workload clusters.
+func newClusterCache(ctx context.Context, t testing.TB, mgr ctrl.Manager, settings managerSettings) clustercache.ClusterCache {
+	t.Helper()
+	options := controller.Options{MaxConcurrentReconciles: connections}
+	if settings.clusterAPICache {
+		workloads, err := clustercache.SetupWithManager(ctx, mgr, clustercache.Options{
+			SecretClient: mgr.GetClient(), Client: setup.ClusterCacheClientOptions("operator", 1000, 2000),
+		}, options)
+		require.NoError(t, err)
+		reconnectSoon(workloads)
+		t.Cleanup(workloads.(interface{ Shutdown() }).Shutdown)
+		return workloads
+	}
+	workloads, err := workloadconnections.SetupWithManager(ctx, mgr, workloadconnections.Options{
+		Kubeconfigs: certs.NewKubeconfigReader(mgr.GetClient()), Secrets: mgr.GetClient(),
+		QPS: 1000, Burst: 2000, UserAgent: "operator", RetryInterval: reconnect,
+	}, options)
+	require.NoError(t, err)
+	return workloads
+}
+
+// Programs that import the Reconciler pass Cluster API's own implementation in its ClusterCache field.
+func TestReconciler_WorksWithTheClusterCacheOfClusterAPI(t *testing.T) {
+	t.Parallel()
+	s := newFixture(t)
+	s.startManager(managerSettings{clusterAPICache: true})
+	s.awaitSettled(1, 0)
 }
