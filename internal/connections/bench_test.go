@@ -47,7 +47,7 @@ func BenchmarkMemory(b *testing.B) {
 			}
 			require.NoError(b, err)
 			run(b, mgr)
-			connect := func(i int) {
+			create := func(i int) client.ObjectKey {
 				// Distinct CA data prevents client-go from sharing one transport between the clusters.
 				config, err := clientcmd.Load(env.KubeConfig)
 				require.NoError(b, err)
@@ -58,15 +58,22 @@ func BenchmarkMemory(b *testing.B) {
 				require.NoError(b, err)
 				key := client.ObjectKey{Namespace: namespace, Name: fmt.Sprint("c", i)}
 				createCluster(b, key, kubeconfig, nil)
+				return key
+			}
+			watch := func(key client.ObjectKey) {
 				await(b, "the watch", func() bool { return workloads.Watch(ctx, key, (&events{ctx: ctx}).nodeWatcher()) == nil })
 				c, err := workloads.GetClient(ctx, key)
 				require.NoError(b, err)
 				require.NoError(b, c.List(ctx, &corev1.NodeList{}))
 			}
-			connect(clusters)
+			watch(create(clusters))
 			before, goroutines := liveMemory(), runtime.NumGoroutine()
+			var keys []client.ObjectKey
 			for i := range clusters {
-				connect(i)
+				keys = append(keys, create(i))
+			}
+			for _, key := range keys {
+				watch(key)
 			}
 			after := liveMemory()
 			b.ReportMetric((float64(after.HeapAlloc)-float64(before.HeapAlloc))/clusters/1000, "heap-kB/cluster")
