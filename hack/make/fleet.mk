@@ -2,14 +2,26 @@
 
 CLUSTERS ?= 10
 SERVERS ?= 1
-# REST is how long the idle clusters are measured.
-REST ?= 10m
+WORKERS ?= 1
+# REST is how long the idle clusters are measured. With less than 11m, the rest may contain no resync.
+REST ?= 11m
+# FLEET_FLAGS holds more flags for the benchmark, such as -profile or -operator=PATH. -help lists them.
+FLEET_FLAGS ?=
+
+# The benchmark needs only one of the Kubernetes binaries and one of Cluster API's. If the stamp for the whole set is
+# missing, it builds that binary alone and leaves the stamp to the test suites.
+.PHONY: fleet-binaries
+fleet-binaries: $(if $(ETCD_PROGRAMS),$(ETCD_STAMP))
+ifneq ($(filter kube-apiserver,$(KUBERNETES_PROGRAMS)),)
+	@test -e $(KUBERNETES_STAMP) || { $(call download_or,Kubernetes,$(KUBERNETES_VERSION),kube-apiserver) \
+		$(call build_command,$(BINARIES)/kubernetes,kube-apiserver,,-ldflags '$(KUBERNETES_LDFLAGS)' k8s.io/kubernetes/cmd/kube-apiserver); }
+endif
+	@test -e $(CAPI_STAMP) || { $(call build_command,$(BINARIES)/capi,Cluster API,cluster-api-core,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/core); }
+	$(call build,.,the operator,capk3s-manager,.)
+	$(call build,test/fleet,the kubeadm bootstrap provider,kubeadm-bootstrap-manager,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/bootstrap/kubeadm)
+	$(call build,test/fleet,KubeadmControlPlane,kubeadm-control-plane-manager,-ldflags '$(CAPI_LDFLAGS)' sigs.k8s.io/cluster-api/controlplane/kubeadm)
+	$(call build,test/fleet,the benchmark,fleet,.)
 
 .PHONY: bench-fleet
-bench-fleet: export KUBEBUILDER_ASSETS := $(or $(KUBEBUILDER_ASSETS),$(BIN))
-bench-fleet: deps test-binaries ## Compare the resource use of this operator and KubeadmControlPlane (CLUSTERS=10 SERVERS=1 REST=10m)
-	@echo "building the kubeadm providers; the first build takes several minutes"
-	cd test/fleet && go build -ldflags '$(CAPI_LDFLAGS)' -o $(BIN)/kubeadm-bootstrap-manager sigs.k8s.io/cluster-api/bootstrap/kubeadm
-	cd test/fleet && go build -ldflags '$(CAPI_LDFLAGS)' -o $(BIN)/kubeadm-control-plane-manager sigs.k8s.io/cluster-api/controlplane/kubeadm
-	cd test/fleet && go build -o $(BIN)/fleet .
-	@exec $(BIN)/fleet -clusters=$(CLUSTERS) -servers=$(SERVERS) -rest=$(REST)
+bench-fleet: fleet-binaries ## Compare the resource use of this operator and KubeadmControlPlane (CLUSTERS=10 SERVERS=1 WORKERS=1 REST=11m)
+	@exec $(BIN)/fleet -clusters=$(CLUSTERS) -servers=$(SERVERS) -workers=$(WORKERS) -rest=$(REST) $(FLEET_FLAGS)

@@ -43,6 +43,9 @@ func customResources(o options) ([]*apiextensionsv1.CustomResourceDefinition, er
 	read.CRDs = append(read.CRDs, o.crds...)
 	for _, crd := range read.CRDs {
 		prepare(crd)
+		if o.onlyStorageVersions {
+			crd.Spec.Versions = slices.DeleteFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool { return !v.Storage })
+		}
 	}
 	return read.CRDs, nil
 }

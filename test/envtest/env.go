@@ -78,6 +78,9 @@ type options struct {
 	// capiDirs are relative to Cluster API's module.
 	capiDirs []string
 	crds     []*apiextensionsv1.CustomResourceDefinition
+
+	onlyStorageVersions       bool
+	apiServerFlags, etcdFlags [][2]string
 }
 
 // WithCRDDirectory also installs the CRDs in a directory, given relative to the top of the repository.
@@ -93,6 +96,22 @@ func WithClusterAPICRDs(provider string) Option {
 // WithCRDs also installs these CRDs, in place of others with the same name.
 func WithCRDs(crds ...*apiextensionsv1.CustomResourceDefinition) Option {
 	return func(o *options) { o.crds = append(o.crds, crds...) }
+}
+
+// WithOnlyStorageVersions removes all versions except the storage version from the CRDs. The API server keeps a converted
+// copy of every object for each version, which is expensive with many objects.
+func WithOnlyStorageVersions() Option {
+	return func(o *options) { o.onlyStorageVersions = true }
+}
+
+// WithAPIServerFlag sets a flag of kube-apiserver. The name has no leading dashes.
+func WithAPIServerFlag(name, value string) Option {
+	return func(o *options) { o.apiServerFlags = append(o.apiServerFlags, [2]string{name, value}) }
+}
+
+// WithEtcdFlag sets a flag of etcd. The name has no leading dashes.
+func WithEtcdFlag(name, value string) Option {
+	return func(o *options) { o.etcdFlags = append(o.etcdFlags, [2]string{name, value}) }
 }
 
 // Main stores an environment in env, runs the tests and ends the process with their exit code. Nothing that the
@@ -171,6 +190,12 @@ func (e *Env) start() error {
 	// An etcd that doesn't wait for the disk is faster, and the data ends with the test anyway.
 	environment.ControlPlane.Etcd = &envtest.Etcd{Path: etcd}
 	environment.ControlPlane.Etcd.Configure().Append("unsafe-no-fsync", "true")
+	for _, flag := range e.options.apiServerFlags {
+		environment.ControlPlane.APIServer.Configure().Set(flag[0], flag[1])
+	}
+	for _, flag := range e.options.etcdFlags {
+		environment.ControlPlane.Etcd.Configure().Set(flag[0], flag[1])
+	}
 	e.envtest, e.conversion = environment, serveConversion(crds)
 	if e.Config, err = startOnOneProcessor(environment); err != nil {
 		return fmt.Errorf("starting kube-apiserver: %w", err)
@@ -229,6 +254,9 @@ func (e *Env) stop() error {
 	e.guard.release()
 	return err
 }
+
+// EtcdURL returns the client URL of etcd. The environment must have started.
+func (e *Env) EtcdURL() string { return e.envtest.ControlPlane.Etcd.URL.String() }
 
 // Namespace calls [Env.Require], creates a namespace for one test and returns its name. Without a controller manager
 // nothing would ever remove its content, so it is left.

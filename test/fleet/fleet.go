@@ -2,19 +2,27 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/go-logr/logr"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
+	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/transport"
 	"k8s.io/client-go/util/cert"
 	"k8s.io/klog/v2"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/test/builder"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,227 +30,189 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-// coreProgram is Cluster API's own manager.
-const coreProgram = "cluster-api-core"
+const (
+	// namespace holds all clusters, which is the worst case for a provider that scans a namespace.
+	namespace = "default"
 
-// namespace of all clusters.
-const namespace = "default"
+	// certificateDir is where controller-runtime looks for the diagnostics certificate, relative to TMPDIR.
+	certificateDir = "k8s-metrics-server/serving-certs"
+)
 
-// fleet is a management cluster with one provider and its clusters.
+// fleet is a management cluster with one provider and its workload clusters.
 type fleet struct {
 	provider provider
 	options  options
 
-	// size is the number of clusters that it has by now.
-	size int
-
-	env       *envtest.Env
-	workloads *workloads
-	core      *manager
-	managers  []*manager
 	dir       string
+	env       *envtest.Env
+	etcd      *clientv3.Client
+	audit     auditLog
+	workloads *workloads
+	template  *template
 	cancel    context.CancelFunc
-	// mendNetwork lets all clusters be reachable again.
-	mendNetwork func()
+
+	// diagnostics is a client for the metrics and profiles of the managers.
+	diagnostics *http.Client
+	// managers are the provider's running processes, in the order of provider.programs. started is their start time.
+	managers []*manager
+	started  time.Time
 }
 
-// startFleet starts a management cluster without clusters. What it returns has to be stopped, beside an error too.
-func startFleet(ctx context.Context, p provider, o options) (*fleet, error) {
-	// What the simulation logs helps nobody.
+func init() {
+	// The simulation's own logs would only bury the results.
 	klog.SetLogger(logr.Discard())
 	ctrl.SetLogger(logr.Discard())
-	env, err := envtest.Start(envtest.WithCRDs(
-		builder.GenericInfrastructureClusterCRD.DeepCopy(),
-		builder.GenericInfrastructureMachineCRD.DeepCopy(),
-		builder.GenericInfrastructureMachineTemplateCRD.DeepCopy(),
-	), envtest.WithClusterAPICRDs("bootstrap/kubeadm"), envtest.WithClusterAPICRDs("controlplane/kubeadm"))
-	if err != nil {
-		return nil, err
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	f := &fleet{provider: p, options: o, env: env, cancel: cancel}
-	if f.workloads, err = startWorkloads(ctx); err != nil {
-		return f, err
-	}
-	if err := f.startInfrastructure(ctx); err != nil {
-		return f, err
-	}
-	return f, f.startManagers(ctx)
 }
 
-func (f *fleet) startManagers(ctx context.Context) (err error) {
+// startFleet starts a management cluster without controllers or clusters. The caller must stop the fleet. It is not safe for
+// concurrent use, because it changes the environment of this process.
+func startFleet(ctx context.Context, p provider, o options) (*fleet, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	f := &fleet{provider: p, options: o, cancel: cancel}
+	if err := f.start(ctx); err != nil {
+		return nil, errors.Join(fmt.Errorf("starting the management cluster: %w", err), f.stop())
+	}
+	return f, nil
+}
+
+func (f *fleet) start(ctx context.Context) (err error) {
 	if f.dir, err = os.MkdirTemp("", "fleet-"); err != nil {
 		return fmt.Errorf("creating a directory: %w", err)
 	}
+	if err := f.startAPIServer(); err != nil {
+		return err
+	}
+	if f.etcd, err = clientv3.New(clientv3.Config{Endpoints: []string{f.env.EtcdURL()}, Logger: zap.NewNop()}); err != nil {
+		return fmt.Errorf("connecting to etcd: %w", err)
+	}
+	if err := f.prepareManagers(ctx); err != nil {
+		return err
+	}
+	var documents *discovery
+	// The API server adds a new CRD to each of its discovery documents asynchronously.
+	err = await(ctx, time.Minute, time.Second, func(ctx context.Context) (string, error) {
+		if documents, err = readDiscovery(ctx, f.env.Config); err != nil {
+			return "", err
+		}
+		for _, crd := range f.provider.workloadCRDs {
+			if !strings.Contains(string(documents.aggregated["/apis"]), `"`+crd.Spec.Names.Plural+`"`) {
+				return "CRD " + crd.Name + " to appear in discovery", nil
+			}
+		}
+		return "", nil
+	})
+	if err != nil {
+		return err
+	}
+	f.workloads, err = startWorkloads(ctx, f.provider, documents)
+	return err
+}
+
+func (f *fleet) startAPIServer() error {
+	var flags []envtest.Option
+	var err error
+	if f.audit, flags, err = newAuditLog(f.dir); err != nil {
+		return err
+	}
+	// etcd and the API server inherit this soft limit. It leaves room for their live heap, but not for twice as much.
+	limit := 1024 + f.options.clusters*(f.options.servers+f.options.workers+2)*3/10
+	if err := os.Setenv("GOMEMLIMIT", fmt.Sprintf("%dMiB", limit)); err != nil {
+		return fmt.Errorf("setting GOMEMLIMIT: %w", err)
+	}
+	flags = append(flags,
+		envtest.WithCRDs(builder.GenericInfrastructureClusterCRD.DeepCopy(), builder.GenericInfrastructureMachineCRD.DeepCopy(),
+			builder.GenericInfrastructureMachineTemplateCRD.DeepCopy()),
+		envtest.WithClusterAPICRDs("bootstrap/kubeadm"), envtest.WithClusterAPICRDs("controlplane/kubeadm"),
+		envtest.WithOnlyStorageVersions(), envtest.WithEtcdFlag("quota-backend-bytes", "8000000000"))
+	for _, crd := range f.provider.workloadCRDs {
+		flags = append(flags, envtest.WithCRDs(crd.DeepCopy()))
+	}
+	f.env, err = envtest.Start(flags...)
+	return err
+}
+
+// prepareManagers writes the managers' kubeconfig and certificate, and creates the client for their diagnostics endpoints.
+func (f *fleet) prepareManagers(ctx context.Context) error {
 	certificate, key, err := cert.GenerateSelfSignedCertKey("127.0.0.1", nil, nil)
 	if err != nil {
-		return fmt.Errorf("making the certificate of the webhooks: %w", err)
+		return fmt.Errorf("generating the managers' certificate: %w", err)
 	}
-	for name, content := range map[string][]byte{"kubeconfig": f.env.KubeConfig, "tls.crt": certificate, "tls.key": key} {
+	if err := os.MkdirAll(filepath.Join(f.dir, certificateDir), 0o700); err != nil {
+		return fmt.Errorf("creating a directory: %w", err)
+	}
+	for name, content := range map[string][]byte{"kubeconfig": f.env.KubeConfig, certificateDir + "/tls.crt": certificate, certificateDir + "/tls.key": key} {
 		if err := os.WriteFile(filepath.Join(f.dir, name), content, 0o600); err != nil {
 			return fmt.Errorf("writing %s: %w", name, err)
 		}
 	}
-	f.core, err = f.newManager(f.provider.name+"-core", coreProgram)
-	if err != nil {
-		return err
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "benchmark"}}
+	binding := &rbacv1.ClusterRoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Name: account.Name},
+		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
+		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: account.Name}},
 	}
-	if err := f.core.start(ctx); err != nil {
-		return err
+	for _, object := range []client.Object{account, binding} {
+		if err := f.env.Client.Create(ctx, object); err != nil {
+			return fmt.Errorf("creating the account that reads diagnostics: %w", err)
+		}
 	}
-	for _, program := range f.provider.programs {
-		args := append([]string{"--sync-period=" + f.options.rest.String()}, program.args...)
-		m, err := f.newManager(program.name, program.file, args...)
+	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(7 * 24 * 60 * 60))}}
+	if err := f.env.Client.SubResource("token").Create(ctx, account, request); err != nil {
+		return fmt.Errorf("requesting the token that reads diagnostics: %w", err)
+	}
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM(certificate)
+	f.diagnostics = &http.Client{Transport: transport.NewBearerAuthRoundTripper(request.Status.Token,
+		&http.Transport{TLSClientConfig: &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots}, ForceAttemptHTTP2: true})}
+	return nil
+}
+
+// stop ends all processes of the fleet and deletes its data. It may be called more than once.
+func (f *fleet) stop() error {
+	f.stopProvider()
+	f.cancel()
+	var errs []error
+	if f.etcd != nil {
+		errs = append(errs, f.etcd.Close())
+	}
+	if f.env != nil {
+		errs = append(errs, f.env.Stop())
+	}
+	f.etcd, f.env = nil, nil
+	return errors.Join(append(errs, os.RemoveAll(f.dir))...)
+}
+
+func (f *fleet) size() int { return len(f.workloads.all()) }
+
+// startProvider starts both processes of the provider. They are killed when ctx ends.
+func (f *fleet) startProvider(ctx context.Context) error {
+	f.workloads.resetMilestones()
+	f.started = time.Now()
+	for _, p := range f.provider.programs {
+		if f.options.syncPeriod > 0 {
+			p.args = append(slices.Clone(p.args), "--sync-period="+f.options.syncPeriod.String())
+		}
+		m, err := f.startManager(ctx, p)
 		if err != nil {
 			return err
 		}
 		f.managers = append(f.managers, m)
-		if err := m.start(ctx); err != nil {
-			return err
-		}
 	}
 	return nil
 }
 
-func (f *fleet) stop() error {
-	f.cancel()
+func (f *fleet) stopProvider() {
+	for _, m := range f.managers {
+		m.stop()
+	}
+	f.managers = nil
+}
+
+// checkRunning returns an error if a process of the provider has exited.
+func (f *fleet) checkRunning() error {
 	var errs []error
-	for _, m := range append(f.managers, f.core) {
-		if m != nil {
-			errs = append(errs, m.stop())
-		}
-	}
-	return errors.Join(append(errs, f.env.Stop(), os.RemoveAll(f.dir))...)
-}
-
-// usage is that of the provider's processes together.
-func (f *fleet) usage(ctx context.Context) (usage, error) {
-	sum := usage{workloadRequests: float64(f.workloads.requests.Load()), connections: float64(f.workloads.connections.Load())}
 	for _, m := range f.managers {
-		u, err := m.usage(ctx)
-		if err != nil {
-			return usage{}, err
-		}
-		sum = sum.add(u)
+		errs = append(errs, m.checkRunning())
 	}
-	return sum, nil
-}
-
-func (f *fleet) forgetPeaks() error {
-	for _, m := range f.managers {
-		if err := m.forgetPeak(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func clusterName(i int) string { return fmt.Sprintf("c%04d", i) }
-
-// createCluster creates what a user writes for a cluster.
-func (f *fleet) createCluster(ctx context.Context, name string) error {
-	port, err := f.workloads.add(name, f.provider)
-	if err != nil {
-		return err
-	}
-	meta := metav1.ObjectMeta{Namespace: namespace, Name: name}
-	infraCluster := infraObject(builder.GenericInfrastructureClusterKind, meta)
-	template := builder.InfrastructureMachineTemplate(namespace, name).Build()
-	unstructured.RemoveNestedField(template.Object, "status")
-	cluster := envtest.Cluster(namespace, name, func(c *clusterv1.Cluster) {
-		c.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "127.0.0.1", Port: port}
-		c.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{
-			APIGroup: f.provider.kind.Group, Kind: f.provider.kind.Kind, Name: name,
-		}
-	})
-	for _, object := range []client.Object{infraCluster, template, f.controlPlane(name), cluster} {
-		if err := f.env.Client.Create(ctx, object); err != nil {
-			return fmt.Errorf("creating %s %s: %w", object.GetObjectKind().GroupVersionKind().Kind, name, err)
-		}
-	}
-	return f.setProvisioned(ctx, infraCluster)
-}
-
-// controlPlane is the same for all providers but for the kind and the version.
-func (f *fleet) controlPlane(name string) *unstructured.Unstructured {
-	u := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{
-		"replicas": int64(f.options.servers),
-		"version":  f.provider.version,
-		"machineTemplate": map[string]any{"spec": map[string]any{"infrastructureRef": map[string]any{
-			"apiGroup": builder.InfrastructureGroupVersion.Group, "kind": builder.GenericInfrastructureMachineTemplateKind, "name": name,
-		}}},
-		// What KubeadmControlPlane's webhook would add.
-		"rollout": map[string]any{"strategy": map[string]any{"type": "RollingUpdate", "rollingUpdate": map[string]any{"maxSurge": int64(1)}}},
-	}}}
-	u.SetGroupVersionKind(f.provider.kind)
-	u.SetNamespace(namespace)
-	u.SetName(name)
-	u.SetLabels(map[string]string{clusterv1.ClusterNameLabel: name})
-	return u
-}
-
-// patchSpec changes a control plane by a merge patch of its spec.
-func (f *fleet) patchSpec(ctx context.Context, name, spec string) error {
-	patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":`+spec+`}`))
-	if err := f.env.Client.Patch(ctx, f.controlPlane(name), patch); err != nil {
-		return fmt.Errorf("changing %s: %w", name, err)
-	}
-	return nil
-}
-
-// settledPause is the time between two looks at a fleet that is about to settle.
-const settledPause = time.Second
-
-// awaitSettled returns how long it took from start until all control planes were as their spec says, and each of them
-// was reconciled by the running processes, which had nothing left to do and write.
-func (f *fleet) awaitSettled(ctx context.Context, start time.Time) (time.Duration, error) {
-	settled, written, reconciled := 0, 0.0, 0.0
-	var took time.Duration
-	for {
-		for settled < f.size && f.isSettled(ctx, clusterName(settled)) {
-			settled++
-		}
-		idle := settled == f.size
-		reconciles := 0.0
-		for _, m := range f.managers {
-			rests, n, err := m.idle(ctx, f.provider.controller)
-			if err != nil {
-				return 0, err
-			}
-			idle = idle && rests
-			reconciles += n
-		}
-		used, err := f.usage(ctx)
-		if err != nil {
-			return 0, err
-		}
-		if !idle || reconciles < float64(f.size) || reconciles != reconciled || used.writes != written {
-			took, written, reconciled = time.Since(start), used.writes, reconciles
-		} else if time.Since(start)-took > f.provider.reconnect+3*time.Second {
-			return took, nil
-		}
-		select {
-		case <-ctx.Done():
-			return 0, fmt.Errorf("cluster %s isn't settled: %w", clusterName(settled), ctx.Err())
-		case <-time.After(settledPause):
-		}
-	}
-}
-
-// isSettled reads what every control plane provider reports.
-func (f *fleet) isSettled(ctx context.Context, name string) bool {
-	u := f.controlPlane(name)
-	if err := f.env.Client.Get(ctx, client.ObjectKeyFromObject(u), u); err != nil {
-		return false
-	}
-	if observed, _, _ := unstructured.NestedInt64(u.Object, "status", "observedGeneration"); observed != u.GetGeneration() {
-		return false
-	}
-	replicas, _, _ := unstructured.NestedInt64(u.Object, "spec", "replicas")
-	for _, counter := range []string{"replicas", "readyReplicas", "availableReplicas", "upToDateReplicas"} {
-		if n, _, _ := unstructured.NestedInt64(u.Object, "status", counter); n != replicas {
-			return false
-		}
-	}
-	return true
+	return errors.Join(errs...)
 }

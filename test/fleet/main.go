@@ -1,5 +1,8 @@
-// The program fleet measures what many clusters cost this operator and KubeadmControlPlane, in one run. API servers,
-// Cluster API's controllers and both providers are real; the servers of the clusters are simulated in this process.
+// The fleet program compares the resource use of this operator with that of KubeadmControlPlane and its bootstrap provider.
+// Each provider has its own real management cluster. The workload clusters are simulated in this process.
+//
+// The real controllers create one cluster for each provider, and all other clusters are copies with their own keys. Cluster
+// API's core controllers do not run during the measurements.
 package main
 
 import (
@@ -9,74 +12,68 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"slices"
 	"syscall"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 )
 
-// options say how large the fleets are and how long they are watched.
+// options holds the command-line flags.
 type options struct {
-	clusters, servers int
-	// created clusters are created and upgraded; the others are moved in.
-	created    int
-	rest       time.Duration
-	only, logs string
+	clusters, servers, workers int
+	gogc                       int
+	rest                       time.Duration
+	only, logs, operator       string
+	profile                    bool
+
+	// syncPeriod replaces the providers' default in tests. Zero keeps the default.
+	syncPeriod time.Duration
 }
 
 func main() {
 	var o options
 	flag.IntVar(&o.clusters, "clusters", 10, "The number of clusters of each provider.")
-	flag.IntVar(&o.created, "create", 50, "How many clusters are created at most, and upgraded. To create one takes some seconds of CPU. "+
-		"The others are moved in.")
-	flag.IntVar(&o.servers, "servers", 1, "The number of servers of each cluster.")
-	flag.DurationVar(&o.rest, "rest", 10*time.Minute,
-		"How long the fleets are watched at rest. In that time the providers reconcile everything once, as they do every 10 minutes by default.")
-	flag.StringVar(&o.only, "only", "", "The provider to measure: K3s or kubeadm. Empty: both.")
-	flag.StringVar(&o.logs, "logs", os.TempDir(), "The directory for the logs of the providers.")
+	flag.IntVar(&o.servers, "servers", 1, "The number of servers in each cluster.")
+	flag.IntVar(&o.workers, "workers", 1, "The number of workers in each cluster.")
+	flag.IntVar(&o.gogc, "gogc", 50, "The GOGC of all provider processes. The default is the operator's default.")
+	flag.DurationVar(&o.rest, "rest", fullRest, "How long to measure the idle clusters. A rest shorter than the default may contain no resync.")
+	flag.StringVar(&o.only, "only", "", "The provider to measure: K3s or kubeadm. If empty, both are measured.")
+	flag.StringVar(&o.logs, "logs", "", "The directory for logs and profiles. If empty, a temporary directory is created.")
+	flag.StringVar(&o.operator, "operator", "", "The path of the operator's binary. If empty, the binary that make built is used.")
+	flag.BoolVar(&o.profile, "profile", false, "Write CPU, heap and goroutine profiles of the operator's rest to the logs directory. "+
+		"Profiling adds to the operator's CPU and memory.")
 	flag.Parse()
-	o.created = min(o.created, o.clusters)
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	if err := run(ctx, o); err != nil {
+	err := run(ctx, o)
+	stop()
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
 }
 
-// run measures phase by phase, so that a run that is cut off has compared the providers, too.
 func run(ctx context.Context, o options) (err error) {
-	var fleets []*fleet
-	defer func() {
-		for _, f := range fleets {
-			err = errors.Join(err, f.stop())
-		}
-	}()
-	for _, p := range []provider{k3sProvider, kubeadmProvider} {
-		if o.only != "" && o.only != p.name {
-			continue
-		}
-		f, err := startFleet(ctx, p, o)
-		if f != nil {
-			fleets = append(fleets, f)
-		}
-		if err != nil {
-			return fmt.Errorf("starting a management cluster with %s: %w", p.name, err)
-		}
+	providers := slices.DeleteFunc([]provider{k3sProvider, kubeadmProvider}, func(p provider) bool { return o.only != "" && o.only != p.name })
+	switch {
+	case len(providers) == 0:
+		return fmt.Errorf("-only: %q is unknown; use %s or %s", o.only, k3sProvider.name, kubeadmProvider.name)
+	case o.clusters < 1 || o.servers < 1 || o.gogc < 1:
+		return errors.New("-clusters, -servers and -gogc must be at least 1")
+	case o.workers < 0:
+		return errors.New("-workers must not be negative")
+	case o.rest < time.Second:
+		return errors.New("-rest must be at least 1s")
 	}
-	printHeader(o)
-	for _, p := range phasesOf(o) {
-		var group errgroup.Group
-		if !p.atOnce {
-			group.SetLimit(1)
-		}
-		for _, f := range fleets {
-			group.Go(func() error { return f.measure(ctx, p) })
-		}
-		if err := group.Wait(); err != nil {
-			return err
-		}
+	if err := checkFileLimit(o.clusters); err != nil {
+		return err
 	}
-	return nil
+	if o.logs == "" {
+		o.logs, err = os.MkdirTemp("", "fleet-logs-")
+	} else {
+		err = os.MkdirAll(o.logs, 0o700)
+	}
+	if err != nil {
+		return fmt.Errorf("creating the directory for logs: %w", err)
+	}
+	return newBenchmark(ctx, o, providers).run(ctx)
 }

@@ -2,196 +2,138 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
-	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
-	"strings"
 	"syscall"
 	"time"
-
-	dto "github.com/prometheus/client_model/go"
-	"github.com/prometheus/common/expfmt"
-	"github.com/prometheus/common/model"
 
 	"github.com/capk3s/capk3s/test/programs"
 )
 
 const (
-	// startPatience is how long a manager may take to become ready.
-	startPatience = 2 * time.Minute
+	// startTimeout limits how long a manager may take to become ready.
+	startTimeout = 2 * time.Minute
 
-	// clockTicks is how many of the kernel's units of CPU time are a second, on every platform that Go knows.
+	// requestTimeout limits a request to a manager or a list in the management cluster.
+	requestTimeout = 2 * time.Minute
+
+	// clockTicks is the number of the kernel's CPU time units in a second, on all platforms that Go supports.
 	clockTicks = 100
 )
 
-// manager is a process with controllers.
+// manager is a running process with controllers.
 type manager struct {
-	// name of the process and of its log.
-	name, program string
-	args          []string
-	log           *os.File
+	program
+	log string
+	pid int
 
-	cmd         *exec.Cmd
-	health      string
+	client      *http.Client
 	diagnostics string
-	// api is the address of the management cluster's API server, as the metrics name it.
-	api string
-	// ended is what the runs before the current one used.
-	ended usage
+
+	kill context.CancelFunc
+	// exited is closed when the process has ended. exitErr is valid from then on.
+	exited  chan struct{}
+	exitErr error
 }
 
-// usage is what processes have used since they were started first.
-type usage struct {
-	cpu time.Duration
-	// peak is the most resident memory in bytes since it was last forgotten.
-	peak int64
-	// reads and writes are requests to the management cluster's API server; a watch is one read.
-	reads, writes float64
-	// workloadRequests are those to the workload clusters, by as many new connections.
-	workloadRequests, connections float64
-}
-
-// add sums the memory, too: the processes run at the same time.
-func (u usage) add(other usage) usage {
-	return usage{
-		cpu: u.cpu + other.cpu, peak: u.peak + other.peak, reads: u.reads + other.reads, writes: u.writes + other.writes,
-		workloadRequests: u.workloadRequests + other.workloadRequests, connections: u.connections + other.connections,
-	}
-}
-
-// newManager prepares a manager as it is released, but for leader election and its certificate.
-func (f *fleet) newManager(name, program string, args ...string) (*manager, error) {
-	path, err := programs.Find(program)
-	if err != nil {
-		return nil, err
-	}
-	log, err := os.Create(filepath.Join(f.options.logs, "fleet-"+name+".log"))
-	if err != nil {
-		return nil, fmt.Errorf("creating the log of %s: %w", name, err)
-	}
-	api, err := url.Parse(f.env.Config.Host)
-	if err != nil {
-		return nil, fmt.Errorf("reading the address of the API server: %w", err)
-	}
-	m := &manager{name: name, program: path, log: log, api: cmp.Or(api.Host, f.env.Config.Host)}
-	var webhook string
-	for _, address := range []*string{&m.health, &m.diagnostics, &webhook} {
-		if *address, err = freeAddress(); err != nil {
+// startManager starts a program with its default flags, except for addresses and certificates, and waits until it is ready.
+// The process is killed when ctx ends.
+func (f *fleet) startManager(ctx context.Context, p program) (m *manager, err error) {
+	path := f.options.operator
+	if p.file != operatorProgram || path == "" {
+		if path, err = programs.Find(p.file); err != nil {
 			return nil, err
 		}
 	}
-	_, webhookPort, err := net.SplitHostPort(webhook)
+	addresses, err := freeAddresses(3)
 	if err != nil {
-		return nil, fmt.Errorf("reading the port of the webhook: %w", err)
+		return nil, err
 	}
-	m.args = append([]string{
-		"--kubeconfig=" + filepath.Join(f.dir, "kubeconfig"), "--health-addr=" + m.health,
-		"--diagnostics-address=" + m.diagnostics, "--insecure-diagnostics",
-		"--webhook-cert-dir=" + f.dir, "--webhook-port=" + webhookPort,
-	}, args...)
+	health, diagnostics, webhook := addresses[0], addresses[1], addresses[2]
+	m = &manager{
+		program: p, log: filepath.Join(f.options.logs, fmt.Sprintf("%s-%d.log", p.name, f.size())),
+		client: f.diagnostics, diagnostics: "https://" + diagnostics, exited: make(chan struct{}),
+	}
+	log, err := os.OpenFile(m.log, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
+	if err != nil {
+		return nil, fmt.Errorf("creating the log of %s: %w", p.name, err)
+	}
+	defer func() { _ = log.Close() }() // The process has its own descriptor.
+
+	ctx, m.kill = context.WithCancel(ctx)
+	cmd := exec.CommandContext(ctx, path, append([]string{
+		"--kubeconfig=" + filepath.Join(f.dir, "kubeconfig"), "--health-addr=" + health, "--diagnostics-address=" + diagnostics,
+		"--webhook-cert-dir=" + filepath.Join(f.dir, certificateDir), "--webhook-port=" + portOf(webhook),
+	}, p.args...)...)
+	cmd.Stdout, cmd.Stderr = log, log
+	// The caller's environment is not passed on, so all processes run with the same runtime settings.
+	cmd.Env = []string{"GOGC=" + strconv.Itoa(f.options.gogc), "TMPDIR=" + f.dir, "POD_NAMESPACE=default", "POD_NAME=" + p.name, "POD_UID=" + p.name}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
+	if err := cmd.Start(); err != nil {
+		m.kill()
+		return nil, fmt.Errorf("starting %s: %w", p.name, err)
+	}
+	m.pid = cmd.Process.Pid
+	go func() {
+		m.exitErr = cmd.Wait()
+		close(m.exited)
+	}()
+	err = await(ctx, startTimeout, 100*time.Millisecond, func(ctx context.Context) (string, error) {
+		if _, err := get(ctx, http.DefaultClient, "http://"+health+"/readyz"); err != nil {
+			return fmt.Sprintf("%s to become ready (see %s): %v", p.name, m.log, err), m.checkRunning()
+		}
+		return "", nil
+	})
+	if err != nil {
+		m.stop()
+		return nil, err
+	}
 	return m, nil
 }
 
-func freeAddress() (string, error) {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", fmt.Errorf("looking for a free port: %w", err)
+// freeAddresses returns distinct loopback addresses on which nothing listens.
+func freeAddresses(n int) ([]string, error) {
+	var addresses []string
+	for range n {
+		listener, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			return nil, fmt.Errorf("finding a free port: %w", err)
+		}
+		defer func() { _ = listener.Close() }()
+		addresses = append(addresses, listener.Addr().String())
 	}
-	return listener.Addr().String(), listener.Close()
+	return addresses, nil
 }
 
-// start returns when the manager is ready.
-func (m *manager) start(ctx context.Context) error {
-	m.cmd = exec.Command(m.program, m.args...)
-	m.cmd.Stdout, m.cmd.Stderr = m.log, m.log
-	// Nothing of the caller's, such as GOGC.
-	m.cmd.Env = []string{"POD_NAMESPACE=default", "POD_NAME=" + m.name, "POD_UID=" + m.name}
-	m.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
-	if err := m.cmd.Start(); err != nil {
-		return fmt.Errorf("starting %s: %w", m.name, err)
-	}
-	ctx, cancel := context.WithTimeout(ctx, startPatience)
-	defer cancel()
-	for {
-		_, err := get(ctx, "http://"+m.health+"/readyz")
-		if err == nil {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return fmt.Errorf("waiting for %s, see %s: %w", m.name, m.log.Name(), err)
-		case <-time.After(100 * time.Millisecond):
-		}
-	}
+// stop kills the process and waits for its end. It may be called more than once.
+func (m *manager) stop() {
+	m.kill()
+	<-m.exited
 }
 
-// stop kills the process, as a node that fails does.
-func (m *manager) stop() error {
-	if m.cmd == nil || m.cmd.Process == nil {
+func (m *manager) checkRunning() error {
+	select {
+	case <-m.exited:
+		return fmt.Errorf("%s has exited (%v); see %s", m.name, m.exitErr, m.log)
+	default:
 		return nil
 	}
-	if err := m.cmd.Process.Kill(); err != nil && !errors.Is(err, os.ErrProcessDone) {
-		return fmt.Errorf("ending %s: %w", m.name, err)
-	}
-	_ = m.cmd.Wait() // it was killed
-	return nil
 }
 
-func (m *manager) restart(ctx context.Context) error {
-	before, err := m.usage(ctx)
-	if err != nil {
-		return err
-	}
-	before.peak = 0
-	if err := m.stop(); err != nil {
-		return err
-	}
-	m.ended = before
-	return m.start(ctx)
-}
-
-func (m *manager) usage(ctx context.Context) (usage, error) {
-	metrics, err := m.metrics(ctx)
-	if err != nil {
-		return usage{}, err
-	}
-	u := usage{}
-	for _, series := range metrics["rest_client_requests_total"].GetMetric() {
-		labels := map[string]string{}
-		for _, label := range series.GetLabel() {
-			labels[label.GetName()] = label.GetValue()
-		}
-		switch {
-		case labels["host"] != m.api:
-		case labels["method"] == http.MethodGet:
-			u.reads += series.GetCounter().GetValue()
-		default:
-			u.writes += series.GetCounter().GetValue()
-		}
-	}
-	if u.cpu, err = m.cpu(); err != nil {
-		return usage{}, err
-	}
-	u.peak, err = m.peak()
-	return u.add(m.ended), err
-}
-
+// cpu returns the user and system time of the process.
 func (m *manager) cpu() (time.Duration, error) {
 	stat, err := os.ReadFile(m.proc("stat"))
 	if err != nil {
 		return 0, fmt.Errorf("reading the CPU time of %s: %w", m.name, err)
 	}
-	// The second field is the name in parentheses and may have spaces; the 14th and 15th are the times.
+	// The second field is the name in parentheses, which may contain spaces. The times are the 14th and 15th fields.
 	fields := bytes.Fields(stat[bytes.LastIndexByte(stat, ')')+1:])
 	var ticks int64
 	for _, field := range fields[11:13] {
@@ -204,87 +146,47 @@ func (m *manager) cpu() (time.Duration, error) {
 	return time.Duration(ticks) * time.Second / clockTicks, nil
 }
 
-func (m *manager) peak() (int64, error) {
-	status, err := os.ReadFile(m.proc("status"))
-	if err != nil {
-		return 0, fmt.Errorf("reading the memory of %s: %w", m.name, err)
-	}
-	_, rest, _ := strings.Cut(string(status), "VmHWM:")
-	var kibibytes int64
-	if _, err := fmt.Sscanf(rest, "%d kB", &kibibytes); err != nil {
-		return 0, fmt.Errorf("reading the memory of %s: %w", m.name, err)
-	}
-	return kibibytes * 1024, nil
-}
+// peak returns the largest resident memory since the start or the last resetPeak, in bytes.
+func (m *manager) peak() (int64, error) { return readMemory(m.proc("status"), "VmHWM") }
 
-// forgetPeak has the peak of the memory begin at what is used now.
-func (m *manager) forgetPeak() error {
+// resetPeak sets the peak to the current resident memory.
+func (m *manager) resetPeak() error {
 	if err := os.WriteFile(m.proc("clear_refs"), []byte("5"), 0o600); err != nil {
 		return fmt.Errorf("resetting the peak memory of %s: %w", m.name, err)
 	}
 	return nil
 }
 
-func (m *manager) proc(file string) string {
-	return fmt.Sprintf("/proc/%d/%s", m.cmd.Process.Pid, file)
-}
+func (m *manager) proc(file string) string { return fmt.Sprintf("/proc/%d/%s", m.pid, file) }
 
-// idle reports whether no object waits to be reconciled, and how often the controller of control planes has reconciled one.
-func (m *manager) idle(ctx context.Context, controller string) (idle bool, reconciles float64, err error) {
-	metrics, err := m.metrics(ctx)
+// saveProfile writes a pprof profile next to the log. The request is the path below /debug/pprof/ with its query, and
+// duration is how long the profile records.
+func (m *manager) saveProfile(ctx context.Context, name, request string, duration time.Duration) error {
+	ctx, cancel := context.WithTimeout(ctx, duration+requestTimeout)
+	defer cancel()
+	profile, err := get(ctx, m.client, m.diagnostics+"/debug/pprof/"+request)
+	if err == nil {
+		err = os.WriteFile(filepath.Join(filepath.Dir(m.log), m.name+"-"+name+".pprof"), profile, 0o600)
+	}
 	if err != nil {
-		return false, 0, err
+		return fmt.Errorf("saving the %s profile of %s: %w", name, m.name, err)
 	}
-	busy := 0.0
-	for _, name := range []string{"workqueue_depth", "controller_runtime_active_workers"} {
-		for _, series := range metrics[name].GetMetric() {
-			// With 1,000 clusters, Cluster API's cache always asks one of them whether it is healthy.
-			if !isOf(series, "clustercache") {
-				busy += series.GetGauge().GetValue()
-			}
-		}
-	}
-	for _, series := range metrics["controller_runtime_reconcile_total"].GetMetric() {
-		if isOf(series, controller) {
-			reconciles += series.GetCounter().GetValue()
-		}
-	}
-	return busy == 0, reconciles, nil
+	return nil
 }
 
-// isOf reports whether a controller has counted this.
-func isOf(series *dto.Metric, controller string) bool {
-	return slices.ContainsFunc(series.GetLabel(), func(label *dto.LabelPair) bool {
-		return label.GetName() == "controller" && label.GetValue() == controller
-	})
-}
-
-func (m *manager) metrics(ctx context.Context) (map[string]*dto.MetricFamily, error) {
-	body, err := get(ctx, "http://"+m.diagnostics+"/metrics")
-	if err != nil {
-		return nil, fmt.Errorf("reading the metrics of %s, see %s: %w", m.name, m.log.Name(), err)
-	}
-	parser := expfmt.NewTextParser(model.UTF8Validation)
-	metrics, err := parser.TextToMetricFamilies(bytes.NewReader(body))
-	if err != nil {
-		return nil, fmt.Errorf("parsing the metrics of %s: %w", m.name, err)
-	}
-	return metrics, nil
-}
-
-func get(ctx context.Context, url string) ([]byte, error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
+func get(ctx context.Context, c *http.Client, url string) ([]byte, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
 	if err != nil {
 		return nil, err
 	}
-	res, err := http.DefaultClient.Do(req)
+	response, err := c.Do(request)
 	if err != nil {
 		return nil, err
 	}
-	defer res.Body.Close()
-	body, err := io.ReadAll(res.Body)
-	if err == nil && res.StatusCode != http.StatusOK {
-		err = fmt.Errorf("%s answered %s", url, res.Status)
+	defer func() { _ = response.Body.Close() }()
+	body, err := io.ReadAll(response.Body)
+	if err == nil && response.StatusCode != http.StatusOK {
+		err = fmt.Errorf("%s returned %s", url, response.Status)
 	}
 	return body, err
 }

@@ -2,183 +2,208 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"runtime"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// phase is something that happens to a fleet.
-type phase struct {
-	name string
-	// run makes it happen and returns how long it took.
-	run func(*fleet, context.Context) (time.Duration, error)
-	// hourly phases are given as what an hour of them takes.
-	hourly bool
-	// atOnce lets all fleets go through the phase at the same time.
-	atOnce bool
+const (
+	// fullRest is the shortest rest that is certain to contain a resync. The default sync period is 10 minutes, and
+	// controller-runtime varies it by up to 10%.
+	fullRest = 11 * time.Minute
+
+	// workerPatches is the number of status updates that patchWorkers sends.
+	workerPatches = 200
+)
+
+// processMemory holds the peak resident memory of a provider's processes, in bytes.
+type processMemory [2]int64
+
+func (p processMemory) sum() int64 { return p[bootstrapProcess] + p[controlPlaneProcess] }
+
+// startResult is the cost of starting a provider with existing clusters.
+type startResult struct {
+	took, cpu time.Duration
+	peak      processMemory
+	writes    writes
 }
 
-// phasesOf have what takes longest last, so that a run that is cut off has the most to say.
-func phasesOf(o options) []phase {
-	all := []phase{{name: fmt.Sprintf("create %d clusters", o.created), run: (*fleet).create}}
-	if o.clusters > o.created {
-		all = append(all, phase{name: fmt.Sprintf("move %d more clusters in", o.clusters-o.created), run: (*fleet).moveIn})
+// restResult is the cost of idle clusters.
+type restResult struct {
+	counters
+	took   time.Duration
+	cpu    [2]time.Duration
+	peak   processMemory
+	writes writes
+	// workloadRequests and connections count the requests to workload clusters and the new connections for them.
+	workloadRequests, connections int64
+}
+
+// usage returns the CPU time and the peak memory of each process.
+func (f *fleet) usage() (cpu [2]time.Duration, peak processMemory, err error) {
+	if err := f.checkRunning(); err != nil {
+		return cpu, peak, err
 	}
-	return append(all,
-		phase{name: "an hour at rest", run: (*fleet).rest, hourly: true, atOnce: true},
-		phase{name: "restart the provider", run: (*fleet).restart},
-		phase{name: "add two servers to one cluster", run: func(f *fleet, ctx context.Context) (time.Duration, error) { return f.scale(ctx, 0) }},
-		phase{name: "create 20,000 Secrets of others", run: (*fleet).createSecrets},
-		phase{name: "an hour with a broken network", run: (*fleet).restDisturbed, hourly: true, atOnce: true},
-		phase{name: "add two servers meanwhile", run: func(f *fleet, ctx context.Context) (time.Duration, error) { return f.scale(ctx, 1) }},
-		phase{name: fmt.Sprintf("upgrade %d clusters", o.created), run: (*fleet).upgrade},
-	)
+	for i, m := range f.managers {
+		var cpuErr, peakErr error
+		cpu[i], cpuErr = m.cpu()
+		peak[i], peakErr = m.peak()
+		err = errors.Join(err, cpuErr, peakErr)
+	}
+	return cpu, peak, err
 }
 
-func printHeader(o options) {
-	fmt.Printf("Clusters of each provider: %d. Servers of each cluster: %d. Watched at rest for %s. Cores: %d.\n\n",
-		o.clusters, o.servers, o.rest, runtime.NumCPU())
-	fmt.Println("| | provider | time | CPU | peak memory | reads | writes | requests to the clusters | connections |")
-	fmt.Println("|---|---|--:|--:|--:|--:|--:|--:|--:|")
-}
-
-// measure prints what a phase costs the provider.
-func (f *fleet) measure(ctx context.Context, p phase) error {
-	before, err := f.usage(ctx)
+// measureStart starts the provider, waits until it has settled, and leaves it running.
+func (f *fleet) measureStart(ctx context.Context) (*startResult, error) {
+	position, err := f.audit.position()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if err := f.forgetPeaks(); err != nil {
-		return err
+	if err := f.startProvider(ctx); err != nil {
+		return nil, err
 	}
-	took, err := p.run(f, ctx)
+	settled, err := f.awaitSettled(ctx)
 	if err != nil {
-		return fmt.Errorf("%s, %s: %w", f.provider.name, p.name, err)
+		return nil, err
 	}
-	after, err := f.usage(ctx)
+	cpu, peak, err := f.usage()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	factor := 1.0
-	if p.hourly {
-		factor = float64(time.Hour) / float64(took)
-	}
-	scaled := func(after, before float64) float64 { return (after - before) * factor }
-	seconds := func(n float64) string {
-		return time.Duration(n * float64(time.Second)).Round(100 * time.Millisecond).String()
-	}
-	fmt.Printf("| %s | %s | %s | %s | %.0f MB | %.0f | %.0f | %.0f | %.0f |\n", p.name, f.provider.name,
-		seconds(took.Seconds()*factor), seconds(scaled(after.cpu.Seconds(), before.cpu.Seconds())), float64(after.peak)/1e6,
-		scaled(after.reads, before.reads), scaled(after.writes, before.writes), scaled(after.workloadRequests, before.workloadRequests),
-		scaled(after.connections, before.connections))
-	return nil
+	written, err := f.audit.writesSince(position)
+	return &startResult{took: settled.Sub(f.started), cpu: cpu[bootstrapProcess] + cpu[controlPlaneProcess], peak: peak, writes: written}, err
 }
 
-func (f *fleet) create(ctx context.Context) (time.Duration, error) {
-	start := time.Now()
-	var group errgroup.Group
-	group.SetLimit(10)
-	f.size = f.options.created
-	for i := range f.size {
-		group.Go(func() error { return f.createCluster(ctx, clusterName(i)) })
+// measureRest measures the running provider while its clusters do only what idle clusters do. It returns a result together
+// with an error if the measurement is complete but invalid.
+func (f *fleet) measureRest(ctx context.Context) (*restResult, error) {
+	before, err := f.readCounters(ctx)
+	if err != nil {
+		return nil, err
 	}
-	if err := group.Wait(); err != nil {
-		return 0, err
+	r, err := f.rest(ctx)
+	if err != nil {
+		return nil, err
 	}
-	return f.awaitSettled(ctx, start)
+	after, err := f.readCounters(ctx)
+	if err != nil {
+		return nil, err
+	}
+	r.counters = after.minus(before)
+	if f.profiled() {
+		for _, m := range f.managers {
+			err = errors.Join(err, m.saveProfile(ctx, "heap", "heap?gc=1", 0), m.saveProfile(ctx, "goroutine", "goroutine", 0))
+		}
+	}
+	if n := r.reconciles[controlPlaneProcess]; f.options.rest >= fullRest && n < f.size() {
+		err = errors.Join(err, fmt.Errorf("the rest contained only %d control plane reconciles for %d clusters", n, f.size()))
+	}
+	problem, listErr := f.unhealthy(ctx)
+	if problem != "" {
+		listErr = fmt.Errorf("a cluster is unhealthy after the rest: %s", problem)
+	}
+	return r, errors.Join(err, listErr)
 }
 
-func (f *fleet) rest(ctx context.Context) (time.Duration, error) {
-	select {
-	case <-ctx.Done():
-		return 0, ctx.Err()
-	case <-time.After(f.options.rest):
-		return f.options.rest, nil
+func (c counters) minus(earlier counters) counters {
+	for i := range c.reconciles {
+		c.reconciles[i] -= earlier.reconciles[i]
 	}
+	c.failures, c.reads = c.failures-earlier.failures, c.reads-earlier.reads
+	return c
 }
 
-func (f *fleet) restart(ctx context.Context) (time.Duration, error) {
-	start := time.Now()
+func (f *fleet) profiled() bool { return f.options.profile && f.provider.name == k3sProvider.name }
+
+// rest runs the clusters' routines for the duration of the rest. It measures everything that needs no scrape, so the cost
+// of scrapes stays out of the result.
+func (f *fleet) rest(ctx context.Context) (*restResult, error) {
 	for _, m := range f.managers {
-		if err := m.restart(ctx); err != nil {
-			return 0, err
+		if err := m.resetPeak(); err != nil {
+			return nil, err
 		}
 	}
-	return f.awaitSettled(ctx, start)
+	position, err := f.audit.position()
+	if err != nil {
+		return nil, err
+	}
+	cpuBefore, _, err := f.usage()
+	if err != nil {
+		return nil, err
+	}
+	w, start := f.workloads, time.Now()
+	requests, connections, workloadWrites := w.requests.Load(), w.connections.Load(), w.writes.Load()
+
+	var background errgroup.Group
+	resting, stop := context.WithTimeout(ctx, f.options.rest)
+	defer stop()
+	for _, routine := range f.provider.routines {
+		background.Go(func() error { routine.run(resting, w.all()); return nil })
+	}
+	if seconds := int(f.options.rest.Seconds()); f.profiled() {
+		for _, m := range f.managers {
+			background.Go(func() error {
+				return m.saveProfile(ctx, "cpu", fmt.Sprintf("profile?seconds=%d", seconds), f.options.rest)
+			})
+		}
+	}
+	<-resting.Done()
+	if err := context.Cause(ctx); err != nil {
+		return nil, err
+	}
+
+	r := &restResult{took: time.Since(start), workloadRequests: w.requests.Load() - requests, connections: w.connections.Load() - connections}
+	if r.cpu, r.peak, err = f.usage(); err != nil {
+		return nil, err
+	}
+	for i := range r.cpu {
+		r.cpu[i] -= cpuBefore[i]
+	}
+	if r.writes, err = f.audit.writesSince(position); err != nil {
+		return nil, err
+	}
+	if n := w.writes.Load() - workloadWrites; n > 0 {
+		r.writes["in workload clusters"] = int(n)
+	}
+	return r, background.Wait()
 }
 
-// scale returns how long it took until one cluster was as its spec says, while the others may be anything.
-func (f *fleet) scale(ctx context.Context, cluster int) (time.Duration, error) {
-	start := time.Now()
-	name := clusterName(cluster)
-	if err := f.patchSpec(ctx, name, fmt.Sprintf(`{"replicas":%d}`, f.options.servers+2)); err != nil {
-		return 0, err
-	}
-	for !f.isSettled(ctx, name) {
-		select {
-		case <-ctx.Done():
-			return 0, fmt.Errorf("cluster %s isn't settled: %w", name, ctx.Err())
-		case <-time.After(100 * time.Millisecond):
+// patchWorkers updates the status of worker Machines and returns the reconciles that this caused. Call it directly after
+// the provider has settled: the routines are not running then, and the first periodic reconcile is minutes away.
+func (f *fleet) patchWorkers(ctx context.Context) (*counters, error) {
+	var workers []string
+	for _, stored := range f.template.resources {
+		if stored.kind.Kind == "Machine" && !slices.Contains(f.template.servers, stored.name) {
+			workers = append(workers, stored.name)
 		}
 	}
-	return time.Since(start), nil
-}
-
-func (f *fleet) upgrade(ctx context.Context) (time.Duration, error) {
-	f.mendNetwork()
-	start := time.Now()
-	for i := range f.options.created {
-		if err := f.patchSpec(ctx, clusterName(i), fmt.Sprintf(`{"version":%q}`, f.provider.upgrade)); err != nil {
-			return 0, err
+	before, _, err := f.awaitIdle(ctx, 2*quietTime)
+	if err != nil {
+		return nil, err
+	}
+	for n := range workerPatches {
+		// Consecutive patches go to different clusters, so that a work queue merges as few of them as possible.
+		machine := &clusterv1.Machine{}
+		machine.Namespace, machine.Name = namespace, renamed(workers[n/f.size()%len(workers)], clusterName(n%f.size()))
+		patch := fmt.Appendf(nil, `[{"op":"add","path":"/status/conditions/0/message","value":"Update %d"}]`, n)
+		if err := f.env.Client.Status().Patch(ctx, machine, client.RawPatch(types.JSONPatchType, patch)); err != nil {
+			return nil, fmt.Errorf("patching the status of Machine %s: %w", machine.Name, err)
 		}
 	}
-	return f.awaitSettled(ctx, start)
-}
-
-// foreignSecrets is how many Secrets are beside the fleet that have nothing to do with it.
-const foreignSecrets = 20_000
-
-func (f *fleet) createSecrets(ctx context.Context) (time.Duration, error) {
-	start := time.Now()
-	var group errgroup.Group
-	group.SetLimit(10)
-	for i := range foreignSecrets {
-		group.Go(func() error {
-			secret := &corev1.Secret{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("other-%d", i)},
-				Data:       map[string][]byte{"value": make([]byte, 1024)},
-			}
-			if err := f.env.Client.Create(ctx, secret); err != nil {
-				return fmt.Errorf("creating Secret %s: %w", secret.Name, err)
-			}
-			return nil
-		})
+	after, _, err := f.awaitIdle(ctx, quietTime)
+	if err != nil {
+		return nil, err
 	}
-	err := group.Wait()
-	return time.Since(start), err
-}
-
-// restDisturbed lets a tenth of the clusters be unreachable until the network is mended, and a hundredth half of the time.
-func (f *fleet) restDisturbed(ctx context.Context) (time.Duration, error) {
-	flaps, mend := context.WithCancel(ctx)
-	f.mendNetwork = func() {
-		mend()
-		for i := range f.size {
-			f.workloads.named(clusterName(i)).link.setCut(false)
-		}
+	if running := time.Since(f.started); running >= token.CheckInterval {
+		return nil, fmt.Errorf("the count may include periodic reconciles, because the provider started %s ago; use fewer clusters", running.Round(time.Second))
 	}
-	for i := range f.size {
-		l := f.workloads.named(clusterName(i)).link
-		switch {
-		case i%10 == 9:
-			l.setCut(true)
-		case i%100 == 50:
-			go l.flap(flaps)
-		}
-	}
-	return f.rest(ctx)
+	return new(after.minus(before)), nil
 }

@@ -9,24 +9,34 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A hundred clusters at rest cost the management cluster nothing, though all their objects are reconciled once.
+// The subtests share one fleet, because creating the template takes most of the time.
 func TestK3s_WritesNothingAtRest(t *testing.T) {
-	f, err := startFleet(t.Context(), k3sProvider, options{clusters: 100, created: 1, servers: 1, rest: 30 * time.Second, logs: t.TempDir()})
-	if f != nil {
-		t.Cleanup(func() { require.NoError(t, f.stop()) })
-	}
-	require.NoError(t, err)
-	_, err = f.create(t.Context())
-	require.NoError(t, err)
-	_, err = f.moveIn(t.Context())
-	require.NoError(t, err)
+	const clusters = 100
+	f := startTestFleet(t, options{clusters: clusters, servers: 1, workers: 2, rest: 20 * time.Second})
+	require.NoError(t, f.createTemplate(t.Context()))
+	require.NoError(t, f.grow(t.Context(), clusters))
 
-	before, err := f.usage(t.Context())
-	require.NoError(t, err)
-	_, err = f.rest(t.Context())
-	require.NoError(t, err)
-	after, err := f.usage(t.Context())
-	require.NoError(t, err)
-	require.Greater(t, after.workloadRequests, before.workloadRequests, "the operator looks after the clusters")
-	require.Equal(t, before.writes, after.writes)
+	t.Run("status updates of workers cause no control plane reconcile", func(t *testing.T) {
+		defer f.stopProvider()
+		start, err := f.measureStart(t.Context())
+		require.NoError(t, err)
+		require.Empty(t, start.writes, "the operator repaired the copies, so they differ from a cluster that it created")
+
+		caused, err := f.patchWorkers(t.Context())
+		require.NoError(t, err)
+		require.Zero(t, caused.reconciles[controlPlaneProcess])
+	})
+
+	t.Run("a resync reconciles every control plane without a write", func(t *testing.T) {
+		defer f.stopProvider()
+		f.options.syncPeriod = 15 * time.Second
+		_, err := f.measureStart(t.Context())
+		require.NoError(t, err)
+
+		rest, err := f.measureRest(t.Context())
+		require.NoError(t, err)
+		require.GreaterOrEqual(t, rest.reconciles[controlPlaneProcess], clusters)
+		require.Zero(t, rest.failures)
+		require.Empty(t, rest.writes)
+	})
 }

@@ -2,215 +2,147 @@ package main
 
 import (
 	"context"
-	"crypto/ecdsa"
-	"crypto/elliptic"
-	"crypto/rand"
 	"crypto/tls"
-	"crypto/x509"
-	"crypto/x509/pkix"
-	"errors"
 	"fmt"
 	"io"
 	"log"
-	"math/big"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/go-logr/logr"
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
-	inmemoryruntime "sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/runtime"
-	"sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/server/api"
-	"sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/server/etcd"
-
-	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
-// workloads are the endpoints of many clusters, each at a port of its own. Their Kubernetes APIs are those of Cluster API's
-// in-memory provider.
+// workloads serves the endpoints of a fleet's workload clusters, each on its own port.
 type workloads struct {
-	memory    inmemoryruntime.Manager
-	api, etcd http.Handler
+	discovery *discovery
 	server    *http.Server
+	// simulate returns the endpoint of a new cluster.
+	simulate simulator
+	// milestones are the requests that show that the provider has connected to a cluster and inspected it.
+	milestones []func(*http.Request) bool
 
-	mu     sync.RWMutex
-	byPort map[string]*workload
+	mu       sync.RWMutex
+	clusters []*workload
+	byPort   map[string]*workload
 
-	// requests are those of the provider, and connections the ones that it made for them.
-	requests, connections atomic.Int64
+	// requests counts all requests, and connections the TLS connections that carried them. writes counts the requests that
+	// change a Kubernetes object.
+	requests, connections, writes atomic.Int64
 }
 
-// firstRequest is the key of what a connection does on the first request of the provider.
-type firstRequest struct{}
-
-// apiServer is a name that every API server has.
-const apiServer = "kubernetes"
-
+// workload is one simulated cluster.
 type workload struct {
 	name     string
-	link     *link
-	client   inmemoryruntime.Client
-	provider provider
-	endpoint http.Handler
-	// k3s serves the endpoint of a K3s cluster. It is nil for kubeadm, which uses certificates.
-	k3s *fakek3s.Cluster
-
-	mu sync.Mutex
-	// certificates are by the name that clients ask for. Who asks for none gets the API server's.
-	certificates map[string]*tls.Certificate
+	port     int
+	store    *store
+	endpoint endpoint
+	// reached has bit i set if milestone i was requested since the provider started.
+	reached atomic.Uint32
 }
 
-func startWorkloads(ctx context.Context) (*workloads, error) {
-	scheme := runtime.NewScheme()
-	if err := clientgoscheme.AddToScheme(scheme); err != nil {
-		return nil, fmt.Errorf("registering types: %w", err)
+// firstRequest is the context key of a connection's sync.Once, which counts the connection.
+type firstRequest struct{}
+
+// startWorkloads returns a server without clusters. It stops when ctx ends.
+func startWorkloads(ctx context.Context, p provider, d *discovery) (*workloads, error) {
+	w := &workloads{discovery: d, milestones: p.milestones, byPort: map[string]*workload{}}
+	var err error
+	if w.simulate, err = p.newSimulator(ctx, w); err != nil {
+		return nil, err
 	}
-	w := &workloads{memory: inmemoryruntime.NewManager(scheme), byPort: map[string]*workload{}}
-	if err := w.memory.Start(ctx); err != nil {
-		return nil, fmt.Errorf("starting the in-memory API: %w", err)
-	}
-	resourceGroup := func(address string) (string, error) {
-		found, err := w.at(address)
-		if err != nil {
-			return "", err
-		}
-		return found.name, nil
-	}
-	w.api = api.NewAPIServerHandler(w.memory, logr.Discard(), resourceGroup)
-	w.etcd = etcd.NewEtcdServerHandler(w.memory, logr.Discard(), resourceGroup)
 	w.server = &http.Server{
 		Handler: w, ReadHeaderTimeout: time.Minute, ErrorLog: log.New(io.Discard, "", 0),
 		ConnContext: func(ctx context.Context, _ net.Conn) context.Context {
 			return context.WithValue(ctx, firstRequest{}, &sync.Once{})
 		},
-		TLSConfig: &tls.Config{
-			MinVersion:     tls.VersionTLS12,
-			ClientAuth:     tls.RequestClientCert,
-			GetCertificate: w.certificate,
-		},
+		TLSConfig: &tls.Config{MinVersion: tls.VersionTLS12, ClientAuth: tls.RequestClientCert, GetCertificate: w.certificate},
 	}
 	context.AfterFunc(ctx, func() { _ = w.server.Close() })
 	return w, nil
 }
 
-// add reserves the port of a cluster, where nobody answers before it has a certificate.
-func (w *workloads) add(name string, p provider) (port int32, err error) {
-	l, err := newLink()
+// add opens the port of a new cluster. TLS handshakes fail until the cluster's first server has started.
+func (w *workloads) add(name string) (*workload, error) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
-		return 0, fmt.Errorf("making the link of cluster %s: %w", name, err)
+		return nil, fmt.Errorf("opening a port for cluster %s: %w", name, err)
 	}
-	address := l.Addr().(*net.TCPAddr)
-	w.memory.AddResourceGroup(name)
-	added := &workload{
-		name: name, link: l, client: w.memory.GetResourceGroup(name).GetClient(), provider: p, certificates: map[string]*tls.Certificate{},
-	}
-	added.endpoint = p.endpoint(added, w.apiOf(added))
+	cluster := &workload{name: name, port: listener.Addr().(*net.TCPAddr).Port, store: newStore()}
+	api := kubernetesAPI{discovery: w.discovery, store: cluster.store}
+	cluster.endpoint = w.simulate(cluster, http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodGet {
+			w.writes.Add(1)
+		}
+		api.ServeHTTP(rw, r)
+	}))
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.byPort[portOf(address.String())] = added
-	go func() { _ = w.server.ServeTLS(l, "", "") }()
-	return int32(address.Port), nil //nolint:gosec // a port
+	w.clusters, w.byPort[portOf(listener.Addr().String())] = append(w.clusters, cluster), cluster
+	go func() { _ = w.server.ServeTLS(listener, "", "") }() // It returns when the server is closed.
+	return cluster, nil
 }
 
-// apiOf returns the Kubernetes API of a cluster, which tells the provider about changed Nodes.
-func (w *workloads) apiOf(cluster *workload) http.Handler {
-	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		w.api.ServeHTTP(rw, r)
-		if node, ok := strings.CutPrefix(r.URL.Path, "/api/v1/nodes/"); ok && r.Method != http.MethodGet {
-			cluster.provider.nodeWritten(r.Context(), cluster, node)
-		}
-	})
+// all returns the clusters in the order of their creation.
+func (w *workloads) all() []*workload {
+	w.mu.RLock()
+	defer w.mu.RUnlock()
+	return slices.Clone(w.clusters)
 }
 
 func portOf(address string) string { return address[strings.LastIndexByte(address, ':')+1:] }
 
-// at finds a cluster by its address.
+// at returns the cluster that listens on an address.
 func (w *workloads) at(address string) (*workload, error) {
 	w.mu.RLock()
 	defer w.mu.RUnlock()
-	found := w.byPort[portOf(address)]
-	if found == nil {
-		return nil, fmt.Errorf("no cluster is at %s", address)
+	cluster := w.byPort[portOf(address)]
+	if cluster == nil {
+		return nil, fmt.Errorf("no cluster listens on %s", address)
 	}
-	return found, nil
-}
-
-func (w *workloads) named(name string) *workload {
-	w.mu.RLock()
-	defer w.mu.RUnlock()
-	for _, found := range w.byPort {
-		if found.name == name {
-			return found
-		}
-	}
-	return nil
+	return cluster, nil
 }
 
 func (w *workloads) certificate(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-	found, err := w.at(hello.Conn.LocalAddr().String())
+	cluster, err := w.at(hello.Conn.LocalAddr().String())
 	if err != nil {
 		return nil, err
 	}
-	if found.k3s != nil {
-		return found.k3s.Certificate(hello)
+	return cluster.endpoint.Certificate(hello)
+}
+
+func (w *workloads) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
+	w.requests.Add(1)
+	r.Context().Value(firstRequest{}).(*sync.Once).Do(func() { w.connections.Add(1) })
+	cluster, err := w.at(r.Context().Value(http.LocalAddrContextKey).(net.Addr).String())
+	if err != nil {
+		http.Error(rw, err.Error(), http.StatusNotFound)
+		return
 	}
-	found.mu.Lock()
-	defer found.mu.Unlock()
-	for _, name := range []string{hello.ServerName, apiServer} {
-		if certificate := found.certificates[name]; certificate != nil {
-			return certificate, nil
+	for i, matches := range w.milestones {
+		if matches(r) {
+			cluster.reached.Or(1 << i)
 		}
 	}
-	return nil, errors.New("no server runs")
+	cluster.endpoint.ServeHTTP(rw, r)
 }
 
-// ServeHTTP counts the requests but for those of Cluster API's own manager.
-func (w *workloads) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
-	if !strings.HasPrefix(r.UserAgent(), coreProgram) {
-		w.requests.Add(1)
-		r.Context().Value(firstRequest{}).(*sync.Once).Do(func() { w.connections.Add(1) })
-	}
-	address, _ := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
-	found, err := w.at(address.String())
-	switch {
-	case err != nil:
-		http.Error(rw, err.Error(), http.StatusNotFound)
-	case strings.HasPrefix(r.Header.Get("Content-Type"), "application/grpc"):
-		w.etcd.ServeHTTP(rw, r)
-	default:
-		found.endpoint.ServeHTTP(rw, r)
+// resetMilestones must be called before the provider starts.
+func (w *workloads) resetMilestones() {
+	for _, cluster := range w.all() {
+		cluster.reached.Store(0)
 	}
 }
 
-// answerAs has the cluster answer with a certificate of the CA in the Secret to clients that ask for the name.
-func (w *workload) answerAs(name string, ca *corev1.Secret) error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.certificates[name] != nil {
-		return nil
+// uninspected returns the names of the clusters that have not reached all milestones.
+func (w *workloads) uninspected() []string {
+	var names []string
+	for _, cluster := range w.all() {
+		if cluster.reached.Load() != 1<<len(w.milestones)-1 {
+			names = append(names, cluster.name)
+		}
 	}
-	issuer, err := tls.X509KeyPair(ca.Data[corev1.TLSCertKey], ca.Data[corev1.TLSPrivateKeyKey])
-	if err != nil {
-		return fmt.Errorf("reading the CA in Secret %s: %w", ca.Name, err)
-	}
-	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	if err != nil {
-		return fmt.Errorf("making a key: %w", err)
-	}
-	der, err := x509.CreateCertificate(rand.Reader, &x509.Certificate{
-		SerialNumber: big.NewInt(time.Now().UnixNano()), Subject: pkix.Name{CommonName: "kube-apiserver", Organization: []string{"k3s"}},
-		NotBefore: time.Now().Add(-time.Minute), NotAfter: time.Now().AddDate(1, 0, 0),
-		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, DNSNames: []string{name},
-		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
-	}, issuer.Leaf, key.Public(), issuer.PrivateKey)
-	if err != nil {
-		return fmt.Errorf("making a certificate: %w", err)
-	}
-	w.certificates[name] = &tls.Certificate{Certificate: append([][]byte{der}, issuer.Certificate...), PrivateKey: key}
-	return nil
+	return names
 }
