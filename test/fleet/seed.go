@@ -198,11 +198,14 @@ func (t *template) personalize(p provider, cluster *workload) (secrets, *strings
 		r = append(r, uid, string(uuid.NewUUID()))
 	}
 	replacer := strings.NewReplacer(r...)
-	for _, data := range credentials {
+	for name, data := range credentials {
+		credentials[name] = make(map[string][]byte, len(data))
 		for key, value := range data {
 			if !isPEM(value) {
-				data[key] = []byte(replacer.Replace(string(value)))
+				value = []byte(replacer.Replace(string(value)))
 			}
+			// The operator stores the tokens of snapshots under their hashes.
+			credentials[name][replacer.Replace(key)] = value
 		}
 	}
 	return credentials, replacer, nil
