@@ -24,27 +24,31 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/clusterindex"
 )
 
 // controllerName identifies the controller in logs, metrics and watches.
 const controllerName = "kthreescontrolplane"
 
 // SetupWithManager registers the reconciler with a manager. It watches Machines, KThreesConfigs, labeled Secrets, Clusters and
-// the connections to the workload clusters. The Nodes of a workload cluster are watched once it is connected.
+// the connections to the workload clusters. The Nodes of a workload cluster are watched once it is connected. It wraps Client, so
+// that lists use an index of the manager's cache.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	if err := r.gracePeriods().validate(); err != nil {
 		return err
 	}
+	r.Client = clusterindex.Client(r.Client, mgr.GetFieldIndexer())
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	toControlPlane := handler.EnqueueRequestsFromMapFunc(r.labelledToControlPlane)
 	b := capicontrollerutil.NewControllerManagedBy(mgr, log).
 		Named(controllerName).
 		For(&controlplanev1.KThreesControlPlane{},
 			builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
-		Watches(&clusterv1.Machine{}, toControlPlane).
+		Watches(&clusterv1.Machine{}, toControlPlane, machines.IgnoreWorkerUpdates()).
 		Watches(&bootstrapv1.KThreesConfig{}, toControlPlane, onlyDeletions).
 		Watches(&corev1.Secret{}, toControlPlane).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(clusterToControlPlane)).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(clusterToControlPlane), machines.IgnoreWorkerUpdates()).
 		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, clusterToControlPlane)).
 		WithOptions(options)
 	if feature.Gates.Enabled(feature.MachinePool) {

@@ -80,10 +80,13 @@ func Read(ctx context.Context, cache, apiReader client.Reader, cluster *clusterv
 // List returns the cluster's control plane Machines in two groups. The first has the Machines that this control plane controls or
 // can adopt, and the second has those with a different controller.
 func (g *Group) List(ctx context.Context, reader client.Reader) (own, foreign collections.Machines, err error) {
-	all, err := collections.GetFilteredMachinesForCluster(ctx, reader, g.Cluster, collections.ControlPlaneMachines(g.Cluster.Name))
+	list := &clusterv1.MachineList{}
+	err = reader.List(ctx, list, client.InNamespace(g.Cluster.Namespace),
+		client.MatchingLabels{clusterv1.ClusterNameLabel: g.Cluster.Name}, client.HasLabels{clusterv1.MachineControlPlaneLabel})
 	if err != nil {
 		return nil, nil, fmt.Errorf("listing the control plane Machines of Cluster %s: %w", g.Cluster.Name, err)
 	}
+	all := collections.FromMachineList(list)
 	own, foreign = all.Filter(collections.Not(g.hasOtherController)), all.Filter(g.hasOtherController)
 	if !g.ControlPlane.DeletionTimestamp.IsZero() {
 		// A control plane that is being deleted adopts no Machines, so keep only those that are labeled with its name.

@@ -18,6 +18,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/clusterindex"
 	"github.com/capk3s/capk3s/internal/joinsecret"
 )
 
@@ -27,6 +28,7 @@ const controllerName = "workertoken"
 // SetupWithManager registers the reconciler with a manager. It adds no informer to those of the control plane controller, and
 // watches nothing in the workload clusters.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+	r.Client = clusterindex.Client(r.Client, mgr.GetFieldIndexer())
 	workers := predicate.NewPredicateFuncs(func(o client.Object) bool { return isWorker(o.(*clusterv1.Machine)) })
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
