@@ -21,12 +21,24 @@ const ExpiryNotice = 90 * 24 * time.Hour
 // expires as soon as any of its certificates expires.
 func (s *Set) Expiring(before time.Time) map[Purpose]time.Time {
 	expiring := map[Purpose]time.Time{}
-	for purpose, pair := range s.pairs {
-		if expiry := BundleExpiry(pair.Cert); !expiry.IsZero() && expiry.Before(before) {
+	for purpose, expiry := range s.expiries() {
+		if !expiry.IsZero() && expiry.Before(before) {
 			expiring[purpose] = expiry
 		}
 	}
 	return expiring
+}
+
+// expiries returns the [BundleExpiry] of each key pair.
+func (s *Set) expiries() map[Purpose]time.Time {
+	if s.summary != nil {
+		return s.summary.expiries
+	}
+	expiries := make(map[Purpose]time.Time, len(s.pairs))
+	for purpose, pair := range s.pairs {
+		expiries[purpose] = BundleExpiry(pair.Cert)
+	}
+	return expiries
 }
 
 // BundleExpiry returns the earliest expiry time in a PEM bundle, or zero if the bundle cannot be parsed.
@@ -41,11 +53,16 @@ func BundleExpiry(bundle []byte) time.Time {
 // KubeconfigExpiry returns when the client certificate in a cluster's kubeconfig expires, or zero if the kubeconfig has no
 // usable certificate. It also covers a user-supplied kubeconfig, which the operator does not renew.
 func KubeconfigExpiry(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (time.Time, error) {
+	return (*Cache)(nil).KubeconfigExpiry(ctx, reader, cluster)
+}
+
+// KubeconfigExpiry is like the function [KubeconfigExpiry], but parses an unchanged kubeconfig only once.
+func (c *Cache) KubeconfigExpiry(ctx context.Context, reader client.Reader, cluster client.ObjectKey) (time.Time, error) {
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: KubeconfigSecretName(cluster.Name)}, reader)
 	if err != nil {
 		return time.Time{}, client.IgnoreNotFound(err)
 	}
-	return KubeconfigSecretExpiry(secret), nil
+	return c.kubeconfigSecretExpiry(secret), nil
 }
 
 // KubeconfigSecretExpiry returns when the client certificate in a kubeconfig Secret expires, or zero if the kubeconfig has no

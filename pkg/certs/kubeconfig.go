@@ -41,6 +41,9 @@ type KubeconfigInput struct {
 	// returns an error if no server is reachable. It is called when the endpoint has changed, or when the kubeconfig of an
 	// initialized cluster is recreated.
 	HasEndpointName func(ctx context.Context) (bool, error)
+
+	// Cache avoids checking an unchanged kubeconfig again. It is optional.
+	Cache *Cache
 }
 
 // endpointRetry is the delay before an unreachable new endpoint is probed again.
@@ -111,14 +114,22 @@ func (k *kubeconfig) create(ctx context.Context) error {
 
 // renew regenerates the kubeconfig in the Secret if it is outdated.
 func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
+	input := digestOf(secret.Data[kubeconfigKey], []byte(k3s.EndpointOf(k.Cluster).URL()), k.Certificates.ServerCABundle(), k.Certificates.ClientCA().Cert)
+	if k.Cache != nil && k.Cache.kubeconfig.covers(input, k.Now) {
+		return nil
+	}
 	why, serverName := "the previous kubeconfig could not be parsed", ""
+	var renewal time.Time
 	if config, err := clientcmd.Load(secret.Data[kubeconfigKey]); err == nil {
-		why = k.outdated(config)
+		why, renewal = k.outdated(config)
 		if current := config.Contexts[config.CurrentContext]; current != nil && config.Clusters[current.Cluster] != nil {
 			serverName = config.Clusters[current.Cluster].TLSServerName
 		}
 	}
 	if why == "" {
+		if k.Cache != nil {
+			k.Cache.kubeconfig = validUntil(input, k.Now, renewal)
+		}
 		return nil
 	}
 	if why == endpointChanged {
@@ -161,40 +172,41 @@ func (k *kubeconfig) serverName(ctx context.Context) (string, error) {
 
 const endpointChanged = "the endpoint changed"
 
-// outdated returns why a kubeconfig must be regenerated, or "" if it is up to date.
-func (k *kubeconfig) outdated(config *clientcmdapi.Config) string {
+// outdated returns why a kubeconfig must be regenerated, or "" if it is up to date. It also returns when the client
+// certificate is due for renewal, or zero if that is unknown.
+func (k *kubeconfig) outdated(config *clientcmdapi.Config) (why string, renewal time.Time) {
 	current := config.Contexts[config.CurrentContext]
 	if current == nil || config.Clusters[current.Cluster] == nil || config.AuthInfos[current.AuthInfo] == nil {
-		return "the current context of the previous kubeconfig had no cluster or no user"
+		return "the current context of the previous kubeconfig had no cluster or no user", renewal
 	}
 	cluster, user := config.Clusters[current.Cluster], config.AuthInfos[current.AuthInfo]
 	certificate, err := parseCertificate(user.ClientCertificateData)
 	if err != nil {
-		return "the previous kubeconfig had no client certificate"
+		return "the previous kubeconfig had no client certificate", renewal
 	}
 	clientCA, err := parseCertificate(k.Certificates.ClientCA().Cert)
 	if err != nil {
-		return ""
+		return "", renewal
 	}
-	halfway := certificate.NotBefore.Add(certificate.NotAfter.Sub(certificate.NotBefore) / 2)
+	renewal = certificate.NotBefore.Add(certificate.NotAfter.Sub(certificate.NotBefore) / 2)
 	switch {
 	case localReference(config) != "":
-		return "the previous kubeconfig referred to a local file or a credential plugin"
+		return "the previous kubeconfig referred to a local file or a credential plugin", renewal
 	case cluster.Server != k3s.EndpointOf(k.Cluster).URL():
-		return endpointChanged
+		return endpointChanged, renewal
 	case !bytes.Equal(cluster.CertificateAuthorityData, k.Certificates.ServerCABundle()):
-		return "the server CA changed"
+		return "the server CA changed", renewal
 	case certificate.CheckSignatureFrom(clientCA) != nil:
-		return "the client CA changed"
-	case !k.Now.Before(halfway):
-		return "the previous client certificate had passed half of its lifetime"
+		return "the client CA changed", renewal
+	case !k.Now.Before(renewal):
+		return "the previous client certificate had passed half of its lifetime", renewal
 	case !slices.Contains(certificate.Subject.Organization, adminOrganization):
-		return "the previous client certificate did not include the group system:masters"
+		return "the previous client certificate did not include the group system:masters", renewal
 	}
 	if _, err := (KeyPair{Cert: user.ClientCertificateData, Key: user.ClientKeyData}).TLS(); err != nil {
-		return "the previous client key did not match the client certificate"
+		return "the previous client key did not match the client certificate", renewal
 	}
-	return ""
+	return "", renewal
 }
 
 func (k *kubeconfig) generate(serverName string) ([]byte, error) {

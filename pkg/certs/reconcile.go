@@ -70,6 +70,9 @@ type Input struct {
 	// initialized cluster do not match Fingerprints. Their key pairs are then not used until Verify succeeds, unless Unverifiable
 	// is set. [Verifications] can cache its results.
 	Verify VerifyFunc
+
+	// Cache avoids validating unchanged CAs again. It is optional.
+	Cache *Cache
 }
 
 // Reconcile returns a cluster's CAs. It generates the CAs for a new cluster, restores missing CA Secrets, and maintains the
@@ -134,7 +137,7 @@ func (r *reconciler) check(secrets map[Purpose]*corev1.Secret) (*Set, error) {
 			return nil, err
 		}
 	}
-	return setOf(secrets, r.Now)
+	return r.Cache.setOf(secrets, r.Now)
 }
 
 // createMissing creates the missing Secrets. It restores them from a server if the cluster is initialized, and generates them

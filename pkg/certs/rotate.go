@@ -110,6 +110,9 @@ func (s *Set) CreatedBefore(before time.Time) bool {
 // createdBefore reports whether a CA was created before the given time. It derives the creation time from NotBefore, which this
 // operator backdates by a fixed amount. It returns false for the service account key, which has no certificate.
 func createdBefore(pair KeyPair, before time.Time) bool {
+	if before.IsZero() {
+		return false
+	}
 	certificate, err := parseCertificate(pair.Cert)
 	return err == nil && certificate.NotBefore.Add(backdating).Before(before)
 }

@@ -26,6 +26,9 @@ type Set struct {
 
 	// managedRoot is true if the root Secret exists and the operator may change its data.
 	managedRoot bool
+
+	// summary holds precomputed results if the set was read through a [Cache]. Otherwise it is nil.
+	summary *summary
 }
 
 func newSet(pairs map[Purpose]KeyPair) (*Set, error) {
@@ -94,6 +97,9 @@ const CAHashKey = "ca-hash"
 // CAHash returns the hash with which a joining machine verifies the server CA, or "" if the set has no server CA. The hash covers
 // a certificate rather than a key, so it can change while the CA's fingerprint stays the same. See [k3s.CAHash].
 func (s *Set) CAHash() string {
+	if s.summary != nil {
+		return s.summary.caHash
+	}
 	hash, _ := k3s.CAHash(s.ServerCABundle())
 	return hash
 }

@@ -13,6 +13,9 @@ import (
 //
 // The server CA is never returned, because its bundle does not authenticate clients.
 func (s *Set) SharedTrust() []Purpose {
+	if s.summary != nil {
+		return s.summary.sharedTrust
+	}
 	chains := map[Purpose][]*x509.Certificate{}
 	for purpose, pair := range s.pairs {
 		if purpose != Root && purpose != ServiceAccount {

@@ -47,6 +47,9 @@ type Input struct {
 	// Secret is used instead of the cached token Secret if it is not nil. Set it after a write that the cache may not show yet.
 	Secret *Secret
 
+	// ServerCAHash is the result of [certs.Set.CAHash] for ServerCA. If it is empty, Reconcile computes it, which verifies a signature.
+	ServerCAHash string
+
 	// CheckToken verifies a token with the servers. It is not called before the cluster is initialized.
 	CheckToken CheckFunc
 
@@ -175,7 +178,11 @@ func (r *reconciler) interpretations(ctx context.Context, secret *corev1.Secret)
 // was verified. If the server CA is unavailable, the annotations that hold CA hashes are left unchanged.
 func (r *reconciler) annotate(signature string, matchedCAHashes ...string) {
 	r.Annotations = map[string]string{controlplanev1.TokenVerifiedAnnotation: signature}
-	if hash := caHash(r.ServerCA); hash != "" {
+	hash := r.ServerCAHash
+	if hash == "" {
+		hash = caHash(r.ServerCA)
+	}
+	if hash != "" {
 		r.Annotations[controlplanev1.TokenCAHashAnnotation] = hash
 		r.Annotations[controlplanev1.TokenMatchedCAHashesAnnotation] = strings.Join(matchedCAHashes, ",")
 	}

@@ -112,6 +112,9 @@ func (r interpretation) caHashes() []string {
 // previous server CA is still accepted, so that a CA rotation does not invalidate the token. Nothing is checked if serverCA is
 // empty.
 func (r interpretation) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, cluster string) error {
+	if len(r.caHashes()) == 0 {
+		return nil
+	}
 	current, matched := caHash(serverCA), strings.Split(secret.Annotations[controlplanev1.TokenMatchedCAHashesAnnotation], ",")
 	for i, hash := range []string{r.server.CAHash, r.agent.CAHash} {
 		if hash == "" || current == "" || hash == current || slices.Contains(matched, hash) {

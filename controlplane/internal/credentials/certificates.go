@@ -17,6 +17,7 @@ func (in *Input) CertificatesInput() certs.Input {
 	input := certs.Input{
 		Keeper:       in.Keeper,
 		Fingerprints: in.Record.Certificates,
+		Cache:        &in.Memory.parsed,
 		Recover:      in.recoverCertificates,
 		OldestWorker: in.OldestWorker,
 		FormerInUse:  len(in.Record.FormerCAs) > 0,

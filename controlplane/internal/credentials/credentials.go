@@ -96,7 +96,7 @@ func Reconcile(ctx context.Context, in Input) (Result, error) {
 	in.ReconcileToken(ctx, &r)
 	r.KubeconfigErr = in.reconcileKubeconfig(ctx, r.Certificates)
 	var expiryErr error
-	r.KubeconfigExpiry, expiryErr = certs.KubeconfigExpiry(ctx, in.Client, in.key())
+	r.KubeconfigExpiry, expiryErr = in.Memory.parsed.KubeconfigExpiry(ctx, in.Client, in.key())
 	return r, errors.Join(transient(r.CertificatesErr), transient(r.TokenErr), transient(r.KubeconfigErr), expiryErr)
 }
 
@@ -134,7 +134,7 @@ func (in *Input) reconcileKubeconfig(ctx context.Context, set *certs.Set) error 
 		return nil
 	}
 	return certs.ReconcileKubeconfig(ctx, certs.KubeconfigInput{
-		Keeper: in.Keeper, Certificates: set,
+		Keeper: in.Keeper, Certificates: set, Cache: &in.Memory.parsed,
 		HasEndpointName: func(ctx context.Context) (bool, error) {
 			supervisor, err := in.Memory.Supervisor(in.Cluster, set, in.Record, in.Now)
 			if err != nil {

@@ -1,7 +1,9 @@
 package credentials
 
 import (
+	"crypto/sha256"
 	"errors"
+	"slices"
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -12,15 +14,16 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// Memory caches one cluster's verification results and supervisor client, so that an idle reconcile generates no key and opens
-// no connection. The zero value is ready to use. It is not safe for concurrent use.
+// Memory caches one cluster's verification results and supervisor client, so that an idle reconcile generates no key and
+// parses no certificate. The zero value is ready to use. It is not safe for concurrent use.
 type Memory struct {
 	tokenChecks   token.Checks
 	verifications certs.Verifications
+	parsed        certs.Cache
 
 	supervisor *k3s.Supervisor
-	// identity combines the endpoint and the CAs that the cached supervisor client uses, in order to detect when they change.
-	identity string
+	// identity is a hash of the endpoint and the CAs that the cached supervisor client uses, in order to detect when they change.
+	identity [sha256.Size]byte
 	renewal  time.Time
 }
 
@@ -31,7 +34,7 @@ func (m *Memory) Supervisor(cluster *clusterv1.Cluster, set *certs.Set, record *
 		return nil, errors.New("the cluster's CAs are not available")
 	}
 	serverCAs, clientCA := trustedServerCAs(set, record), set.ClientCA()
-	identity := k3s.EndpointOf(cluster).String() + string(serverCAs) + string(clientCA.Cert)
+	identity := sha256.Sum256(slices.Concat([]byte(k3s.EndpointOf(cluster).String()), serverCAs, clientCA.Cert))
 	if m.supervisor != nil && m.identity == identity && now.Before(m.renewal) {
 		return m.supervisor, nil
 	}

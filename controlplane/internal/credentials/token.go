@@ -61,6 +61,7 @@ func (in *Input) tokenInput(set *certs.Set) token.Input {
 	}
 	if set != nil {
 		input.ServerCA, _ = set.Pair(certs.ServerCA)
+		input.ServerCAHash = set.CAHash()
 	}
 	return input
 }
