@@ -106,7 +106,7 @@ test-release: deps test-binaries release-test-inputs ## Release the operator int
 	$(GO_TEST_E2E) -count=1 -timeout 30m $(GO_TEST_FLAGS) ./test/quickstart
 
 .PHONY: test-fleet
-test-fleet: deps test-binaries ## Check that idle clusters cause no writes, connections or key generation
+test-fleet: deps test-binaries ## Check that idle clusters cause no writes, lasting connections or key generation
 	$(call e2e,-tags $(FLEET_TAGS) -run '^TestFleet_')
 	@$(call depending_on,$(ENVIRONMENT_INPUTS)) go -C test/fleet test -vet=off -tags e2e -timeout 30m $(GO_TEST_FLAGS) ./...
 

@@ -1,6 +1,7 @@
 package k3s
 
 import (
+	"bytes"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -21,6 +22,10 @@ import (
 // has timed out. The value matches client-go's handshake timeout.
 const connectTimeout = 10 * time.Second
 
+// idleTimeout is how long an unused connection stays open. It lets the requests of one reconcile share a connection. The next
+// reconcile of an idle cluster is minutes away, and an open connection costs a socket, two goroutines and TLS buffers.
+const idleTimeout = 2 * time.Second
+
 var proxyFromEnvironment = utilnet.NewProxierWithNoProxyCIDR(http.ProxyFromEnvironment)
 
 type proxyKey struct{}
@@ -36,6 +41,10 @@ func kubeconfigProxy(ctx context.Context, reader client.Reader, cluster client.O
 	secret, name := &corev1.Secret{}, cluster.Name+"-kubeconfig"
 	if err := reader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, secret); client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("reading proxy-url from Secret %s: %w", name, err)
+	}
+	// Parsing a kubeconfig is expensive, and few have a proxy.
+	if !bytes.Contains(secret.Data["value"], []byte("proxy-url")) {
+		return nil, nil
 	}
 	config, err := clientcmd.Load(secret.Data["value"])
 	if err != nil {
@@ -86,6 +95,6 @@ func newTransport(tlsConfig *tls.Config) *http.Transport {
 		// Use HTTP/1.1, so that a retry can open a new connection and reach a different server.
 		ForceAttemptHTTP2:   false,
 		MaxIdleConnsPerHost: 1,
-		IdleConnTimeout:     90 * time.Second,
+		IdleConnTimeout:     idleTimeout,
 	}
 }

@@ -7,33 +7,22 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// idle is how long the operator is observed. It exceeds the 90 seconds after which an unused connection is closed.
+// idle is how long the operator is observed.
 const idle = 2 * time.Minute
 
 // requireIdle watches the operator for two minutes while all clusters are settled. One of them is reconciled meanwhile,
 // with nothing to do.
 func (c *cluster) requireIdle() {
 	c.t.Helper()
-	c.checkTokens()
 	c.awaitQuiet()
-	// The supervisor's client closes a connection that wasn't used for 90 seconds. After a reconcile it has one that
-	// the next finds open.
-	c.awaitReconcile()
 
 	from, keys, connections := time.Now(), c.metric("capk3s_keys_generated_total"), c.operatorConnections()
 	c.awaitReconcile()
@@ -46,28 +35,12 @@ func (c *cluster) requireIdle() {
 		}
 	}
 	assert.Empty(c.t, c.operatorRequests(from, "create", "update", "patch", "delete"), "write requests")
-	assert.Empty(c.t, opened, "new connections")
 	assert.InDelta(c.t, keys, c.metric("capk3s_keys_generated_total"), 0, "keys")
-}
-
-// checkTokens has the servers of all clusters asked now whether they accept the token, which opens connections. Then
-// they aren't asked again while the operator is watched.
-func (c *cluster) checkTokens() {
-	c.t.Helper()
-	tokens := func(ctx context.Context) []corev1.Secret {
-		secrets := &corev1.SecretList{}
-		require.NoError(c.t, c.at.Client.List(ctx, secrets, client.HasLabels{clusterv1.ClusterNameLabel}))
-		return slices.DeleteFunc(secrets.Items, func(secret corev1.Secret) bool {
-			return secret.Name != token.SecretName(secret.Labels[clusterv1.ClusterNameLabel])
-		})
-	}
-	for _, secret := range tokens(context.Background()) {
-		c.patch(&secret, fmt.Sprintf(`{"metadata":{"annotations":{%q:null}}}`, controlplanev1.TokenVerifiedAnnotation))
-	}
-	c.eventually("all tokens are verified", func(ctx context.Context) error {
-		for _, secret := range tokens(ctx) {
-			if secret.Annotations[controlplanev1.TokenVerifiedAnnotation] == "" {
-				return fmt.Errorf("Secret %s/%s isn't", secret.Namespace, secret.Name)
+	// A reconcile opens short-lived connections to the supervisor. A new one that stays open is a leak, or has replaced a watch's.
+	c.eventually("the new connections are closed", func(context.Context) error {
+		for connection := range c.operatorConnections() {
+			if opened[connection] {
+				return fmt.Errorf("connection %s is open", connection)
 			}
 		}
 		return nil
