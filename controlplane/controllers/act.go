@@ -46,7 +46,7 @@ func (r *Reconciler) writer(s *scope) *machines.Writer {
 func (r *Reconciler) sync(ctx context.Context, s *scope) error {
 	w := r.writer(s)
 	err := errors.Join(w.OwnTemplate(ctx), w.Sync(ctx))
-	// The search for orphaned KThreesConfigs and infrastructure machines scans the whole namespace. It therefore runs only at
+	// The search for orphaned KThreesConfigs and infrastructure machines rarely finds any. It therefore runs only at
 	// startup, after a Machine creation fails, and hourly in case a previous leader left objects behind.
 	if s.now.Before(s.memory.nextCleanup) && s.retries[createMachineOperation].Cause == "" {
 		return err
@@ -244,6 +244,7 @@ func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 	memory.savingSnapshot.Store(true)
 	memory.background.Go(func() {
 		defer memory.savingSnapshot.Store(false)
+		defer memory.snapshotSaves.Add(1)
 		saved, err := supervisor.SaveSnapshotWith(context.WithoutCancel(ctx), name, settings)
 		if err != nil {
 			fail(err)

@@ -73,7 +73,7 @@ type scope struct {
 	unreachableSince time.Time
 
 	// snapshots lists the known etcd snapshots, newest first. If snapshotsListed is true, the list was read from K3s in this
-	// reconcile. Otherwise it comes from the control plane's snapshots annotation.
+	// reconcile. Otherwise it comes from the control plane's snapshots annotation, which has only the newest ones.
 	snapshots       []snapshot.Snapshot
 	snapshotsListed bool
 
@@ -109,7 +109,7 @@ func (r *Reconciler) readScope(ctx context.Context, cluster *clusterv1.Cluster, 
 func (s *scope) parseRecord() {
 	s.rotation.record = rotation.Parse(s.ControlPlane.Annotations[controlplanev1.TokenRotationAnnotation])
 	s.inPlace.record = inplace.Parse(s.ControlPlane.Annotations[controlplanev1.InPlaceUpdateAnnotation])
-	s.parsed = initialization.Parse(s.ControlPlane)
+	s.parsed = s.memory.record(s.ControlPlane)
 	if s.record = s.parsed.Record; s.record == nil {
 		s.record = &initialization.Record{Time: s.ControlPlane.CreationTimestamp}
 	}

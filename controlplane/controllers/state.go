@@ -8,11 +8,14 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/backoff"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
 // These constants identify the operations whose backoff is tracked in [clusterState.retries]. The removal of an etcd member is
@@ -28,8 +31,8 @@ const (
 )
 
 // clusterState holds everything that the reconciler keeps in memory for one cluster. It serves only to avoid repeated requests
-// and to delay retries, so it is safe to lose in a restart. The goroutine that saves a snapshot may access only the retries and
-// savingSnapshot fields.
+// and to delay retries, so it is safe to lose in a restart. The goroutine that saves a snapshot may access only the retries,
+// savingSnapshot and snapshotSaves fields.
 type clusterState struct {
 	cluster, controlPlane types.UID
 
@@ -37,6 +40,14 @@ type clusterState struct {
 	takeovers      clustersecret.Takeovers
 	retries        backoff.Retries
 	savingSnapshot atomic.Bool
+
+	// snapshotSaves counts the finished snapshot requests, and snapshotListing describes when the snapshots were last listed.
+	snapshotSaves   atomic.Int64
+	snapshotListing snapshots.Listing
+
+	// parsedRecord is the decoded form of recordText, a value of the initialization record annotation.
+	recordText   string
+	parsedRecord initialization.Parsed
 
 	// background tracks the goroutine that saves a snapshot, so that the simulation can wait for it.
 	background sync.WaitGroup
@@ -60,6 +71,15 @@ type clusterState struct {
 	// waiting lists the changes that preflight checks blocked in the previous reconcile. [Reconciler.reportWaits] uses the list
 	// to avoid repeating an event or a log line.
 	waiting []blockedChange
+}
+
+// record returns a control plane's initialization record, which the caller must not modify. It decodes the annotation only if it
+// has changed.
+func (c *clusterState) record(controlPlane *controlplanev1.KThreesControlPlane) initialization.Parsed {
+	if text := controlPlane.Annotations[controlplanev1.InitializedAnnotation]; text != c.recordText {
+		c.recordText, c.parsedRecord = text, initialization.Parse(controlPlane)
+	}
+	return c.parsedRecord
 }
 
 // clusterStates maps the namespaced name of each control plane to its in-memory state. The zero value is ready to use.

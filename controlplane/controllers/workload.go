@@ -18,6 +18,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 var errNoServerYet = errors.New("no server has been started yet")
@@ -173,14 +174,29 @@ func supervisorAddress(node *corev1.Node, config k3s.Config) (netip.AddrPort, er
 	return netip.AddrPort{}, errors.New("the Node has no internal IP address")
 }
 
-// readSnapshots reads the list of etcd snapshots from K3s. If that fails, the scope keeps the list from the snapshots annotation.
+// readSnapshots reads the list of etcd snapshots from K3s. If the list is unchanged or cannot be read, the scope keeps the
+// snapshots from the snapshots annotation.
 func (s *scope) readSnapshots(ctx context.Context) {
+	catalog, saves := s.catalog(), s.memory.snapshotSaves.Load()
+	current := catalog.Listing(s.workload.Nodes, s.ControlPlane.Annotations[controlplanev1.SnapshotsAnnotation], saves)
+	if s.memory.snapshotListing.Covers(current) && !s.needsAllSnapshots() {
+		return
+	}
 	listed, err := s.remote.Snapshots(ctx, s.ControlPlane)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Info("Failed to list the etcd snapshots", "cause", err.Error())
 		return
 	}
-	s.snapshots, s.snapshotsListed = s.withoutMislabeled(s.catalog().Merge(listed, s.etcd())), true
+	s.snapshots, s.snapshotsListed = s.withoutMislabeled(catalog.Merge(listed, s.etcd())), true
+	// The listing includes the annotation that this reconcile will save, so the snapshots are listed again if that write is lost.
+	if annotation, err := snapshot.Annotation(s.snapshots); err == nil {
+		s.memory.snapshotListing = catalog.Listing(s.workload.Nodes, annotation, saves)
+	}
+}
+
+// needsAllSnapshots reports whether an operation may look for a snapshot that is too old to be in the snapshots annotation.
+func (s *scope) needsAllSnapshots() bool {
+	return s.requestedRestore() != nil || s.record.Restores() || s.rotation.record.Active() || s.inPlace.record.Active() || len(s.memory.waiting) > 0
 }
 
 // bootingError indicates that the server that initializes or restores the cluster does not accept requests yet. Its message can

@@ -1,0 +1,54 @@
+package snapshots
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+)
+
+const (
+	// K3s writes the current time to these annotations of a server's Node after it has updated the ETCDSnapshotFiles: after each
+	// save, prune or delete, and by default every ten minutes.
+	localListedAnnotation  = "etcd.k3s.cattle.io/local-snapshots-timestamp"
+	bucketListedAnnotation = "etcd.k3s.cattle.io/s3-snapshots-timestamp"
+
+	// maxListingAge limits how long a change of the snapshots can go unnoticed. K3s does not update the annotations if it fails
+	// to reach the bucket, and their resolution is one second. The limit must be shorter than listingDelay.
+	maxListingAge = 15 * time.Minute
+)
+
+// Listing identifies the state in which the snapshots were last listed. The zero value is never current.
+type Listing struct {
+	inputs [sha256.Size]byte
+	at     time.Time
+}
+
+// Listing returns the Listing for the given server Nodes and value of the snapshots annotation. saves counts the snapshot requests
+// that the operator has finished. The result is zero if K3s does not announce changes on the Nodes, or if the token is unknown.
+func (c *Catalog) Listing(nodes map[string]*corev1.Node, annotation string, saves int64) Listing {
+	hash, announced := sha256.New(), false
+	for _, name := range slices.Sorted(maps.Keys(nodes)) {
+		node := nodes[name]
+		announced = announced || node.Annotations[localListedAnnotation] != ""
+		_, _ = fmt.Fprintln(hash, node.UID, node.Annotations[localListedAnnotation], node.Annotations[bucketListedAnnotation])
+	}
+	if !announced || c.Token == nil {
+		return Listing{}
+	}
+	// These values decide which of the listed snapshots belong to the cluster.
+	_, _ = fmt.Fprintln(hash, c.ControlPlane.Generation, slices.Sorted(slices.Values(c.TokenHashes)), c.ControlPlane.Annotations[controlplanev1.TokenRotationAnnotation])
+	_, _ = fmt.Fprintln(hash, saves, annotation)
+	return Listing{inputs: [sha256.Size]byte(hash.Sum(nil)), at: c.Now}
+}
+
+// Covers reports whether listing the snapshots again, in the state that current describes, can be skipped.
+func (l Listing) Covers(current Listing) bool {
+	age := current.at.Sub(l.at)
+	return !l.at.IsZero() && l.inputs == current.inputs && age >= 0 && age < maxListingAge
+}
