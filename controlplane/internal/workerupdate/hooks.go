@@ -36,7 +36,8 @@ type Hooks struct {
 	// APIReader bypasses the cache. A stale Machine could end an update too early, and a replica that is not the leader has no cache.
 	APIReader client.Reader
 
-	// Namespace and WatchFilterValue restrict the hooks to the Clusters that [Reconciler] handles. Empty means no restriction.
+	// Namespace restricts the hooks to a namespace, and WatchFilterValue to Clusters that have the watch filter label. The label may
+	// have any value, because all shards are behind one Service. Empty means no restriction.
 	Namespace, WatchFilterValue string
 }
 
@@ -193,7 +194,7 @@ func progress(machine *clusterv1.Machine) (retryAfterSeconds int32, message stri
 	}
 }
 
-// managedWorker returns a Machine, or nil if [Reconciler] does not handle it.
+// managedWorker returns a Machine, or nil if no shard's [Reconciler] handles it.
 func (h *Hooks) managedWorker(ctx context.Context, key client.ObjectKey) (*clusterv1.Machine, error) {
 	if !h.watches(key.Namespace) {
 		return nil, nil
@@ -211,7 +212,7 @@ func (h *Hooks) managedWorker(ctx context.Context, key client.ObjectKey) (*clust
 	return machine, nil
 }
 
-// managedCluster returns a Cluster, or nil if [Reconciler] does not handle it.
+// managedCluster returns a Cluster, or nil if no shard's [Reconciler] handles it.
 func (h *Hooks) managedCluster(ctx context.Context, namespace, name string) (*clusterv1.Cluster, error) {
 	if !h.watches(namespace) {
 		return nil, nil
@@ -220,7 +221,7 @@ func (h *Hooks) managedCluster(ctx context.Context, namespace, name string) (*cl
 	if err := h.APIReader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, cluster); err != nil {
 		return nil, fmt.Errorf("reading Cluster %s/%s: %w", namespace, name, err)
 	}
-	if !isManaged(cluster, h.WatchFilterValue) {
+	if !isManaged(cluster, "") || h.WatchFilterValue != "" && cluster.Labels[clusterv1.WatchLabel] == "" {
 		return nil, nil
 	}
 	return cluster, nil
