@@ -120,6 +120,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	if r.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, r.WatchFilterValue) {
 		// This check is needed because the watches of related objects, such as Secrets, do not apply the watch filter.
+		if _, movedAway := r.states.states.Load(req.NamespacedName); movedAway {
+			r.states.drop(req.NamespacedName)
+			snapshots.DeleteMetrics(req.NamespacedName)
+		}
 		return ctrl.Result{}, nil
 	}
 	cluster, err := util.GetOwnerCluster(ctx, r.Client, controlPlane.ObjectMeta)

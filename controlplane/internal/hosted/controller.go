@@ -166,6 +166,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if r.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, r.WatchFilterValue) {
+		r.forget(req.NamespacedName) // The control plane may have moved to a different shard.
 		return ctrl.Result{}, nil
 	}
 	after, err := r.reconcileOwned(ctx, controlPlane)
