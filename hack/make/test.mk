@@ -61,7 +61,7 @@ test-product: test-deps demo-binaries ## Run the unit and envtest suites of the 
 	$(show_totals)
 
 test-integration: test-deps demo-binaries ## Run both providers against Cluster API's controllers and a fake K3s
-	@$(call depending_on,$(THIRD_PARTY_BINARIES)) $(GO_TEST) ./test/integration
+	@$(call depending_on,$(THIRD_PARTY_BINARIES) $(BIN)/capk3s-manager) $(GO_TEST) ./test/integration
 	$(show_totals)
 
 test-harness: deps test-binaries ## Run the tests of the test environment, the release tool and the other modules
