@@ -114,7 +114,7 @@ func (b *benchmark) measureStart(e *entry, size int, patchWorkers bool) error {
 }
 
 func (b *benchmark) measureRest(e *entry) (err error) {
-	b.logf(e, "resting for %s", b.options.rest)
+	b.logf(e, "resting for %s, after a warm-up of %s", b.options.rest, max(time.Until(e.fleet.warmUpEnd()), 0).Round(time.Second))
 	if e.rest, err = e.fleet.measureRest(e.ctx); e.rest != nil {
 		b.logf(e, "rest: CPU %.1f s, peak memory %s, %d control plane reconciles; writes: %s",
 			e.rest.totalCPU().Seconds(), e.rest.peak, e.rest.reconciles[controlPlaneProcess], e.rest.writes)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -16,8 +17,8 @@ import (
 )
 
 const (
-	// fullRest is the shortest rest that is certain to contain a resync. The default sync period is 10 minutes, and
-	// controller-runtime varies it by up to 10%.
+	// fullRest is the longest interval between two resyncs. The default sync period is 10 minutes, and controller-runtime varies
+	// it by up to 10%.
 	fullRest = 11 * time.Minute
 
 	// workerPatches is the number of status updates that patchWorkers sends.
@@ -85,6 +86,17 @@ func (f *fleet) measureStart(ctx context.Context) (*startResult, error) {
 // measureRest measures the running provider while its clusters do only what idle clusters do. It returns a result together
 // with an error if the measurement is complete but invalid.
 func (f *fleet) measureRest(ctx context.Context) (*restResult, error) {
+	// The routines also run during the warm-up, so that the rest begins in a steady state.
+	var routines sync.WaitGroup
+	defer routines.Wait()
+	running, stop := context.WithCancel(ctx)
+	defer stop()
+	for _, routine := range f.provider.routines {
+		routines.Go(func() { routine.run(running, f.workloads.all()) })
+	}
+	if err := sleep(ctx, time.Until(f.warmUpEnd())); err != nil {
+		return nil, err
+	}
 	before, err := f.readCounters(ctx)
 	if err != nil {
 		return nil, err
@@ -113,6 +125,16 @@ func (f *fleet) measureRest(ctx context.Context) (*restResult, error) {
 	return r, errors.Join(err, listErr)
 }
 
+// warmUpEnd returns when the rest may begin. An informer skips its first resync for a handler that was added after it started,
+// so a provider first resyncs after two sync periods: 18 to 22 minutes after its start. A full rest that begins after 13 minutes
+// contains that resync, with time to work through it, and no other. A shorter rest has no warm-up.
+func (f *fleet) warmUpEnd() time.Time {
+	if f.options.rest < fullRest {
+		return f.started
+	}
+	return f.started.Add(13 * time.Minute)
+}
+
 func (c counters) minus(earlier counters) counters {
 	for i := range c.reconciles {
 		c.reconciles[i] -= earlier.reconciles[i]
@@ -123,8 +145,8 @@ func (c counters) minus(earlier counters) counters {
 
 func (f *fleet) profiled() bool { return f.options.profile && f.provider.name == k3sProvider.name }
 
-// rest runs the clusters' routines for the duration of the rest. It measures everything that needs no scrape, so the cost
-// of scrapes stays out of the result.
+// rest waits for the duration of the rest. It measures everything that needs no scrape, so the cost of scrapes stays out of
+// the result.
 func (f *fleet) rest(ctx context.Context) (*restResult, error) {
 	for _, m := range f.managers {
 		if err := m.resetPeak(); err != nil {
@@ -145,9 +167,6 @@ func (f *fleet) rest(ctx context.Context) (*restResult, error) {
 	var background errgroup.Group
 	resting, stop := context.WithTimeout(ctx, f.options.rest)
 	defer stop()
-	for _, routine := range f.provider.routines {
-		background.Go(func() error { routine.run(resting, w.all()); return nil })
-	}
 	if seconds := int(f.options.rest.Seconds()); f.profiled() {
 		for _, m := range f.managers {
 			background.Go(func() error {

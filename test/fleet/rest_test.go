@@ -12,7 +12,7 @@ import (
 // The subtests share one fleet, because creating the template takes most of the time.
 func TestK3s_WritesNothingAtRest(t *testing.T) {
 	const clusters = 100
-	f := startTestFleet(t, options{clusters: clusters, servers: 1, workers: 2, rest: 20 * time.Second})
+	f := startTestFleet(t, options{clusters: clusters, servers: 1, workers: 2, rest: 40 * time.Second})
 	require.NoError(t, f.createTemplate(t.Context()))
 	require.NoError(t, f.grow(t.Context(), clusters))
 
@@ -29,6 +29,7 @@ func TestK3s_WritesNothingAtRest(t *testing.T) {
 
 	t.Run("a resync reconciles every control plane without a write", func(t *testing.T) {
 		defer f.stopProvider()
+		// The rest is longer than two sync periods, because the first resync is skipped.
 		f.options.syncPeriod = 15 * time.Second
 		_, err := f.measureStart(t.Context())
 		require.NoError(t, err)
