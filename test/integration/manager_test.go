@@ -24,6 +24,7 @@ import (
 
 	bootstrapcontrollers "github.com/capk3s/capk3s/bootstrap/controllers"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
+	"github.com/capk3s/capk3s/internal/cachetrim"
 	workloadconnections "github.com/capk3s/capk3s/internal/connections"
 	"github.com/capk3s/capk3s/pkg/certs"
 )
@@ -71,6 +72,7 @@ func runManager(t testing.TB, settings managerSettings) clustercache.ClusterCach
 	config := rest.CopyConfig(env.Config)
 	config.Wrap(settings.wrap)
 	mgr := newManager(t, config, "operator", func(o *ctrl.Options) {
+		o.Cache.DefaultTransform = cachetrim.ForControlPlane
 		if settings.options != nil {
 			settings.options(o)
 		}
