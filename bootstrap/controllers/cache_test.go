@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	toolscache "k8s.io/client-go/tools/cache"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -95,6 +94,9 @@ func TestReconcile_SettledConfigCausesNoRequestAfterARestart(t *testing.T) {
 			require.False(t, f.lockIsHeld())
 
 			requests := f.restart(transform)
+			// Each process looks once for the init lock that a cluster's first server may have left.
+			f.mustReconcile(first)
+			require.Len(t, requests(), 1)
 			for _, config := range configs {
 				f.mustReconcile(config)
 				require.Empty(t, requests(), config.Name)
@@ -173,23 +175,4 @@ func TestSecretWithOmittedContent_IsRejectedInAnUpdate(t *testing.T) {
 	require.Empty(t, secret.Data)
 	require.ErrorContains(t, env.Client.Update(ctx, secret), "content omitted from the cache")
 	require.Equal(t, serverToken, string(f.readSecret("c-token").Data["value"]))
-}
-
-func TestListServers_WorksWithAndWithoutTheIndex(t *testing.T) {
-	f := newFixture(t)
-	f.machine("server", bootstrapv1.RoleJoin)
-	f.machine("worker", "worker")
-	f.machine("other", bootstrapv1.RoleJoin, func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) {
-		m.Spec.ClusterName, m.Labels[clusterv1.ClusterNameLabel] = "other", "other"
-	})
-	indexed := f.startManager()
-	for name, r := range map[string]*Reconciler{
-		"indexed": indexed, "without a manager": f.r, "with a manager and an uncached client": {Client: env.Client, cache: indexed.cache},
-	} {
-		servers, err := r.listServers(ctx, f.cluster)
-		require.NoError(t, err, name)
-		require.Len(t, servers.Items, 1, name)
-		require.Equal(t, "server", servers.Items[0].Name, name)
-	}
-	require.NoError(t, indexed.Client.List(ctx, &clusterv1.MachineList{}, client.MatchingFields{serverIndex: "c"}))
 }

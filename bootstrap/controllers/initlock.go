@@ -5,11 +5,9 @@ import (
 	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/bootstrap/kubeadm/pkg/locking"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -20,10 +18,6 @@ import (
 // lockRetry is the requeue interval while a server waits for the init lock. The lock's ConfigMap is polled rather than watched,
 // because the lock is only contended while the first server starts.
 const lockRetry = 10 * time.Second
-
-// lockReleasedAnnotation is set on a server's KThreesConfig once the init lock has been released. Without it, every restart of the
-// operator would look for the lock of each cluster.
-const lockReleasedAnnotation = "bootstrap.cluster.x-k8s.io/k3s-init-lock-released"
 
 // takeInitLock acquires the lock that allows only one server to initialize the cluster. The lock is an extra safeguard, because
 // the control plane controller already assigns the init role to only one Machine.
@@ -52,19 +46,12 @@ func (r *Reconciler) releaseInitLock(ctx context.Context, s *scope) error {
 		return nil
 	}
 	key := client.ObjectKeyFromObject(s.config)
-	if uid, _ := r.initLocksReleased.Load(key); uid == s.config.UID || s.config.Annotations[lockReleasedAnnotation] != "" {
+	if uid, _ := r.initLocksReleased.Load(key); uid == s.config.UID {
 		return nil
 	}
 	if !locking.NewControlPlaneInitMutex(r.Client).Unlock(ctx, s.cluster) {
 		return fmt.Errorf("failed to release the init lock of Cluster %s", s.cluster.Name)
 	}
 	r.initLocksReleased.Store(key, s.config.UID)
-	// Patch a copy, because the response would overwrite the status that this reconcile has not written yet.
-	annotated := s.config.DeepCopy()
-	metav1.SetMetaDataAnnotation(&annotated.ObjectMeta, lockReleasedAnnotation, "true")
-	if err := r.Client.Patch(ctx, annotated, client.MergeFrom(s.config)); client.IgnoreNotFound(err) != nil {
-		// The annotation only saves a request after a restart, so the reconcile continues.
-		ctrl.LoggerFrom(ctx).Info("Failed to record the release of the init lock", "cause", err.Error())
-	}
 	return nil
 }

@@ -47,9 +47,6 @@ type Reconciler struct {
 	// poolChecks maps the ObjectKey of a MachinePool's KThreesConfig to its last [poolCheck].
 	poolChecks sync.Map
 
-	// cache is the manager's cache, which has the indexes. It is nil until SetupWithManager is called.
-	cache client.Reader
-
 	recentSecrets recentSecrets
 	unlabelled    unlabelledSecrets
 }

@@ -2,11 +2,13 @@ package controllers
 
 import (
 	"context"
+	"fmt"
 	"net/netip"
 	"slices"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // readPeers returns the IP addresses of the cluster's other servers. Internal addresses come first, and older Machines come
@@ -32,4 +34,15 @@ func (r *Reconciler) readPeers(ctx context.Context, s *scope) ([]netip.Addr, err
 		}
 	}
 	return peers, nil
+}
+
+// listServers returns the control plane Machines of a cluster, including those that are being deleted.
+func (r *Reconciler) listServers(ctx context.Context, cluster *clusterv1.Cluster) (*clusterv1.MachineList, error) {
+	servers := &clusterv1.MachineList{}
+	err := r.Client.List(ctx, servers, client.InNamespace(cluster.Namespace),
+		client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	if err != nil {
+		return nil, fmt.Errorf("listing the servers of Cluster %s: %w", cluster.Name, err)
+	}
+	return servers, nil
 }

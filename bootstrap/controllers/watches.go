@@ -24,15 +24,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/clusterindex"
 )
 
-// SetupWithManager adds the controller to a manager. The manager should cache only Secrets with the cluster name label.
+// SetupWithManager adds the controller to a manager. The manager should cache only Secrets with the cluster name label. It wraps
+// Client, so that lists use an index of the manager's cache.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", "kthreesconfig")
-	if err := addIndexes(ctx, mgr.GetFieldIndexer()); err != nil {
-		return err
+	if err := mgr.GetFieldIndexer().IndexField(ctx, &bootstrapv1.KThreesConfig{}, secretIndex, secretKeys); err != nil {
+		return fmt.Errorf("indexing KThreesConfigs by their Secrets: %w", err)
 	}
-	r.cache = mgr.GetCache()
+	r.Client = clusterindex.Client(r.Client, mgr.GetFieldIndexer())
 	var err error
 	if r.unlabelled.client, err = client.NewWithWatch(mgr.GetConfig(), client.Options{HTTPClient: mgr.GetHTTPClient(), Mapper: mgr.GetRESTMapper()}); err != nil {
 		return fmt.Errorf("creating the client that watches Secrets: %w", err)
@@ -121,14 +123,14 @@ func clusterPredicate() predicate.Predicate {
 }
 
 func (r *Reconciler) clusterToConfigs(ctx context.Context, object client.Object) []reconcile.Request {
-	return r.requests(ctx, object.GetNamespace(), client.MatchingFields{clusterIndex: object.GetName()})
+	return r.requests(ctx, object.GetNamespace(), client.MatchingLabels{clusterv1.ClusterNameLabel: object.GetName()})
 }
 
 // secretToConfigs maps a Secret to the config whose bootstrap data it may hold, and to the configs that render their data from it.
 func (r *Reconciler) secretToConfigs(ctx context.Context, secret client.Object) []reconcile.Request {
 	namespace, name := secret.GetNamespace(), secret.GetName()
 	requests := r.requests(ctx, namespace, client.MatchingFields{secretIndex: name})
-	if err := r.cache.Get(ctx, client.ObjectKeyFromObject(secret), &bootstrapv1.KThreesConfig{}); !apierrors.IsNotFound(err) {
+	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(secret), &bootstrapv1.KThreesConfig{}); !apierrors.IsNotFound(err) {
 		requests = append(requests, requestFor(namespace, name)...)
 	}
 	// Check the name as well as the label. Otherwise each new bootstrap data Secret would wake all waiting configs of the cluster.
@@ -138,10 +140,10 @@ func (r *Reconciler) secretToConfigs(ctx context.Context, secret client.Object) 
 	return requests
 }
 
-func (r *Reconciler) requests(ctx context.Context, namespace string, matching client.MatchingFields) []reconcile.Request {
+func (r *Reconciler) requests(ctx context.Context, namespace string, matching client.ListOption) []reconcile.Request {
 	configs := &bootstrapv1.KThreesConfigList{}
 	// Disable deep copies. Only the names are read, and copying hundreds of KThreesConfigs would be expensive.
-	if err := r.cache.List(ctx, configs, client.InNamespace(namespace), matching, client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.Client.List(ctx, configs, client.InNamespace(namespace), matching, client.UnsafeDisableDeepCopy); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list KThreesConfigs")
 		return nil
 	}

@@ -71,3 +71,12 @@ func TestManager_FinishesDeletionAfterTheLastMachinePool(t *testing.T) {
 		return apierrors.IsNotFound(env.Client.Get(ctx, client.ObjectKeyFromObject(f.controlPlane), f.controlPlane))
 	}, soon, 50*time.Millisecond)
 }
+
+// A List that cannot use the index silently scans the namespace, so only this test notices if the reconciler stops using it.
+func TestManager_ListsServersThroughTheIndex(t *testing.T) {
+	f := newFixture(t)
+	f.startManager(t)
+	require.Eventually(t, func() bool {
+		return f.Client.List(t.Context(), &clusterv1.MachineList{}, client.MatchingFields{"capk3s.cluster": f.cluster.Name + "/servers"}) == nil
+	}, 30*time.Second, 50*time.Millisecond)
+}
