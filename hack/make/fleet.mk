@@ -3,7 +3,7 @@
 CLUSTERS ?= 10
 SERVERS ?= 1
 WORKERS ?= 1
-# REST is how long the idle clusters are measured. With less than 11m, the rest may contain no resync.
+# REST is how long the idle clusters are measured. With less than 11m, there is no warm-up, and the rest contains no resync.
 REST ?= 11m
 # FLEET_FLAGS holds more flags for the benchmark, such as -profile or -operator=PATH. -help lists them.
 FLEET_FLAGS ?=

@@ -148,7 +148,7 @@ conformance: deps test-binaries ## Run the conformance cases against the K3s emu
 	cd test/k3s && K3S_CHECKSUM="$(K3S_CHECKSUM)" go test -vet=off -tags conformance -parallel 3 -timeout $(if $(K3S_BINARY),0,30m) $(GO_TEST_FLAGS) ./conformance/...
 
 .PHONY: bench
-bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory, latency (also with 1,000 offline clusters), a token rotation, in-place updates and hosted clusters
-	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/...
+bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory, one reconcile, latency (also with 1,000 offline clusters), a token rotation, in-place updates and hosted clusters
+	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/connections
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration
 	go test -tags e2e -run '^$$' -bench . -benchtime 1x -timeout 45m ./test/e2e/...
