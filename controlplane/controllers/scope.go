@@ -91,7 +91,7 @@ func (r *Reconciler) newScope(group machines.Group) *scope {
 	s.retries = s.memory.retries.All(s.now)
 	s.rotation.enabled, s.rotation.results = r.TokenRotation, s.memory.rotationResults
 	s.inPlace.enabled, s.inPlace.result = r.InPlaceUpdates, s.memory.updateResult
-	s.parseRecord()
+	s.setRecords(s.memory.record(s.ControlPlane))
 	return s
 }
 
@@ -106,10 +106,13 @@ func (r *Reconciler) readScope(ctx context.Context, cluster *clusterv1.Cluster, 
 	return s, r.readDropIns(ctx, s)
 }
 
-func (s *scope) parseRecord() {
+// parseRecord decodes the control plane's annotations again after they were changed in memory.
+func (s *scope) parseRecord() { s.setRecords(initialization.Parse(s.ControlPlane)) }
+
+func (s *scope) setRecords(parsed initialization.Parsed) {
 	s.rotation.record = rotation.Parse(s.ControlPlane.Annotations[controlplanev1.TokenRotationAnnotation])
 	s.inPlace.record = inplace.Parse(s.ControlPlane.Annotations[controlplanev1.InPlaceUpdateAnnotation])
-	s.parsed = s.memory.record(s.ControlPlane)
+	s.parsed = parsed
 	if s.record = s.parsed.Record; s.record == nil {
 		s.record = &initialization.Record{Time: s.ControlPlane.CreationTimestamp}
 	}

@@ -3,8 +3,10 @@ package controllers
 import (
 	"errors"
 	"fmt"
+	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -212,4 +214,15 @@ func messageOf(failure *refusal.Error) string {
 func connect(r *Reconciler, s *scope) *Reconciler {
 	s.remote = r.remote(s)
 	return r
+}
+
+func TestClusterState_DecodesTheRecordOnceForEachResourceVersion(t *testing.T) {
+	s := testScope(1)
+	s.ControlPlane.ResourceVersion = "1"
+	first := s.memory.record(s.ControlPlane).Record
+	assert.Same(t, first, s.memory.record(s.ControlPlane).Record)
+
+	setAnnotation(s, controlplanev1.InitializedAnnotation, `{"machine":"m1"}`)
+	s.ControlPlane.ResourceVersion = "2"
+	assert.Equal(t, "m1", s.memory.record(s.ControlPlane).Record.Machine)
 }

@@ -45,9 +45,9 @@ type clusterState struct {
 	snapshotSaves   atomic.Int64
 	snapshotListing snapshots.Listing
 
-	// parsedRecord is the decoded form of recordText, a value of the initialization record annotation.
-	recordText   string
-	parsedRecord initialization.Parsed
+	// parsedRecord is the initialization record of the control plane with the resourceVersion recordVersion.
+	recordVersion string
+	parsedRecord  initialization.Parsed
 
 	// background tracks the goroutine that saves a snapshot, so that the simulation can wait for it.
 	background sync.WaitGroup
@@ -73,11 +73,12 @@ type clusterState struct {
 	waiting []blockedChange
 }
 
-// record returns a control plane's initialization record, which the caller must not modify. It decodes the annotation only if it
-// has changed.
+// record returns the initialization record of a control plane that is unchanged since it was read. It decodes the record once for
+// each resourceVersion, so the caller must not modify it. The annotation alone is not a sufficient key, because a record of
+// v0.1.0 also depends on other fields.
 func (c *clusterState) record(controlPlane *controlplanev1.KThreesControlPlane) initialization.Parsed {
-	if text := controlPlane.Annotations[controlplanev1.InitializedAnnotation]; text != c.recordText {
-		c.recordText, c.parsedRecord = text, initialization.Parse(controlPlane)
+	if version := controlPlane.ResourceVersion; version != c.recordVersion || version == "" {
+		c.recordVersion, c.parsedRecord = version, initialization.Parse(controlPlane)
 	}
 	return c.parsedRecord
 }
