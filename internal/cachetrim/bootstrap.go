@@ -10,22 +10,24 @@ import (
 
 // ForBootstrap is the cache transform of a process that runs only the bootstrap provider. It omits the content of all Secrets and
 // all managed fields. Machines, MachinePools and Clusters, which the provider never writes, keep only the fields that it reads.
-func ForBootstrap(object any) (any, error) {
+func ForBootstrap(object any) (any, error) { return compact(trimForBootstrap(object)), nil }
+
+func trimForBootstrap(object any) any {
 	switch o := object.(type) {
 	case *corev1.Secret:
-		return omitContent(o), nil
+		return omitContent(o)
 	case *clusterv1.Machine:
-		return bootstrapMachine(o), nil
+		return bootstrapMachine(o)
 	case *clusterv1.MachinePool:
 		trimmed := &clusterv1.MachinePool{TypeMeta: o.TypeMeta, ObjectMeta: identity(&o.ObjectMeta)}
 		trimmed.Spec.ClusterName, trimmed.Spec.Template.Spec = o.Spec.ClusterName, bootstrapMachineSpec(&o.Spec.Template.Spec)
-		return trimmed, nil
+		return trimmed
 	case *clusterv1.Cluster:
-		return bootstrapCluster(o), nil
+		return bootstrapCluster(o)
 	case metav1.Object:
 		o.SetManagedFields(nil)
 	}
-	return object, nil
+	return object
 }
 
 func bootstrapMachine(machine *clusterv1.Machine) *clusterv1.Machine {

@@ -18,7 +18,7 @@ import (
 func ForControlPlane(object any) (any, error) {
 	switch o := object.(type) {
 	case *corev1.Secret:
-		return controlPlaneSecret(o), nil
+		object = controlPlaneSecret(o)
 	case *clusterv1.Machine:
 		if !util.IsControlPlaneMachine(o) {
 			// Keep all conditions, because the patch that sets JoinTokenReady replaces the whole list.
@@ -31,12 +31,22 @@ func ForControlPlane(object any) (any, error) {
 	case *unstructured.Unstructured:
 		// Workers' infrastructure machines are never read. They are cached only because servers use the same kind.
 		if owner := metav1.GetControllerOfNoCopy(o); owner != nil && owner.Kind == "Machine" && belongsToWorker(o) {
-			o.SetManagedFields(nil)
-			delete(o.Object, "spec")
-			delete(o.Object, "status")
+			object = identityOf(o)
 		}
 	}
-	return object, nil
+	return compact(object), nil
+}
+
+// identityOf returns an object with only the kind, name and version of the given one.
+func identityOf(object *unstructured.Unstructured) *unstructured.Unstructured {
+	trimmed := &unstructured.Unstructured{}
+	trimmed.SetAPIVersion(shared(object.GetAPIVersion()))
+	trimmed.SetKind(shared(object.GetKind()))
+	trimmed.SetNamespace(shared(object.GetNamespace()))
+	trimmed.SetName(object.GetName())
+	trimmed.SetUID(object.GetUID())
+	trimmed.SetResourceVersion(object.GetResourceVersion())
+	return trimmed
 }
 
 // controlPlaneSecret omits the content of bootstrap data, which the control plane provider reads only from the API server. It
