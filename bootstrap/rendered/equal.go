@@ -20,7 +20,8 @@ import (
 // a dedicated field, from extraConfig or from an inline drop-in file. Values outside the spec, such as the token and Secret
 // contents, are not compared.
 func Equal(a, b *bootstrapv1.KThreesConfigSpec, version string) bool {
-	if equality.Semantic.DeepEqual(a, b) {
+	// Most specs are identical, and reflect.DeepEqual detects that several times faster.
+	if reflect.DeepEqual(a, b) || equality.Semantic.DeepEqual(a, b) {
 		return true
 	}
 	// Treat a spec that cannot be rendered as different from any other spec, so that fixing it triggers a rollout.
