@@ -109,6 +109,8 @@ func (b *benchmark) measureStart(e *entry, size int, patchWorkers bool) error {
 	}
 	if size < b.options.clusters {
 		e.fleet.stopProvider()
+	} else {
+		e.fleet.startRoutines(e.ctx)
 	}
 	return nil
 }

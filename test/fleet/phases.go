@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -83,17 +82,17 @@ func (f *fleet) measureStart(ctx context.Context) (*startResult, error) {
 	return &startResult{took: settled.Sub(f.started), cpu: cpu[bootstrapProcess] + cpu[controlPlaneProcess], peak: peak, writes: written}, err
 }
 
-// measureRest measures the running provider while its clusters do only what idle clusters do. It returns a result together
+// startRoutines makes the clusters do what idle clusters do, until ctx ends. Call it as soon as the fleet has its
+// final size: without heartbeats, the operator would report the etcd members' health as unknown.
+func (f *fleet) startRoutines(ctx context.Context) {
+	for _, routine := range f.provider.routines {
+		go routine.run(ctx, f.workloads.all())
+	}
+}
+
+// measureRest measures the running provider after [fleet.startRoutines] and a warm-up. It returns a result together
 // with an error if the measurement is complete but invalid.
 func (f *fleet) measureRest(ctx context.Context) (*restResult, error) {
-	// The routines also run during the warm-up, so that the rest begins in a steady state.
-	var routines sync.WaitGroup
-	defer routines.Wait()
-	running, stop := context.WithCancel(ctx)
-	defer stop()
-	for _, routine := range f.provider.routines {
-		routines.Go(func() { routine.run(running, f.workloads.all()) })
-	}
 	if err := sleep(ctx, time.Until(f.warmUpEnd())); err != nil {
 		return nil, err
 	}

@@ -34,6 +34,7 @@ func TestK3s_WritesNothingAtRest(t *testing.T) {
 		_, err := f.measureStart(t.Context())
 		require.NoError(t, err)
 
+		f.startRoutines(t.Context())
 		rest, err := f.measureRest(t.Context())
 		require.NoError(t, err)
 		require.GreaterOrEqual(t, rest.reconciles[controlPlaneProcess], clusters)
