@@ -24,7 +24,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-// Remote is a [Cluster] that is reached through Cluster API's cluster cache and the K3s supervisor.
+// Remote is a [Cluster] that is reached through the cluster cache and the K3s supervisor.
 type Remote struct {
 	Cluster *clusterv1.Cluster
 	Cache   clustercache.ClusterCache
