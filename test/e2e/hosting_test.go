@@ -129,8 +129,8 @@ type hostedWeb struct {
 
 // TestHosting_RunsAStatefulSetAndRestoresItsVolume tests the management cluster's node and its stand-ins, without K3s.
 func TestHosting_RunsAStatefulSetAndRestoresItsVolume(t *testing.T) {
-	programs.Skip(t, environment.CheckPods())
 	parallel(t, 2)
+	programs.Skip(t, environment.CheckPods())
 	w := &hostedWeb{cluster: &cluster{t: t, namespace: "e2e-hosting", name: "web"}}
 	w.hostAt(startManagement(t, 30, "hosting-lost"))
 	w.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.namespace}})
