@@ -280,8 +280,9 @@ func TestHosted_BlocksAMoveUntilItIsAllowed(t *testing.T) {
 	moved := onlyKinds(h.backup(), "Cluster", builder.GenericInfrastructureClusterKind, controlplanev1.KThreesHostedControlPlaneKind, "Secret")
 	for _, object := range moved {
 		object := object.DeepCopy() // Patch overwrites it.
-		require.NoError(t, client.IgnoreNotFound(h.env.Client.Patch(background, object, client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`)))))
+		// Delete first, because a controller can add its finalizer again until the deletion has begun.
 		require.NoError(t, client.IgnoreNotFound(h.env.Client.Delete(background, object)))
+		require.NoError(t, client.IgnoreNotFound(h.env.Client.Patch(background, object, client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`)))))
 	}
 	h.awaitRemaining(h.step, "PersistentVolumeClaim "+hostedClaim)
 
