@@ -36,6 +36,9 @@ type Config struct {
 
 	// SANs are additional names of the serving certificate.
 	SANs []string
+
+	// AnonymousAuth is the kube-apiserver argument anonymous-auth.
+	AnonymousAuth bool
 }
 
 // Phase is the progress of the servers' start.
@@ -179,7 +182,7 @@ func (c *Cluster) Restart() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for i, s := range c.servers {
-		restarted, err := newServer(Config{Name: s.name, SANs: s.extraNames}, c.stored, s.first)
+		restarted, err := newServer(Config{Name: s.name, SANs: s.extraNames, AnonymousAuth: s.anonymousAuth}, c.stored, s.first)
 		if err != nil {
 			return fmt.Errorf("restarting server %s: %w", s.name, err)
 		}

@@ -30,16 +30,8 @@ func TestEndpoints(t *testing.T) {
 		cluster.SetPhase(min(fakek3s.Phase(requests.Add(1)/8), fakek3s.Ready))
 		cluster.ServeHTTP(w, r)
 	})))
-	dial := func(ctx context.Context, network, _ string) (net.Conn, error) {
-		return new(net.Dialer).DialContext(ctx, network, listener.Addr().String())
-	}
-
-	files := fstest.MapFS{"db/etcd/name": {Data: []byte(fakek3s.MemberName(name))}}
-	for path, content := range cluster.Files() {
-		files["tls/"+path] = &fstest.MapFile{Data: content}
-	}
 	k3scases.Endpoints(t, &k3scases.Server{
-		Name: name, IP: fakek3s.Address(name), Dial: dial, DialLocal: dial, Files: files,
+		Name: name, IP: fakek3s.Address(name), Dial: dialer(listener), DialLocal: dialer(listener), Files: serverFiles(cluster, name),
 		WaitUp: func(*testing.T) { requests.Add(8 * int64(fakek3s.Ready)) }, Patience: time.Minute,
 		Skip: map[string]string{
 			"loopback":  "the fake treats every client as remote; otherwise tests on 127.0.0.1 would bypass authentication",
@@ -48,6 +40,34 @@ func TestEndpoints(t *testing.T) {
 			"etcd":      "the fake has no etcd listeners",
 		},
 	})
+}
+
+func TestAnonymousAuth(t *testing.T) {
+	k3scases.AnonymousAuth(t, func(t *testing.T, enabled bool) *k3scases.Server {
+		const name = "s1"
+		api := http.NewServeMux()
+		api.HandleFunc("/version", func(http.ResponseWriter, *http.Request) {})
+		cluster := fakek3s.New(fakek3s.Options{API: api})
+		require.NoError(t, cluster.Init(fakek3s.Config{Name: name, Token: k3scases.Password, AnonymousAuth: enabled}))
+		listener := listen(t)
+		t.Cleanup(cluster.Serve(listener))
+		return &k3scases.Server{Name: name, IP: fakek3s.Address(name), Dial: dialer(listener), Files: serverFiles(cluster, name)}
+	})
+}
+
+// dialer connects to the listener, whatever the address is.
+func dialer(listener net.Listener) k3scases.DialFunc {
+	return func(ctx context.Context, network, _ string) (net.Conn, error) {
+		return new(net.Dialer).DialContext(ctx, network, listener.Addr().String())
+	}
+}
+
+func serverFiles(cluster *fakek3s.Cluster, name string) fstest.MapFS {
+	files := fstest.MapFS{"db/etcd/name": {Data: []byte(fakek3s.MemberName(name))}}
+	for path, content := range cluster.Files() {
+		files["tls/"+path] = &fstest.MapFile{Data: content}
+	}
+	return files
 }
 
 func listen(t *testing.T) net.Listener {

@@ -30,7 +30,7 @@ var routes = map[string]route{
 	"/v1-k3s/server-bootstrap": {servers, "", (*Cluster).serveBootstrap},
 	"/v1-k3s/token":            {servers, http.MethodPut, (*Cluster).serveToken},
 	"/v1-k3s/cert/cacerts":     {servers, http.MethodPut, (*Cluster).serveCAs},
-	"/v1-k3s/encrypt/status":   {servers, http.MethodGet, (*Cluster).serveEncryptionStatus},
+	"/v1-k3s/encrypt/status":   {servers, "", (*Cluster).serveEncryptionStatus},
 	"/v1-k3s/encrypt/config":   {servers, http.MethodPut, nil},
 
 	"/v1-k3s/config":                    {agents, "", (*Cluster).serveConfig},
@@ -71,7 +71,7 @@ func (c *Cluster) dispatch(w http.ResponseWriter, r *http.Request) (forAPI bool)
 		c.serveRoute(w, r, s, found)
 	case c.phase < APIReady:
 		sendError(w, r, http.StatusServiceUnavailable, "apiserver not ready")
-	case !c.authorizeAPI(w, r):
+	case !c.authorizeAPI(w, r, s):
 	case slices.Contains(healthPaths, r.URL.Path):
 		sendText(w, "ok")
 	default:
@@ -83,7 +83,7 @@ func (c *Cluster) dispatch(w http.ResponseWriter, r *http.Request) (forAPI bool)
 // serveRoute checks the role before the method, as K3s does. The client's token check depends on this order.
 func (c *Cluster) serveRoute(w http.ResponseWriter, r *http.Request, s *server, found route) {
 	switch {
-	case found.groups != nil && !c.authorize(w, r, found.groups):
+	case found.groups != nil && !c.authorize(w, r, s, found.groups):
 	case found.method != "" && r.Method != found.method:
 		sendError(w, r, http.StatusMethodNotAllowed, "method not allowed")
 	case found.serve == nil:
@@ -131,7 +131,11 @@ func (c *Cluster) serveBootstrap(w http.ResponseWriter, r *http.Request, s *serv
 	sendJSON(w, http.StatusOK, data)
 }
 
-func (c *Cluster) serveEncryptionStatus(w http.ResponseWriter, _ *http.Request, _ *server) {
+func (c *Cluster) serveEncryptionStatus(w http.ResponseWriter, r *http.Request, _ *server) {
+	if c.phase < Ready {
+		sendErrorID(w, r, http.StatusInternalServerError, "secret-encrypt")
+		return
+	}
 	sendJSON(w, http.StatusOK, json.RawMessage(`{"stage":"","activekey":""}`))
 }
 

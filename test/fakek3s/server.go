@@ -18,8 +18,9 @@ type server struct {
 	name       string
 	extraNames []string
 	// first is true for a server with cluster-init.
-	first   bool
-	started time.Time
+	first         bool
+	anonymousAuth bool
+	started       time.Time
 
 	// token is the server token in this server's memory and cred/passwd. Only a rotation on this server changes it.
 	token string
@@ -32,7 +33,7 @@ type server struct {
 func newServer(config Config, data Backup, first bool) (*server, error) {
 	files := data.files
 	s := &server{
-		name: config.Name, extraNames: config.SANs, first: first, started: time.Now(),
+		name: config.Name, extraNames: config.SANs, first: first, anonymousAuth: config.AnonymousAuth, started: time.Now(),
 		token: data.passwords.server, files: files, clients: x509.NewCertPool(),
 	}
 	s.clients.AppendCertsFromPEM(files[clientCA+".crt"])

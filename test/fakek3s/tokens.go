@@ -20,6 +20,7 @@ const (
 
 var (
 	errNotAuthorized = errors.New("not authorized")
+	errForbidden     = errors.New("forbidden")
 	errOtherToken    = errors.New("bootstrap data already found and encrypted with different token")
 )
 
@@ -96,6 +97,8 @@ func (c *Cluster) checkToken(token, user string) (string, error) {
 		return "", err
 	case hash != "" && hash != caHash(s.files[serverCA+".crt"]):
 		return "", errors.New("token CA hash does not match the Cluster CA certificate hash")
+	case !c.accepted.accept(user, password) && c.allowsAnonymous(s):
+		return "", errForbidden
 	case !c.accepted.accept(user, password):
 		return "", errNotAuthorized
 	}

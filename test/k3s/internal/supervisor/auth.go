@@ -30,12 +30,17 @@ type identity struct {
 	groups []string
 }
 
-// authenticate finds out who a request comes from: by client
-// certificate, by password, or by a bearer token that kube-apiserver knows. Nobody is no
-// error; wrong credentials are one, unless others are right.
+// errPassword is the error for a wrong password.
+var errPassword = errors.New("invalid username/password combination")
+
+// authenticate identifies the client by password, by client certificate, or by a bearer token that kube-apiserver knows. It returns
+// nil for an anonymous client. Invalid credentials are an error, unless other credentials are valid.
+//
+// K3s tries kube-apiserver's authenticator last, even after an error; see pkg/daemons/control/server.go. That authenticator ignores
+// passwords, so a client with only a wrong password is anonymous if kube-apiserver allows that.
 func (s *Supervisor) authenticate(r *http.Request) (*identity, error) {
 	var errs []error
-	for _, method := range []func(*http.Request) (*identity, error){s.byCertificate, s.byPassword, s.byBearer} {
+	for _, method := range []func(*http.Request) (*identity, error){s.byPassword, s.byCertificate, s.byBearer} {
 		who, err := method(r)
 		if who != nil {
 			return who, nil
@@ -43,6 +48,9 @@ func (s *Supervisor) authenticate(r *http.Request) (*identity, error) {
 		if err != nil {
 			errs = append(errs, err)
 		}
+	}
+	if proxy := s.proxy.Load(); len(errs) == 1 && errors.Is(errs[0], errPassword) && proxy != nil && proxy.allowsAnonymous(r) {
+		return nil, nil
 	}
 	return nil, errors.Join(errs...)
 }
@@ -54,7 +62,7 @@ func (s *Supervisor) byPassword(r *http.Request) (*identity, error) {
 	}
 	group, ok := s.passwords.Authenticate(user, password)
 	if !ok {
-		return nil, errors.New("invalid username/password combination")
+		return nil, errPassword
 	}
 	return &identity{name: user, groups: []string{group}}, nil
 }

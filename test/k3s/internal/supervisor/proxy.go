@@ -21,6 +21,7 @@ import (
 // is: real K3s shares the connection with kube-apiserver, here a front proxy's
 // headers stand in for the client's certificate.
 type apiProxy struct {
+	target     *url.URL
 	identified *httputil.ReverseProxy
 	anonymous  *httputil.ReverseProxy
 	identify   func(*http.Request) (*identity, error)
@@ -43,6 +44,7 @@ func newAPIProxy(address string, files pki.Files, identify func(*http.Request) (
 	asProxy := plain.Clone()
 	asProxy.Certificates = []tls.Certificate{cert}
 	return &apiProxy{
+		target:     target,
 		identified: reverseProxy(target, asProxy),
 		anonymous:  reverseProxy(target, plain),
 		identify:   identify,
@@ -103,6 +105,21 @@ func (t *switchTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return t.normal.RoundTrip(r)
 }
 
+// allowsAnonymous reports whether kube-apiserver authenticates a request without credentials for the same path. It asks
+// kube-apiserver, because both anonymous-auth and the file in authentication-config can allow that, the latter for single paths.
+func (p *apiProxy) allowsAnonymous(r *http.Request) bool {
+	probe, err := http.NewRequestWithContext(r.Context(), http.MethodGet, p.target.JoinPath(r.URL.Path).String(), http.NoBody)
+	if err != nil {
+		return false
+	}
+	resp, err := p.anonymous.Transport.RoundTrip(probe)
+	if err != nil {
+		return false
+	}
+	_ = resp.Body.Close()
+	return resp.StatusCode != http.StatusUnauthorized
+}
+
 // ServeHTTP passes one request on.
 func (p *apiProxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	for name := range r.Header {
@@ -111,7 +128,12 @@ func (p *apiProxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	who, err := p.identify(r)
-	if who == nil || err != nil {
+	if err != nil && !strings.HasPrefix(r.Header.Get("Authorization"), "Bearer ") {
+		// kube-apiserver cannot see the invalid certificate. An invalid token makes it reject the request instead of treating it
+		// as anonymous.
+		r.Header.Set("Authorization", "Bearer invalid-certificate")
+	}
+	if who == nil {
 		p.anonymous.ServeHTTP(w, r)
 		return
 	}

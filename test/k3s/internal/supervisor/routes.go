@@ -154,8 +154,8 @@ func (s *Supervisor) serverBootstrap(w http.ResponseWriter, r *http.Request, _ *
 }
 
 func (s *Supervisor) encryptionStatus(w http.ResponseWriter, r *http.Request, _ *identity) {
-	if r.Method != http.MethodGet {
-		sendError(w, r, http.StatusMethodNotAllowed, errMethod)
+	if s.Kube() == nil {
+		sendErrorID(w, r, http.StatusInternalServerError, "secret-encrypt", errCoreNotReady)
 		return
 	}
 	state := map[string]any{"stage": "", "activekey": ""}
