@@ -181,6 +181,7 @@ func newModel(seed int) *model {
 	switch realCAs := m.chance(4); {
 	case seed%rotatesTokensEvery == 0:
 		m.useRealTokens()
+		m.tokens.anonymousAuth = seed/rotatesTokensEvery%2 == 0
 		m.possibleFaults = slices.Concat(m.possibleFaults, tokenFaults, tokenFaults, []func(*model){(*model).requestRotation, (*model).requestRotation})
 		if !m.external {
 			m.possibleFaults = append(m.possibleFaults, slices.Repeat([]func(*model){(*model).loseAllServers}, 6)...)

@@ -111,7 +111,17 @@ func (v modelSupervisor) AcceptsToken(ctx context.Context, user, password string
 	if err := v.Ready(ctx); err != nil {
 		return false, err
 	}
-	return v.server.tokens.process.accepted.accepts(user, password), nil
+	if v.server.tokens.process.accepted.accepts(user, password) {
+		return true, nil
+	}
+	status := &k3s.StatusError{Code: http.StatusUnauthorized}
+	if v.m.tokens.anonymousAuth {
+		status.Code = http.StatusForbidden
+	}
+	if !status.Rejected() {
+		return false, status
+	}
+	return false, nil
 }
 
 // ServerBootstrap returns the passwd file on the server's disk. K3s does not serve it with an external datastore.

@@ -73,6 +73,7 @@ func requestRotationOf(t *testing.T, shape topology) *rotationScenario {
 		c.useExternalDatastore()
 	}
 	c.useRealTokens()
+	c.tokens.anonymousAuth = !shape.external
 	c.healthCheck, c.controlPlane.Spec.Replicas = true, ptr.To(shape.replicas)
 	c.await("the cluster to start", c.isSettled)
 	c.original, c.previous = slices.Clone(c.servers), c.servers[0].tokens.configured

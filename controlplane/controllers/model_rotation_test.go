@@ -42,6 +42,9 @@ type modelTokens struct {
 
 	workers []*modelWorker
 
+	// anonymousAuth reports whether kube-apiserver allows anonymous requests. K3s then rejects a token with 403 instead of 401.
+	anonymousAuth bool
+
 	// gateOff reports whether the operator runs without the feature gate.
 	gateOff bool
 

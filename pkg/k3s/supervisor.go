@@ -50,6 +50,12 @@ func (e *StatusError) Error() string {
 	return fmt.Sprintf("%s %s: the K3s supervisor returned %d %s", cmp.Or(e.Method, http.MethodGet), e.Path, e.Code, http.StatusText(e.Code))
 }
 
+// Rejected reports whether the server rejected the client's credentials. K3s responds to a wrong password with 401, or with 403 if
+// kube-apiserver allows anonymous requests: the client then counts as anonymous, and lacks the required role.
+func (e *StatusError) Rejected() bool {
+	return e.Code == http.StatusUnauthorized || e.Code == http.StatusForbidden
+}
+
 // Member is a member of a K3s cluster's etcd, as /db/info lists it.
 type Member struct {
 	ID         uint64   `json:"ID"`
@@ -266,30 +272,6 @@ func decodeBootstrap(body []byte, err error) (Bootstrap, error) {
 		return nil, errors.New("the response to /v1-k3s/server-bootstrap is not valid K3s bootstrap data")
 	}
 	return bootstrap, nil
-}
-
-// AcceptsToken reports whether the servers accept a short-form token for user, which is [ServerUser] or [NodeUser]. It works with any
-// datastore. An error means that the result is unknown.
-func (s *Supervisor) AcceptsToken(ctx context.Context, user, token string) (bool, error) {
-	// Test the server token with GET /v1-k3s/token: K3s responds with 405 if the token is valid, and with 401 if it is not.
-	// /db/info is unsuitable, because without embedded etcd its response does not depend on the token.
-	path, accepted := "/v1-k3s/token", http.StatusMethodNotAllowed
-	if user == NodeUser {
-		path, accepted = "/v1-k3s/config", http.StatusOK
-	}
-	_, err := s.getWithRetry(ctx, s.anonymous, path, func(r *http.Request) { r.SetBasicAuth(user, token) })
-	status := &StatusError{Code: http.StatusOK, Path: path}
-	if err != nil && !errors.As(err, &status) {
-		return false, err
-	}
-	switch status.Code {
-	case accepted:
-		return true, nil
-	case http.StatusUnauthorized:
-		return false, nil
-	default:
-		return false, status
-	}
 }
 
 // getWithRetry sends a GET request. After a 5xx response, or a network error other than a timeout, it retries on a new

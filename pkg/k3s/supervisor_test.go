@@ -77,44 +77,57 @@ func TestMembers_RetriesAfterAServerError(t *testing.T) {
 }
 
 func TestAcceptsToken_DistinguishesRejectedFromUnreachable(t *testing.T) {
-	// For each user: the path that only this user may request, and the status for a valid token.
-	users := map[string]struct {
-		path     string
-		accepted int
+	// For each check: the path that only this user may request, and the status for a valid token. Other paths fail.
+	checks := []struct {
+		user, path string
+		accepted   int
 	}{
-		"server": {"/v1-k3s/token", http.StatusMethodNotAllowed},
-		"node":   {"/v1-k3s/config", http.StatusOK},
+		{"server", "/v1-k3s/encrypt/status", http.StatusOK},
+		{"server", "/v1-k3s/token", http.StatusMethodNotAllowed},
+		{"node", "/v1-k3s/config", http.StatusOK},
 	}
-	for user, right := range users {
+	for _, check := range checks {
 		for _, tc := range []struct {
 			name     string
 			code     int
 			accepted bool
 			err      bool
 		}{
-			{name: "accepted", code: right.accepted, accepted: true},
-			{name: "refused", code: http.StatusUnauthorized},
+			{name: "accepted", code: check.accepted, accepted: true},
+			{name: "rejected", code: http.StatusUnauthorized},
+			{name: "rejected with anonymous authentication", code: http.StatusForbidden},
 			{name: "no K3s behind the endpoint", code: http.StatusNotFound, err: true},
+			{name: "throttled", code: http.StatusTooManyRequests, err: true},
 			{name: "broken", code: http.StatusInternalServerError, err: true},
 			{name: "starting", code: http.StatusServiceUnavailable, err: true},
-			{name: "forbidden says nothing of the token", code: http.StatusForbidden, err: true},
 			{name: "without embedded etcd says nothing of the token", code: http.StatusBadRequest, err: true},
 		} {
-			t.Run(user+" "+tc.name, func(t *testing.T) {
+			t.Run(check.path+" "+tc.name, func(t *testing.T) {
 				s := serve(t, func(w http.ResponseWriter, r *http.Request) {
-					asUser, password, ok := r.BasicAuth()
+					user, password, ok := r.BasicAuth()
 					assert.True(t, ok)
-					assert.Equal(t, user, asUser)
+					assert.Equal(t, check.user, user)
 					assert.Equal(t, "secret", password)
-					assert.Equal(t, right.path, r.URL.Path)
+					if r.URL.Path != check.path {
+						w.WriteHeader(http.StatusInternalServerError)
+						return
+					}
 					answer(t, tc.code, "{}")(w, r)
 				})
-				accepted, err := s.AcceptsToken(context.Background(), user, "secret")
+				accepted, err := s.AcceptsToken(context.Background(), check.user, "secret")
 				assert.Equal(t, tc.accepted, accepted)
 				assert.Equal(t, tc.err, err != nil)
 			})
 		}
 	}
+}
+
+// K3s logs every response with an error status.
+func TestAcceptsToken_CausesNoErrorResponseForAValidToken(t *testing.T) {
+	s := serve(t, func(_ http.ResponseWriter, r *http.Request) { assert.Equal(t, "/v1-k3s/encrypt/status", r.URL.Path) })
+	accepted, err := s.AcceptsToken(t.Context(), ServerUser, "secret")
+	require.NoError(t, err)
+	assert.True(t, accepted)
 }
 
 func TestSupervisor_FollowsNoRedirect(t *testing.T) {

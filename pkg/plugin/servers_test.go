@@ -22,6 +22,9 @@ type servers struct {
 	token, agentToken string
 	files             fakek3s.Files
 
+	// anonymousAuth is true unless a test clears it, as in the quick start.
+	anonymousAuth bool
+
 	// impostor serves TLS with a certificate from a different CA than the one that /cacerts returns.
 	impostor bool
 	// starting sends requests with a token to a second server that is still starting.
@@ -40,7 +43,7 @@ func newServersFixture(t *testing.T) (*fixture, *servers) {
 		c.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "127.0.0.1", Port: int32(listener.Addr().(*net.TCPAddr).Port)} //nolint:gosec // a port
 	})
 	f.createSecrets(t)
-	s := &servers{listener: listener, token: f.token.Server, agentToken: f.token.Agent, files: fakek3s.Files{}}
+	s := &servers{listener: listener, token: f.token.Server, agentToken: f.token.Agent, files: fakek3s.Files{}, anonymousAuth: true}
 	for _, file := range f.certificates.SeedFiles() {
 		s.files[strings.TrimPrefix(file.Path, "server/tls/")] = file.Content
 	}
@@ -51,7 +54,7 @@ func (s *servers) start(t *testing.T) {
 	t.Helper()
 	newCluster := func(files fakek3s.Files) *fakek3s.Cluster {
 		cluster := fakek3s.New(fakek3s.Options{})
-		require.NoError(t, cluster.Init(fakek3s.Config{Name: "s1", Token: s.token, AgentToken: s.agentToken, Files: files}))
+		require.NoError(t, cluster.Init(fakek3s.Config{Name: "s1", Token: s.token, AgentToken: s.agentToken, Files: files, AnonymousAuth: s.anonymousAuth}))
 		return cluster
 	}
 	s.k3s = newCluster(s.files)

@@ -41,6 +41,10 @@ func TestVerify_ChecksTheTokenAgainstTheServers(t *testing.T) {
 			change: func(_ *testing.T, _ *fixture, s *servers) { s.token = "another-one" },
 			code:   1, reason: "TokenDrifted", says: "/var/lib/rancher/k3s/server/token", sent: true,
 		},
+		"refused without anonymous authentication": {
+			change: func(_ *testing.T, _ *fixture, s *servers) { s.token, s.anonymousAuth = "another-one", false },
+			code:   1, reason: "TokenDrifted", says: "/var/lib/rancher/k3s/server/token", sent: true,
+		},
 		"rotated, but the servers run on": {
 			change: func(_ *testing.T, _ *fixture, s *servers) { s.token = "the-old-one" },
 			code:   1, reason: "TokenDrifted", says: "update token in /etc/rancher/k3s/config.yaml", sent: true,

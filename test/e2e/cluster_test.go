@@ -113,6 +113,9 @@ func (c *cluster) objects(servers, workers int32) []client.Object {
 		// Not at noon, when a test may watch that nothing is written.
 		config.ServerConfig.EtcdSnapshots.Schedule = "0 0 29 2 *"
 	}
+	if c.allowsAnonymous() {
+		config.ServerConfig.KubeAPIServerArg = []string{"anonymous-auth=true"}
+	}
 	if c.image != "" {
 		config.Install.AirGapped = ptr.To(true)
 	}
@@ -151,6 +154,12 @@ func (c *cluster) objects(servers, workers int32) []client.Object {
 			},
 		}},
 	}
+}
+
+// allowsAnonymous reports whether the servers run with anonymous-auth=true, as in the docker, Azure and GCP templates. The exceptions
+// cover K3s' default, which the other templates use, for a token rotation, a failed join and an in-place update.
+func (c *cluster) allowsAnonymous() bool {
+	return !c.external && c.name != "join" && c.name != "in-place-faults"
 }
 
 // machineTemplate is that of machines whose image has a version of K3s, or none.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"slices"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -22,6 +23,8 @@ type bootData struct {
 	restores   bool
 	token      string
 	agentToken string
+	// anonymousAuth is true if kube-apiserver allows anonymous requests.
+	anonymousAuth bool
 	// files are those below server/tls.
 	files map[string][]byte
 	// joinScript lists the addresses that a server tries if the endpoint fails; empty if there are none.
@@ -57,14 +60,16 @@ func parseBootstrapData(data []byte) (*bootData, error) {
 			continue
 		}
 		var config struct {
-			Init       bool   `json:"cluster-init"`
-			Token      string `json:"token"`
-			AgentToken string `json:"agent-token"`
+			Init          bool     `json:"cluster-init"`
+			Token         string   `json:"token"`
+			AgentToken    string   `json:"agent-token"`
+			APIServerArgs []string `json:"kube-apiserver-arg"`
 		}
 		if err := yaml.Unmarshal(content, &config); err != nil {
 			return nil, fmt.Errorf("reading %s: %w", file.Path, err)
 		}
 		boot.init, boot.token, boot.agentToken = config.Init, config.Token, config.AgentToken
+		boot.anonymousAuth = slices.Contains(config.APIServerArgs, anonymousAuth)
 	}
 	return boot, nil
 }

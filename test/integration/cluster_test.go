@@ -29,6 +29,9 @@ import (
 // patience is how long a step may take on a busy machine.
 const patience = 5 * time.Minute
 
+// anonymousAuth is the kube-apiserver argument that the docker, Azure and GCP templates set. Clusters have it unless a test removes it.
+const anonymousAuth = "anonymous-auth=true"
+
 // fixture is one cluster in a namespace of its own, of the same name.
 type fixture struct {
 	testing.TB
@@ -78,6 +81,7 @@ func (s *fixture) create(change ...func(*clusterv1.Cluster)) {
 	s.env.Create(s, infra, template)
 	s.env.Create(s, envtest.ControlPlane(cluster, func(cp *controlplanev1.KThreesControlPlane) {
 		cp.Name = s.name
+		cp.Spec.KThreesConfigSpec.ServerConfig.KubeAPIServerArg = []string{anonymousAuth}
 	}))
 	s.env.Create(s, cluster)
 }

@@ -94,7 +94,7 @@ func (w *workload) boot(machine string, server bool, data []byte) error {
 	if w.hosted != nil {
 		return w.hosted.joinAgent(boot.token)
 	}
-	config := fakek3s.Config{Name: machine, Token: boot.token, AgentToken: boot.agentToken, Files: boot.files}
+	config := fakek3s.Config{Name: machine, Token: boot.token, AgentToken: boot.agentToken, Files: boot.files, AnonymousAuth: boot.anonymousAuth}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch running := w.k3s.Running(); {
