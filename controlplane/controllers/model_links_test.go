@@ -118,7 +118,7 @@ func (v modelSupervisor) AcceptsToken(ctx context.Context, user, password string
 	if v.m.tokens.anonymousAuth {
 		status.Code = http.StatusForbidden
 	}
-	if !status.Rejected() {
+	if !status.Rejected() || v.m.tokens.knowsOnly401 && status.Code != http.StatusUnauthorized {
 		return false, status
 	}
 	return false, nil

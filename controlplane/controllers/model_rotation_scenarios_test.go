@@ -99,6 +99,12 @@ func (c *rotationScenario) awaitPhase(phase controlplanev1.TokenRotationPhase) {
 	c.await("phase "+string(phase), func() bool { return c.tokens.record.Phase == phase })
 }
 
+// awaitMessage waits for a part of the rotation's message, which other messages replace whenever a request fails at random.
+func (c *rotationScenario) awaitMessage(part string) {
+	c.t.Helper()
+	c.await(part, func() bool { return strings.Contains(c.controlPlane.Status.Token.Rotation.Message, part) })
+}
+
 func (c *rotationScenario) awaitReady(servers ...*modelServer) {
 	c.t.Helper()
 	c.await("K3s to start", func() bool { return !slices.ContainsFunc(servers, func(s *modelServer) bool { return !s.isReady() }) })
@@ -187,6 +193,41 @@ func TestTokenRotation_RepairsAnInterruptedReencryption(t *testing.T) {
 				require.Empty(t, c.tokens.interruptions)
 			})
 		}
+	})
+}
+
+func TestTokenRotation_DoesNotStartWhileARejectedTokenIsNotRecognized(t *testing.T) {
+	forEachTopology(t, func(t *testing.T, shape topology) {
+		c := requestRotationOf(t, shape)
+		c.tokens.anonymousAuth, c.tokens.knowsOnly401 = true, true
+		c.pause(10 * time.Minute)
+		c.awaitMessage("403 Forbidden")
+		require.Equal(t, controlplanev1.TokenRotationPending, c.controlPlane.Status.Token.Rotation.Phase)
+		require.True(t, c.tokens.stored.opensWith(c.previous.Server))
+
+		c.tokens.knowsOnly401 = false
+		c.requireRotated()
+	})
+}
+
+// v0.6.1 sent no wrong token before the re-encryption, and then failed at the 403 of the first server that had restarted.
+func TestTokenRotation_FinishesAfterAnUpgradeFromAnOperatorThatHungAtStatus403(t *testing.T) {
+	forEachTopology(t, func(t *testing.T, shape topology) {
+		c := requestRotationOf(t, shape)
+		c.awaitPhase(controlplanev1.TokenRotationReencrypting)
+		c.tokens.anonymousAuth, c.tokens.knowsOnly401 = true, true
+		c.pause(time.Hour)
+		require.Equal(t, controlplanev1.TokenRotationRestarting, c.tokens.record.Phase)
+		first := c.server(c.tokens.record.Restarting)
+		require.NotNil(t, first)
+		c.awaitMessage("403 Forbidden")
+		require.NotContains(t, c.controlPlane.Status.Token.Rotation.Message, "delete")
+
+		restarted := first.tokens.process
+		c.controller, c.tokens.knowsOnly401 = modelController{awake: true}, false
+		c.awaitPhase(controlplanev1.TokenRotationCompleted)
+		require.Same(t, restarted, first.tokens.process, "the first server was restarted again")
+		c.requireRotated()
 	})
 }
 

@@ -45,6 +45,9 @@ type modelTokens struct {
 	// anonymousAuth reports whether kube-apiserver allows anonymous requests. K3s then rejects a token with 403 instead of 401.
 	anonymousAuth bool
 
+	// knowsOnly401 reports whether the operator treats a 403 as an unknown response, as v0.6.1 does.
+	knowsOnly401 bool
+
 	// gateOff reports whether the operator runs without the feature gate.
 	gateOff bool
 

@@ -77,6 +77,8 @@ func (s *scope) rotationServers() []rotation.Server {
 		if !machine.DeletionTimestamp.IsZero() {
 			server.Leaving = len(s.Active()) > 0 || !etcd.HasHook(machine) || view.MemberOf(machine) == nil
 		}
+		dead, _ := view.IsDead(machine)
+		server.Dead = dead && !view.IsStarting(machine)
 		node := view.NodeOf(machine)
 		switch {
 		case node == nil:

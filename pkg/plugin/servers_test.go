@@ -29,6 +29,8 @@ type servers struct {
 	impostor bool
 	// starting sends requests with a token to a second server that is still starting.
 	starting bool
+	// wrongTokenStatus replaces K3s' response to a wrong token, unless it is zero.
+	wrongTokenStatus int
 
 	sentToken atomic.Bool
 }
@@ -67,8 +69,12 @@ func (s *servers) start(t *testing.T) {
 		forTokens.SetPhase(fakek3s.Listening)
 	}
 	t.Cleanup(forTLS.ServeThrough(s.listener, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if _, _, hasToken := r.BasicAuth(); hasToken {
+		if _, password, hasToken := r.BasicAuth(); hasToken {
 			s.sentToken.Store(true)
+			if s.wrongTokenStatus != 0 && password != s.token && password != s.agentToken {
+				w.WriteHeader(s.wrongTokenStatus)
+				return
+			}
 			forTokens.ServeHTTP(w, r)
 			return
 		}

@@ -124,6 +124,18 @@ var errNoEndpoint = errors.New("the Cluster has no control plane endpoint yet (s
 // verify returns nil if machines can join with the token and the CA in the Secrets, and a [*refusal.Error] if they cannot. Any other error
 // means that the check could not be completed.
 func (s *clusterScope) verify(ctx context.Context) error {
+	return s.withVerifiedTokens(ctx, func(servers *k3s.Supervisor) error {
+		// Without the embedded etcd, new servers do not join through the endpoint.
+		if s.usesEtcd() && servers.LacksEndpointName(ctx) {
+			return refusal.New(controlplanev1.EndpointNotInCertificatesReason, "%s", k3s.EndpointOf(s.cluster).MissingNameMessage())
+		}
+		return nil
+	})
+}
+
+// withVerifiedTokens calls check if the servers have the CA and accept the tokens in the Secrets. Otherwise it returns an error, as
+// described for verify.
+func (s *clusterScope) withVerifiedTokens(ctx context.Context, check func(*k3s.Supervisor) error) error {
 	key := client.ObjectKeyFromObject(s.cluster)
 	stored, err := token.Stored(ctx, s.client, key)
 	if err != nil {
@@ -147,7 +159,15 @@ func (s *clusterScope) verify(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return s.verifyTokens(ctx, serverCAs, stored)
+	servers, err := certs.NewSupervisor(s.cluster, serverCAs, nil, time.Time{})
+	if err != nil {
+		return err
+	}
+	defer servers.Close()
+	if err := s.verifyTokens(ctx, servers, stored); err != nil {
+		return err
+	}
+	return check(servers)
 }
 
 // verifyNotRotating returns a [*refusal.Error] while a token rotation keeps machines from joining. Each server then accepts either
@@ -186,7 +206,7 @@ func (s *clusterScope) verifyCA(ctx context.Context, bundle []byte) error {
 	endpoint := k3s.EndpointOf(s.cluster)
 	served, err := k3s.FetchCACerts(ctx, endpoint)
 	if err != nil {
-		return unreachable(endpoint, err)
+		return checkFailed(endpoint, err)
 	}
 	wanted, err := k3s.CAHash(bundle)
 	if err != nil {
@@ -201,31 +221,24 @@ func (s *clusterScope) verifyCA(ctx context.Context, bundle []byte) error {
 	return nil
 }
 
-// verifyTokens checks that the servers accept the server token and the agent token, and that their certificates include the endpoint.
-func (s *clusterScope) verifyTokens(ctx context.Context, serverCAs []byte, stored *token.Token) error {
-	endpoint := k3s.EndpointOf(s.cluster)
-	servers, err := certs.NewSupervisor(s.cluster, serverCAs, nil, time.Time{})
-	if err != nil {
-		return err
-	}
-	defer servers.Close()
+// verifyTokens checks that the servers accept the server token and the agent token.
+func (s *clusterScope) verifyTokens(ctx context.Context, servers *k3s.Supervisor, stored *token.Token) error {
 	for _, user := range token.Users {
 		accepted, err := servers.AcceptsToken(ctx, user, stored.Of(user))
 		if err != nil {
-			return unreachable(endpoint, err)
+			return checkFailed(k3s.EndpointOf(s.cluster), err)
 		}
 		if !accepted {
 			return token.Refusal(s.cluster, user)
 		}
 	}
-	// Check that the servers' certificates include the endpoint. Skip this without the embedded etcd, because new servers then
-	// do not join through the endpoint.
-	if s.usesEtcd() && servers.LacksEndpointName(ctx) {
-		return refusal.New(controlplanev1.EndpointNotInCertificatesReason, "%s", endpoint.MissingNameMessage())
-	}
 	return nil
 }
 
-func unreachable(endpoint k3s.Endpoint, err error) error {
+// checkFailed explains an error of a request to the servers.
+func checkFailed(endpoint k3s.Endpoint, err error) error {
+	if _, responded := errors.AsType[*k3s.StatusError](err); responded {
+		return fmt.Errorf("the server at %s sent an unexpected response. If it is starting, try again later. Otherwise check its K3s log: %w", endpoint, err)
+	}
 	return fmt.Errorf("no server responded at %s. Check that the control plane endpoint is reachable from this computer and that K3s is running: %w", endpoint, err)
 }

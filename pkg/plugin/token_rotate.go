@@ -78,9 +78,10 @@ func (c *command) previewRotation(ctx context.Context, s *clusterScope) error {
 	if err != nil {
 		return err
 	}
-	// Only a dry run checks the feature gate. A real request gets the operator's own answer, which is more reliable.
+	// Only a dry run checks the feature gate and the servers. A real request gets the operator's own answer, which is more reliable.
 	if !plan.InProgress {
 		s.checkRotationGate(ctx, plan)
+		s.checkTokenResponses(ctx, plan)
 	}
 	if err := c.print(plan); err != nil {
 		return err

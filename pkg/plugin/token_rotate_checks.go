@@ -18,6 +18,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/tokenprobe"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -155,6 +158,25 @@ func (s *clusterScope) checkRotationGate(ctx context.Context, p *rotationPlan) {
 	case !slices.ContainsFunc(deployments.Items, enablesTokenRotation):
 		p.Obstacles = append(p.Obstacles, fmt.Sprintf("The feature gate TokenRotation is disabled. Set TokenRotation=true in the --feature-gates argument of Deployment %s, "+
 			"and set EXP_K3S_TOKEN_ROTATION=true for future clusterctl upgrades", client.ObjectKeyFromObject(&deployments.Items[0])))
+	}
+}
+
+// checkTokenResponses adds an obstacle unless the server at the endpoint accepts the current tokens and rejects wrong ones. It adds a
+// warning if that cannot be checked from this computer. It sends no request if the plan already has an obstacle.
+func (s *clusterScope) checkTokenResponses(ctx context.Context, p *rotationPlan) {
+	if len(p.Obstacles) > 0 {
+		return
+	}
+	err := s.withVerifiedTokens(ctx, func(servers *k3s.Supervisor) error { return tokenprobe.CheckRejection(ctx, servers) })
+	switch refused := refusal.In(err); {
+	case err == nil:
+	case refused != nil && refused.Reason == controlplanev1.TokenDriftedReason:
+		p.Obstacles = append(p.Obstacles, refused.Message)
+	case tokenprobe.IsUnrecognized(err):
+		p.Obstacles = append(p.Obstacles, fmt.Sprintf("The servers do not respond to a token check as K3s does, so the rotation could not determine "+
+			"which tokens they accept: %v. Check their K3s log and the authentication settings of kube-apiserver", err))
+	default:
+		p.Warnings = append(p.Warnings, "The servers' responses to tokens were not checked: "+err.Error())
 	}
 }
 

@@ -115,6 +115,31 @@ func TestTokenRotate_ReportsObstaclesAndRequestsNothing(t *testing.T) {
 	}
 }
 
+func TestTokenRotateDryRun_ChecksThatAcceptedAndRejectedTokensAreRecognized(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		change            func(*servers)
+		obstacle, warning string
+	}{
+		"anonymous authentication":    {change: func(*servers) {}},
+		"no anonymous authentication": {change: func(s *servers) { s.anonymousAuth = false }},
+		"an unknown status":           {change: func(s *servers) { s.wrongTokenStatus = 404 }, obstacle: "returned 404"},
+		"every token is accepted":     {change: func(s *servers) { s.wrongTokenStatus = 200 }, obstacle: "equals the response to a valid token"},
+		"the token is rejected":       {change: func(s *servers) { s.token = "another-one" }, obstacle: "reject the server token"},
+		"a server is starting":        {change: func(s *servers) { s.starting = true }, warning: "returned 503"},
+		"the endpoint is unreachable": {change: func(s *servers) { _ = s.listener.Close() }, warning: "no server responded"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			plan, r := runJSON[rotationPlan](t, newRotatableFixtureWith(t, tc.change), "token", "rotate", "c", "--dry-run")
+			obstacles, warnings := strings.Join(plan.Obstacles, "\n"), strings.Join(plan.Warnings, "\n")
+			assert.Equal(t, tc.obstacle == "", r.code == 0, r.out)
+			assert.Contains(t, obstacles, tc.obstacle)
+			assert.Equal(t, tc.warning != "", strings.Contains(warnings, "responses to tokens were not checked"), warnings)
+			assert.Contains(t, warnings, tc.warning)
+		})
+	}
+}
+
 func TestTokenRotateDryRun_WarnsAboutWhatItCannotCheck(t *testing.T) {
 	t.Parallel()
 	f := newRotatableFixture(t)

@@ -24,8 +24,15 @@ func ago(d time.Duration) metav1.Time {
 // newRotatableFixture returns a cluster whose tokens are 40 days old.
 func newRotatableFixture(t *testing.T) *fixture {
 	t.Helper()
-	f := newFixture(t)
-	f.createSecrets(t)
+	return newRotatableFixtureWith(t, func(*servers) {})
+}
+
+// newRotatableFixtureWith is newRotatableFixture with a change to the servers before they start.
+func newRotatableFixtureWith(t *testing.T, change func(*servers)) *fixture {
+	t.Helper()
+	f, s := newServersFixture(t)
+	change(s)
+	s.start(t)
 	f.changeTokenStatus(t, func(s *controlplanev1.TokenStatus) { s.CreatedAt = ago(40 * 24 * time.Hour) })
 	return f
 }

@@ -116,6 +116,10 @@ func TestVerify_ChecksTheTokenAgainstTheServers(t *testing.T) {
 			},
 			code: 2, says: "no control plane endpoint yet",
 		},
+		"an unknown response": {
+			change: func(_ *testing.T, _ *fixture, s *servers) { s.token, s.wrongTokenStatus = "another-one", 404 },
+			code:   2, says: "sent an unexpected response", sent: true,
+		},
 		"a server that starts": {
 			change: func(_ *testing.T, _ *fixture, s *servers) { s.starting = true },
 			code:   2, says: "returned 503", sent: true,

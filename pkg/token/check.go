@@ -7,6 +7,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -27,10 +28,15 @@ type CheckFunc func(ctx context.Context, user, token string) (accepted bool, err
 type Checks = clustersecret.Memory[string, struct{}]
 
 // check verifies the server token and the agent token with the servers, and caches a success. It returns reason TokenDrifted if
-// the servers reject a token, and TokenUnverified if no server is reachable.
+// the servers reject a token, and TokenUnverified if the result is unknown.
 func (r *reconciler) check(ctx context.Context, token *Token) *refusal.Error {
 	for _, user := range Users {
 		accepted, err := r.CheckToken(ctx, user, token.Of(user))
+		if tokenprobe.IsUnrecognized(err) {
+			return refusal.New(controlplanev1.TokenUnverifiedReason,
+				"The %s token in Secret %s could not be verified, because a server's response shows neither an accepted nor a rejected token: %v. "+
+					"New Machines cannot join until it is verified. Check the servers' K3s log", tokenKind(user), r.name(), err).RetryIn(retryInterval)
+		}
 		if err != nil {
 			return refusal.New(controlplanev1.TokenUnverifiedReason,
 				"Waiting for a reachable server to verify the %s token in Secret %s. New Machines cannot join until then. "+

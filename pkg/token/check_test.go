@@ -12,6 +12,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -97,6 +98,17 @@ func TestReconcile_VerifiesAChangedAgentToken(t *testing.T) {
 			require.ErrorContains(t, err, tc.says)
 		})
 	}
+}
+
+func TestReconcile_ReportsAnUnrecognizedResponseToATokenCheck(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	f.Initialized = true
+	f.create(t, map[string]string{"value": newToken})
+	f.CheckToken = func(context.Context, string, string) (bool, error) { return false, &k3s.StatusError{Code: 404} }
+	_, err := f.reconcile()
+	f.requireReason(t, err, controlplanev1.TokenUnverifiedReason)
+	require.ErrorContains(t, err, "404 Not Found")
 }
 
 func TestReconcile_WithholdsARejectedToken(t *testing.T) {

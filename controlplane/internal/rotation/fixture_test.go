@@ -131,3 +131,7 @@ func stepNames(steps []Step) []string {
 	}
 	return names
 }
+
+func dead(names string) change {
+	return onServers(names, func(s *Server) { s.Err, s.Dead, s.UsesPrevious, s.UsesNext = errDown, true, false, false })
+}

@@ -24,8 +24,10 @@ const (
 	maxFailureDelay = time.Hour
 )
 
+// planStaging ends at the point of no return. In the reconcile that passes it, each server has accepted the recorded tokens and
+// rejected wrong ones, so the later phases can recognize both results.
 func (p *planner) planStaging() {
-	if p.waitForServers() || !p.stage() || p.waitFor(p.Unknown, p.Joining) {
+	if p.waitForServers() || !p.stage() || p.waitFor(p.Unknown, p.Joining) || p.waitForPreviousToken() {
 		return
 	}
 	p.enter(reencrypting, "")
@@ -85,7 +87,7 @@ func (p *planner) planRestarting() {
 func (p *planner) planRestart(server Server) {
 	step, awaited := taskStep(server, tokentask.Restart(p.id("restart"), p.pair(p.next))), "Machine "+server.Name+" to restart K3s"
 	switch result := p.Results[step.ID]; {
-	case server.Err != nil && p.Now.Sub(p.Record.Since.Time) < maxErrorDelay:
+	case server.Err != nil && !server.Unrecognized && p.Now.Sub(p.Record.Since.Time) < maxErrorDelay:
 		p.wait("Waiting for %s", awaited)
 	case p.waitForServers():
 	case result.State == nodetask.Failed:
@@ -127,7 +129,7 @@ func (p *planner) planCleaningUp() {
 			p.fail(server, result)
 			return
 		case result.State != nodetask.Succeeded && server.Err != nil:
-			done = !p.wait("Waiting for K3s on Machine %s to be ready: %v", server.Name, server.Err)
+			done = !p.waitForServer(server)
 		default:
 			done = p.await(step, "Machine "+server.Name+" to remove the previous tokens") && done
 		}
@@ -159,7 +161,7 @@ func (p *planner) planCanceling() {
 				p.Record.Failures++
 				p.enter(reencrypting, "")
 				return
-			case server.Err == nil && result.Err == nil && result.State != nodetask.Succeeded && result.State != nodetask.Failed:
+			case (server.Err == nil || server.Unrecognized) && result.Err == nil && result.State != nodetask.Succeeded && result.State != nodetask.Failed:
 				p.plan.Steps = []Step{step}
 				return
 			}

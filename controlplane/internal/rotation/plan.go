@@ -334,18 +334,27 @@ func (p *planner) waitForNewServer() bool {
 func (p *planner) waitForServers() bool {
 	servers := p.participants()
 	if i := slices.IndexFunc(servers, func(s Server) bool { return s.Err != nil }); i >= 0 {
-		advice := ""
-		if p.Record.in(reencrypting, restarting, committing) {
-			advice = ". If the server cannot be repaired, delete its Machine"
-		}
-		return p.wait("Waiting for K3s on Machine %s to be ready: %v%s", servers[i].Name, servers[i].Err, advice)
+		return p.waitForServer(servers[i])
 	}
 	return len(servers) == 0 && p.wait("Waiting for a server")
 }
 
-// waitForPreviousToken waits until every server accepts the tokens in the Secret, which a half-done manual rotation prevents.
+// waitForServer waits for a server that has an error. It returns true.
+func (p *planner) waitForServer(server Server) bool {
+	switch {
+	case server.Unrecognized:
+		return p.wait("Waiting for Machine %s to respond to a token check as K3s does: %v. The server is running, and the rotation cannot "+
+			"determine which tokens it accepts. Check its K3s log and the authentication settings of kube-apiserver", server.Name, server.Err)
+	case server.Dead && p.Record.in(reencrypting, restarting, committing):
+		return p.wait("Waiting for K3s on Machine %s to be ready: %v. If the server cannot be repaired, delete its Machine", server.Name, server.Err)
+	}
+	return p.wait("Waiting for K3s on Machine %s to be ready: %v", server.Name, server.Err)
+}
+
+// waitForPreviousToken waits until every server accepts the tokens in the Secret, which a half-done manual rotation prevents. A
+// server may also have the next tokens, if the record comes from a backup.
 func (p *planner) waitForPreviousToken() bool {
-	i := slices.IndexFunc(p.participants(), func(s Server) bool { return !s.UsesPrevious })
+	i := slices.IndexFunc(p.participants(), func(s Server) bool { return !s.UsesPrevious && !(p.Record.Active() && s.UsesNext) })
 	return i >= 0 && p.wait("Waiting for Machine %s to accept the tokens in Secret %s. Correct the tokens in its K3s configuration, and restart K3s",
 		p.participants()[i].Name, token.SecretName(p.Cluster))
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -35,12 +36,19 @@ type Server struct {
 	// Err says why the server is not ready, or is nil. The caller sets it from the Node, and [Observe] from the server itself.
 	Err error
 
+	// Dead is true if the server's Node shows that it has been down for longer than a restart takes. Only then may a message advise
+	// deleting its Machine.
+	Dead bool
+
+	// Unrecognized is true if Err is a response to a token check that shows neither an accepted nor a rejected token.
+	Unrecognized bool
+
 	// UsesPrevious is true if the server accepts the previous tokens. UsesNext is true if it accepts only the new ones.
 	UsesPrevious, UsesNext bool
 }
 
 // Observe checks with each server whether it is ready, and which tokens it accepts. A Node's conditions are not enough, because
-// they stay unchanged for most of a restart.
+// they stay unchanged for most of a restart. Until the datastore is changed, each server must also reject a wrong token.
 func Observe(ctx context.Context, cluster workload.Cluster, servers []Server, record Record, secrets *Secrets) {
 	previous, next := secrets.Current, (*token.Token)(nil)
 	if record.Active() {
@@ -53,7 +61,14 @@ func Observe(ctx context.Context, cluster workload.Cluster, servers []Server, re
 			if server.Err = err; err == nil {
 				group.Go(func() {
 					defer client.Close()
-					server.Err = server.observe(ctx, client, previous, next)
+					if server.Err = client.Ready(ctx); server.Err != nil {
+						return
+					}
+					server.Err = server.checkTokens(ctx, client, previous, next)
+					if server.Err == nil && (!record.Active() || record.Phase == staging) {
+						server.Err = tokenprobe.CheckRejection(ctx, client)
+					}
+					server.Unrecognized = tokenprobe.IsUnrecognized(server.Err)
 				})
 			}
 		}
@@ -61,10 +76,7 @@ func Observe(ctx context.Context, cluster workload.Cluster, servers []Server, re
 	group.Wait()
 }
 
-func (s *Server) observe(ctx context.Context, client workload.Server, previous, next *token.Token) error {
-	if err := client.Ready(ctx); err != nil {
-		return err
-	}
+func (s *Server) checkTokens(ctx context.Context, client workload.Server, previous, next *token.Token) error {
 	usesPrevious, usesNext := previous != nil, next != nil
 	for _, user := range token.Users {
 		if previous != nil {

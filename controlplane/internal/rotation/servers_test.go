@@ -6,9 +6,11 @@ import (
 	"net/http"
 	"net/netip"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -20,6 +22,9 @@ type scriptedCluster struct {
 
 	// accepts is the token that every server accepts.
 	accepts *token.Token
+
+	// rejection replaces the result for a wrong token, unless it is nil.
+	rejection func(user string) (bool, error)
 
 	// responses are the results of the next token rotations, and requests logs those rotations. Further rotations succeed.
 	responses []error
@@ -41,6 +46,9 @@ func (scriptedServer) Ready(context.Context) error { return nil }
 func (scriptedServer) Close()                      {}
 
 func (s scriptedServer) AcceptsToken(_ context.Context, user, password string) (bool, error) {
+	if s.rejection != nil && s.accepts.Of(user) != password {
+		return s.rejection(user)
+	}
 	return s.accepts.Of(user) == password, nil
 }
 
@@ -67,6 +75,39 @@ func TestObserve_RequiresBothNewTokens(t *testing.T) {
 		in, servers := inputIn(restarting), []Server{{}, {Err: errDown}}
 		Observe(t.Context(), &scriptedCluster{accepts: tc.accepts}, servers, in.Record, in.Secrets)
 		assert.Equal(t, []Server{{UsesPrevious: tc.usesPrevious, UsesNext: tc.usesNext}, {Err: errDown}}, servers, name)
+	}
+}
+
+// decideWith observes the servers of a cluster, and returns the resulting plan.
+func decideWith(t *testing.T, cluster *scriptedCluster, in Input) Plan {
+	t.Helper()
+	Observe(t.Context(), cluster, in.Servers, in.Record, in.Secrets)
+	return Decide(in)
+}
+
+func TestDecide_ChangesTheDatastoreOnlyIfARejectedTokenIsRecognized(t *testing.T) {
+	for name, rejection := range map[string]func(string) (bool, error){
+		"an unknown status":              func(string) (bool, error) { return false, &k3s.StatusError{Code: http.StatusNotFound} },
+		"every server token is accepted": func(user string) (bool, error) { return user == k3s.ServerUser, nil },
+		"every agent token is accepted":  func(user string) (bool, error) { return user == k3s.NodeUser, nil },
+	} {
+		for _, phase := range []controlplanev1.TokenRotationPhase{pending, staging} {
+			plan := decideWith(t, &scriptedCluster{accepts: previous, rejection: rejection}, inputIn(phase, staged))
+			assert.Nil(t, plan.Record, "%s in phase %s", name, phase)
+			assert.Contains(t, plan.Wait, "Machine a to respond to a token check", "%s in phase %s", name, phase)
+			assert.NotNil(t, decideWith(t, &scriptedCluster{accepts: previous}, inputIn(phase, staged)).Record, phase)
+		}
+	}
+}
+
+func TestDecide_AdvisesNoDeletionOfAServerThatMayBeHealthy(t *testing.T) {
+	for _, err := range []error{errDown, &k3s.StatusError{Code: http.StatusNotFound}, &k3s.StatusError{Code: http.StatusServiceUnavailable}} {
+		for _, phase := range []controlplanev1.TokenRotationPhase{reencrypting, restarting, committing, cleaningUp} {
+			cluster := &scriptedCluster{accepts: next, rejection: func(string) (bool, error) { return false, err }}
+			plan := decideWith(t, cluster, inputIn(phase, after(time.Hour)))
+			assert.Contains(t, plan.Wait, err.Error(), phase)
+			assert.NotRegexp(t, "(?i)delete|restart", plan.Wait, phase)
+		}
 	}
 }
 

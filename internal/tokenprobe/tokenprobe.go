@@ -1,0 +1,43 @@
+// Package tokenprobe verifies that a rejected token can be recognized in a server's responses. A token rotation depends on that only
+// after its point of no return, when it confirms that each server rejects the previous tokens.
+package tokenprobe
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net/http"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+)
+
+// ErrAccepted means that a server appeared to accept a random token.
+var ErrAccepted = errors.New("the response to a wrong token equals the response to a valid token")
+
+// Server checks tokens, as [k3s.Supervisor.AcceptsToken] does.
+type Server interface {
+	AcceptsToken(ctx context.Context, user, token string) (bool, error)
+}
+
+// CheckRejection returns nil if the server rejects a random server token and a random agent token. K3s logs each as an error.
+func CheckRejection(ctx context.Context, server Server) error {
+	for _, user := range []string{k3s.ServerUser, k3s.NodeUser} {
+		switch accepted, err := server.AcceptsToken(ctx, user, rand.Text()); {
+		case err != nil:
+			return fmt.Errorf("checking a wrong token: %w", err)
+		case accepted:
+			return ErrAccepted
+		}
+	}
+	return nil
+}
+
+// IsUnrecognized reports whether an error of a token check is a response that shows neither an accepted nor a rejected token. A
+// connection error is not, and neither is a status that K3s sends while it is starting or overloaded.
+func IsUnrecognized(err error) bool {
+	if status, ok := errors.AsType[*k3s.StatusError](err); ok {
+		return status.Code != http.StatusServiceUnavailable && status.Code != http.StatusTooManyRequests
+	}
+	return errors.Is(err, ErrAccepted)
+}
