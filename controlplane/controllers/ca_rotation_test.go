@@ -66,7 +66,10 @@ func TestDecide_RotatesTheCAsStepByStep(t *testing.T) {
 	assert.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Machines m0, m1, m2")
 
 	replaceServers(s)
-	s.workload.PreviousCAs = true
+	s.workload.CAsErr = errNoConnection
+	assert.Contains(t, s.credentialsReport().CertificatesCondition().Message, "Waiting for a reachable server", "an error is no reason for a restart")
+
+	s.workload.PreviousCAs, s.workload.CAsErr = true, nil
 	p = decide(s)
 	assert.Empty(t, s.outdated())
 	assert.Nil(t, p.record, "the rotation is incomplete while a new server serves the previous CAs")

@@ -149,6 +149,7 @@ func TestDecide_HoldsDeletingServerUntilItsMemberIsRemoved(t *testing.T) {
 		{name: "another server's health is unknown because its Node was deleted", servers: 3, change: func(s *scope) {
 			s.Machines["m2"].Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf("m2")
 			delete(s.workload.Nodes, "m2")
+			s.Machines["m2"].Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineNodeReadyCondition, Reason: clusterv1.MachineNodeDeletedReason}}
 		}, waits: "Restart K3s on Machine m2"},
 		{name: "quorum would be lost", servers: 3, change: func(s *scope) {
 			setNode(s, "m0", corev1.NodeReady, corev1.ConditionUnknown)

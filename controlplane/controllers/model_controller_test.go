@@ -99,6 +99,7 @@ func (m *model) reconcile(ctx context.Context, r *Reconciler) {
 	c.reportsLostData = dataKept(s) != nil
 	m.noteEmptyCluster(s)
 	m.checkNoEtcdWork(&c.plan)
+	m.checkAdvice()
 
 	desired := s.desired()
 	for _, server := range m.servers {

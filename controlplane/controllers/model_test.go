@@ -3,6 +3,7 @@ package controllers
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -35,6 +36,8 @@ const (
 	secondCluster = "a second cluster is initialized"
 	neverSettles  = "the cluster does not converge to the spec"
 
+	bootDisturbed = "a message advises restarting or deleting a healthy server that is booting"
+
 	restoreRepeated = "the control plane acts again on a restore request that has ended"
 
 	dataDeleted       = "a server with the data is deleted while an empty cluster is reachable"
@@ -65,6 +68,7 @@ const (
 	placedAmongUnevenDomains      situation = "a server is placed while the failure domains are uneven"
 	removedAmongUnevenDomains     situation = "a healthy server is removed while the failure domains are uneven"
 	replacedAfterRestore          situation = "the control plane object is replaced after a completed restore"
+	voterWithoutNode              situation = "a change waits while a booting server votes but has no Node"
 	revertedAfterRestore          situation = "annotations from before a restore completed are applied again"
 )
 
@@ -76,7 +80,7 @@ var situations = []situation{
 	rotationCompleted, rotationRetried, snapshotWithPreviousCAs,
 	datastoreServerDeleted, datastoreOutlivedServers,
 	placedAmongUnevenDomains, removedAmongUnevenDomains,
-	replacedAfterRestore, revertedAfterRestore,
+	replacedAfterRestore, revertedAfterRestore, voterWithoutNode,
 }
 
 // TestDecide_KeepsSimulatedClustersAlive injects random faults into simulated clusters; [parseSeeds] lists the environment
@@ -290,6 +294,25 @@ func (m *model) checkRemoval(removed *modelServer) {
 	}
 	if m.isKnownHealthy(removed) && healthy <= voters/2 {
 		m.fail(quorumLost)
+	}
+}
+
+// disruptiveAdvice matches advice to restart or delete a server.
+var disruptiveAdvice = regexp.MustCompile(`Restart K3s on|delete (its|that) Machine`)
+
+// checkAdvice checks the messages of the last plan while a healthy server boots.
+func (m *model) checkAdvice() {
+	for _, s := range m.servers {
+		if !s.isActive() || s.machine.Status.NodeRef.IsDefined() || s.defect != "" || !m.runs(s) || m.now.Sub(s.bootsAt) > noticedAfter {
+			continue
+		}
+		for _, message := range m.controller.waitsFor() {
+			m.noteIf(s.membership == voter, voterWithoutNode)
+			if strings.Contains(message, s.name) && disruptiveAdvice.MatchString(message) {
+				m.logf("the control plane reports: %s", message)
+				m.fail(bootDisturbed)
+			}
+		}
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -200,7 +199,7 @@ func planRestoredServer(s *scope, p *plan) {
 		// The operator never deletes this Machine on a timeout, because its server may be serving clients even though the
 		// operator cannot reach it. The user has to decide.
 		p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "%s", notInitializedMessage(s)))
-		if s.now.Sub(record.Time.Time) > etcd.JoinTimeout {
+		if s.isOverdue(server, record.Time.Time) && !s.refusedByServer() {
 			p.waitFor(restoreSnapshot,
 				refusal.New(serverOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),
 				refusal.New(previousServersReason, "The restored server will not start while a different server responds at %s. "+

@@ -2,6 +2,9 @@ package controllers
 
 import (
 	"cmp"
+	"errors"
+	"net/http"
+	"time"
 
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -12,6 +15,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -118,12 +122,25 @@ func planReplacementOfHeldServers(s *scope, p *plan) {
 		p.planCreate(s, scaleUp, machines.Creation{}, mayReplaceHeldServers...)
 	default:
 		p.waitFor(removeMember, refusal.New(serverNotReadyReason, "Waiting for Machine %s to join etcd and become reachable at the endpoint", replacement.Name))
-		if s.now.Sub(replacement.CreationTimestamp.Time) > etcd.JoinTimeout {
+		if s.isOverdue(replacement, replacement.CreationTimestamp.Time) && !s.refusedByServer() {
 			// Do not delete the new server automatically, because it may already be an etcd voter.
 			p.waitFor(removeMember, refusal.New(serverOverdueReason, "If Machine %s cannot join etcd, correct the cause and delete that Machine. "+
 				`The operator then creates a new Machine. Possible causes are listed under "Delete all servers" in docs/deletion.md`, replacement.Name))
 		}
 	}
+}
+
+// isOverdue reports whether a server that was requested at the given time has had enough time to start. Provisioning can take most of
+// that time, so the boot has its own limit.
+func (s *scope) isOverdue(machine *clusterv1.Machine, requested time.Time) bool {
+	return s.now.Sub(requested) > etcd.JoinTimeout && s.now.Sub(s.BootStart(machine)) > etcd.BootTimeout
+}
+
+// refusedByServer reports whether a running server refused the last request. That does not show that any server is down. A status
+// from 500 on is not a refusal: K3s sends it while it starts or has no quorum.
+func (s *scope) refusedByServer() bool {
+	status, ok := errors.AsType[*k3s.StatusError](s.workload.MembersErr)
+	return ok && status.Code < http.StatusInternalServerError
 }
 
 // explainHeldServers tells the user why deleted Machines are kept running while the cluster is unreachable. The messages must not
@@ -135,7 +152,7 @@ func explainHeldServers(s *scope, p *plan) {
 	}
 	p.waitFor(removeMember, refusal.New(heldServerReason, "Keeping %s running. The cluster is unreachable, but a deleted server "+
 		"may hold the cluster's data. Do not remove the pre-terminate hook or the finalizer", text.Machines(held)))
-	if others := s.Active().Filter(s.hasJoined); len(others) > 0 && !s.inGracePeriod() {
+	if others := s.Active().Filter(s.hasJoined); len(others) > 0 && !s.inGracePeriod() && !s.refusedByServer() {
 		p.waitFor(removeMember, refusal.New(serverDownReason, "Check %s and start any server that is down. If it cannot be repaired, delete "+
 			"its Machine: the operator will keep that server running while it creates a replacement", text.Machines(others)))
 	}

@@ -216,6 +216,9 @@ func (e *bootingError) Error() string {
 	return bootingMessage(e.state)
 }
 
+// Unwrap returns the error of the last probe.
+func (e *bootingError) Unwrap() error { return e.cause }
+
 func bootingMessage(state initialization.State) string {
 	if state.Phase == initialization.Restoring {
 		return fmt.Sprintf("Waiting for Machine %s to restore the cluster from the snapshot", state.Machine)

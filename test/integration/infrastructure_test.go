@@ -148,7 +148,7 @@ func (p *infrastructure) boot(ctx context.Context, servers *workload, machine *c
 	if err := p.client.Get(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: *machine.Spec.Bootstrap.DataSecretName}, secret); err != nil {
 		return err
 	}
-	if err := servers.boot(machine.Name, util.IsControlPlaneMachine(machine), secret.Data["value"]); err != nil {
+	if err := servers.boot(machine.Name, util.IsControlPlaneMachine(machine), secret.Data["value"]); err != nil || servers.withoutNodes.Load() {
 		return err
 	}
 	return registerNode(ctx, servers, machine)

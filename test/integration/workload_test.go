@@ -31,6 +31,8 @@ type workload struct {
 	balancer balancer
 	// withoutProviderIDs makes new Nodes register without a provider ID.
 	withoutProviderIDs atomic.Bool
+	// withoutNodes keeps new machines from registering their Nodes. A server then is an etcd voter without a Node, as while K3s boots.
+	withoutNodes atomic.Bool
 	// hosted is the endpoint if the servers are Pods. No server then runs in k3s.
 	hosted *serviceEndpoint
 

@@ -40,6 +40,9 @@ type Report struct {
 	// WithPreviousCAs lists the Machines that still use the old CAs during a CA rotation, such as "Machines a, b". It is empty if
 	// there are none.
 	WithPreviousCAs string
+
+	// ServesPreviousCAs is true if the server at the endpoint was seen to use the old CAs.
+	ServesPreviousCAs bool
 }
 
 // Conditions returns the TokenAvailable, CertificatesAvailable and CertificatesIsolated conditions.
@@ -114,8 +117,10 @@ func (r *Report) rotationProgress() string {
 		return "Uploading the new CAs to K3s"
 	case r.WithPreviousCAs != "":
 		return "Replacing the servers that use the previous CAs: " + r.WithPreviousCAs
-	case len(r.Record.FormerCAs) > 0:
+	case len(r.Record.FormerCAs) > 0 && r.ServesPreviousCAs:
 		return "A server behind the endpoint still uses the previous CAs. Restart K3s on that server to load the new ones"
+	case len(r.Record.FormerCAs) > 0:
+		return "Waiting for a reachable server to confirm that it uses the new CAs"
 	}
 	return ""
 }

@@ -88,6 +88,14 @@ func withoutHook(server string) change    { return func(v *View) { RemoveHook(v.
 func withoutMachine(server string) change { return func(v *View) { delete(v.Machines, server) } }
 func withoutNode(server string) change    { return func(v *View) { delete(v.Nodes, server) } }
 
+// nodeDeleted deletes a server's Node, and lets Cluster API report that.
+func nodeDeleted(server string) change {
+	return func(v *View) {
+		delete(v.Nodes, server)
+		v.Machines[server].Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineNodeReadyCondition, Reason: clusterv1.MachineNodeDeletedReason}}
+	}
+}
+
 func withoutMember(server string) change {
 	return func(v *View) {
 		v.Members = slices.DeleteFunc(v.Members, func(m k3s.Member) bool { return m.Name == memberName(server) })

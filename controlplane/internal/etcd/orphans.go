@@ -8,8 +8,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -124,10 +126,16 @@ func (v *View) Problems() []string {
 		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue && !v.IsStarting(machine) {
 			problems = append(problems, "Machine "+machine.Name+": "+message)
 		}
-		if v.MemberOf(machine) != nil {
-			advice = "Restore the Machine from a backup to keep this server. To remove the server instead, delete its Node, " +
-				"wait for K3s to remove its etcd member, and then shut down the server"
-		}
+	}
+	switch unmatched := v.Machines.Filter(v.mayHaveJoined); {
+	case len(v.Machines.Filter(func(m *clusterv1.Machine) bool { return v.MemberOf(m) != nil })) == 0:
+	case len(unmatched) > 0:
+		// A booting server votes before it has a Node, and some providers report its address only later.
+		advice = "It may belong to " + text.Machines(unmatched) + ", for which no Node and no member is known yet. If this persists, " +
+			"compare the addresses and provider IDs of the Machines and the Nodes"
+	default:
+		advice = "Restore the Machine from a backup to keep this server. To remove the server instead, delete its Node, " +
+			"wait for K3s to remove its etcd member, and then shut down the server"
 	}
 	for _, orphan := range v.Orphans() {
 		problems = append(problems, orphan+" has no Machine. "+advice)

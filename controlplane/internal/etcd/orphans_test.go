@@ -48,3 +48,10 @@ func TestMatchesMachines_NeedsTheMemberListOnlyWithEmbeddedEtcd(t *testing.T) {
 		"an external datastore":      {view: newView(2, externalDatastore, withoutMachine("m1"))},
 	})
 }
+
+func TestProblems_AdviseNoRemovalOfAMemberThatMayBelongToABootingServer(t *testing.T) {
+	problems := strings.Join(newView(2, unidentified("m1")).Problems(), "\n")
+	assert.Contains(t, problems, memberName("m1")+" has no Machine. It may belong to Machine m1")
+	assert.NotContains(t, problems, "delete")
+	assert.Contains(t, strings.Join(newView(2, withoutMachine("m1")).Problems(), "\n"), "delete its Node")
+}

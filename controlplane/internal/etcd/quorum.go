@@ -6,6 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/text"
@@ -119,17 +120,26 @@ func (v *View) CanRestart(machine *clusterv1.Machine) *refusal.Error {
 		machine.Name, healthy, voters, quorum(voters), v.missingNodesAdvice(machine))
 }
 
-// missingNodesAdvice explains how to restore Nodes that were deleted while their servers kept running. A voter without a Node
-// does not count as healthy, because its health is read from the Node.
+// missingNodesAdvice explains the voters that have no Node. They do not count as healthy, because their health is read from the Node.
+//
+// A restart is advised only if Cluster API reports that the Node was deleted. A booting server votes before it registers its Node,
+// and that Node is not listed as a server's until K3s has labeled it.
 func (v *View) missingNodesAdvice(except *clusterv1.Machine) string {
 	missing := v.Machines.Filter(func(machine *clusterv1.Machine) bool {
 		member := v.MemberOf(machine)
-		return machine != except && v.NodeOf(machine) == nil && member != nil && !member.IsLearner
+		return machine != except && v.NodesErr == nil && v.NodeOf(machine) == nil && member != nil && !member.IsLearner
 	})
-	if len(missing) == 0 {
-		return ""
+	deleted := missing.Filter(func(machine *clusterv1.Machine) bool {
+		return conditions.GetReason(machine, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeDeletedReason
+	})
+	advice := ""
+	if booting := missing.Difference(deleted); len(booting) > 0 {
+		advice = ". Waiting for " + text.Machines(booting) + " to register a Node"
 	}
-	return ". Restart K3s on " + text.Machines(missing) + " to register the missing Node again"
+	if len(deleted) > 0 {
+		advice += ". Restart K3s on " + text.Machines(deleted) + " to register the deleted Node again"
+	}
+	return advice
 }
 
 // CanRemoveOrphan returns an error if removing an etcd voter that has no Machine would leave too few healthy voters for a quorum.

@@ -1,7 +1,12 @@
 package etcd
 
 import (
+	"errors"
 	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -15,7 +20,7 @@ func TestCanRemove_RequiresAQuorumOfTheRemainingVoters(t *testing.T) {
 		"the unhealthy one of three":         {view: newView(3, down("m0"))},
 		"one other of three is down":         {newView(3, down("m1")), QuorumReason, "1 healthy voters of 2"},
 		"one other of three is silent":       {newView(3, silent("m1")), QuorumReason, "1 healthy voters of 2"},
-		"one other of three has no Node":     {newView(3, withoutNode("m1")), QuorumReason, "Restart K3s on Machine m1"},
+		"one other of three has no Node":     {newView(3, nodeDeleted("m1")), QuorumReason, "Restart K3s on Machine m1"},
 		"one other of four is down":          {view: newView(4, down("m1"))},
 		"two others of five are down":        {newView(5, down("m1"), down("m2")), QuorumReason, "2 healthy voters of 4"},
 		"an orphan is not a healthy voter":   {newView(2, orphanedVoter), QuorumReason, "1 healthy voters of 2"},
@@ -27,6 +32,24 @@ func TestCanRemove_RequiresAQuorumOfTheRemainingVoters(t *testing.T) {
 		"the member list is unknown":         {view: newView(1, membersUnknown)},
 		"an external datastore":              {view: newView(1, externalDatastore)},
 	})
+}
+
+func TestQuorumChecks_AdviseNoRestartUnlessTheNodeWasDeleted(t *testing.T) {
+	booting := func(v *View) { v.Machines["m1"].Status = clusterv1.MachineStatus{} }
+	for name, tc := range map[string]struct {
+		view *View
+		says string
+	}{
+		"the server is booting":       {newView(2, withoutNode("m1"), booting), "Waiting for Machine m1 to register a Node"},
+		"the Node is not labeled yet": {newView(2, withoutNode("m1")), "Waiting for Machine m1 to register a Node"},
+		"the Nodes cannot be listed":  {newView(2, nodeDeleted("m1"), func(v *View) { v.NodesErr = errors.New("timeout") }), "0 healthy voters"},
+	} {
+		for _, refused := range []*refusal.Error{tc.view.CanRemove(tc.view.Machines["m0"]), tc.view.CanRestart(tc.view.Machines["m0"])} {
+			require.NotNil(t, refused, name)
+			assert.Contains(t, refused.Message, tc.says, name)
+			assert.NotContains(t, refused.Message, "Restart K3s", name)
+		}
+	}
 }
 
 func TestCanRestart_AllowsOnlyAnUnavoidableOutage(t *testing.T) {

@@ -98,13 +98,18 @@ func (v *View) PresumedMemberOf(machine *clusterv1.Machine) *k3s.Member {
 	if member := v.MemberOf(machine); member != nil {
 		return member
 	}
-	// A Machine with bootstrap data may have joined etcd even though it was never matched to a Node or a member. Its member would
-	// then look like an orphan: a voter without a Machine or a Node. So if there is such a voter, assume that it belongs to this
-	// Machine.
-	if machine.Spec.Bootstrap.DataSecretName != nil && !machine.Status.NodeRef.IsDefined() && v.MemberNameOf(machine) == "" {
+	// The member of an unmatched Machine looks like an orphan: a voter without a Machine or a Node. So if there is such a voter,
+	// assume that it belongs to this Machine.
+	if v.mayHaveJoined(machine) {
 		return v.OrphanedVoter()
 	}
 	return nil
+}
+
+// mayHaveJoined reports whether a Machine has bootstrap data but was never matched to a Node or a member. Its server may have joined
+// etcd nevertheless.
+func (v *View) mayHaveJoined(machine *clusterv1.Machine) bool {
+	return machine.Spec.Bootstrap.DataSecretName != nil && !machine.Status.NodeRef.IsDefined() && v.MemberNameOf(machine) == ""
 }
 
 // MemberNameOf returns the name of a Machine's etcd member, even after the member was removed, or "" if it is unknown.
