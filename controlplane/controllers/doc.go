@@ -22,7 +22,7 @@
 //	etcd_removal.go    plans the removal of etcd members
 //	remediation.go     plans the replacement of unhealthy Machines
 //	restore.go         plans a restore from a snapshot
-//	restore_checks.go  verifies a restore before it starts
+//	restore_checks.go  verifies a restore before it starts, and explains a silent endpoint
 //	token_rotation.go  connects the token rotation to the Machines and to the other changes
 //	in_place.go        plans in-place updates, and orders them with the other changes
 //	in_place_io.go     reads, writes and reports for an in-place update

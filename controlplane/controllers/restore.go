@@ -198,7 +198,7 @@ func planRestoredServer(s *scope, p *plan) {
 	case !p.waitFor(restoreSnapshot, hasBootstrapData(s, server.Name)):
 		// The operator never deletes this Machine on a timeout, because its server may be serving clients even though the
 		// operator cannot reach it. The user has to decide.
-		p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "%s", notInitializedMessage(s)))
+		p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "%s", notInitializedMessage(s)), endpointForwards(s, server))
 		if s.isOverdue(server, record.Time.Time) && !s.refusedByServer() {
 			p.waitFor(restoreSnapshot,
 				refusal.New(serverOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),

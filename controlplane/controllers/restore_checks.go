@@ -4,12 +4,16 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"path"
 	"slices"
+	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -17,8 +21,11 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
+	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -28,6 +35,10 @@ type restoreFacts struct {
 	// endpointResponds is true if any K3s server responds at the control plane endpoint. The connected field is true if the
 	// cluster cache still has a connection to the workload cluster.
 	endpointResponds, connected bool
+
+	// endpointSilent is true if no server responds at the endpoint although the restored server has had time to boot. It is read only
+	// while previous Machines exist.
+	endpointSilent bool
 
 	// specProblem is set if no bootstrap data can be rendered from the spec and its Secrets.
 	specProblem error
@@ -155,4 +166,55 @@ func hasBootstrapData(s *scope, machine string) *refusal.Error {
 		}
 	}
 	return nil
+}
+
+// silentEndpointDelay is how long after the start of the restored server's boot a silent endpoint is reported.
+const silentEndpointDelay = 2 * time.Minute
+
+// previousMachines returns the Machines that a restore keeps until the restored server is ready.
+func (s *scope) previousMachines() collections.Machines {
+	return s.Machines.Filter(func(m *clusterv1.Machine) bool {
+		return m.Name != s.record.Machine && (m.DeletionTimestamp.IsZero() || etcd.HasHook(m))
+	})
+}
+
+// readSilentEndpoint finds out whether no server responds at the endpoint although the restored server has had time to boot. It sends
+// a request only if a previous Machine could be the cause.
+func (s *scope) readSilentEndpoint(ctx context.Context) {
+	server := s.Machines[s.record.Machine]
+	if !s.record.Restores() || s.record.Served || s.workload.Ready || server == nil || len(s.previousMachines()) == 0 {
+		return
+	}
+	start := s.BootStart(server)
+	s.restore.endpointSilent = !start.IsZero() && s.now.Sub(start) > silentEndpointDelay && !workload.EndpointResponds(ctx, s.remote)
+}
+
+// endpointForwards returns an error if the previous Machines may keep the endpoint from forwarding to the restored server. Some
+// infrastructure providers cannot configure their load balancer while a stopped machine is one of its backends.
+//
+// The operator cannot distinguish that from a slow boot, and the previous disks may hold the last copy of the data. The user must
+// therefore check the restored server, and decide.
+func endpointForwards(s *scope, server *clusterv1.Machine) *refusal.Error {
+	if !s.restore.endpointSilent {
+		return nil
+	}
+	previous, evidence := s.previousMachines(), ""
+	for _, name := range machines.Names(previous) {
+		c := conditions.Get(previous[name], clusterv1.MachineInfrastructureReadyCondition)
+		if c != nil && c.Status == metav1.ConditionFalse {
+			detail := strings.Join(strings.Fields(cmp.Or(c.Message, c.Reason)), " ")
+			evidence = fmt.Sprintf(" The infrastructure of Machine %s is not ready (%s).", name, text.Truncate(detail, 200))
+			break
+		}
+	}
+	var actions []string
+	if held := previous.Filter(collections.HasDeletionTimestamp); len(held) > 0 {
+		actions = append(actions, fmt.Sprintf("remove the annotation %s from %s", controlplanev1.PreTerminateHookAnnotation, text.Machines(held)))
+	}
+	if active := previous.Filter(collections.ActiveMachines); len(active) > 0 {
+		actions = append(actions, fmt.Sprintf("run kubectl delete machine -n %s %s", s.Cluster.Namespace, strings.Join(machines.Names(active), " ")))
+	}
+	return refusal.New(silentEndpointReason, "No server responds at the control plane endpoint %s. Its load balancer may not forward to the "+
+		"restored server while it still lists the lost %s.%s If K3s is running on Machine %s, repair the load balancer, or delete the lost "+
+		"servers and the data on their disks: %s", k3s.EndpointOf(s.Cluster), text.Machines(previous), evidence, server.Name, strings.Join(actions, ", and "))
 }

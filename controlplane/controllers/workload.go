@@ -41,6 +41,7 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 	}
 	if hasEndpoint && len(s.Machines) > 0 && !s.record.GaveUp(s.Machines[s.record.Machine]) {
 		r.observe(ctx, s)
+		s.readSilentEndpoint(ctx)
 	} else {
 		s.workload = workload.Unreachable(errNoServerYet)
 	}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/capk3s/capk3s/test/fakek3s"
 )
@@ -15,11 +16,15 @@ type balancer struct {
 
 	// removed maps the name of a Machine to whether it is being deleted.
 	removed sync.Map
+
+	// jammed is true from the loss of a server until its infrastructure is deleted. The balancer then forwards nothing, like the docker
+	// provider's while a server's container is stopped.
+	jammed atomic.Bool
 }
 
 // hasBackend reports whether the endpoint forwards to a running server.
 func (b *balancer) hasBackend() bool {
-	return slices.ContainsFunc(b.k3s.Running(), func(machine string) bool {
+	return !b.jammed.Load() && slices.ContainsFunc(b.k3s.Running(), func(machine string) bool {
 		removed, _ := b.removed.Load(machine)
 		return removed != true
 	})

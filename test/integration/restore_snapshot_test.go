@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -45,8 +46,9 @@ func TestRestoreSnapshot(t *testing.T) {
 	t.Parallel()
 	t.Run("cases", func(t *testing.T) {
 		for name, test := range map[string]func(*fixture){
-			"replaces a living control plane only by order": replacesALivingControlPlaneOnlyByOrder,
-			"survives the loss of the management cluster":   survivesTheLossOfTheManagementCluster,
+			"replaces a living control plane only by order":  replacesALivingControlPlaneOnlyByOrder,
+			"survives the loss of the management cluster":    survivesTheLossOfTheManagementCluster,
+			"explains a load balancer that forwards nothing": explainsALoadBalancerThatForwardsNothing,
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
@@ -74,6 +76,35 @@ func replacesALivingControlPlaneOnlyByOrder(s *fixture) {
 	s.await("the restore", func() {}, s.restored)
 	s.awaitSettled(1, 0)
 	s.requireRestoredOnce(before)
+}
+
+// The restored server runs, but is unreachable until the user deletes the lost Machine, as the status advises.
+func explainsALoadBalancerThatForwardsNothing(s *fixture) {
+	s.Helper()
+	lost := s.machineNames()
+	s.servers.lose()
+	s.servers.balancer.jammed.Store(true)
+	// The grace period is not skipped, because the start of the restore must precede the Machine's deletion timestamp.
+	s.requestRestore(false)
+	s.await("the restored server", func() {}, func() error {
+		if len(s.servers.k3s.Running()) == 0 {
+			return fmt.Errorf("conditions: %s", summary(s.controlPlane()))
+		}
+		return nil
+	})
+
+	s.clock.skip(3 * time.Minute)
+	s.await("the advice", func() {}, func() error {
+		message := conditions.GetMessage(s.controlPlane(), controlplanev1.RestoredCondition)
+		if !strings.Contains(message, "kubectl delete machine -n "+s.name+" "+lost[0]) {
+			return fmt.Errorf("the condition Restored says %q", message)
+		}
+		return nil
+	})
+	require.NoError(s, s.env.Client.Delete(background, &clusterv1.Machine{ObjectMeta: s.metaOf(lost[0])}))
+	s.await("the restore", func() {}, s.restored)
+	s.awaitSettled(1, 0)
+	s.requireRestoredOnce(lost)
 }
 
 // All servers of two clusters are lost, and the management cluster, too. Backups of the plugin have what the snapshots need, and

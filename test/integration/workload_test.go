@@ -147,6 +147,7 @@ func (w *workload) kill(machine string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.k3s.Kill(machine)
+	w.balancer.jammed.Store(false)
 	if slices.Contains(w.k3s.Members(), fakek3s.MemberName(machine)) {
 		w.lost = append(w.lost, machine)
 	}
