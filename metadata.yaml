@@ -26,3 +26,6 @@ releaseSeries:
 - major: 0
   minor: 6
   contract: v1beta2
+- major: 0
+  minor: 7
+  contract: v1beta2

@@ -1,6 +1,6 @@
 # Builds and publishes the files and the image of a release; see docs/releasing.md.
 
-VERSION ?= v0.6.0
+VERSION ?= $(shell sed -n 's/^const NextVersion = "\(.*\)"$$/\1/p' hack/release/version.go)
 RELEASE_DIR ?= $(CAPK3S_CACHE)/release/$(VERSION)
 # The platforms to build the clusterctl plugins for. Empty means all supported platforms.
 PLUGIN_PLATFORMS ?=

@@ -2,17 +2,19 @@
 # whole Git history.
 
 UPGRADE_TAGS := e2e,upgrade
+# RELEASE selects one release by its version. Empty means every release.
+RELEASE ?=
 
 .PHONY: release-binaries
 release-binaries:
-	go run ./test/releases/cmd/build
+	go run ./test/releases/cmd/build --release=$(RELEASE)
 
 .PHONY: test-upgrade
-test-upgrade: test-deps demo-binaries release-binaries ## Upgrade each released version to this checkout with clusterctl, under a running cluster
-	$(call e2e,-tags $(UPGRADE_TAGS) -run '^TestUpgradeFromRelease_')
+test-upgrade: test-deps demo-binaries release-binaries ## Upgrade each released version to this checkout with clusterctl, under a running cluster (RELEASE= selects one)
+	$(call e2e,-tags $(UPGRADE_TAGS) -run '^TestUpgradeFromRelease_$(if $(RELEASE),/^$(RELEASE)$$)')
 	$(show_totals)
 
 .PHONY: release-fixtures
-release-fixtures: test-deps demo-binaries release-binaries ## Replace a release's fixtures in test/releases/testdata (RELEASE=v0.6.0)
-	@[ -n '$(RELEASE)' ] || { echo 'RELEASE is not set. Name a release, for example RELEASE=v0.6.0.' >&2; exit 2; }
+release-fixtures: test-deps demo-binaries release-binaries ## Replace a release's fixtures in test/releases/testdata (RELEASE=v0.6.1)
+	@[ -n '$(RELEASE)' ] || { echo 'RELEASE is not set. Name a release, for example RELEASE=v0.6.1.' >&2; exit 2; }
 	go test -vet=off -tags $(UPGRADE_TAGS) -count=1 -timeout 60m -run '^TestCaptureFixtures$$' ./test/e2e -capture $(RELEASE)

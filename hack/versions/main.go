@@ -1,4 +1,4 @@
-// Command versions writes the supported versions into the docs and workflows. Run it from the repository root.
+// Command versions writes the supported versions and the version of the next release into the docs and workflows. Run it from the repository root.
 package main
 
 import (
@@ -62,7 +62,7 @@ func run() error {
 			return err
 		}
 	}
-	return nil
+	return writeOperatorVersion()
 }
 
 func (p place) write(v versions) error {

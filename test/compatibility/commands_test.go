@@ -1,7 +1,9 @@
 package compatibility
 
 import (
+	"context"
 	"encoding/json"
+	"io"
 	"os"
 	"regexp"
 	"slices"
@@ -40,15 +42,23 @@ func TestOperator_KeepsTheFlagsOfEachRelease(t *testing.T) {
 
 func TestPlugin_KeepsTheCommandsAndFlagsOfEachRelease(t *testing.T) {
 	t.Parallel()
-	current := func(args ...string) string {
-		var out strings.Builder
-		plugin.Run(t.Context(), slices.Concat(args, []string{"--help"}), &out, &out)
-		return out.String()
+	helpOfPlugin := func(run func(context.Context, []string, io.Writer, io.Writer) int) help {
+		return func(args ...string) string {
+			var out strings.Builder
+			run(t.Context(), slices.Concat(args, []string{"--help"}), &out, &out)
+			return out.String()
+		}
 	}
 	forEachRelease(t, func(t *testing.T, release releases.Release) {
-		released := readInterface(t, release).Plugin
-		require.Greater(t, len(released), 1)
-		assertAccepted(t, release, "plugin", commandBreaks("clusterctl k3s", released, current))
+		released := readInterface(t, release)
+		require.Greater(t, len(released.Plugin), 1)
+		if release.AtLeast("v0.6.1") {
+			require.Greater(t, len(released.RolloutPlugin), 1)
+		}
+		assertAccepted(t, release, "plugin", slices.Concat(
+			commandBreaks("clusterctl k3s", released.Plugin, helpOfPlugin(plugin.Run)),
+			commandBreaks("clusterctl rollout", released.RolloutPlugin, helpOfPlugin(plugin.RunRollout)),
+		))
 	})
 }
 

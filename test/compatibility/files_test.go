@@ -19,13 +19,16 @@ import (
 func TestReleaseFiles_IncludeThoseOfEachRelease(t *testing.T) {
 	t.Parallel()
 	files, err := releasetool.Build(releasetool.Options{
-		Version: releases.Latest().Version, Image: releases.Image, Platforms: []string{runtime.GOOS + "/" + runtime.GOARCH},
-		SkipSBOMs: true, // The quick tier must not build cyclonedx-gomod. The tests of hack/release check the SBOM.
+		Version: releasetool.NextVersion, Image: releases.Image, Platforms: []string{runtime.GOOS + "/" + runtime.GOARCH},
+		SkipSBOMs: true, // The quick tier must not build cyclonedx-gomod. The tests of hack/release check the SBOMs.
 	})
 	require.NoError(t, err)
 	names := []string{releasetool.SBOMFile}
 	for name := range files {
 		names = append(names, withoutPlatform(name))
+		if plugin, isArchive := strings.CutSuffix(withoutPlatform(name), ".tar.gz"); isArchive {
+			names = append(names, plugin+".cdx.json")
+		}
 	}
 	forEachRelease(t, func(t *testing.T, release releases.Release) {
 		released := readInterface(t, release)

@@ -23,6 +23,8 @@ type Interface struct {
 
 	Operator []Command `json:"operator"`
 	Plugin   []Command `json:"plugin"`
+	// RolloutPlugin is empty if the release has no clusterctl-rollout.
+	RolloutPlugin []Command `json:"rolloutPlugin,omitempty"`
 
 	// Files are the names of the release files, with OS-ARCH in place of a platform.
 	Files []string `json:"files"`
@@ -47,6 +49,9 @@ func Record(ctx context.Context, release releases.Release) error {
 	}
 	recorded := Interface{
 		Commit: release.Commit, Operator: helpOf(ctx, build.Operator).commands(), Plugin: helpOf(ctx, build.Plugin).commands(),
+	}
+	if build.RolloutPlugin != "" {
+		recorded.RolloutPlugin = helpOf(ctx, build.RolloutPlugin).commands()
 	}
 	if recorded.Platforms, err = pluginPlatforms(ctx, build.SourceDir); err != nil {
 		return err

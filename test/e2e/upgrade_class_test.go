@@ -27,9 +27,13 @@ import (
 func TestUpgradeFromRelease_KeepsAClusterClassThatNamesV1beta3(t *testing.T) {
 	release, found := releases.Get("v0.1.0")
 	require.True(t, found)
-	c := installRelease(t, 3, release, "e2e-upgrade-class")
+	// "make test-upgrade RELEASE=" selects subtests by this name.
+	t.Run(release.Version, func(t *testing.T) { installRelease(t, 3, release, "e2e-upgrade-class").upgradeClusterClass() })
+}
+
+func (c *releasedCluster) upgradeClusterClass() {
 	c.apply(c.clusterClass(), "--server-side")
-	c.create(t.Context(), &clusterv1.Cluster{
+	c.create(c.t.Context(), &clusterv1.Cluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: c.name},
 		Spec: clusterv1.ClusterSpec{Topology: clusterv1.Topology{
 			ClassRef:     clusterv1.ClusterClassRef{Name: "k3s"},
@@ -57,7 +61,7 @@ func TestUpgradeFromRelease_KeepsAClusterClassThatNamesV1beta3(t *testing.T) {
 	c.patchTopology(`{"controlPlane":{"replicas":3},"workers":{"machineDeployments":[{"class":"worker","name":"md-0","replicas":2}]}}`)
 	c.awaitSpec(chaos.Cluster{Servers: 3, Workers: 2, Version: version})
 	c.requireGrown(before.keepsakes)
-	assert.Equal(t, before.machineSets, c.record().machineSets)
+	assert.Equal(c.t, before.machineSets, c.record().machineSets)
 	c.requireSharedShell()
 	c.requireNoRefusedRequest(started)
 }

@@ -46,8 +46,7 @@ func (c *releasedCluster) components(at *environment.Management) map[string]*uns
 		"--selector="+clusterv1.ProviderNameLabel+" in (bootstrap-k3s,control-plane-k3s)")
 	require.NoError(c.t, err)
 	list := &unstructured.UnstructuredList{}
-	require.NoError(c.t, list.UnmarshalJSON([]byte(strings.ReplaceAll(out,
-		":"+environment.NextOperatorVersion+`"`, ":"+environment.OperatorVersion+`"`))))
+	require.NoError(c.t, list.UnmarshalJSON([]byte(out)))
 	components := map[string]*unstructured.Unstructured{}
 	for i := range list.Items {
 		object := &list.Items[i]

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/yaml"
 
+	releasetool "github.com/capk3s/capk3s/hack/release"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/releases"
 )
@@ -43,6 +44,10 @@ func installRelease(t *testing.T, n int, release releases.Release, namespace str
 	require.NoError(t, err)
 	at := startManagement(t, n, namespace, func(o *environment.ManagementOptions) { o.Release = build })
 	requireImage(t, at, release.Version)
+	if release.HasHosted() {
+		_, err := at.Kubectl(t.Context(), "apply", "--server-side", "--filename", filepath.Join(build.FilesDir, releasetool.HostedRBACFile))
+		require.NoError(t, err)
+	}
 	c := &releasedCluster{t: t, release: build, cluster: &cluster{t: t, at: at, namespace: namespace, name: releases.FixtureCluster, version: version}}
 	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 	t.Cleanup(c.cleanUp)
@@ -90,7 +95,7 @@ func (c *releasedCluster) sample(servers, workers int64) []*unstructured.Unstruc
 	for _, object := range objects {
 		switch object.GetKind() {
 		case "Cluster":
-			// The releases ignore this range, so their clusters must not get it later.
+			// Releases before v0.6.1 ignore this range, so their clusters must not get it later.
 			c.set(object, []any{serviceRange}, "spec.clusterNetwork.services.cidrBlocks")
 		case "KThreesControlPlane":
 			c.set(object, servers, "spec.replicas")

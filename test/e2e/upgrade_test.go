@@ -29,7 +29,7 @@ import (
 // The two ways to select the upgrade for "clusterctl upgrade apply".
 var (
 	byContract = []string{"--contract=v1beta2"}
-	byProvider = []string{"--bootstrap=k3s:" + environment.NextOperatorVersion, "--control-plane=k3s:" + environment.NextOperatorVersion}
+	byProvider = []string{"--bootstrap=k3s:" + environment.OperatorVersion, "--control-plane=k3s:" + environment.OperatorVersion}
 )
 
 // TestUpgradeFromRelease_KeepsAndScalesTheCluster creates a cluster with each release, from that release's sample.
@@ -57,7 +57,11 @@ func TestUpgradeFromRelease_KeepsAndScalesTheCluster(t *testing.T) {
 			c.awaitSpec(chaos.Cluster{Servers: 3, Workers: 2, Version: version})
 			c.requireGrown(before.keepsakes)
 			c.requireInvariants(before.secrets)
-			c.requireServiceIP(defaultServiceIP)
+			if release.AtLeast("v0.6.1") {
+				c.requireServiceIP(inheritedServiceIP)
+			} else {
+				c.requireServiceIP(defaultServiceIP)
+			}
 			c.requireSharedShell()
 			c.requirePluginStatus(3)
 			c.requireNoRefusedRequest(started)
@@ -112,7 +116,7 @@ func (c *releasedCluster) upgrade(selection []string) time.Time {
 	plan, err := c.at.Clusterctl(c.t.Context(), "upgrade", "plan")
 	require.NoError(c.t, err)
 	for _, provider := range []string{"bootstrap-k3s", "control-plane-k3s"} {
-		assert.Regexp(c.t, provider+` .* `+regexp.QuoteMeta(c.release.Version)+` +`+regexp.QuoteMeta(environment.NextOperatorVersion), plan)
+		assert.Regexp(c.t, provider+` .* `+regexp.QuoteMeta(c.release.Version)+` +`+regexp.QuoteMeta(environment.OperatorVersion), plan)
 	}
 	assert.Contains(c.t, plan, "clusterctl upgrade apply --contract v1beta2")
 
@@ -129,7 +133,7 @@ func (c *releasedCluster) upgrade(selection []string) time.Time {
 	require.NoError(c.t, c.at.StartOperator(c.t.Context()))
 	// The secret scan has to watch the API versions that the upgrade added.
 	listenTo(c.t, c.at)
-	requireImage(c.t, c.at, environment.NextOperatorVersion)
+	requireImage(c.t, c.at, environment.OperatorVersion)
 	c.requireSameAsNewInstallation()
 	c.awaitReconciled()
 	c.awaitMigrated()

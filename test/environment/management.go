@@ -47,7 +47,7 @@ type ManagementOptions struct {
 	// whose processes are left to the caller then.
 	ClusterAPIK3s bool
 	// Release, if not nil, is installed and run in place of the checkout's operator,
-	// which clusterctl then offers as an upgrade to NextOperatorVersion.
+	// which clusterctl then offers as an upgrade to OperatorVersion.
 	Release *releases.Build
 	// Install has clusterctl install the providers; default from a repository
 	// of local files.

@@ -13,6 +13,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilversion "k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/hack/checkout"
@@ -21,14 +22,15 @@ import (
 	"github.com/capk3s/capk3s/test/releases"
 )
 
-// OperatorVersion is the version of the operator that a management cluster
-// starts with; NextOperatorVersion can be upgraded to. Both are built from the
-// checkout. NextOperatorVersion must be higher than every release, or clusterctl
-// does not offer it as an upgrade.
-const (
-	OperatorVersion     = "v0.6.0"
-	NextOperatorVersion = "v0.6.1"
-)
+// OperatorVersion is the version as which a management cluster installs the checkout.
+const OperatorVersion = release.NextVersion
+
+// NextOperatorVersion is the patch release after OperatorVersion. It is also built from the checkout, so that clusterctl has an
+// upgrade to offer.
+var NextOperatorVersion = func() string {
+	current := utilversion.MustParseSemantic(OperatorVersion)
+	return "v" + current.WithPatch(current.Patch()+1).String()
+}()
 
 const operatorImage = releases.Image
 
@@ -53,7 +55,7 @@ const (
 func (m *Management) writeRepositories() error {
 	versions := []string{OperatorVersion, NextOperatorVersion}
 	if released := m.options.Release; released != nil {
-		versions = versions[1:]
+		versions = versions[:1]
 		for _, provider := range operatorProviders {
 			if err := os.CopyFS(m.path(filepath.Join(operatorRepository, provider, released.Version)), os.DirFS(released.FilesDir)); err != nil {
 				return fmt.Errorf("copying the files of release %s: %w", released.Version, err)

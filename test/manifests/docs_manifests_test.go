@@ -138,13 +138,13 @@ func templateRepositories(t *testing.T) string {
 	templates, err := filepath.Abs(templatesFolder)
 	require.NoError(t, err)
 	require.NoError(t, os.MkdirAll(filepath.Join(home, "infrastructure-k3s"), 0o700))
-	require.NoError(t, os.Symlink(templates, filepath.Join(home, "infrastructure-k3s", "v0.6.0")))
+	require.NoError(t, os.Symlink(templates, filepath.Join(home, "infrastructure-k3s", release.NextVersion)))
 	overrides := filepath.Join(home, "cluster-api", "overrides", "infrastructure-aws", "v2.13.0")
 	require.NoError(t, os.MkdirAll(overrides, 0o700))
 	require.NoError(t, os.Symlink(filepath.Join(templates, "cluster-template-aws.yaml"), filepath.Join(overrides, "cluster-template-k3s.yaml")))
 
 	config, err := yaml.Marshal(map[string]any{"providers": []map[string]string{
-		{"name": "k3s", "type": "InfrastructureProvider", "url": filepath.Join(home, "infrastructure-k3s", "v0.6.0", "infrastructure-components.yaml")},
+		{"name": "k3s", "type": "InfrastructureProvider", "url": filepath.Join(home, "infrastructure-k3s", release.NextVersion, "infrastructure-components.yaml")},
 		{"name": "aws", "type": "InfrastructureProvider", "url": filepath.Join(home, "infrastructure-aws", "v2.13.0", "infrastructure-components.yaml")},
 	}})
 	require.NoError(t, err)

@@ -14,6 +14,7 @@ const Image = "ghcr.io/capk3s/capk3s"
 const (
 	operatorName = "capk3s-manager"
 	pluginName   = "clusterctl-k3s"
+	rolloutName  = "clusterctl-rollout"
 	filesName    = "files"
 )
 
@@ -29,6 +30,8 @@ type Build struct {
 	Operator string
 	// Plugin is the path of the clusterctl plugin, taken from the release files.
 	Plugin string
+	// RolloutPlugin is the path of clusterctl-rollout, which is a plain binary among the release files. It is empty before v0.6.1.
+	RolloutPlugin string
 }
 
 // Build builds the release with its own dependencies, unless it is in the cache. The first call takes minutes and may
@@ -42,10 +45,14 @@ func (r Release) Build(ctx context.Context) (*Build, error) {
 	if err != nil {
 		return nil, fmt.Errorf("building release %s: %w", r.Version, err)
 	}
-	return &Build{
+	build := &Build{
 		Release: r, SourceDir: source, FilesDir: filepath.Join(dir, filesName),
 		Operator: filepath.Join(dir, operatorName), Plugin: filepath.Join(dir, pluginName),
-	}, nil
+	}
+	if r.AtLeast("v0.6.1") {
+		build.RolloutPlugin = filepath.Join(build.FilesDir, rolloutName+"-"+runtime.GOOS+"-"+runtime.GOARCH)
+	}
+	return build, nil
 }
 
 func (r Release) build(ctx context.Context, source, dir string) error {

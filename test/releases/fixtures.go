@@ -61,6 +61,9 @@ func (r Release) Fixtures() (*Fixtures, error) {
 // HasBackup reports whether the release's plugin has the backup command.
 func (r Release) HasBackup() bool { return r.Version != "v0.1.0" }
 
+// HasHosted reports whether the release has hosted control planes. Such a release also has node tasks.
+func (r Release) HasHosted() bool { return r.AtLeast("v0.6.1") }
+
 // OfKind returns the objects of one kind, in the order of [Fixtures.Objects].
 func (f *Fixtures) OfKind(kind string) []unstructured.Unstructured {
 	var objects []unstructured.Unstructured

@@ -1,11 +1,13 @@
 package releases
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 )
 
@@ -29,6 +31,11 @@ func TestFixtures_HoldAWholeClusterOfEachRelease(t *testing.T) {
 					assert.True(t, seen[owner.UID], "%s %s comes after its owner %s", object.GetKind(), object.GetName(), owner.Name)
 				}
 				seen[object.GetUID()] = true
+			}
+			if release.AtLeast("v0.6.1") {
+				assert.True(t, slices.ContainsFunc(fixtures.OfKind("Secret"), func(secret unstructured.Unstructured) bool {
+					return secret.GetName() == FixtureCluster+"-k3s-records"
+				}), "the records Secret")
 			}
 			if release.HasBackup() {
 				assert.FileExists(t, fixtures.Backup)

@@ -2,6 +2,12 @@
 // and the objects that they stored.
 package releases
 
+import (
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/util/version"
+)
+
 // Release is a released version of this project.
 type Release struct {
 	// Version is the version that clusterctl installs, for example v0.6.0.
@@ -17,6 +23,7 @@ func All() []Release {
 	return []Release{
 		{Version: "v0.1.0", Commit: "0c1b13d0bd0ba7aafc0da2f2792eba03ddf725fa", APIVersion: "v1beta3"},
 		{Version: "v0.6.0", Commit: "7623560401f4ecd1dea2d5e6f053fc34921c9fff", APIVersion: "v1beta4"},
+		{Version: "v0.6.1", Commit: "b49a01661a2cc7e581c7ac3ec279a7cbd3cf2c6f", APIVersion: "v1beta4"},
 	}
 }
 
@@ -34,4 +41,21 @@ func Get(version string) (Release, bool) {
 		}
 	}
 	return Release{}, false
+}
+
+// AtLeast reports whether the release has the given version or a higher one.
+func (r Release) AtLeast(minimum string) bool {
+	return version.MustParseSemantic(r.Version).AtLeast(version.MustParseSemantic(minimum))
+}
+
+// Select returns the release with the given version, or every release if the version is empty.
+func Select(version string) ([]Release, error) {
+	if version == "" {
+		return All(), nil
+	}
+	r, found := Get(version)
+	if !found {
+		return nil, fmt.Errorf("release %s is not listed in test/releases/releases.go", version)
+	}
+	return []Release{r}, nil
 }

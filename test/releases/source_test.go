@@ -22,9 +22,16 @@ func TestSource_UnpacksEachRelease(t *testing.T) {
 		}
 		require.NoError(t, err)
 		assert.DirExists(t, filepath.Join(dir, "controlplane", "api", r.APIVersion))
-		makefile, err := os.ReadFile(filepath.Join(dir, "hack", "make", "release.mk"))
+		file, label := "hack/release/version.go", `const NextVersion = "`+r.Version+`"`
+		switch r.Version {
+		case "v0.1.0", "v0.6.0":
+			file, label = "hack/make/release.mk", "VERSION ?= "+r.Version
+		case "v0.6.1": // Its makefile still has the previous version.
+			file, label = "test/environment/operator.go", `NextOperatorVersion = "v0.6.1"`
+		}
+		content, err := os.ReadFile(filepath.Join(dir, file))
 		require.NoError(t, err)
-		assert.Contains(t, string(makefile), "VERSION ?= "+r.Version+"\n")
+		assert.Contains(t, string(content), label+"\n")
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 
 func main() {
 	var o release.Options
-	flag.StringVar(&o.Version, "version", "", "The version, for example v0.6.0.")
+	flag.StringVar(&o.Version, "version", release.NextVersion, "The version of the release.")
 	flag.StringVar(&o.Image, "image", "ghcr.io/capk3s/capk3s", "The operator's image, without a tag.")
 	platforms := flag.String("plugin-platforms", strings.Join(release.Platforms, ","), "The comma-separated platforms to build the clusterctl plugins for.")
 	out := flag.String("out", "", "The directory to write to.")

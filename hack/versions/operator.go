@@ -1,0 +1,64 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+
+	"github.com/capk3s/capk3s/hack/release"
+)
+
+// operatorVersions match the operator's version where a page installs, downloads or verifies it. The two groups are the text
+// before and after the version. A version of K3s does not match, because it has a suffix.
+var operatorVersions = []*regexp.Regexp{
+	between(`k3s:`, `\s`),
+	between(`capk3s/releases/download/`, `/`),
+	between(`release\.yml@refs/tags/`, `\s`),
+	between(`-k3s" version="`, `"`),
+	between(`-k3s/`, `/`),
+	between(`\n *version=`, `\s`),
+	between(`version: `, `\s+fetchConfig:\s+url: \S+/capk3s/`),
+}
+
+// between matches a version from v0.6.0 on. Lower ones belong to cluster-api-k3s, which has the same name in clusterctl.
+func between(before, after string) *regexp.Regexp {
+	return regexp.MustCompile(`(` + before + `)v(?:0\.(?:[6-9]|\d\d+)|[1-9]\d*\.\d+)\.\d+(` + after + `)`)
+}
+
+// withOperatorVersion returns a page whose commands use the given version of the operator.
+func withOperatorVersion(page, version string) string {
+	for _, pattern := range operatorVersions {
+		page = pattern.ReplaceAllString(page, "${1}"+version+"${2}")
+	}
+	return page
+}
+
+// pagesIn returns the paths of the pages for users in a checkout.
+func pagesIn(root string) ([]string, error) {
+	pages, err := filepath.Glob(filepath.Join(root, "docs", "*.md"))
+	if err != nil {
+		return nil, fmt.Errorf("listing the pages: %w", err)
+	}
+	return append(pages, filepath.Join(root, "README.md")), nil
+}
+
+// writeOperatorVersion writes [release.NextVersion] into the commands of every page.
+func writeOperatorVersion() error {
+	pages, err := pagesIn(".")
+	if err != nil {
+		return err
+	}
+	for _, page := range pages {
+		content, err := os.ReadFile(page)
+		if err != nil {
+			return fmt.Errorf("reading a page: %w", err)
+		}
+		if changed := withOperatorVersion(string(content), release.NextVersion); changed != string(content) {
+			if err := os.WriteFile(page, []byte(changed), 0o644); err != nil {
+				return fmt.Errorf("writing the operator's version: %w", err)
+			}
+		}
+	}
+	return nil
+}
