@@ -1,11 +1,10 @@
-# These functions decide whether K3s is healthy. They describe a problem in $problem, and never quote K3s' output, which may be secret.
+# These functions decide whether K3s is healthy. They describe a problem in $problem. Only last_error quotes K3s' output, which may be secret.
 node=$(input node '[a-z0-9][a-z0-9.-]*')
 timeout=$(input timeout '[0-9]+')
 # A healthy K3s must keep its process for this many seconds, because a component with a bad setting ends K3s after it became ready.
 stable_seconds=30
-# This many restarts within crash_loop_seconds are a crash loop. A server that loses a leader election runs for longer between restarts.
+# This many failed starts are a crash loop, however long each takes. Their exit status means nothing, because K3s often exits with 0.
 crash_loop_restarts=5
-crash_loop_seconds=75
 
 # read_clock sets $now to the seconds since the boot. The wall clock of a host without a battery jumps after a power cut.
 read_clock() {
@@ -74,11 +73,17 @@ is_healthy() {
 		is_recent "$(field renewTime "$(get "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/$node")")"
 }
 
+# unhealthy TEXT fails with a description, and with the error that last ended K3s.
+unhealthy() {
+	error=$(last_error "$log_begin") || error=
+	fail Unhealthy "$1${error:+. Its last error was \"$error\"}"
+}
+
 # await_health VERSION IMPATIENT starts K3s, and fails unless it becomes healthy within the timeout and stays so. If IMPATIENT is true, a
 # crash loop fails at once.
 await_health() {
 	read_clock
-	begin=$now healthy_process='' healthy_since=0 first_restarts='' last_exit=''
+	begin=$now log_begin=$(date +%s) healthy_process='' healthy_since=0 first_restarts='' last_exit=''
 	while true; do
 		# This command does nothing unless the unit is inactive. It is repeated in case systemd did not respond.
 		case ${active:-inactive} in
@@ -87,6 +92,7 @@ await_health() {
 		sleep 1
 		read_unit
 		read_clock
+		restarted=$((restarts - ${first_restarts:=$restarts}))
 		if [ "$active $pid $started" != "$healthy_process" ]; then
 			healthy_process=
 			if [ $((now - begin)) -le "$timeout" ] || [ "$healthy_since" -eq 0 ]; then
@@ -103,12 +109,11 @@ await_health() {
 		elif is_healthy "$1"; then
 			return
 		fi
-		restarted=$((restarts - ${first_restarts:=$restarts}))
-		if $2 && [ "$restarted" -ge "$crash_loop_restarts" ] && [ $((now - begin)) -le "$crash_loop_seconds" ]; then
-			fail Unhealthy "exited $restarted times in a row${last_exit:+ ($last_exit)}"
+		if $2 && [ "$restarted" -ge "$crash_loop_restarts" ]; then
+			unhealthy "exited $restarted times in a row${last_exit:+ ($last_exit)}"
 		fi
 		[ $((now - begin)) -lt "$timeout" ] ||
-			fail Unhealthy "was not healthy after $timeout seconds: $problem${last_exit:+, and it last ended with $last_exit}"
+			unhealthy "was not healthy after $timeout seconds: $problem${last_exit:+, and it last ended with $last_exit}"
 	done
 }
 

@@ -65,6 +65,8 @@ var (
 	checkFunctions string
 	//go:embed health.sh
 	healthFunctions string
+	//go:embed log.sh
+	logFunctions string
 	//go:embed database.sh
 	databaseFunctions string
 
@@ -143,7 +145,7 @@ func Stage(u Update) nodetask.Task {
 // RolledBackReason, RewoundReason or StartFailedReason. Any other reason means that K3s was not stopped and no file was exchanged.
 // Until Finish has run, a repeated Switch returns the same result.
 func Switch(u Update) nodetask.Task {
-	return nodetask.Task{ID: SwitchID(u.ID), Script: script(checkFunctions, healthFunctions, switchScript), Inputs: u.inputs()}
+	return nodetask.Task{ID: SwitchID(u.ID), Script: script(checkFunctions, logFunctions, healthFunctions, switchScript), Inputs: u.inputs()}
 }
 
 // SwitchID returns the task ID of Switch for the update with the given ID.

@@ -22,6 +22,10 @@ const (
 	Hook = "/test/hook"
 	// Volatile makes findmnt report a tmpfs as such. Otherwise it reports ext4, because the host's directories may be on a tmpfs.
 	Volatile = "/test/volatile"
+	// LastWords holds the lines that K3s logs when it exits because of a defect.
+	LastWords = "/test/last-words"
+	// Log is the journal of K3s. Each line begins with the Uptime at which it was written.
+	Log = "/test/k3s.log"
 	// Uptime holds the seconds since the boot. Each "sleep 1" adds 10 seconds.
 	Uptime = "/test/uptime"
 )
@@ -79,6 +83,9 @@ func NewNode(t *testing.T, role string, release Release) *Host {
 		Binary:                release.String(),
 		"/test/bin/systemctl": strings.NewReplacer("@UNIT@", unit, "@ROLE@", role).Replace(nodeSystemctl),
 		"/test/bin/sleep":     "#!/bin/sh\n[ $1 != 1 ] || { IFS=. read -r now _ <" + Uptime + "; echo $((now + 10)).00 >" + Uptime + "; }\n",
+		"/test/bin/date":      "#!/bin/sh\ncut -d . -f 1 " + Uptime + "\n",
+		"/test/bin/journalctl": "#!/bin/sh\nsince=0; for option; do [ $option = ${option#--since=@} ] || since=${option#*@}; done\n" +
+			"while read -r at line; do [ $at -lt $since ] || printf '%s\\n' \"$line\"; done <" + Log + "\n",
 		"/test/bin/fallocate": "#!/bin/sh\necho $2 >$3\n",
 		"/test/bin/findmnt": "#!/bin/sh\n[ ! -e " + Volatile + " ] || exec /usr/bin/findmnt \"$@\"\n" +
 			"/usr/bin/findmnt \"$@\" | sed 's/^tmpfs/ext4/'\n",
@@ -94,6 +101,8 @@ func NewNode(t *testing.T, role string, release Release) *Host {
 		Uptime:                                "100.00\n",
 		DataDir + "/data/" + release.Version + "/bin/k3s": "complete\n",
 		Hook:             "",
+		LastWords:        "",
+		Log:              "",
 		"/test/k3s.sh":   nodeK3s,
 		"/run/k3s.state": "wanted=true active=active pid=1 started=1\n",
 		"/run/k3s.node":  "reported=" + release.Version + " ready=True heartbeat=1 renewed=1 readyz=true\n",

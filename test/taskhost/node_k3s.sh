@@ -38,8 +38,11 @@ run() {
 	[ "${setting%%:*}" != defect ] || defect=${setting#*: }
 	[ ! -e "/test/defect-$version" ] || read -r defect <"/test/defect-$version"
 	case $defect in
+	exits*) sed "s/^/$now /" /test/last-words >>/test/k3s.log ;;
+	esac
+	case $defect in
 	exits) return ;;
-	crashes | hangs) echo "$defect" && return ;;
+	crashes | hangs | exits-slowly) echo "$defect" && return ;;
 	esac
 	[ "$1" = agent ] || open_datastore || return
 	outcome=notifies readyz=true

@@ -32,6 +32,8 @@ attempt() {
 	notifies) active=active pid=$now ;;
 	notifies-and-exits) active=active pid=$now doomed=true ;;
 	hangs) pid=$now ;;
+	# K3s exits with 0 if a component fails, which it finds out only after etcd has started.
+	exits-slowly) pid=$now doomed=true ;;
 	crashes) code=2 status=11 ;;
 	*) code=1 status=1 ;;
 	esac
