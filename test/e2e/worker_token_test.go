@@ -9,10 +9,12 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -26,25 +28,37 @@ import (
 	"github.com/capk3s/capk3s/test/sandbox/machine"
 )
 
-const agentLogPath = "/var/log/k3s-agent.log"
+const (
+	agentLogPath           = "/var/log/k3s-agent.log"
+	kubeletCertificatePath = "/var/lib/rancher/k3s/agent/client-kubelet.crt"
+
+	// fallbackFailed ends the error of an agent that has a certificate but no Node.
+	fallbackFailed = "with Body length 0"
+)
 
 // TestWorkerToken_IsUselessAfterTheJoinUntilReopened follows one worker with joinToken PerMachine.
 func TestWorkerToken_IsUselessAfterTheJoinUntilReopened(t *testing.T) {
 	parallel(t, 1)
 	c := newCluster(t, "worker-token", 1, 0)
 	c.patch(get(c, &bootstrapv1.KThreesConfigTemplate{}), `{"spec":{"template":{"spec":{"joinToken":"PerMachine"}}}}`)
+	c.awaitSettled(1, 0)
+
+	// The worker joins although it loses power between receiving its certificate and registering its Node.
+	block := c.blockRegistration()
 	c.scale(1, 1)
+	worker, host := c.awaitWorkerHost()
+	c.awaitAgentLog(host, "Unable to register node")
+	require.NoError(t, host.Kill(t.Context()))
+	require.NoError(t, c.workload.Client.Delete(t.Context(), block))
+	require.NoError(t, host.Start(t.Context()))
 	c.awaitSettled(1, 1)
-	worker := &slices.DeleteFunc(c.machines(), func(m clusterv1.Machine) bool { return isServer(&m) })[0]
-	host, err := c.at.Host.Open(c.namespace, worker.Spec.InfrastructureRef.Name)
-	require.NoError(t, err)
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: host.Name()}}
 	c.awaitJoinToken(worker, bootstrapv1.JoinTokenRevokedReason)
 	c.awaitBootstrapTokenRejected(worker)
 
 	// A different machine cannot join with the worker's user data. It keeps retrying, so stop it before the token is reopened.
 	copied := c.boot("worker-token-copy", c.workerData())
-	c.awaitNotAuthorized(copied)
+	c.awaitAgentLog(copied, "not authorized")
 	require.NoError(t, copied.Kill(t.Context()))
 	require.True(t, apierrors.IsNotFound(c.workload.Client.Get(t.Context(), client.ObjectKey{Name: copied.Name()}, &corev1.Node{})))
 
@@ -54,19 +68,62 @@ func TestWorkerToken_IsUselessAfterTheJoinUntilReopened(t *testing.T) {
 	require.NoError(t, host.Start(t.Context()))
 	c.awaitHeartbeatAfter(host, stopped)
 
-	// Without its Node, the worker is locked out until the token is reopened.
+	// Without its Node, the worker is locked out until the token is reopened and the certificate is removed.
 	require.NoError(t, host.Kill(t.Context()))
 	stopped = time.Now()
 	require.NoError(t, c.workload.Client.Delete(t.Context(), node))
 	c.awaitJoinToken(worker, bootstrapv1.WorkerLockedOutReason)
 	require.NoError(t, os.Remove(host.Path(agentLogPath)))
 	require.NoError(t, host.Start(t.Context()))
-	c.awaitNotAuthorized(host)
+	c.awaitAgentLog(host, fallbackFailed)
 	c.patch(worker, fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, bootstrapv1.ReopenJoinTokenAnnotation, time.Now().Format(time.RFC3339)))
+	c.awaitJoinToken(worker, bootstrapv1.JoinTokenValidReason)
+	require.NoError(t, os.Remove(host.Path(kubeletCertificatePath)))
 	c.awaitHeartbeatAfter(host, stopped)
 	c.awaitSettled(1, 1)
 	c.patch(worker, fmt.Sprintf(`{"metadata":{"annotations":{%q:null}}}`, bootstrapv1.ReopenJoinTokenAnnotation))
 	c.awaitJoinToken(worker, bootstrapv1.JoinTokenRevokedReason)
+}
+
+// blockRegistration makes the workload cluster reject new Nodes until the returned object is deleted.
+func (c *cluster) blockRegistration() client.Object {
+	c.t.Helper()
+	block := &admissionv1.ValidatingWebhookConfiguration{
+		ObjectMeta: metav1.ObjectMeta{Name: "block-nodes"},
+		Webhooks: []admissionv1.ValidatingWebhook{{
+			Name:         "block.nodes.example",
+			ClientConfig: admissionv1.WebhookClientConfig{Service: &admissionv1.ServiceReference{Namespace: "default", Name: "missing"}},
+			Rules: []admissionv1.RuleWithOperations{{
+				Operations: []admissionv1.OperationType{admissionv1.Create},
+				Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"nodes"}},
+			}},
+			SideEffects: new(admissionv1.SideEffectClassNone), AdmissionReviewVersions: []string{"v1"},
+		}},
+	}
+	require.NoError(c.t, c.workload.Client.Create(c.t.Context(), block))
+	c.eventually("new Nodes to be rejected", func(ctx context.Context) error {
+		err := c.workload.Client.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "probe"}}, client.DryRunAll)
+		if err == nil || !strings.Contains(err.Error(), block.Webhooks[0].Name) {
+			return fmt.Errorf("the result is %v", err)
+		}
+		return nil
+	})
+	return block
+}
+
+// awaitWorkerHost waits until the only worker has a machine.
+func (c *cluster) awaitWorkerHost() (worker *clusterv1.Machine, host *machine.Machine) {
+	c.t.Helper()
+	c.eventually("the worker's machine", func(context.Context) (err error) {
+		workers := slices.DeleteFunc(c.machines(), func(m clusterv1.Machine) bool { return isServer(&m) })
+		if len(workers) != 1 {
+			return fmt.Errorf("there are %d workers", len(workers))
+		}
+		worker = &workers[0]
+		host, err = c.at.Host.Open(c.namespace, worker.Spec.InfrastructureRef.Name)
+		return err
+	})
+	return worker, host
 }
 
 // awaitJoinToken waits until the JoinTokenReady condition of a Machine has the given reason.
@@ -95,12 +152,12 @@ func (c *cluster) awaitBootstrapTokenRejected(worker *clusterv1.Machine) {
 	})
 }
 
-// awaitNotAuthorized waits until the agent on a machine logs that the server has refused it.
-func (c *cluster) awaitNotAuthorized(host *machine.Machine) {
+// awaitAgentLog waits until the agent on a machine logs the given refusal.
+func (c *cluster) awaitAgentLog(host *machine.Machine, refusal string) {
 	c.t.Helper()
 	c.eventually(host.Name()+" to be refused", func(context.Context) error {
 		log, err := host.ReadFile(agentLogPath)
-		if err == nil && !bytes.Contains(log, []byte("not authorized")) {
+		if err == nil && !bytes.Contains(log, []byte(refusal)) {
 			return fmt.Errorf("the log shows no refusal:\n%s", log)
 		}
 		return err

@@ -161,6 +161,7 @@ boot_start() {
 	if boot_has_systemd; then
 		systemctl start --no-block "$boot_service"
 	else
+		[ ! -e "$boot_dir/unlock.sh" ] || sh "$boot_dir/unlock.sh" "$boot_data" &
 		rc-service "$boot_service" start
 	fi
 }
@@ -171,9 +172,15 @@ boot_is_up() {
 		systemctl is-active --quiet "$boot_service" || return
 		grep -Eqrs '^"?(l|log)"?: *"?[^" ]' /etc/rancher/k3s/config.yaml* || return 0
 	fi
-	boot_kubeconfig=$boot_data/agent/kubelet.kubeconfig
-	[ "$boot_role" = agent ] || boot_kubeconfig=$boot_data/server/cred/admin.kubeconfig
-	boot_k3s kubectl --kubeconfig "$boot_kubeconfig" get --raw /readyz >/dev/null 2>&1
+	boot_kubeconfig=$boot_data/server/cred/admin.kubeconfig
+	boot_path=/readyz
+	# A worker can read /readyz as soon as it has a certificate, which is before it has a Node.
+	if [ "$boot_role" = agent ]; then
+		boot_kubeconfig=$boot_data/agent/kubelet.kubeconfig
+		boot_user=$(boot_k3s kubectl --kubeconfig "$boot_kubeconfig" auth whoami -o 'jsonpath={.status.userInfo.username}' 2>/dev/null) || return
+		boot_path=/api/v1/nodes/${boot_user#system:node:}
+	fi
+	boot_k3s kubectl --kubeconfig "$boot_kubeconfig" get --raw "$boot_path" >/dev/null 2>&1
 }
 
 boot_show_log() {
@@ -276,8 +283,8 @@ until boot_is_up; do
 	sleep 3
 done
 boot_say "$boot_service is up"
-# If this machine later loses its data disk, it must join the existing servers.
-rm -f "$boot_dir/restore.sh" /etc/rancher/k3s/config.yaml.d/80-peer.yaml
+# If this machine later loses its data disk, it must join the existing servers. A worker keeps its certificate from now on.
+rm -f "$boot_dir/restore.sh" "$boot_dir/unlock.sh" /etc/rancher/k3s/config.yaml.d/80-peer.yaml
 
 # The first server now switches to joining. Otherwise it would initialize a second cluster if its disk were empty.
 if [ -e "$boot_dir/90-join.yaml" ]; then

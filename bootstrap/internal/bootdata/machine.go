@@ -103,6 +103,9 @@ type Machine struct {
 	// rotated, where the datastore may hold a different agent token than the server's configuration. It has no effect on a worker.
 	BackdatePasswords bool
 
+	// PerMachineToken is true if spec.joinToken is PerMachine. It has no effect on a server.
+	PerMachineToken bool
+
 	// Files are the entries of spec.files, in order.
 	Files []File
 
@@ -232,6 +235,7 @@ func (m Machine) generatedFiles() ([]File, error) {
 	}
 	files = append(files, m.backdateFiles()...)
 	files = append(files, m.joinFiles()...)
+	files = append(files, m.unlockFiles()...)
 	if environment := m.environment(); environment != "" {
 		files = append(files, inline(SecretFile(Dir+"/environment", []byte(environment))))
 	}

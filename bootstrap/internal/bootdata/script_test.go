@@ -167,19 +167,20 @@ func TestScript_ExportsOfACommandLast(t *testing.T) {
 // OpenRC reports a service as running once its process starts, so the script checks readiness through the K3s API.
 func TestScript_OpenRC(t *testing.T) {
 	t.Parallel()
-	for role, want := range map[Role]struct{ service, kubeconfig string }{
-		JoiningServer: {"k3s", "/var/lib/rancher/k3s/server/cred/admin.kubeconfig"},
-		Worker:        {"k3s-agent", "/var/lib/rancher/k3s/agent/kubelet.kubeconfig"},
+	for role, want := range map[Role]struct{ service, probe string }{
+		JoiningServer: {"k3s", "/var/lib/rancher/k3s/server/cred/admin.kubeconfig get --raw /readyz"},
+		Worker:        {"k3s-agent", "/var/lib/rancher/k3s/agent/kubelet.kubeconfig get --raw /api/v1/nodes/node-1"},
 	} {
 		t.Run(string(role), func(t *testing.T) {
 			c := computer.New(t)
 			c.Hide("systemctl")
 			c.Command("rc-service", `echo "rc-service $*" >>/root/calls`)
 			// OpenRC starts cloud-init with a short PATH.
-			c.Write("/opt/bin/k3s", "#!/bin/sh\n"+`echo "k3s $*" >>/root/calls; test "$(grep -c k3s /root/calls)" -ge 4`, 0o755)
+			c.Write("/opt/bin/k3s", "#!/bin/sh\n"+`[ "$4" != auth ] || exec printf system:node:node-1
+echo "k3s $*" >>/root/calls; test "$(grep -c k3s /root/calls)" -ge 4`, 0o755)
 			log, err := bootstrap(t, c, testMachine(role))
 			require.NoError(t, err, log)
-			probe := "k3s kubectl --kubeconfig " + want.kubeconfig + " get --raw /readyz\n"
+			probe := "k3s kubectl --kubeconfig " + want.probe + "\n"
 			require.Equal(t, "rc-service "+want.service+" start\n"+strings.Repeat(probe, 3), c.Read("/root/calls"))
 			require.True(t, c.Exists(computer.Sentinel))
 		})

@@ -21,6 +21,9 @@ const (
 	// maxExtensions limits the time to join to about two hours. Extensions are counted instead of elapsed time, so that a pause,
 	// a move or an outage does not use up the limit.
 	maxExtensions = int(2 * time.Hour / extensionInterval)
+
+	// rejoinAction makes a joined worker use its reopened token. The servers ignore the token while K3s has a valid certificate.
+	rejoinAction = "remove agent/client-kubelet.crt from the machine's K3s data directory and restart the service k3s-agent"
 )
 
 // state is the content of [bootstrapv1.JoinStateAnnotation].
@@ -116,15 +119,15 @@ func planJoined(machine *clusterv1.Machine, s state, reopenedUntil time.Time) pl
 	s.Expires = reopenedUntil
 	switch {
 	case !reopenedUntil.IsZero():
-		return plan{s, ready(bootstrapv1.JoinTokenValidReason, "Reopened the join token until %s. Restart the service k3s-agent on the machine",
-			reopenedUntil.Format(time.RFC3339))}
+		return plan{s, ready(bootstrapv1.JoinTokenValidReason, "Reopened the join token until %s. To make the worker rejoin, %s",
+			reopenedUntil.Format(time.RFC3339), rejoinAction)}
 	case nodeIsDeleted(machine):
 		return plan{s, blocked(bootstrapv1.WorkerLockedOutReason, "The worker cannot rejoin, because its Node was deleted and its join token "+
-			"is revoked. Delete the Machine so that it is replaced, or reopen the token and restart the service k3s-agent on the machine: %s",
-			reopenCommand(machine))}
+			"is revoked. Delete the Machine so that it is replaced. To keep the machine instead, reopen the token, and then %s. "+
+			"To reopen the token, run: %s", rejoinAction, reopenCommand(machine))}
 	}
 	return plan{s, ready(bootstrapv1.JoinTokenRevokedReason, "Revoked the join token, because the Node has joined. "+
-		`If the K3s agent later logs "not authorized", reopen the token; see docs/worker-tokens.md`)}
+		`If the K3s agent keeps logging "Node authorization rejected" or "not authorized", see docs/worker-tokens.md`)}
 }
 
 // reopenTime returns the time in the Machine's reopen annotation, or zero if there is no open request. valid is false if the

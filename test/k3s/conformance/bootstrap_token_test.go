@@ -159,7 +159,7 @@ func revokedBootstrapToken(t *testing.T, s1 *machine) {
 }
 
 // agentWithBootstrapToken checks that an agent restarts without a valid token, and that it retries until the token is valid
-// whenever it has no usable certificate.
+// whenever it has no usable certificate. A certificate without a Node keeps it from using even a valid token.
 func agentWithBootstrapToken(t *testing.T, s1 *machine, server *process, w *machine) {
 	prefix, _, _ := strings.Cut(s1.read(t, s1.server("token")), "::")
 	w.writeConfig(t, settings{"server": s1.url(""), "token": prefix + "::worker." + bootstrapSecret})
@@ -186,12 +186,23 @@ func agentWithBootstrapToken(t *testing.T, s1 *machine, server *process, w *mach
 	require.NoError(t, err)
 
 	server.stop(t)
-	s1.startWithEnv(t, []string{"K3S_EMULATOR_AGENT_CERT_LIFETIME=15s"}, "server").waitUp(t)
+	server = s1.startWithEnv(t, []string{"K3S_EMULATOR_AGENT_CERT_LIFETIME=15s"}, "server")
+	server.waitUp(t)
 	startAgent(false)
 	short, err := load()
 	require.NoError(t, err)
 	require.NotEqual(t, first.Leaf.SerialNumber, short.Leaf.SerialNumber)
 
 	s1.waitConfigStatus(t, caller{Cert: &short}, http.StatusUnauthorized)
+	// The next certificate must outlive the rest of the case.
+	server.stop(t)
+	s1.start(t, "server").waitUp(t)
 	startAgent(true)
+
+	s1.removeNode(t, w.name)
+	s1.waitConfigStatus(t, caller{Bearer: s1.createBootstrapToken(t, "worker", time.Hour)}, http.StatusOK)
+	agent := w.start(t, "agent")
+	agent.waitLog(t, "with Body length 0")
+	require.NoError(t, os.Remove(certificate+".crt"))
+	agent.waitLog(t, "Successfully registered node "+w.name)
 }

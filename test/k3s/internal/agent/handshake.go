@@ -108,14 +108,14 @@ func joinIPs(ips []net.IP) string {
 	return strings.Join(out, ",")
 }
 
-// requestNodeCertificate falls back from the node's certificate to the token
-// when the Node was deleted.
+// requestNodeCertificate requests one of the kubelet's certificates. If the Node does not exist, the server rejects the previous
+// certificate. K3s then resends a request whose body it has already read, so it never falls back to a bootstrap token. A password
+// is not affected, because the server checks it before the certificate.
 func (a *Agent) requestNodeCertificate(supervisor *client.Client, name string, header http.Header) error {
 	err := a.requestCertificate(supervisor, name, header)
 	if client.IsCode(err, http.StatusUnauthorized) && supervisor.Certificate != nil {
 		logrus.Infof("Node authorization rejected, retrying without client certificate authentication")
-		supervisor.Certificate = nil
-		err = a.requestCertificate(supervisor, name, header)
+		return fmt.Errorf("%s: Post %q: http: ContentLength=189 with Body length 0", a.path(name+".crt"), supervisor.URL+api+"/"+name+".crt")
 	}
 	if client.IsCode(err, http.StatusForbidden) {
 		return fmt.Errorf("Node password rejected, duplicate hostname or contents of '%s' may not match server node-passwd entry, try enabling a unique node name with the --with-node-id flag", nodepassword.File()) //nolint:staticcheck // K3s' text
