@@ -144,16 +144,20 @@ func (c *releasedCluster) upgrade(selection []string) time.Time {
 // Before that, the cluster would seem to be at rest whatever the new operator does.
 func (c *releasedCluster) awaitReconciled() {
 	c.t.Helper()
-	for controller, pod := range map[string]*environment.Pod{"kthreesconfig": c.at.Bootstrap, "kthreescontrolplane": c.at.ControlPlane} {
-		finished := regexp.MustCompile(`controller_runtime_reconcile_total\{controller="` + controller + `",result="(success|requeue_after)"\} [1-9]`)
-		c.eventually("a reconcile of the new "+controller+" controller", func(ctx context.Context) error {
-			metrics, err := c.at.Metrics(ctx, pod)
-			if err == nil && !finished.Match(metrics) {
-				return errors.New("none has finished")
-			}
-			return err
-		})
-	}
+	c.awaitReconcileOf("kthreesconfig", c.at.Bootstrap)
+	c.awaitReconcileOf("kthreescontrolplane", c.at.ControlPlane)
+}
+
+func (c *releasedCluster) awaitReconcileOf(controller string, pod *environment.Pod) {
+	c.t.Helper()
+	finished := regexp.MustCompile(`controller_runtime_reconcile_total\{controller="` + controller + `",result="(success|requeue_after)"\} [1-9]`)
+	c.eventually("a reconcile of the new "+controller+" controller", func(ctx context.Context) error {
+		metrics, err := c.at.Metrics(ctx, pod)
+		if err == nil && !finished.Match(metrics) {
+			return errors.New("none has finished")
+		}
+		return err
+	})
 }
 
 // requireUnchanged waits until the new operator is at rest, and compares the cluster with its state before the upgrade.

@@ -50,16 +50,22 @@ func newReleasedCluster(t *testing.T, release releases.Release, namespace string
 	require.True(t, time.Now().Before(certs.BundleExpiry(serverCA.Data[corev1.TLSCertKey])),
 		"The CAs in the fixtures have expired. Run make release-fixtures RELEASE=%s", release.Version)
 
-	require.NoError(t, client.IgnoreAlreadyExists(env.Client.Create(background, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})))
+	c.prepareNamespace()
+	c.serveRecordedUID()
+	t.Cleanup(c.remove)
+	t.Cleanup(c.requireNoSecretsLeaked)
+	return c
+}
+
+// prepareNamespace creates the namespace, and lets Cluster API use the sandbox provider's kinds.
+func (c *releasedCluster) prepareNamespace() {
+	c.Helper()
+	require.NoError(c, client.IgnoreAlreadyExists(env.Client.Create(background, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.name}})))
 	for _, plural := range []string{"sandboxclusters", "sandboxmachines", "sandboxmachinetemplates"} {
 		// The provider's kustomization adds this label.
 		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: plural + ".infrastructure.cluster.x-k8s.io"}}
 		c.patch(crd, map[string]any{"metadata": map[string]any{"labels": map[string]string{"cluster.x-k8s.io/v1beta2": "v1beta1"}}})
 	}
-	c.serveRecordedUID()
-	t.Cleanup(c.remove)
-	t.Cleanup(c.requireNoSecretsLeaked)
-	return c
 }
 
 // serveRecordedUID gives the workload cluster's Namespace kube-system the UID that the release recorded, if it recorded one.
@@ -120,6 +126,12 @@ func (c *releasedCluster) relocated(captured *unstructured.Unstructured) *unstru
 	if _, found, _ := unstructured.NestedMap(object.Object, "spec", "controlPlaneEndpoint"); found {
 		endpoint := map[string]any{"host": "127.0.0.1", "port": int64(c.servers.port)}
 		require.NoError(c, unstructured.SetNestedMap(object.Object, endpoint, "spec", "controlPlaneEndpoint"))
+	}
+	if object.GetKind() == "Service" {
+		// The test's API server and load balancer assign their own addresses.
+		for _, path := range [][]string{{"spec", "clusterIP"}, {"spec", "clusterIPs"}, {"status"}} {
+			unstructured.RemoveNestedField(object.Object, path...)
+		}
 	}
 	if object.GetKind() == "Secret" && strings.HasSuffix(object.GetName(), "-kubeconfig") {
 		config, err := clientcmd.Load(typed[corev1.Secret](c, object).Data["value"])

@@ -41,11 +41,21 @@ func TestOperator_ContinuesWithTheStateOfEveryRelease(t *testing.T) {
 			c.restoreBackup()
 			c.requireContinues()
 		})
+		if release.HasHosted() {
+			t.Run(release.Version+"/hosted", func(t *testing.T) { requireHostedContinues(t, release) })
+		}
 	}
 }
 
-// load creates the objects as the release stored them, in its API version. Every field of a spec must survive.
+// load creates the objects, and resumes the Cluster.
 func (c *releasedCluster) load() {
+	c.Helper()
+	c.createPaused()
+	c.resume(c.releasedControlPlane())
+}
+
+// createPaused creates the objects as the release stored them, in its API version. Every field of a spec must survive.
+func (c *releasedCluster) createPaused() {
 	c.Helper()
 	strict := client.FieldValidation(metav1.FieldValidationStrict)
 	created := map[string]*unstructured.Unstructured{}
@@ -69,9 +79,13 @@ func (c *releasedCluster) load() {
 		c.patch(object, map[string]any{"metadata": map[string]any{"managedFields": want.GetManagedFields()}})
 		c.restoreStatus(want)
 	}
+}
+
+func (c *releasedCluster) resume(controlPlane client.Object) {
+	c.Helper()
 	// Conditions that the release wrote must not pass for the result of a reconcile.
 	forget := client.RawPatch("application/merge-patch+json", []byte(`{"status":{"conditions":null}}`))
-	require.NoError(c, env.Client.Status().Patch(background, c.releasedControlPlane(), forget))
+	require.NoError(c, env.Client.Status().Patch(background, controlPlane, forget))
 	c.patch(c.only(clusterv1.ClusterKind), map[string]any{"spec": map[string]any{"paused": false}})
 }
 

@@ -19,6 +19,8 @@ const (
 	NodesFile      = "nodes.yaml"
 	BackupFile     = "backup.age"
 	PassphraseFile = "passphrase.txt"
+	HostedFile     = "hosted.yaml"
+	RotationFile   = "rotation.yaml"
 )
 
 // The namespace and name of the Cluster in the fixtures. Its control plane has the same name.
@@ -26,6 +28,9 @@ const (
 	FixtureNamespace = "released"
 	FixtureCluster   = "example"
 )
+
+// FixtureHostedCluster is the name of the hosted Cluster in the fixtures, and of its control plane.
+const FixtureHostedCluster = "servers"
 
 // Fixtures are the state that a release wrote for a running cluster with three servers and one worker.
 type Fixtures struct {
@@ -37,6 +42,21 @@ type Fixtures struct {
 	// Backup is the path of the file that the release's "clusterctl k3s backup" wrote, and Passphrase is the path for
 	// --passphrase-file. Both are empty if the release has no such command.
 	Backup, Passphrase string
+	// Hosted are the objects of a different cluster, with one hosted server on SQLite, in the same form as Objects. They include
+	// no Pod. Hosted and Rotation are empty unless [Release.HasHosted].
+	Hosted []unstructured.Unstructured
+	// Rotation is the state of a third cluster.
+	Rotation Rotation
+}
+
+// Rotation is a server in a token rotation. K3s has re-encrypted the datastore's keys, but still runs with the previous tokens.
+type Rotation struct {
+	// Secret is the data of the token Secret, with the previous and the next tokens.
+	Secret map[string]string `json:"secret"`
+	// ServerCA is the bundle whose hash is in the servers' tokens.
+	ServerCA string `json:"serverCA"`
+	// Files holds the configuration of K3s and the files of the node tasks, by their path on the host.
+	Files map[string]string `json:"files"`
 }
 
 // FixturesDir returns the directory of the release's fixtures in the checkout.
@@ -54,6 +74,13 @@ func (r Release) Fixtures() (*Fixtures, error) {
 	fixtures := &Fixtures{Objects: objects.Items, Nodes: nodes.Items}
 	if r.HasBackup() {
 		fixtures.Backup, fixtures.Passphrase = filepath.Join(dir, BackupFile), filepath.Join(dir, PassphraseFile)
+	}
+	if r.HasHosted() {
+		hosted := &unstructured.UnstructuredList{}
+		if err := errors.Join(readYAML(filepath.Join(dir, HostedFile), hosted), readYAML(filepath.Join(dir, RotationFile), &fixtures.Rotation)); err != nil {
+			return nil, fmt.Errorf("loading the fixtures of release %s: %w", r.Version, err)
+		}
+		fixtures.Hosted = hosted.Items
 	}
 	return fixtures, nil
 }
@@ -75,7 +102,7 @@ func (f *Fixtures) OfKind(kind string) []unstructured.Unstructured {
 	return objects
 }
 
-func readYAML[T unstructured.UnstructuredList | corev1.NodeList](path string, into *T) error {
+func readYAML[T unstructured.UnstructuredList | corev1.NodeList | Rotation](path string, into *T) error {
 	content, err := os.ReadFile(path)
 	if err != nil {
 		return err
