@@ -3,6 +3,8 @@
 package conformance
 
 import (
+	"errors"
+	"net/http"
 	"os"
 	"testing"
 
@@ -21,6 +23,13 @@ func TestAnonymousAuth(t *testing.T) {
 		m := newMachine(t, "a", number)
 		m.configure(t, config)
 		m.start(t, "server").waitUp(t)
+		// K3s logs that it is running before its controllers have started. Until then, /v1-k3s/encrypt/status responds with 500.
+		eventually(t, func() error {
+			if got := asNode.Get(t, m.url("/v1-k3s/readyz")); got.Code != http.StatusOK {
+				return errors.New(got.Body)
+			}
+			return nil
+		})
 		return &k3scases.Server{Name: m.name, IP: m.ip, Files: os.DirFS(m.server())}
 	})
 }
