@@ -108,5 +108,16 @@ jobs:
     - uses: actions/setup-go@v6
       with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
     - run: sudo make test-docker PATH="$PATH"
-    - run: sudo make test-docker PATH="$PATH" ONLINE=1
-      if: ${{ !cancelled() }}
+
+  real-k3s:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [quick-start, class, rotations, failures, in-place, own-host|datastore, takeover|hosted]
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
+    - run: sudo make test-real PATH="$PATH" GROUP='${{ matrix.group }}'

@@ -1,23 +1,51 @@
 # The end-to-end tests with Cluster API's docker provider, Docker Engine and systemd. They need root.
 
 IS_ROOT := $(if $(filter 0,$(shell id -u)),yes)
-NEEDS_ROOT := test-docker needs root, because it starts a Docker Engine and privileged containers. Run: sudo make test-docker PATH="$$PATH"
+needs_root = $(1) needs root, because it starts a Docker Engine and privileged containers. Run: sudo make $(1) PATH="$$PATH"
 
-# ONLINE=1 uses kind's images, K3s' install script and released K3s binaries, and needs internet access.
+# K3S_DIR has install.sh, and VERSION/k3s for each release. By default, test-real downloads the releases of the quick start.
+K3S_DIR ?=
+K3S_INSTALL_SCRIPT ?= https://get.k3s.io
+DOWNLOADED_K3S := $(CAPK3S_CACHE)/k3s-releases
+QUICK_START_K3S = $(sort $(shell grep -o 'v1\.[0-9.]*+k3s[0-9]*' docs/quick-start.md))
+# GROUP selects groups of test-real, as a regular expression. Empty means all.
+GROUP ?=
+# ONLINE=1 makes test-docker run test-real.
 ONLINE ?=
-IS_ONLINE := $(filter-out 0,$(ONLINE))
 
 # The stamp's name includes the checksum of debian.sh, so changing the script triggers a rebuild.
 DEBIAN_STAMP := $(CAPK3S_CACHE)/docker/stamp-$(firstword $(shell cksum $(BINARIES)/debian.sh))
 
-.PHONY: test-docker docker-deps docker-binaries
+.PHONY: test-docker test-real docker-deps docker-binaries real-inputs
 # An ordinary user's PATH may lack the directories of iptables and ldconfig.
-test-docker: export override PATH := $(PATH):/usr/sbin:/sbin
-test-docker: export CAPK3S_ONLINE := $(IS_ONLINE)
-test-docker: $(if $(IS_ROOT),docker-deps docker-binaries) ## Run the quick start and other scenarios with the docker provider and systemd, as root (ONLINE=1 uses real K3s)
-	$(if $(IS_ROOT),,$(error $(NEEDS_ROOT)))
-	$(GO_TEST_E2E) -tags e2e,docker -count=1 -timeout $(if $(IS_ONLINE),4h,60m) -run '^TestDocker$$' $(GO_TEST_FLAGS) ./test/e2e
+test-docker test-real: export override PATH := $(PATH):/usr/sbin:/sbin
+
+# $(call docker_test,TIMEOUT,TESTS)
+define docker_test
+	$(if $(IS_ROOT),,$(error $(call needs_root,$@)))
+	$(GO_TEST_E2E) -tags e2e,docker -count=1 -timeout $(1) -run '$(2)' $(GO_TEST_FLAGS) ./test/e2e
 	$(show_totals)
+endef
+
+ifeq ($(filter-out 0,$(ONLINE)),)
+test-docker: $(if $(IS_ROOT),docker-deps docker-binaries) ## Run the quick start and other scenarios with the docker provider and systemd, as root
+	$(call docker_test,60m,^TestDocker$$)
+else
+test-docker: test-real
+endif
+
+test-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
+test-real: $(if $(IS_ROOT),real-inputs) ## Run every feature on the docker provider with a real K3s, as root (K3S_DIR=, GROUP=)
+	$(call docker_test,5h,^TestReal$$/^($(or $(GROUP),.*))$$)
+
+real-inputs: deps docker-deps docker-binaries pod-binaries
+real-inputs: $(if $(K3S_DIR),,$(DOWNLOADED_K3S)/install.sh $(QUICK_START_K3S:%=$(DOWNLOADED_K3S)/%/k3s))
+
+$(DOWNLOADED_K3S)/install.sh:
+	@curl -fsSL --retry 3 --create-dirs --output $@ $(K3S_INSTALL_SCRIPT)
+
+$(DOWNLOADED_K3S)/%/k3s:
+	@hack/make/download-k3s.sh $(K3S_RELEASES)/$(subst +,%2B,$*) $@
 
 docker-deps:
 	@$(BINARIES)/deps.sh docker

@@ -24,7 +24,7 @@ lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
 SUITES := test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
-	test-smoke-oldest test-upgrade test-docker release-fixtures test-capi-specs chaos conformance
+	test-smoke-oldest test-upgrade test-docker test-real release-fixtures test-capi-specs chaos conformance
 
 # Set KUBEBUILDER_ASSETS only for these targets, because binaries.mk uses its original value to decide what to build.
 $(SUITES) bench: export KUBEBUILDER_ASSETS := $(or $(KUBEBUILDER_ASSETS),$(BIN))

@@ -21,4 +21,4 @@ test-extended: ## Run what .ci/run adds to "make test": lint of the other module
 
 test-all: ## Run every check and suite, including Velero, conformance, fleet, release and, as root, Docker
 	+$(call stages,$(ALL_STAGES))
-	$(if $(IS_ROOT),,@echo 'Left out: $(NEEDS_ROOT)')
+	$(if $(IS_ROOT),,@echo 'Left out: $(call needs_root,test-docker)')

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the parts of "make test-docker" that come from Debian's packages: debian.sh DIRECTORY
+# Builds the parts of "make test-docker" and "make test-real" that come from Debian's packages: debian.sh DIRECTORY
 #
 #     DIRECTORY/engine      the binaries of Docker Engine
 #     DIRECTORY/rootfs.tar  the root file system of the node and load balancer images
@@ -21,7 +21,9 @@ for binary in sbin/dockerd sbin/docker-proxy sbin/runc bin/docker bin/containerd
 done
 
 echo "building a root file system from Debian $suite"
+# Only a real K3s needs the second list.
 mmdebstrap --quiet --variant=minbase --include=systemd,systemd-sysv,dbus,curl,ca-certificates,iproute2,procps,haproxy \
+	--include=iptables,conntrack,kmod,libseccomp2,jq \
 	$suite "$work/rootfs.tar"
 
 rm -rf "${1:?}/engine"

@@ -13,7 +13,6 @@ demo*) ;;
 *) needed="$needed openssl:openssl curl:curl wget:wget shellcheck:shellcheck busybox:busybox systemd-analyze:systemd" ;;
 esac
 [ "$1" != docker ] || needed="$needed mmdebstrap:mmdebstrap iptables:iptables setpriv:util-linux"
-[ -z "${CAPK3S_ONLINE:-}" ] || needed="$needed slirp4netns:slirp4netns"
 
 missing=""
 for entry in $needed; do

@@ -16,6 +16,8 @@ type Machine struct {
 	Worker bool
 	// Version of K3s, the Host of the endpoint, and the cluster's token.
 	Version, Host, Token string
+	// KubeletArg is the one kubelet argument in the spec. Empty means the provider ID from the instance data.
+	KubeletArg string
 	// The CAs that the server gets.
 	ServerCA, ClientCA, EtcdCA *certs.KeyPair
 }
@@ -70,7 +72,7 @@ write_files:
       - cloud-provider=external
 <- end>
       kubelet-arg:
-      - provider-id={{ ds.meta_data.provider_id }}
+      - <or .KubeletArg "provider-id={{ ds.meta_data.provider_id }}">
       - cloud-provider=external
 <- if .Worker>
       server: https://<.Host>:6443

@@ -185,16 +185,24 @@ func getNamed[T client.Object](c *cluster, name string, object T) T {
 	return object
 }
 
+// ownerName returns the name of the control plane.
+func (c *cluster) ownerName() string { return cmp.Or(c.controlPlaneName, c.name) }
+
+func (c *cluster) machineDeployment() *clusterv1.MachineDeployment {
+	c.t.Helper()
+	return getNamed(c, cmp.Or(c.workersName, c.name), &clusterv1.MachineDeployment{})
+}
+
 func (c *cluster) controlPlane() *controlplanev1.KThreesControlPlane {
 	c.t.Helper()
-	return getNamed(c, cmp.Or(c.controlPlaneName, c.name), &controlplanev1.KThreesControlPlane{})
+	return getNamed(c, c.ownerName(), &controlplanev1.KThreesControlPlane{})
 }
 
 // scale changes the number of servers and workers; it waits for nothing.
 func (c *cluster) scale(servers, workers int32) {
 	c.t.Helper()
 	c.patch(c.controlPlane(), fmt.Sprintf(`{"spec":{"replicas":%d}}`, servers))
-	c.patch(getNamed(c, cmp.Or(c.workersName, c.name), &clusterv1.MachineDeployment{}), fmt.Sprintf(`{"spec":{"replicas":%d}}`, workers))
+	c.patch(c.machineDeployment(), fmt.Sprintf(`{"spec":{"replicas":%d}}`, workers))
 }
 
 func (c *cluster) patch(object client.Object, merge string) {

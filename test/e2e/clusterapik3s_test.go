@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/kubeconfig"
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/test/clusterapik3s"
 	"github.com/capk3s/capk3s/test/environment"
@@ -30,15 +31,38 @@ import (
 // olderVersion is the K3s version of the clusters that cluster-api-k3s made.
 const olderVersion = "v1.33.5+k3s1"
 
+// olderProvider has the parts of a cluster of cluster-api-k3s that depend on the infrastructure provider.
+type olderProvider struct {
+	// kinds is the prefix of the provider's kinds.
+	kinds, apiVersion string
+	// clusterSpec and machineSpec are YAML.
+	clusterSpec, machineSpec string
+	kubeletArg               string
+}
+
+var (
+	olderSandboxes = olderProvider{
+		kinds: "Sandbox", apiVersion: infrav1.GroupVersion.String(), clusterSpec: "{}", machineSpec: "{}",
+		kubeletArg: "provider-id={{ ds.meta_data.provider_id }}",
+	}
+	olderDocker = olderProvider{
+		kinds: "Dev", apiVersion: infrav1.GroupVersion.Group + "/v1beta2", clusterSpec: "{backend: {docker: {}}}",
+		machineSpec: "{backend: {docker: {customImage: '" + environment.NodeImage + "'}}}",
+		kubeletArg:  "eviction-hard=nodefs.available<0%",
+	}
+)
+
 // olderManifests are what a user of cluster-api-k3s applied, as its webhooks completed it.
 const olderManifests = `
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-kind: SandboxCluster
+apiVersion: PROVIDER_API
+kind: PROVIDERCluster
 metadata: {name: NAME, namespace: NAMESPACE}
+spec: CLUSTER_SPEC
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-kind: SandboxMachineTemplate
+apiVersion: PROVIDER_API
+kind: PROVIDERMachineTemplate
 metadata: {name: NAME, namespace: NAMESPACE}
+spec: {template: {spec: MACHINE_SPEC}}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
 kind: KThreesConfigTemplate
@@ -47,7 +71,7 @@ spec:
   template:
     spec:
       agentConfig:
-        kubeletArgs: ["provider-id={{ ds.meta_data.provider_id }}"]
+        kubeletArgs: KUBELET_ARGS
       serverConfig: {}
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
@@ -62,13 +86,13 @@ spec:
   machineTemplate:
     metadata: {}
     infrastructureRef:
-      apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-      kind: SandboxMachineTemplate
+      apiVersion: PROVIDER_API
+      kind: PROVIDERMachineTemplate
       name: NAME
       namespace: NAMESPACE
   kthreesConfigSpec:
     agentConfig:
-      kubeletArgs: ["provider-id={{ ds.meta_data.provider_id }}"]
+      kubeletArgs: KUBELET_ARGS
     serverConfig: {cloudProviderName: external, disableCloudController: true}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -76,7 +100,7 @@ kind: Cluster
 metadata: {name: NAME, namespace: NAMESPACE}
 spec:
   controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KThreesControlPlane, name: NAME}
-  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: SandboxCluster, name: NAME}
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: PROVIDERCluster, name: NAME}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
@@ -94,12 +118,13 @@ spec:
       version: VERSION
       bootstrap:
         configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KThreesConfigTemplate, name: NAME}
-      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: SandboxMachineTemplate, name: NAME}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: PROVIDERMachineTemplate, name: NAME}
 `
 
 // olderCluster is a cluster of cluster-api-k3s, whose controllers the test plays.
 type olderCluster struct {
 	*cluster
+	provider olderProvider
 	owner    metav1.OwnerReference
 	endpoint clusterv1.APIEndpoint
 	token    string
@@ -113,6 +138,7 @@ const olderManager = client.FieldOwner("manager")
 const clientCA = secret.Purpose("cca")
 
 // newOlderCluster creates a cluster of one server and one worker as cluster-api-k3s does, and returns when both are Nodes.
+// An option may change its version.
 func newOlderCluster(t testing.TB, at *environment.Management, name string, before ...func(*cluster)) *olderCluster {
 	t.Helper()
 	ctx := context.Background()
@@ -124,8 +150,11 @@ func newOlderCluster(t testing.TB, at *environment.Management, name string, befo
 	for _, do := range before {
 		do(o.cluster)
 	}
+	if o.provider = olderSandboxes; at.Engine() != nil {
+		o.provider = olderDocker
+	}
 	t.Cleanup(o.switchOff)
-	require.NoError(t, at.Apply(ctx, []byte(strings.NewReplacer("NAMESPACE", o.namespace, "NAME", name, "VERSION", olderVersion).Replace(olderManifests))))
+	require.NoError(t, at.Apply(ctx, o.expand(olderManifests)))
 	if o.pods {
 		o.patch(get(o.cluster, &clusterv1.Cluster{}), fmt.Sprintf(`{"metadata":{"annotations":{%q:"true"}}}`, infrav1.PodsAnnotation))
 	}
@@ -143,7 +172,7 @@ func newOlderCluster(t testing.TB, at *environment.Management, name string, befo
 	o.createServer(ctx)
 	o.eventually("a server", func(ctx context.Context) error { return o.checkWorkload(ctx, 1, 0) })
 	o.setStatus(ctx, "controlplane", "KThreesControlPlane", name, map[string]any{
-		"initialized": true, "ready": true, "replicas": int64(1), "readyReplicas": int64(1), "updatedReplicas": int64(1), "version": olderVersion,
+		"initialized": true, "ready": true, "replicas": int64(1), "readyReplicas": int64(1), "updatedReplicas": int64(1), "version": o.version,
 		"observedGeneration": int64(1), "selector": "cluster.x-k8s.io/cluster-name=" + name + ",cluster.x-k8s.io/control-plane",
 	}, "Ready", "Available", "CertificatesAvailable", "TokenAvailable", "MachinesReady", "Resized", "ControlPlaneComponentsHealthy")
 	o.eventually("a worker", func(ctx context.Context) error {
@@ -152,6 +181,14 @@ func newOlderCluster(t testing.TB, at *environment.Management, name string, befo
 	})
 	o.awaitMovable()
 	return o
+}
+
+// expand replaces the upper-case placeholders in a manifest.
+func (o *olderCluster) expand(manifest string) []byte {
+	return []byte(strings.NewReplacer(
+		"NAMESPACE", o.namespace, "NAME", o.name, "VERSION", o.version, "PROVIDER_API", o.provider.apiVersion, "PROVIDER", o.provider.kinds,
+		"CLUSTER_SPEC", o.provider.clusterSpec, "MACHINE_SPEC", o.provider.machineSpec, "KUBELET_ARGS", fmt.Sprintf("[%q]", o.provider.kubeletArg),
+	).Replace(manifest))
 }
 
 // switchOff ends the machines that are left after a failure, for which no controller may be there.
@@ -222,16 +259,19 @@ func (o *olderCluster) createServer(ctx context.Context) {
 	config := o.older("bootstrap", "KThreesConfig", name())
 	config.SetLabels(labels)
 	config.Object["spec"] = map[string]any{
-		"version":      olderVersion,
-		"agentConfig":  map[string]any{"kubeletArgs": []any{"provider-id={{ ds.meta_data.provider_id }}"}},
+		"version":      o.version,
+		"agentConfig":  map[string]any{"kubeletArgs": []any{o.provider.kubeletArg}},
 		"serverConfig": map[string]any{"cloudProviderName": "external", "disableCloudController": true},
 	}
-	infrastructure := &infrav1.SandboxMachine{ObjectMeta: metav1.ObjectMeta{
-		Namespace: o.namespace, Name: name(), Labels: labels, Annotations: map[string]string{
-			clusterv1.TemplateClonedFromNameAnnotation:      o.name,
-			clusterv1.TemplateClonedFromGroupKindAnnotation: "SandboxMachineTemplate." + infrav1.GroupVersion.Group,
-		},
-	}}
+	infrastructure := &unstructured.Unstructured{}
+	require.NoError(o.t, yaml.Unmarshal(o.expand("{apiVersion: PROVIDER_API, kind: PROVIDERMachine, spec: MACHINE_SPEC}"), infrastructure))
+	infrastructure.SetNamespace(o.namespace)
+	infrastructure.SetName(name())
+	infrastructure.SetLabels(labels)
+	infrastructure.SetAnnotations(map[string]string{
+		clusterv1.TemplateClonedFromNameAnnotation:      o.name,
+		clusterv1.TemplateClonedFromGroupKindAnnotation: infrastructure.GetKind() + "Template." + infrav1.GroupVersion.Group,
+	})
 	o.create(ctx, config)
 	o.create(ctx, infrastructure)
 	machine := &clusterv1.Machine{
@@ -242,12 +282,12 @@ func (o *olderCluster) createServer(ctx context.Context) {
 			},
 		},
 		Spec: clusterv1.MachineSpec{
-			ClusterName: o.name, Version: olderVersion,
+			ClusterName: o.name, Version: o.version,
 			Bootstrap:         clusterv1.Bootstrap{ConfigRef: o.ref("bootstrap.cluster.x-k8s.io", "KThreesConfig")},
-			InfrastructureRef: o.ref(infrav1.GroupVersion.Group, "SandboxMachine"),
+			InfrastructureRef: o.ref(infrav1.GroupVersion.Group, infrastructure.GetKind()),
 		},
 	}
-	machine.Spec.Bootstrap.ConfigRef.Name, machine.Spec.InfrastructureRef.Name = config.GetName(), infrastructure.Name
+	machine.Spec.Bootstrap.ConfigRef.Name, machine.Spec.InfrastructureRef.Name = config.GetName(), infrastructure.GetName()
 	o.create(ctx, machine)
 	o.bootstrap(ctx, config, clusterapik3s.Machine{})
 }
@@ -262,7 +302,7 @@ func (o *olderCluster) bootstrapWorkers(ctx context.Context) {
 		if _, done := config.Object["status"]; done {
 			continue
 		}
-		spec := `{"spec":{"version":"` + olderVersion + `","serverConfig":{"cloudProviderName":"external","disableCloudController":true}}}`
+		spec := `{"spec":{"version":"` + o.version + `","serverConfig":{"cloudProviderName":"external","disableCloudController":true}}}`
 		o.patch(config, spec)
 		o.bootstrap(ctx, config, clusterapik3s.Machine{Worker: true})
 	}
@@ -270,7 +310,8 @@ func (o *olderCluster) bootstrapWorkers(ctx context.Context) {
 
 // bootstrap makes the bootstrap data of a machine.
 func (o *olderCluster) bootstrap(ctx context.Context, config *unstructured.Unstructured, machine clusterapik3s.Machine) {
-	machine.Version, machine.Host, machine.Token = olderVersion, o.endpoint.Host, o.token
+	machine.Version, machine.Host, machine.Token = o.version, o.endpoint.Host, o.token
+	machine.KubeletArg = o.provider.kubeletArg
 	machine.ServerCA, machine.ClientCA, machine.EtcdCA = o.cas[secret.ClusterCA], o.cas[clientCA], o.cas[secret.EtcdCA]
 	data, err := machine.UserData()
 	require.NoError(o.t, err)

@@ -40,9 +40,8 @@ func TestCluster_ScalesWithAnExternalDatastore(t *testing.T) {
 func (c *cluster) createWithDatabase(database postgres, servers, workers int32) {
 	c.t.Helper()
 	ctx := context.Background()
-	meta := metav1.ObjectMeta{Namespace: c.namespace, Name: "postgres", Labels: map[string]string{clusterv1.ClusterNameLabel: c.name}}
 	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
-	c.create(ctx, &corev1.Secret{ObjectMeta: meta, Data: map[string][]byte{"endpoint": []byte(database.endpoint), "ca.crt": database.ca}})
+	c.createDatabaseSecret(database)
 	for _, object := range c.objects(servers, workers) {
 		if cp, is := object.(*controlplanev1.KThreesControlPlane); is {
 			cp.Spec.KThreesConfigSpec.ServerConfig.Datastore = bootstrapv1.DatastoreSpec{
@@ -53,6 +52,15 @@ func (c *cluster) createWithDatabase(database postgres, servers, workers int32) 
 		c.create(ctx, object)
 	}
 	c.t.Cleanup(c.remove)
+}
+
+// createDatabaseSecret stores the endpoint and the CA of a database in the Secret postgres.
+func (c *cluster) createDatabaseSecret(database postgres) {
+	c.t.Helper()
+	c.create(context.Background(), &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "postgres", Labels: map[string]string{clusterv1.ClusterNameLabel: c.name}},
+		Data:       map[string][]byte{"endpoint": []byte(database.endpoint), "ca.crt": database.ca},
+	})
 }
 
 // requireNoEtcd checks that the cluster has no embedded etcd, and that no Machine has an etcd hook or condition.

@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -23,21 +24,21 @@ import (
 	"github.com/capk3s/capk3s/test/quickstart"
 )
 
-// testClusterClass creates a cluster from the released ClusterClass, and runs the scenarios that need a single server.
-func testClusterClass(t *testing.T, engine *environment.Engine, user *quickstart.User) {
-	c := &dockerCluster{engine: engine, cluster: &cluster{t: t, at: user.At, namespace: "e2e-class", name: "class"}}
-	c.dumpOnFailure(t)
+// testClusterClass creates a cluster from the released ClusterClass, and runs the scenarios that need a single server, and then
+// the given ones.
+func (s *dockerSuite) testClusterClass(t *testing.T, more ...func(*testing.T, *dockerCluster)) {
+	c := s.prepare(t, "class")
 	store, err := here.StartS3(t.Context(), 9000, true)
 	require.NoError(t, err)
 	t.Cleanup(store.Stop)
-	want := chaos.Cluster{Servers: 1, Workers: 1, Version: "v1.35.1+k3s1"}
-	c.createFromClass(t, user, store, want)
+	want := chaos.Cluster{Servers: 1, Workers: 1, Version: s.previous}
+	c.createFromClass(t, store, want)
 	c.awaitSpec(want)
 	kept := c.keepsakes().secrets
 
 	c.scenario(t, "upgrade", func() {
-		want.Version = version
-		c.patch(get(c.cluster, &clusterv1.Cluster{}), fmt.Sprintf(`{"spec":{"topology":{"version":%q}}}`, version))
+		want.Version = s.current
+		c.patch(get(c.cluster, &clusterv1.Cluster{}), fmt.Sprintf(`{"spec":{"topology":{"version":%q}}}`, s.current))
 		c.awaitSpec(want)
 		c.requireConsistent(kept)
 	})
@@ -64,25 +65,22 @@ func testClusterClass(t *testing.T, engine *environment.Engine, user *quickstart
 		assert.Equal(c.t, workers, c.workers())
 		c.requireConsistent(kept)
 	})
-
-	c.remove()
-	assert.Empty(t, c.containers())
+	for _, run := range more {
+		run(t, c)
+	}
 }
 
-// createFromClass applies the release's ClusterClass and its cluster template. The only change to the class is the bucket.
-func (c *dockerCluster) createFromClass(t *testing.T, user *quickstart.User, store *environment.S3, want chaos.Cluster) {
+// createFromClass applies the release's ClusterClass and its cluster template. The class also gets a bucket and secrets encryption.
+func (c *dockerCluster) createFromClass(t *testing.T, store *environment.S3, want chaos.Cluster) {
 	t.Helper()
-	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
-	user.Run(t, "kubectl apply --namespace "+c.namespace+" -f "+quickstart.Downloads+"/clusterclass-k3s-docker.yaml")
+	c.user.Run(t, "kubectl apply --namespace "+c.namespace+" -f "+quickstart.Downloads+"/clusterclass-k3s-docker.yaml")
 	template := getNamed(c.cluster, "k3s-docker", &controlplanev1.KThreesControlPlaneTemplate{})
 	patch := client.MergeFrom(template.DeepCopy())
 	template.Spec.Template.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3 = c.createBucketSecret(t.Context(), store)
+	template.Spec.Template.Spec.KThreesConfigSpec.ServerConfig.SecretsEncryption = ptr.To(true)
 	require.NoError(t, c.at.Client.Patch(t.Context(), template, patch))
 
-	user.Run(t, fmt.Sprintf(`curl -fsSLO %s/cluster-template-docker-topology.yaml
-clusterctl generate cluster %s --target-namespace %s --from cluster-template-docker-topology.yaml \
-  --kubernetes-version %s --control-plane-machine-count %d --worker-machine-count %d >cluster.yaml
-kubectl apply -f cluster.yaml`, quickstart.Downloads, c.name, c.namespace, want.Version, want.Servers, want.Workers))
+	c.applyTemplate("docker-topology", want)
 	c.eventually("the control plane", func(context.Context) error {
 		if c.controlPlaneName = get(c.cluster, &clusterv1.Cluster{}).Spec.ControlPlaneRef.Name; c.controlPlaneName == "" {
 			return errors.New("the Cluster has no controlPlaneRef")

@@ -4,21 +4,71 @@ package e2e
 
 import (
 	"context"
+	"fmt"
+	"net/url"
 	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
+	"github.com/capk3s/capk3s/test/quickstart"
 )
 
 // dockerCluster is a cluster whose machines are containers. Each container has the name of its Machine.
 type dockerCluster struct {
 	*cluster
 	engine *environment.Engine
+	// user is nil unless the cluster comes from prepare.
+	user *quickstart.User
+}
+
+// prepare creates the namespace of a cluster. When the test ends, the cluster is deleted, and must leave no container.
+func (s *dockerSuite) prepare(t *testing.T, name string) *dockerCluster {
+	t.Helper()
+	c := &dockerCluster{engine: s.engine, user: s.user, cluster: &cluster{
+		t: t, at: s.user.At, namespace: "e2e-" + name, name: name, version: s.current,
+		controlPlaneName: name + "-control-plane", workersName: name + "-md-0",
+	}}
+	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
+	t.Cleanup(func() {
+		c.remove()
+		assert.Empty(t, c.containers())
+	})
+	c.dumpOnFailure(t)
+	return c
+}
+
+// edit is a change to all objects of one kind in a template. The spec is YAML, which is merged into theirs.
+type edit struct{ kind, spec string }
+
+// applyTemplate generates the cluster from a released template, and applies it with the given edits.
+func (c *dockerCluster) applyTemplate(flavor string, want chaos.Cluster, edits ...edit) {
+	c.t.Helper()
+	kustomization := "resources: [cluster.yaml]\npatches:\n"
+	for _, e := range edits {
+		kustomization += fmt.Sprintf("- {target: {kind: %s}, patch: %q}\n", e.kind, "{kind: Any, metadata: {name: any}, spec: "+e.spec+"}")
+	}
+	c.user.Run(c.t.(*testing.T), fmt.Sprintf(`curl -fsSLo template.yaml %s/cluster-template-%s.yaml
+MANAGEMENT_NODE_IP=%s clusterctl generate cluster %s --target-namespace %s --from template.yaml \
+  --kubernetes-version %s --control-plane-machine-count %d --worker-machine-count %d >cluster.yaml
+cat >kustomization.yaml <<'END'
+%sEND
+kubectl apply -k .`, quickstart.Downloads, flavor, c.managementNode(), c.name, c.namespace, want.Version, want.Servers, want.Workers, kustomization))
+}
+
+// managementNode returns the address at which workers reach the node ports of the management cluster.
+func (c *dockerCluster) managementNode() string {
+	c.t.Helper()
+	server, err := url.Parse(c.at.Config.Host)
+	require.NoError(c.t, err)
+	return server.Hostname()
 }
 
 // scenario runs a subtest on the cluster. A failure ends the parent test, because later scenarios need a healthy cluster.
@@ -69,7 +119,9 @@ func (c *dockerCluster) k3sRuns() map[string]string {
 func (c *dockerCluster) requireConsistent(kept map[string]map[string][]byte) {
 	c.t.Helper()
 	c.eventually("the same Secrets", func(ctx context.Context) error { return c.checkSecrets(ctx, kept) })
-	c.eventually("an etcd member for each server", c.checkMembers)
+	if !c.external {
+		c.eventually("an etcd member for each server", c.checkMembers)
+	}
 	want := []string{c.name + "-lb"}
 	for _, machine := range c.machines() {
 		want = append(want, machine.Name)

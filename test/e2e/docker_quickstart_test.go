@@ -5,7 +5,6 @@ package e2e
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -19,33 +18,35 @@ import (
 )
 
 // testQuickStart runs the commands of the quick start. Before the last one deletes the cluster, it runs the scenarios
-// that need three servers.
-func testQuickStart(t *testing.T, engine *environment.Engine, user *quickstart.User, moveTarget *environment.Management) {
-	c := &dockerCluster{engine: engine, cluster: &cluster{
+// that need three servers, and then the given ones.
+func (s *dockerSuite) testQuickStart(t *testing.T, more ...func(*testing.T, *dockerCluster)) {
+	user := s.release.NewUser(t)
+	s.install(t, user, 2, "quick-start")
+	c := &dockerCluster{engine: s.engine, cluster: &cluster{
 		t: t, at: user.At, namespace: metav1.NamespaceDefault,
-		name: "example", controlPlaneName: "example-control-plane", workersName: "example-md-0",
+		name: "example", controlPlaneName: "example-control-plane", workersName: "example-md-0", version: s.current,
 	}}
 	c.dumpOnFailure(t)
 	steps := quickstart.Steps(t)
 	deletion := steps[len(steps)-1]
 	require.Contains(t, deletion.Commands, "kubectl delete cluster")
 	for _, step := range steps[1 : len(steps)-1] {
-		user.Do(t, step)
+		user.Do(t, step.WithK3s(s.previous, s.current))
 	}
-	want := chaos.Cluster{Servers: 3, Workers: 2, Version: version}
+	want := chaos.Cluster{Servers: 3, Workers: 2, Version: s.current}
 	c.awaitSpec(want)
 	kept := c.keepsakes().secrets
 
 	c.scenario(t, "rolling restart after the token was deleted", func() {
 		c.history = c.at.FollowEtcd(c.t.Context(), c.namespace, c.name)
-		c.deleteTokenAndRestart(want)
+		c.withoutAdvice(func() { c.deleteTokenAndRestart(want) })
 		c.requireConsistent(kept)
 	})
 	c.scenario(t, "power cut of all servers", func() {
 		before := c.keepsakes()
 		stop := c.startWriter()
 		c.awaitWrites()
-		c.cutPower(c.serverNames())
+		c.cutPower()
 		written := stop()
 		c.awaitSpec(want)
 		c.requireWritten(written)
@@ -55,30 +56,21 @@ func testQuickStart(t *testing.T, engine *environment.Engine, user *quickstart.U
 	// The servers have rebooted by now, and the workers have not.
 	c.scenario(t, "move does not restart K3s", func() {
 		before := c.keepsakes()
-		c.moveWithoutNodeRefs(moveTarget)
+		c.moveWithoutNodeRefs(s.user.At)
 		c.awaitSpec(want)
 		c.awaitOwned(before)
 		c.requireKept(before)
 		c.requireConsistent(kept)
 	})
 
+	for _, run := range more {
+		run(t, c)
+	}
+
 	user.At = c.at
 	user.Do(t, deletion)
 	c.awaitNoObjects()
 	assert.Empty(t, c.containers())
-}
-
-// cutPower kills containers at once and starts them again. They keep their addresses, as machines do.
-func (c *dockerCluster) cutPower(containers []string) {
-	c.t.Helper()
-	addresses := strings.Fields(c.docker(slices.Concat(
-		[]string{"inspect", "--format={{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}"}, containers)...))
-	c.docker(append([]string{"kill"}, containers...)...)
-	for i, name := range containers {
-		c.docker("network", "disconnect", environment.DockerNetwork, name)
-		c.docker("network", "connect", "--ip="+addresses[i], environment.DockerNetwork, name)
-	}
-	c.docker(append([]string{"start"}, containers...)...)
 }
 
 // moveWithoutNodeRefs moves the cluster, and checks that K3s is not restarted.

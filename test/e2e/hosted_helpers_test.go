@@ -118,7 +118,7 @@ func (h *hostedCluster) onDatabase(database postgres) func(*controlplanev1.KThre
 
 func (h *hostedCluster) controlPlane() *controlplanev1.KThreesHostedControlPlane {
 	h.t.Helper()
-	return get(h.cluster, &controlplanev1.KThreesHostedControlPlane{})
+	return getNamed(h.cluster, h.ownerName(), &controlplanev1.KThreesHostedControlPlane{})
 }
 
 func (h *hostedCluster) patchSpec(spec string) {
@@ -133,13 +133,13 @@ func (h *hostedCluster) annotate(key string) {
 
 func (h *hostedCluster) scaleWorkers(workers int) {
 	h.t.Helper()
-	h.patch(get(h.cluster, &clusterv1.MachineDeployment{}), fmt.Sprintf(`{"spec":{"replicas":%d}}`, workers))
+	h.patch(h.machineDeployment(), fmt.Sprintf(`{"spec":{"replicas":%d}}`, workers))
 }
 
 // scaleServers uses the scale subresource. It waits only for a scale to 0.
 func (h *hostedCluster) scaleServers(servers int) {
 	h.t.Helper()
-	h.kubectl("scale", "kthreeshostedcontrolplane", h.name, fmt.Sprint("--replicas=", servers))
+	h.kubectl("scale", "kthreeshostedcontrolplane", h.ownerName(), fmt.Sprint("--replicas=", servers))
 	if servers == 0 {
 		h.eventually("no Pods", func(context.Context) error {
 			if pods := h.serverPods(); len(pods) > 0 {
@@ -214,7 +214,7 @@ func (h *hostedCluster) awaitHeartbeats() {
 	h.t.Helper()
 	since := time.Now()
 	for _, machine := range h.machines() {
-		h.awaitHeartbeatAfter(h.sandboxOf(&machine), since)
+		h.awaitHeartbeatAfter(h.hostOf(&machine), since)
 	}
 }
 
@@ -271,7 +271,7 @@ func (h *hostedCluster) awaitKeys(keys map[string]map[string][]byte) {
 	})
 }
 
-func (h *hostedCluster) claimName() string { return hostedserver.ClaimName(h.name) }
+func (h *hostedCluster) claimName() string { return hostedserver.ClaimName(h.ownerName()) }
 
 func (h *hostedCluster) volumeDir() (dir string) {
 	h.t.Helper()
@@ -297,7 +297,8 @@ func (h *hostedCluster) createClaim() {
 	_, rest, found := strings.Cut(string(page), "```yaml\napiVersion: v1\nkind: PersistentVolumeClaim\n")
 	require.True(h.t, found)
 	manifest, _, _ := strings.Cut(rest, "```")
-	manifest = strings.NewReplacer("my-cluster", h.name, "metadata:\n", "metadata:\n  namespace: "+h.namespace+"\n").Replace(manifest)
+	manifest = strings.NewReplacer("cluster-name: my-cluster", "cluster-name: "+h.name, "my-cluster", h.ownerName(),
+		"metadata:\n", "metadata:\n  namespace: "+h.namespace+"\n").Replace(manifest)
 	require.NoError(h.t, h.at.Apply(h.t.Context(), []byte("apiVersion: v1\nkind: PersistentVolumeClaim\n"+manifest)))
 }
 

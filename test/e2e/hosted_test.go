@@ -155,7 +155,7 @@ func (h *hostedCluster) forwardNodePort(address string) {
 	forward := func(from net.Conn) {
 		defer from.Close()
 		pod := &corev1.Pod{}
-		if h.at.Client.Get(context.Background(), client.ObjectKey{Namespace: h.namespace, Name: h.name + "-0"}, pod) != nil || !podReady(pod) {
+		if h.at.Client.Get(context.Background(), client.ObjectKey{Namespace: h.namespace, Name: h.ownerName() + "-0"}, pod) != nil || !podReady(pod) {
 			return
 		}
 		if to, err := net.Dial("tcp", net.JoinHostPort(pod.Status.PodIP, "6443")); err == nil {

@@ -17,7 +17,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/sandbox/machine"
 	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
@@ -66,7 +65,7 @@ func TestInPlace_RefusesOrRollsBackAFaultyUpdate(t *testing.T) {
 }
 
 // hostPhase returns the state of the update on a host, or "".
-func hostPhase(host *machine.Machine) string {
+func hostPhase(host host) string {
 	// The pattern is valid, so Glob returns no error.
 	markers, _ := filepath.Glob(host.Path("/var/lib/rancher/k3s/capk3s-update") + "/phase.*")
 	if len(markers) == 0 {
@@ -76,7 +75,7 @@ func hostPhase(host *machine.Machine) string {
 }
 
 // cutPowerInEachPhase cuts a host's power once in each of the given phases, which it must reach in this order.
-func (c *cluster) cutPowerInEachPhase(host *machine.Machine, phases ...string) {
+func (c *cluster) cutPowerInEachPhase(host host, phases ...string) {
 	c.t.Helper()
 	for i, phase := range phases {
 		c.await("phase "+phase+" on the host", time.Millisecond, func(context.Context) error {

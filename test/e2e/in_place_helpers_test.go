@@ -105,18 +105,18 @@ func (c *cluster) requireServersRun(version string) {
 func (c *cluster) requireNoTraceOfUpdate() {
 	c.t.Helper()
 	assert.NotContains(c.t, c.controlPlane().Annotations, controlplanev1.InPlaceUpdateAnnotation)
-	pods := &corev1.PodList{}
-	require.NoError(c.t, c.workload.Client.List(c.t.Context(), pods, client.InNamespace(metav1.NamespaceSystem)))
+	pods, err := c.taskPods(c.t.Context())
+	require.NoError(c.t, err)
 	for _, server := range c.servers() {
 		assert.NotContains(c.t, server.Annotations, clusterv1.MachineSkipRemediationAnnotation)
-		for _, pod := range pods.Items {
+		for _, pod := range pods {
 			assert.NotEqual(c.t, server.Status.NodeRef.Name, pod.Spec.NodeName, "Pod %s", pod.Name)
 		}
-		host := c.sandboxOf(&server)
+		host := c.hostOf(&server)
 		for _, directory := range []string{"/etc/rancher", "/etc/systemd/system", filepath.Dir(k3sBinary)} {
 			require.NoError(c.t, filepath.WalkDir(host.Path(directory), func(_ string, entry fs.DirEntry, err error) error {
 				if err == nil {
-					assert.NotRegexp(c.t, "capk3s|update", entry.Name(), "in %s of %s", directory, host)
+					assert.NotRegexp(c.t, "capk3s|update", entry.Name(), "in %s of %s", directory, host.Name())
 				}
 				return err
 			}))
@@ -182,7 +182,7 @@ func (c *cluster) requireSnapshotBefore(version string) {
 	c.t.Helper()
 	saved := 0
 	for _, server := range c.servers() {
-		files, err := filepath.Glob(c.sandboxOf(&server).Path("/var/lib/rancher/k3s/server/db/snapshots") + "/before-" + strings.ReplaceAll(version, "+", "-") + "-*")
+		files, err := filepath.Glob(c.hostOf(&server).Path("/var/lib/rancher/k3s/server/db/snapshots") + "/before-" + strings.ReplaceAll(version, "+", "-") + "-*")
 		require.NoError(c.t, err)
 		saved += len(files)
 	}

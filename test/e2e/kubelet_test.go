@@ -201,7 +201,9 @@ func (c *cluster) requireNoImagePull(node, image string) {
 func hostKernelState(t *testing.T) []string {
 	t.Helper()
 	var state []string
-	for _, name := range []string{"vm/overcommit_memory", "kernel/panic", "kernel/panic_on_oops"} {
+	for _, name := range []string{
+		"vm/overcommit_memory", "vm/panic_on_oom", "kernel/panic", "kernel/panic_on_oops", "kernel/keys/root_maxkeys", "fs/file-max", "fs/nr_open",
+	} {
 		value, err := os.ReadFile("/proc/sys/" + name)
 		require.NoError(t, err)
 		state = append(state, name+"="+string(value))

@@ -9,6 +9,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -80,6 +81,13 @@ func (c *cluster) checkPodReady(ctx context.Context, pod *corev1.Pod) error {
 	return fmt.Errorf("Pod %s is not ready: %s", pod.Name, &pod.Status)
 }
 
+// taskPods returns the Pods of node tasks. Only they run an upgrade image in kube-system, which also has a real K3s' add-ons.
+func (c *cluster) taskPods(ctx context.Context) ([]corev1.Pod, error) {
+	pods := &corev1.PodList{}
+	err := c.workload.Client.List(ctx, pods, client.InNamespace(metav1.NamespaceSystem))
+	return slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool { return !strings.Contains(pod.Spec.Containers[0].Image, "k3s-upgrade") }), err
+}
+
 // httpService is a web server in a Pod, which a test can reach without the API server.
 type httpService struct {
 	url string
@@ -96,7 +104,7 @@ func (c *cluster) serveHTTP(m *clusterv1.Machine) *httpService {
 	pod.Spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
 	pod.Spec.Containers[0].Command = []string{"sh", "-ec", "cat /proc/sys/kernel/random/uuid >/tmp/index.html; exec httpd -f -h /tmp -p " + port}
 	c.runPod(pod)
-	s := &httpService{url: "http://" + net.JoinHostPort(c.sandboxOf(m).Address().String(), port)}
+	s := &httpService{url: "http://" + net.JoinHostPort(c.hostOf(m).Address().String(), port)}
 	c.eventually("a response from Pod "+pod.Name, func(ctx context.Context) (err error) {
 		s.instance, err = s.get(ctx)
 		return err

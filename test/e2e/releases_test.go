@@ -46,22 +46,6 @@ func (c *cluster) sandboxOf(m *clusterv1.Machine) *machine.Machine {
 	return sandbox
 }
 
-// onHost runs a command on a Machine and returns its output. The command must succeed.
-func (c *cluster) onHost(m *clusterv1.Machine, name string, args ...string) string {
-	c.t.Helper()
-	out, err := c.sandboxOf(m).Exec(context.Background(), name, args...)
-	require.NoError(c.t, err)
-	return out
-}
-
-// binaryVersion returns the version of the k3s binary that is installed on a Machine.
-func (c *cluster) binaryVersion(m *clusterv1.Machine) string {
-	c.t.Helper()
-	words := strings.Fields(c.onHost(m, k3sBinary, "--version"))
-	require.Greater(c.t, len(words), 2)
-	return words[2]
-}
-
 // fillDisk leaves only the given number of bytes free on a Machine's disk. With zero, no new Pod starts and etcd can fail.
 func (c *cluster) fillDisk(m *clusterv1.Machine, free int64) (undo func()) {
 	c.t.Helper()

@@ -27,7 +27,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/test/environment"
-	"github.com/capk3s/capk3s/test/sandbox/machine"
 )
 
 // tokens returns the tokens in the token Secret.
@@ -59,18 +58,6 @@ func (c *cluster) checkRotationPhase(phase controlplanev1.TokenRotationPhase) er
 func (c *cluster) awaitRotationPhase(phase controlplanev1.TokenRotationPhase) {
 	c.t.Helper()
 	c.await("phase "+string(phase), 100*time.Millisecond, func(context.Context) error { return c.checkRotationPhase(phase) })
-}
-
-// serverHosts returns the sandboxes of the servers that are not being deleted.
-func (c *cluster) serverHosts() []*machine.Machine {
-	c.t.Helper()
-	var hosts []*machine.Machine
-	for _, server := range c.servers() {
-		host, err := c.at.Host.Open(c.namespace, server.Spec.InfrastructureRef.Name)
-		require.NoError(c.t, err)
-		hosts = append(hosts, host)
-	}
-	return hosts
 }
 
 // onServer calls request with a client that connects straight to a server, unlike the operator, which uses a tunnel.
@@ -108,7 +95,7 @@ func (c *cluster) requireRotated(earlier ...token.Token) {
 					if err != nil {
 						return err
 					}
-					assert.Equal(c.t, i == 0, accepted, "whether %s accepts token %d for user %s", host, i, user)
+					assert.Equal(c.t, i == 0, accepted, "whether %s accepts token %d for user %s", host.Name(), i, user)
 				}
 			}
 			return nil
@@ -122,9 +109,8 @@ func (c *cluster) requireRotated(earlier ...token.Token) {
 func (c *cluster) requireNoTraceOfRotation(earlier ...token.Token) {
 	c.t.Helper()
 	c.eventually("no Pod and no uncommitted token", func(ctx context.Context) error {
-		pods := &corev1.PodList{}
-		if err := c.workload.Client.List(ctx, pods); err != nil || len(pods.Items) > 0 {
-			return errors.Join(err, fmt.Errorf("%d Pods exist", len(pods.Items)))
+		if pods, err := c.taskPods(ctx); err != nil || len(pods) > 0 {
+			return errors.Join(err, fmt.Errorf("%d Pods exist", len(pods)))
 		}
 		if _, found := c.tokenSecret().Data["next-value"]; found {
 			return errors.New("the Secret has the key next-value")
@@ -138,7 +124,7 @@ func (c *cluster) requireNoTraceOfRotation(earlier ...token.Token) {
 				if err != nil {
 					return err
 				}
-				assert.NotRegexp(c.t, "capk3s|token", entry.Name(), "in %s of %s", directory, host)
+				assert.NotRegexp(c.t, "capk3s|token", entry.Name(), "in %s of %s", directory, host.Name())
 				if !entry.Type().IsRegular() {
 					return nil
 				}
@@ -183,18 +169,6 @@ func (c *cluster) requireMachinesJoin(servers, workers int32) {
 	c.awaitMachineGone(replaced.Name)
 	c.awaitSettled(int(servers), int(workers))
 	c.restartServers()
-}
-
-// cutPower kills all servers at once, and starts them again.
-func (c *cluster) cutPower() {
-	c.t.Helper()
-	hosts := c.serverHosts()
-	for _, host := range hosts {
-		require.NoError(c.t, host.Kill(c.t.Context()))
-	}
-	for _, host := range hosts {
-		require.NoError(c.t, host.Start(c.t.Context()))
-	}
 }
 
 // requireSecretRebuilt deletes the token Secret, and waits until it has the same data again.

@@ -86,7 +86,7 @@ func (c *cluster) takeOver(commands string, before keepsakes) {
 		}
 		return nil
 	})
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: olderVersion})
+	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: c.version})
 	c.awaitOwned(before)
 	after := c.keepsakesWith("etcd-peer", "proxy", "sa") // which only the servers had
 	assert.Equal(c.t, before.machines, after.machines)

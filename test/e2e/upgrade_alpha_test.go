@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -89,7 +90,7 @@ func (c *releasedCluster) startHostedAndRotation() *hostedCluster {
 	next := c.tokenSecret().Data["next-value"]
 	require.NotEmpty(c.t, next)
 	c.eventually("the re-encryption", func(context.Context) error {
-		content, err := c.serverHosts()[0].ReadFile(datastoreTokenFile)
+		content, err := os.ReadFile(c.serverHosts()[0].Path(datastoreTokenFile))
 		if err == nil && !bytes.Contains(content, next) {
 			return errors.New("K3s has the previous token")
 		}

@@ -165,7 +165,7 @@ func (c *cluster) awaitAgentLog(host *machine.Machine, refusal string) {
 }
 
 // awaitHeartbeatAfter waits until the kubelet on a machine has renewed its Lease after the given time.
-func (c *cluster) awaitHeartbeatAfter(host *machine.Machine, since time.Time) {
+func (c *cluster) awaitHeartbeatAfter(host host, since time.Time) {
 	c.t.Helper()
 	c.eventually("a heartbeat of "+host.Name(), func(ctx context.Context) error {
 		lease := &coordinationv1.Lease{}

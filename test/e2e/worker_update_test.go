@@ -219,12 +219,12 @@ func withWorkerUpdates(c *cluster) {
 // withoutSpareWorker lets the MachineDeployment roll out without an additional Machine.
 func (c *cluster) withoutSpareWorker() {
 	c.t.Helper()
-	c.patch(get(c, &clusterv1.MachineDeployment{}), `{"spec":{"rollout":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}}`)
+	c.patch(c.machineDeployment(), `{"spec":{"rollout":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}}`)
 }
 
 func (c *cluster) setWorkerVersion(version string) {
 	c.t.Helper()
-	c.patch(get(c, &clusterv1.MachineDeployment{}), `{"spec":{"template":{"spec":{"version":"`+version+`"}}}}`)
+	c.patch(c.machineDeployment(), `{"spec":{"template":{"spec":{"version":"`+version+`"}}}}`)
 }
 
 // awaitUpdatingMessage waits until Cluster API shows all of the texts in a Machine's Updating condition.

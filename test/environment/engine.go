@@ -37,6 +37,8 @@ disabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.internal.v1.opt"
 // of the host, and its containers end with the environment.
 type Engine struct {
 	env *Env
+	// k3s is nil if the nodes run the emulator.
+	k3s *K3sReleases
 	// binaries contains dockerd, containerd, runc and the client.
 	binaries string
 	// dir contains sockets and configuration, data contains images and containers.
@@ -49,12 +51,13 @@ type Engine struct {
 }
 
 // StartDocker starts an engine with the images that the docker provider needs. It requires root. Call it at most once.
-func (w *Env) StartDocker(ctx context.Context) (*Engine, error) {
+// The nodes install the given releases of K3s, or the emulator if k3s is nil.
+func (w *Env) StartDocker(ctx context.Context, k3s *K3sReleases) (*Engine, error) {
 	binaries, err := dockerFile("engine")
 	if err != nil {
 		return nil, err
 	}
-	e := &Engine{env: w, binaries: binaries, dir: filepath.Join(w.Dir, "docker"), cgroup: "capk3s-" + rand.String(8)}
+	e := &Engine{env: w, k3s: k3s, binaries: binaries, dir: filepath.Join(w.Dir, "docker"), cgroup: "capk3s-" + rand.String(8)}
 	for _, step := range []func(context.Context) error{e.prepare, e.startContainerd, e.startDaemon, e.createNetwork, e.followLogs, e.buildImages} {
 		if err := step(ctx); err != nil {
 			return nil, errors.Join(fmt.Errorf("starting Docker Engine: %w", err), e.Stop())
@@ -98,8 +101,8 @@ func (e *Engine) prepare(context.Context) (err error) {
 		return fmt.Errorf("writing the wrapper of runc: %w", err)
 	}
 	parent := e.dir
-	if e.env.Online {
-		parent = "/var/tmp" // The images of real K3s nodes are too large for memory.
+	if e.k3s != nil {
+		parent = "/var/tmp" // Real nodes are too large for memory, and an in-place update refuses a tmpfs.
 	}
 	if e.data, err = os.MkdirTemp(parent, "capk3s-docker-"); err != nil {
 		return fmt.Errorf("creating the data directory: %w", err)

@@ -2,16 +2,13 @@ package environment
 
 import (
 	"context"
-	"crypto/tls"
 	"embed"
 	"fmt"
-	"net"
-	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/capk3s/capk3s/test/programs"
-	"github.com/capk3s/capk3s/test/sandbox/guest"
 	"github.com/capk3s/capk3s/test/sandbox/machine"
 )
 
@@ -22,12 +19,13 @@ const (
 	loadBalancerImage = "kindest/haproxy:v20230606-42a2262b"
 	// providerImage also gets the name that the provider's Deployment uses.
 	providerImage = "capd-manager"
-
-	installScriptHost = "get.k3s.io"
 )
 
 //go:embed docker/*.Dockerfile
 var dockerfiles embed.FS
+
+//go:embed docker/boot.sh
+var bootScript []byte
 
 // image is built from one of the dockerfiles.
 type image struct {
@@ -38,31 +36,33 @@ type image struct {
 	binaries []string
 }
 
-// buildImages builds the docker provider's image and, unless the provider can pull kind's images, stand-ins for them.
+// buildImages builds the docker provider's image, and stand-ins for kind's images.
 func (e *Engine) buildImages(ctx context.Context) error {
-	images := []image{{tag: providerImage, dockerfile: "provider", binaries: []string{"capd-manager"}}}
-	if !e.env.Online {
-		rootfs, err := dockerFile("rootfs.tar")
-		if err != nil {
-			return err
-		}
-		if _, err := e.Docker(ctx, "import", rootfs, "rootfs"); err != nil {
-			return err
-		}
-		address, ca, err := serveInstallScript()
-		if err != nil {
-			return err
-		}
-		images = append(images, image{tag: loadBalancerImage, dockerfile: "haproxy"}, image{
-			tag: NodeImage, dockerfile: "node", binaries: []string{"bin/k3s-launcher", "bin/k3s-emulator", "bin/kube-apiserver", "bin/kubectl"},
-			files: map[string][]byte{
-				"ca.crt":   ca,
-				"curlrc":   []byte("connect-to " + installScriptHost + ":443:" + address + "\n"),
-				"versions": []byte(machine.DefaultVersions + "\n"),
-			},
-		})
+	rootfs, err := dockerFile("rootfs.tar")
+	if err != nil {
+		return err
 	}
-	for _, image := range images {
+	if _, err := e.Docker(ctx, "import", rootfs, "rootfs"); err != nil {
+		return err
+	}
+	ca, err := serveDownloads(e.k3s)
+	if err != nil {
+		return err
+	}
+	node := image{
+		tag: NodeImage, dockerfile: "emulator", binaries: []string{"bin/k3s-launcher", "bin/k3s-emulator", "bin/kube-apiserver", "bin/kubectl"},
+		files: map[string][]byte{"versions": []byte(machine.DefaultVersions + "\n")},
+	}
+	if e.k3s != nil {
+		node = image{tag: NodeImage, dockerfile: "k3s", files: map[string][]byte{"runc.sh": runcWrapper}}
+	}
+	hosts := fmt.Appendln(nil, Subnet.Addr().Next(), strings.Join(downloadHosts, " "))
+	for _, image := range []image{
+		{tag: providerImage, dockerfile: "provider", binaries: []string{"capd-manager"}},
+		{tag: loadBalancerImage, dockerfile: "haproxy"},
+		{tag: "host", dockerfile: "host", files: map[string][]byte{"ca.crt": ca, "hosts": hosts, "boot.sh": bootScript}},
+		node,
+	} {
 		if err := e.build(ctx, image); err != nil {
 			return fmt.Errorf("building image %s: %w", image.tag, err)
 		}
@@ -106,27 +106,4 @@ func copyBinary(path string) error {
 		return err
 	}
 	return os.WriteFile(path, content, 0o755) //nolint:gosec // It is executed.
-}
-
-// serveInstallScript serves the sandbox's install script on the bridge, until the process ends. It returns the address
-// and the CA of the server.
-func serveInstallScript() (address string, ca []byte, err error) {
-	authority, err := newAuthority()
-	if err != nil {
-		return "", nil, err
-	}
-	gateway := Subnet.Addr().Next()
-	pair, err := authority.servingPair(installScriptHost, gateway.AsSlice())
-	if err != nil {
-		return "", nil, err
-	}
-	address = net.JoinHostPort(gateway.String(), "443")
-	listener, err := tls.Listen("tcp", address, &tls.Config{Certificates: []tls.Certificate{pair}})
-	if err != nil {
-		return "", nil, fmt.Errorf("serving the install script: %w", err)
-	}
-	mux := http.NewServeMux()
-	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(guest.Script) })
-	go func() { _ = http.Serve(listener, mux) }()
-	return address, authority.pem, nil
 }

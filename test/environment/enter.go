@@ -1,8 +1,8 @@
 // Package environment gives tests and the demo an environment of their own: network, mount
 // and process namespaces (and, for an ordinary user, a user namespace) with a
 // bridge that machines are plugged into and, in it, a management cluster made
-// of real programs. Nothing in an environment can be reached from outside or, unless
-// it is [Env.Online], reach out. It takes no port of the host, and everything in it
+// of real programs. Nothing in an environment can be reached from outside or
+// reach out. It takes no port of the host, and everything in it
 // ends with the program that opened it, however that ends.
 package environment
 
@@ -55,8 +55,6 @@ type Env struct {
 	Dir string
 	// LogDir is for logs. It outlives the environment if CAPK3S_LOGS names a folder.
 	LogDir string
-	// Online reports whether the environment can reach the internet.
-	Online bool
 
 	// pods is the number of pods that were run.
 	pods atomic.Int32
@@ -97,7 +95,7 @@ func exit(code int, err error) {
 
 // here describes the environment that the program is in.
 func here() *Env {
-	w := &Env{Dir: "/run/environment", LogDir: os.Getenv("CAPK3S_LOGS"), Online: os.Getenv(onlineVariable) != ""}
+	w := &Env{Dir: "/run/environment", LogDir: os.Getenv("CAPK3S_LOGS")}
 	if w.LogDir == "" {
 		w.LogDir = filepath.Join(w.Dir, "logs")
 	}
@@ -139,13 +137,6 @@ func open(s settings) (int, error) {
 		return 0, explain(err)
 	}
 	theirs.Close()
-	if here().Online {
-		stop, err := startUplink(cmd.Process.Pid)
-		if err != nil {
-			return 0, err
-		}
-		defer stop()
-	}
 	if err := s.record(cmd.Process.Pid); err != nil {
 		return 0, err
 	}

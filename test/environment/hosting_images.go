@@ -44,12 +44,17 @@ var (
 )
 
 // Publish gives the node the image docker.io/rancher/k3s of a version, such as v1.36.3+k3s1. It is idempotent and safe for
-// concurrent use. A pod with any other version fails to pull its image.
+// concurrent use. A pod with any other version fails to pull its image. The image has the K3s of the management cluster's
+// Docker Engine, and the emulator by default.
 func (h *Hosting) Publish(version string) error {
 	busybox, busyboxErr := busyBoxLayer()
-	emulator, emulatorErr := emulatorLayer()
+	k3sLayer := emulatorLayer
+	if engine := h.management.Engine(); engine != nil && engine.k3s != nil {
+		k3sLayer = func() (*cri.Layer, error) { return engine.k3s.unpackedLayer(version, engine.data) }
+	}
+	k3s, k3sErr := k3sLayer()
 	versionFile, versionErr := cri.NewLayer(cri.Entry{Name: "usr/local/share/k3s/version", Content: []byte(version + "\n")})
-	if err := errors.Join(busyboxErr, emulatorErr, versionErr); err != nil {
+	if err := errors.Join(busyboxErr, k3sErr, versionErr); err != nil {
 		return fmt.Errorf("building the image of K3s %s: %w", version, err)
 	}
 	// The entrypoint, the command and the volumes are those of K3s' package/Dockerfile.
@@ -57,7 +62,7 @@ func (h *Hosting) Publish(version string) error {
 		Entrypoint: []string{"/bin/k3s"}, Cmd: []string{"agent"},
 		Volumes: []string{"/var/lib/kubelet", "/var/lib/rancher/k3s", "/var/lib/cni", "/var/log"},
 		Env:     []string{release.VersionVariable + "=" + version},
-		Layers:  []*cri.Layer{busybox, emulator, versionFile},
+		Layers:  []*cri.Layer{busybox, k3s, versionFile},
 	})
 }
 

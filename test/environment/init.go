@@ -114,8 +114,5 @@ func furnish() error {
 			return fmt.Errorf("ip %s: %w: %s", line, err, out)
 		}
 	}
-	if w.Online {
-		return useUplink(w.Dir)
-	}
 	return nil
 }

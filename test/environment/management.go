@@ -54,8 +54,8 @@ type ManagementOptions struct {
 	Install func(context.Context, *Management) error
 	// Images are programs that stand for images, besides the environment's own.
 	Images map[string]string
-	// Docker, if not nil, runs the pods from their images, and the docker provider
-	// in place of the sandbox provider. Install must then install the docker provider.
+	// Docker, if not nil, runs the docker provider in place of the sandbox provider, and
+	// each pod whose image no program stands for. Install must then install the docker provider.
 	Docker *Engine
 	// K3sVersions are the K3s releases that exist, as shell patterns; default
 	// all that the emulator can pose as.
@@ -100,6 +100,9 @@ type Management struct {
 	// hosting is nil until StartHosting is called.
 	hosting *Hosting
 }
+
+// Engine returns the Docker Engine that runs the machines. It is nil if they are sandboxes.
+func (m *Management) Engine() *Engine { return m.options.Docker }
 
 // apiURL of the management cluster.
 func (m *Management) apiURL() string { return "https://" + net.JoinHostPort(m.options.Address, "6443") }

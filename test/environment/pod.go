@@ -36,7 +36,7 @@ const secretsFolder = "/var/run/secrets/kubernetes.io/serviceaccount"
 
 // Pod is the one pod of a Deployment. In place of a kubelet, the environment runs it with a network of its own, and with
 // the arguments, environment, probes and service account of the Deployment. It is a container if the management cluster
-// has a Docker Engine, and a process otherwise.
+// has a Docker Engine and no program stands for the image, and a process otherwise.
 type Pod struct {
 	*Process
 	// Address of the pod.
@@ -99,7 +99,7 @@ func (m *Management) newPod(ctx context.Context, key client.ObjectKey, more []st
 		}
 	}
 	newProcess := m.podProcess
-	if m.options.Docker != nil {
+	if _, err := m.programOf(container); err != nil && m.options.Docker != nil {
 		newProcess, pod.Container = m.options.Docker.podProcess, plan.name
 	}
 	if pod.Process, err = newProcess(ctx, plan); err != nil {

@@ -115,6 +115,9 @@ func (m *Management) install(ctx context.Context) error {
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error { return m.redirectWebhooks(ctx) })
 }
 
+// dockerRepository is the local repository of the docker provider.
+const dockerRepository = "infrastructure-docker"
+
 // installFromFiles has clusterctl take the components from a repository of local
 // files.
 func installFromFiles(ctx context.Context, m *Management) error {
@@ -132,11 +135,19 @@ func installFromFiles(ctx context.Context, m *Management) error {
 	if m.options.Release != nil {
 		k3s = m.options.Release.Version
 	}
+	// clusterctl requires a local repository to be in a directory with the provider's name.
+	if err := os.Symlink(filepath.Dir(filepath.Dir(components)), m.path(dockerRepository)); err != nil {
+		return err
+	}
 	if err := m.writeClusterctlConfig(components, repository); err != nil {
 		return err
 	}
 	version := filepath.Base(filepath.Dir(components))
-	_, err = m.Clusterctl(ctx, "init", "--core=cluster-api:"+version, "--bootstrap=k3s:"+k3s, "--control-plane=k3s:"+k3s)
+	args := []string{"init", "--core=cluster-api:" + version, "--bootstrap=k3s:" + k3s, "--control-plane=k3s:" + k3s}
+	if m.options.Docker != nil {
+		args = append(args, "--infrastructure=docker:"+version)
+	}
+	_, err = m.Clusterctl(ctx, args...)
 	return err
 }
 
@@ -145,6 +156,7 @@ func (m *Management) writeClusterctlConfig(core, repository string) error {
 	config, err := yaml.Marshal(map[string]any{
 		"providers": []map[string]string{
 			{"name": "cluster-api", "type": "CoreProvider", "url": core},
+			{"name": "docker", "type": "InfrastructureProvider", "url": m.path(dockerRepository + "/latest/infrastructure-components-development.yaml")},
 			{"name": "k3s", "type": "BootstrapProvider", "url": m.path(filepath.Join(repository, "bootstrap-k3s/latest", release.BootstrapComponents))},
 			{"name": "k3s", "type": "ControlPlaneProvider", "url": m.path(filepath.Join(repository, "control-plane-k3s/latest", release.ControlPlaneComponents))},
 		},

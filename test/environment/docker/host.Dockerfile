@@ -1,9 +1,8 @@
-# Stands in for kind's node image. It has systemd and curl, and installs the K3s emulator in place of K3s.
+# The base of the stand-ins for kind's node image. It has systemd and curl, and downloads K3s from the test environment.
 FROM rootfs
 
-# The docker provider copies /var for each container, so the binaries are elsewhere.
-COPY . /opt/sandbox/
-RUN ln -s /opt/sandbox /var/lib/sandbox
+COPY . /opt/host/
+RUN cat /opt/host/ca.crt >>/etc/ssl/certs/ca-certificates.crt
 
 # The containers are privileged. Mask the units that would change the host's kernel or use its consoles.
 RUN systemctl mask console-getty.service getty-static.service getty@.service serial-getty@.service \
@@ -15,16 +14,9 @@ RUN systemctl mask console-getty.service getty-static.service getty@.service ser
 	echo ReadKMsg=no >>/etc/systemd/journald.conf && \
 	: >/etc/machine-id
 
-# With one thread each, many mostly idle Go programs share two cores better.
-RUN echo 'DefaultEnvironment=GOMAXPROCS=1 GOGC=400' >>/etc/systemd/system.conf
-
-# The docker provider waits until "crictl ps" succeeds. The emulator has no container runtime.
+# The docker provider waits until "crictl ps" succeeds, before it installs a container runtime.
 RUN ln -s /bin/true /usr/local/bin/crictl
-
-# The test environment serves the install script.
-RUN cp /opt/sandbox/curlrc /root/.curlrc && cat /opt/sandbox/ca.crt >>/etc/ssl/certs/ca-certificates.crt
 
 ENV container=docker
 STOPSIGNAL SIGRTMIN+3
-# systemd would raise the host's limits through /proc/sys.
-ENTRYPOINT ["sh", "-ec", "mount -o remount,bind,ro /sys; mount -o bind,ro /proc/sys /proc/sys; exec /sbin/init"]
+ENTRYPOINT ["sh", "/opt/host/boot.sh"]

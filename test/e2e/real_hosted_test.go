@@ -1,0 +1,84 @@
+//go:build e2e && docker
+
+package e2e
+
+import (
+	"net"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/test/chaos"
+)
+
+// testHosted runs the released template for a hosted control plane, with a real agent.
+func (s *dockerSuite) testHosted(t *testing.T) {
+	c := s.prepare(t, "hosted")
+	c.hosted, c.external, c.version = true, true, s.previous
+	h := &hostedCluster{cluster: c.cluster}
+	h.hostAt(c.at)
+	h.kubectl("label", "namespace", c.namespace, "pod-security.kubernetes.io/enforce=restricted")
+	h.forwardNodePort(net.JoinHostPort(c.managementNode(), "30443"))
+	c.applyTemplate("docker-hosted", chaos.Cluster{Servers: 1, Workers: 1, Version: s.previous})
+	h.awaitSettled(1, 1)
+	keys, uid, pod := h.keys(), h.clusterUID(), c.greetingPod("greeting", "")
+
+	c.scenario(t, "logs and exec", func() {
+		c.runPod(pod)
+		c.requireLogsAndExec(pod)
+	})
+	s.upgradeScenario(t, c, "upgrade", func() {
+		require.NoError(c.t, h.hosting.Publish(s.current))
+		c.clusterctl("upgrade", c.name, "--version", s.current, "--timeout", patience.String())
+		h.awaitSettled(1, 1)
+		assert.Equal(c.t, s.current, h.controlPlane().Status.Version)
+		h.awaitKeys(keys)
+		// The worker was replaced.
+		pod = c.greetingPod("upgraded", "")
+		c.runPod(pod)
+		c.requireLogsAndExec(pod)
+	})
+	c.scenario(t, "CA rotation", func() {
+		c.clusterctl("certificates", "rotate", c.name)
+		h.awaitCondition(controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesRotatingReason)
+		h.awaitCondition(controlplanev1.CertificatesAvailableCondition, clusterv1.AvailableReason)
+		c.reconnect()
+		h.scaleWorkers(2)
+		h.awaitSettled(1, 2)
+		h.awaitHeartbeats()
+		c.requireLogsAndExec(pod)
+		assert.NotEqual(c.t, keys[c.name+"-ca"]["tls.crt"], h.keys()[c.name+"-ca"]["tls.crt"])
+	})
+	c.scenario(t, "lost volume", func() {
+		keys, backup, volume := h.keys(), c.t.TempDir(), h.volumeDir()
+		h.scaleServers(0)
+		h.copyFiles(volume, backup)
+		files, err := filepath.Glob(filepath.Join(volume, "*"))
+		require.NoError(c.t, err)
+		require.NotEmpty(c.t, files)
+		for _, file := range files {
+			require.NoError(c.t, os.RemoveAll(file))
+		}
+		h.scaleServers(1)
+		h.awaitRefusal()
+		h.awaitCondition(controlplanev1.AvailableCondition, controlplanev1.DataLostReason)
+
+		h.scaleServers(0)
+		h.kubectl("delete", "pvc", h.claimName())
+		h.createClaim()
+		h.copyFiles(backup, h.volumeDir())
+		h.scaleServers(1)
+		h.awaitSettled(1, 2)
+		h.awaitHeartbeats()
+		h.awaitKeys(keys)
+		assert.Equal(c.t, uid, h.clusterUID())
+		c.requireLogsAndExec(pod)
+		require.NoError(c.t, c.checkPodReady(c.t.Context(), pod))
+		assert.Zero(c.t, pod.Status.ContainerStatuses[0].RestartCount, "the workers keep their Pods")
+	})
+}

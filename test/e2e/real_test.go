@@ -1,0 +1,51 @@
+//go:build e2e && docker
+
+package e2e
+
+import (
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/test/environment"
+	"github.com/capk3s/capk3s/test/totals"
+)
+
+// TestReal runs every feature on the docker provider with a complete K3s. Each subtest is a group that can run alone.
+func TestReal(t *testing.T) {
+	dir := os.Getenv("K3S_DIR")
+	if dir == "" {
+		t.Skip(`K3S_DIR is not set: run "make test-real"`)
+	}
+	releases, err := environment.OpenK3sReleases(dir)
+	require.NoError(t, err)
+	// With a single release, the upgrades have nothing to do.
+	newest := releases.Versions[max(0, len(releases.Versions)-2):]
+	totals.Print("real K3s", "the clusters run %v", newest)
+	kernel := hostKernelState(t)
+	t.Cleanup(func() { assert.Equal(t, kernel, hostKernelState(t), "the host's kernel settings") })
+	s := newDockerSuite(t, startDocker(t, releases), newest[0], newest[len(newest)-1])
+
+	t.Run("quick-start", func(t *testing.T) { s.testQuickStart(t, testPodAndScaleDown) })
+	t.Run("class", func(t *testing.T) { s.testClusterClass(t, testOneServerRotations, testRestoreBesideStoppedServer) })
+	t.Run("rotations", s.testRotations)
+	t.Run("failures", s.testServerFailures)
+	t.Run("in-place", s.testOneServerInPlace)
+	t.Run("own-host", s.testOwnHost)
+	t.Run("datastore", s.testDatastore)
+	t.Run("takeover", s.testTakeover)
+	t.Run("hosted", s.testHosted)
+}
+
+// upgradeScenario is a scenario that needs two releases.
+func (s *dockerSuite) upgradeScenario(t *testing.T, c *dockerCluster, name string, run func()) {
+	t.Helper()
+	c.scenario(t, name, func() {
+		if s.previous == s.current {
+			c.t.Skip("K3S_DIR has only one release")
+		}
+		run()
+	})
+}

@@ -1,0 +1,38 @@
+package environment
+
+import (
+	"net/http"
+	"strconv"
+
+	"github.com/capk3s/capk3s/test/sandbox/cri"
+)
+
+// registry serves images for pulls. A key is REPOSITORY:TAG, or only a repository if every tag is the same image.
+type registry map[string]cri.Image
+
+// ServeHTTP implements [http.Handler] for the pattern /v2/{owner}/{name}/{kind}/{reference}.
+func (r registry) ServeHTTP(w http.ResponseWriter, request *http.Request) {
+	repository, reference := request.PathValue("owner")+"/"+request.PathValue("name"), request.PathValue("reference")
+	for name, image := range r {
+		manifest := image.Manifest()
+		isTag := request.PathValue("kind") == "manifests" && (name == repository || name == repository+":"+reference)
+		if isTag || reference == cri.Digest(manifest) {
+			w.Header().Set("Content-Type", cri.ManifestType)
+			w.Header().Set("Content-Length", strconv.Itoa(len(manifest)))
+			w.Header().Set("Docker-Content-Digest", cri.Digest(manifest))
+			_, _ = w.Write(manifest)
+			return
+		}
+		if reference == cri.Digest(image.Config()) {
+			_, _ = w.Write(image.Config())
+			return
+		}
+		for _, layer := range image.Layers {
+			if reference == layer.Digest() {
+				_ = layer.Write(w) // The client detects a truncated layer by its digest.
+				return
+			}
+		}
+	}
+	http.NotFound(w, request)
+}
