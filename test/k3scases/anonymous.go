@@ -8,15 +8,12 @@ import (
 	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
-const anonymousAuthRun basis.Observation = "K3s v1.36.3+k3s1 (built from commit 469d009fb with upstream Kubernetes and etcd) with " +
-	"--disable-agent, in a run of this case on 2026-12-27"
-
 // AnonymousAuth checks the responses to invalid credentials for both values of the kube-apiserver argument anonymous-auth. start
 // returns a server that has started completely with that value, [Password] and no CA files.
 func AnonymousAuth(t *testing.T, start func(t *testing.T, enabled bool) *Server) {
-	basis.Run(t, "off", basis.Observed(anonymousAuthRun, "a wrong password gets 401, and so does an anonymous health check"),
+	basis.Run(t, "off", basis.Observed(basis.SuiteRun, "a wrong password gets 401, and so does an anonymous health check"),
 		func(t *testing.T) { invalidCredentials(t, start(t, false), false) })
-	basis.Run(t, "on", basis.Observed(anonymousAuthRun, "a wrong password gets 403; an invalid certificate or bearer token still gets 401"),
+	basis.Run(t, "on", basis.Observed(basis.SuiteRun, "a wrong password gets 403; an invalid certificate or bearer token still gets 401"),
 		func(t *testing.T) { invalidCredentials(t, start(t, true), true) })
 }
 

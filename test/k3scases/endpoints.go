@@ -36,6 +36,6 @@ func Endpoints(t *testing.T, s *Server) {
 		func(t *testing.T) { snapshotRoles(t, s.applies(t)) })
 	basis.Run(t, "refused snapshots", basis.Observed(basis.Probe, "an unknown operation gets 400, a missing directory 500, an empty body no response"),
 		func(t *testing.T) { refusedSnapshots(t, s.applies(t)) })
-	basis.Run(t, "refused CAs", basis.Derived("CA rotation", "pkg/server/handlers/cert.go", "pkg/server/handlers/router.go"),
+	basis.Run(t, "refused CAs", basis.Observed(basis.SuiteRun, "agents get 403, and CAs of a different root or with a wrong key get 500"),
 		func(t *testing.T) { refusedCAs(t, s.applies(t)) })
 }

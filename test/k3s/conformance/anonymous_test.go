@@ -16,9 +16,9 @@ import (
 func TestAnonymousAuth(t *testing.T) {
 	besideOthers(t)
 	k3scases.AnonymousAuth(t, func(t *testing.T, enabled bool) *k3scases.Server {
-		number, config := 121, settings{"cluster-init": true, "token": password}
+		number, config := 131, settings{"cluster-init": true, "token": password}
 		if enabled {
-			number, config["kube-apiserver-arg"] = 122, []string{"anonymous-auth=true"}
+			number, config["kube-apiserver-arg"] = 132, []string{"anonymous-auth=true"}
 		}
 		m := newMachine(t, "a", number)
 		m.configure(t, config)

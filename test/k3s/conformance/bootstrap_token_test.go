@@ -29,22 +29,22 @@ func TestBootstrapTokens(t *testing.T) {
 	p1 := s1.startWithEnv(t, []string{"CATTLE_NEW_SIGNED_CERT_EXPIRATION_DAYS=200"}, "server")
 	p1.waitUp(t)
 
-	basis.Run(t, "agents only", basis.Derived("Per-machine worker tokens", "pkg/server/handlers/router.go", "pkg/cli/token/token.go"), func(t *testing.T) {
+	basis.Run(t, "agents only", basis.Observed(basis.SuiteRun, "the token gets the agent's configuration, but no bootstrap data or Secret"), func(t *testing.T) {
 		holder := caller{Bearer: s1.createBootstrapToken(t, "agents", time.Hour)}
 		s1.waitConfigStatus(t, holder, http.StatusOK)
 		assert.Equal(t, http.StatusForbidden, holder.Get(t, s1.url("/v1-k3s/server-bootstrap")).Code)
 		assert.Equal(t, http.StatusForbidden, holder.Get(t, s1.url("/api/v1/namespaces/kube-system/secrets")).Code)
 	})
-	basis.Run(t, "any node name", basis.Derived("Per-machine worker tokens", "pkg/nodepassword/validate.go"), func(t *testing.T) {
+	basis.Run(t, "any node name", basis.Observed(basis.SuiteRun, "one token gets certificates for any node name"), func(t *testing.T) {
 		holder := caller{Bearer: s1.createBootstrapToken(t, "reused", time.Hour)}
 		s1.waitConfigStatus(t, holder, http.StatusOK)
 		for _, node := range []string{"first", "second"} {
 			assert.Equal(t, "system:node:"+node, s1.kubeletCertificate(t, holder, node).Leaf.Subject.CommonName)
 		}
 	})
-	basis.Run(t, "expiry", basis.Derived("Per-machine worker tokens", "pkg/daemons/control/server.go", "kubernetes/pkg/controller/bootstrap/tokencleaner.go"),
+	basis.Run(t, "expiry", basis.Observed(basis.SuiteRun, "an expired token is rejected and deleted, and works again when it is recreated"),
 		func(t *testing.T) { expiredBootstrapToken(t, s1) })
-	basis.Run(t, "revoked token", basis.Derived("Per-machine worker tokens", "pkg/authenticator/authenticator.go", "pkg/nodepassword/validate.go"),
+	basis.Run(t, "revoked token", basis.Observed(basis.SuiteRun, "a node renews its certificate without a token while its Node exists"),
 		func(t *testing.T) { revokedBootstrapToken(t, s1) })
 	basis.Run(t, "agent", basis.Derived("Per-machine worker tokens", "pkg/agent/config/config.go", "pkg/clientaccess/token.go"), func(t *testing.T) {
 		onlyEmulator(t)
@@ -145,7 +145,7 @@ func revokedBootstrapToken(t *testing.T, s1 *machine) {
 
 	renewed := s1.kubeletCertificate(t, node, "joined")
 	assert.NotEqual(t, node.Cert.Leaf.SerialNumber, renewed.Leaf.SerialNumber)
-	assert.WithinDuration(t, time.Now().Add(200*24*time.Hour), renewed.Leaf.NotAfter, time.Hour)
+	assertJustIssued(t, renewed.Leaf, 200)
 	assert.Equal(t, http.StatusBadRequest, s1.requestKubeletCertificate(t, node, "other").Code, "a different node name")
 	assert.Equal(t, http.StatusUnauthorized, s1.requestKubeletCertificate(t, holder, "joined").Code, "a lost certificate")
 

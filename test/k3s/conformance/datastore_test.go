@@ -34,7 +34,7 @@ func TestDatastore(t *testing.T) {
 		noEtcd(t, d1)
 		noEtcd(t, d2)
 	})
-	basis.Run(t, "token check", basis.Derived("External datastore", "pkg/cluster/managed.go", "pkg/server/handlers/router.go", "pkg/server/handlers/token.go"), func(t *testing.T) {
+	basis.Run(t, "token check", basis.Observed(basis.SuiteRun, "/v1-k3s/token distinguishes callers, and /db/info does not"), func(t *testing.T) {
 		tokenCheckWithoutEtcd(t, d1)
 		tokenCheckWithoutEtcd(t, d2)
 	})
@@ -52,24 +52,24 @@ func TestDatastore(t *testing.T) {
 	})
 
 	datastore := externalEtcd(t, endpoint)
-	basis.Run(t, "tunnel", basis.Derived("Token rotation", "pkg/daemons/control/tunnel.go", "pkg/server/handlers/router.go"),
+	basis.Run(t, "tunnel", basis.Observed(basis.SuiteRun, "CONNECT reaches the supervisor of each server"),
 		func(t *testing.T) { tunnelsReachEachServer(t, d1, d1, d2) })
 	basis.Run(t, "injected faults", basis.EmulatorOnly("a file makes a token request fail after a step"),
 		func(t *testing.T) { injectedFaults(t, d1, datastore) })
-	basis.Run(t, "token request", basis.Derived("Token rotation", "pkg/server/handlers/token.go", "pkg/cluster/storage.go"), func(t *testing.T) {
+	basis.Run(t, "token request", basis.Observed(basis.SuiteRun, "the request and its repair work as with embedded etcd"), func(t *testing.T) {
 		interruptRequest(t, d1, d2, datastore)
 		repairRequest(t, d1, d2, datastore)
 		requestOnEveryServer(t, d1, datastore, d1, d2)
 	})
-	basis.Run(t, "restart after rotation", basis.Derived("Token rotation", "pkg/cluster/storage.go", "pkg/cluster/bootstrap.go"),
+	basis.Run(t, "restart after rotation", basis.Observed(basis.SuiteRun, "the old token fails at once, and the new ones need backdating"),
 		func(t *testing.T) { p2 = restartWithDatastore(t, d2, p2) })
-	basis.Run(t, "join after rotation", basis.Derived("Token rotation", "pkg/cluster/storage.go"), func(t *testing.T) {
+	basis.Run(t, "join after rotation", basis.Observed(basis.SuiteRun, "a server joins with the new tokens"), func(t *testing.T) {
 		d3.reset(t)
 		d3.configure(t, settings{"datastore-endpoint": endpoint, "token": rotated, "agent-token": agentToken, "egress-selector-mode": "pod"})
 		requireStart(t, d3)
 		assertAccepts(t, d3, newPair)
 	})
-	basis.Run(t, "tunnel in egress mode pod", basis.Derived("Token rotation", "pkg/daemons/control/tunnel.go", "pkg/agent/tunnel/tunnel.go"),
+	basis.Run(t, "tunnel in egress mode pod", basis.Observed(basis.SuiteRun, "a tunnel to a different Node's address ends without a response"),
 		func(t *testing.T) { podEgressBreaksTunnels(t, d3, d2) })
 	basis.Run(t, "injected exit", basis.EmulatorOnly("a file kills the server during a token request"),
 		func(t *testing.T) { injectedExit(t, d2, p2) })
@@ -89,7 +89,7 @@ func TestDatastore_Kine(t *testing.T) {
 		noEtcd(t, d4)
 		assert.FileExists(t, d4.path("var", "lib", "outside.db"))
 	})
-	basis.Run(t, "token check", basis.Derived("External datastore", "pkg/cluster/managed.go", "pkg/server/handlers/router.go", "pkg/server/handlers/token.go"),
+	basis.Run(t, "token check", basis.Observed(basis.SuiteRun, "/v1-k3s/token distinguishes callers, and /db/info does not"),
 		func(t *testing.T) { tokenCheckWithoutEtcd(t, d4) })
 	p.stop(t)
 	basis.Run(t, "other token", basis.Observed(basis.SuiteRun, "a different token is fatal"), func(t *testing.T) {

@@ -26,6 +26,9 @@ import (
 	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
+// addressInterval is how often kube-apiserver publishes its address.
+const addressInterval = 10 * time.Second
+
 // hostedServer is a single server that moves between two pods with different addresses.
 type hostedServer struct {
 	first, second *pod
@@ -57,7 +60,7 @@ func TestPod(t *testing.T) {
 	besideOthers(t)
 	h := startHostedServer(t, 101, settings{"secrets-encryption": true})
 
-	basis.Run(t, "restricted container", basis.Derived("Hosted control planes", "pkg/cli/server/server.go", "pkg/agent/run.go"), func(t *testing.T) {
+	basis.Run(t, "restricted container", basis.Observed(basis.SuiteRun, "a server without an agent runs without root on a read-only file system"), func(t *testing.T) {
 		config, err := clientcmd.BuildConfigFromFlags("", h.first.path("tmp", "kubeconfig"))
 		require.NoError(t, err)
 		assert.Equal(t, "https://127.0.0.1:6443", config.Host)
@@ -72,7 +75,7 @@ func TestPod(t *testing.T) {
 		// The first merge of the listener's certificate must precede the next case's restart.
 		waitStoredCertificate(t, h.first, h.first.ip)
 	})
-	basis.Run(t, "linked database", basis.Derived("Hosted control planes", "pkg/cluster/cluster.go"), func(t *testing.T) {
+	basis.Run(t, "linked database", basis.Observed(basis.SuiteRun, "server/db can be a link, and has no Secret or key in plain text"), func(t *testing.T) {
 		h.process.stop(t)
 		assert.Equal(t, 0, h.process.waitExit(t))
 		assert.NotEmpty(t, h.first.read(t, filepath.Join(h.first.data, "state.db")))
@@ -84,32 +87,35 @@ func TestPod(t *testing.T) {
 			assert.False(t, strings.Contains(content, "PRIVATE KEY"), "%s contains a key in plain text", file)
 		}
 	})
-	basis.Run(t, "seeded keys", basis.Derived("Hosted control planes", "pkg/cluster/storage.go", "pkg/daemons/control/deps/deps.go"),
+	basis.Run(t, "seeded keys", basis.Observed(basis.SuiteRun, "the first start uses the seeded keys"),
 		func(t *testing.T) { h.assertSeededKeys(t, h.first) })
-	basis.Run(t, "stored keys", basis.Derived("Hosted control planes", "pkg/cluster/bootstrap.go", "pkg/cluster/storage.go"),
+	basis.Run(t, "stored keys", basis.Observed(basis.SuiteRun, "the datastore and the token suffice for a restart"),
 		func(t *testing.T) { h.restartFromDatastore(t) })
-	basis.Run(t, "previous pod addresses", basis.Derived("Hosted control planes", "pkg/cluster/https.go", "dynamiclistener/factory/gen.go"), func(t *testing.T) {
+	basis.Run(t, "previous pod addresses", basis.Observed(basis.SuiteRun, "the stored certificate keeps previous addresses"), func(t *testing.T) {
 		stored := waitStoredCertificate(t, h.second, h.second.ip)
 		assert.NoError(t, stored.VerifyHostname(h.first.ip))
 	})
-	basis.Run(t, "replaced CA", basis.Derived("Hosted control planes", "pkg/server/handlers/cert.go", "pkg/cluster/bootstrap.go", "dynamiclistener/factory/gen.go"),
+	basis.Run(t, "replaced CA", basis.Observed(basis.SuiteRun, "the stored listener certificate outlives its CA"),
 		func(t *testing.T) { h.replaceServerCA(t) })
-	basis.Run(t, "refused starts", basis.Derived("Hosted control planes", "pkg/cluster/bootstrap.go", "pkg/cluster/storage.go", "pkg/bootstrap/bootstrap.go"),
+	basis.Run(t, "refused starts", basis.Observed(basis.SuiteRun, "keys that conflict with the datastore prevent the start"),
 		func(t *testing.T) { h.refusedStarts(t) })
-	basis.Run(t, "lost data", basis.Derived("Hosted control planes", "pkg/cluster/bootstrap.go", "pkg/cluster/storage.go"),
+	basis.Run(t, "lost data", basis.Observed(basis.SuiteRun, "an empty datastore yields a new cluster"),
 		func(t *testing.T) { h.loseData(t) })
 	basis.Run(t, "changed port", basis.Derived("Hosted control planes", "pkg/daemons/control/server.go", "kubernetes/pkg/controlplane/reconcilers/lease.go"), func(t *testing.T) {
 		waitEndpoints(t, h.first, advertisedPort, h.first.address)
-		h.process.stop(t)
+		// kube-apiserver corrects the port only when it removes its previous lease, and then only if a different lease remains.
+		// It is killed, because it might otherwise empty the endpoints first.
+		h.process.kill()
 		h.process = h.first.replace(t, h.config, settings{"advertise-port": 30444})
-		waitEndpoints(t, h.first, 30444, h.first.address)
+		assert.Never(t, func() bool { return checkEndpoints(t, h.first, 30444, h.first.address) == nil }, addressInterval, time.Second)
+		assert.NoError(t, checkEndpoints(t, h.first, advertisedPort, h.first.address), "the only server keeps its previous port")
 	})
-	basis.Run(t, "agent without root", basis.Derived("Hosted control planes", "pkg/cli/server/server.go"), func(t *testing.T) {
+	basis.Run(t, "agent without root", basis.Observed(basis.SuiteRun, "a server with an agent needs root"), func(t *testing.T) {
 		server := h.second.serve(t, settings{"disable-agent": false})
 		assert.Equal(t, 1, server.waitExit(t))
 		assert.Contains(t, server.message(), "server requires additional privilege")
 	})
-	basis.Run(t, "default data directory", basis.Derived("Hosted control planes", "pkg/datadir/datadir.go"), func(t *testing.T) {
+	basis.Run(t, "default data directory", basis.Observed(basis.SuiteRun, "without root, the data directory is in the home directory"), func(t *testing.T) {
 		h.second.emptyVolumes(t)
 		h.second.serve(t, settings{"data-dir": ""})
 		eventually(t, func() error {
@@ -125,13 +131,13 @@ func TestPod_Datastore(t *testing.T) {
 	h := startHostedServer(t, 105, settings{"datastore-endpoint": "sqlite:///data/outside.db?_journal=WAL&_busy_timeout=30000&_txlock=immediate"})
 	h.process.stop(t)
 
-	basis.Run(t, "seeded keys", basis.Derived("Hosted control planes", "pkg/cluster/storage.go", "pkg/daemons/control/deps/deps.go"),
+	basis.Run(t, "seeded keys", basis.Observed(basis.SuiteRun, "the first start uses the seeded keys"),
 		func(t *testing.T) { h.assertSeededKeys(t, h.first) })
-	basis.Run(t, "stored keys", basis.Derived("Hosted control planes", "pkg/cluster/bootstrap.go", "pkg/cluster/storage.go"),
+	basis.Run(t, "stored keys", basis.Observed(basis.SuiteRun, "the datastore and the token suffice for a restart"),
 		func(t *testing.T) { h.restartFromDatastore(t) })
-	basis.Run(t, "refused starts", basis.Derived("Hosted control planes", "pkg/cluster/bootstrap.go", "pkg/cluster/storage.go", "pkg/bootstrap/bootstrap.go"),
+	basis.Run(t, "refused starts", basis.Observed(basis.SuiteRun, "keys that conflict with the datastore prevent the start"),
 		func(t *testing.T) { h.refusedStarts(t) })
-	basis.Run(t, "lost data", basis.Derived("Hosted control planes", "pkg/cluster/bootstrap.go", "pkg/cluster/storage.go"),
+	basis.Run(t, "lost data", basis.Observed(basis.SuiteRun, "an empty datastore yields a new cluster"),
 		func(t *testing.T) { h.loseData(t) })
 }
 

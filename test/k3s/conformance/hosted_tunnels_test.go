@@ -67,7 +67,7 @@ func TestPodTunnels(t *testing.T) {
 		basis.Row(t, "node address", func(t *testing.T) { webhookIsReachable(t, pods, worker, "on-node", worker.ip) })
 		basis.Row(t, "pod address", func(t *testing.T) { webhookIsReachable(t, pods, worker, "on-pod", workloadIP) })
 	})
-	basis.Run(t, "unknown address", basis.Derived("Hosted control planes", "pkg/daemons/control/tunnel.go"), func(t *testing.T) {
+	basis.Run(t, "unknown address", basis.Observed(basis.SuiteRun, "the server dials an address of no Pod directly"), func(t *testing.T) {
 		_, _, got := connect(t, first.machine, first.admin(t), "", "10.42.0.6:443")
 		assert.Equal(t, 502, got.Code)
 		assert.Contains(t, got.Body, "no route to host", "the server dials an address of no Pod directly")

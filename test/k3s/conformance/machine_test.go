@@ -234,11 +234,12 @@ func (p *process) waitLog(t *testing.T, text string) {
 	})
 }
 
-// waitUp waits for a server that is ready.
+// waitUp waits for a server that is ready and runs its controllers. K3s starts them only after it has reported that it is ready, and
+// until then responds with 503 to requests that need them.
 func (p *process) waitUp(t *testing.T) {
 	t.Helper()
 	eventually(t, func() error {
-		if strings.Contains(p.output(), "k3s is up and running") {
+		if log := p.output(); strings.Contains(log, "k3s is up and running") && strings.Contains(log, "Starting /v1, Kind=Node controller") {
 			return nil
 		}
 		if !p.running() {

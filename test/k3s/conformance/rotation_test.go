@@ -34,27 +34,27 @@ func TestRotation(t *testing.T) {
 	besideOthers(t)
 	r := startRotationCluster(t)
 
-	basis.Run(t, "tunnel", basis.Derived("Token rotation", "pkg/daemons/control/tunnel.go", "pkg/server/handlers/router.go"),
+	basis.Run(t, "tunnel", basis.Observed(basis.SuiteRun, "CONNECT reaches the supervisor of each server"),
 		func(t *testing.T) { tunnelsReachEachServer(t, r.s1, r.s1, r.s2, r.s3) })
-	basis.Run(t, "current token", basis.Derived("Token rotation", "pkg/server/handlers/token.go", "pkg/bootstrap/bootstrap.go"),
+	basis.Run(t, "current token", basis.Observed(basis.SuiteRun, "a request with the current token stores the server's own files"),
 		func(t *testing.T) { r.currentTokenStoresOwnFiles(t) })
-	basis.Run(t, "new token too early", basis.Derived("Token rotation", "pkg/cluster/bootstrap.go", "pkg/configfilearg/parser.go"),
+	basis.Run(t, "new token too early", basis.Observed(basis.SuiteRun, "the new token fails before the request, and the old one still works"),
 		func(t *testing.T) { r.newTokenFailsBeforeTheRequest(t) })
-	basis.Run(t, "log file", basis.Derived("Token rotation", "pkg/cli/cmds/log_linux.go"),
+	basis.Run(t, "log file", basis.Observed(basis.SuiteRun, "with a log file, K3s notifies systemd before it reads the token"),
 		func(t *testing.T) { r.logFileHidesAFailedStart(t) })
 
 	// The third server misses the rotation.
 	r.processes[r.s3].kill()
-	basis.Run(t, "interrupted request", basis.Derived("Token rotation", "pkg/server/handlers/token.go", "pkg/cluster/storage.go"), func(t *testing.T) {
+	basis.Run(t, "interrupted request", basis.Observed(basis.SuiteRun, "repeating a half-finished request fails until cred/passwd is repaired"), func(t *testing.T) {
 		interruptRequest(t, r.s1, r.s1, r.datastore)
 		assertSnapshotLabel(t, r.s1, "interrupted", rotated)
 		repairRequest(t, r.s1, r.s1, r.datastore)
 	})
-	basis.Run(t, "two keys", basis.Derived("Token rotation", "pkg/cluster/storage.go"),
+	basis.Run(t, "two keys", basis.Observed(basis.SuiteRun, "two bootstrap keys need the same repair"),
 		func(t *testing.T) { r.twoKeysNeedTheSameRepair(t) })
-	basis.Run(t, "other servers", basis.Derived("Token rotation", "pkg/server/handlers/cert.go", "pkg/util/token.go"),
+	basis.Run(t, "other servers", basis.Observed(basis.SuiteRun, "a server without the request mislabels snapshots and cannot store CAs"),
 		func(t *testing.T) { r.otherServersKeepTheOldToken(t) })
-	basis.Run(t, "every server", basis.Derived("Token rotation", "pkg/server/handlers/token.go", "pkg/util/token.go"), func(t *testing.T) {
+	basis.Run(t, "every server", basis.Observed(basis.SuiteRun, "the request succeeds on each server, and can be repeated"), func(t *testing.T) {
 		requestOnEveryServer(t, r.s1, r.datastore, r.s2, r.s1)
 		assertSnapshotLabel(t, r.s2, "asked", rotated)
 		assert.Equal(t, 204, through(t, r.s1, r.s2).Do(t, "PUT", r.s1.url("/v1-k3s/cert/cacerts"), "{}").Code)
@@ -64,23 +64,23 @@ func TestRotation(t *testing.T) {
 	setPasswdTime(t, r.s1, backdated)
 	requirePut(t, r.s1, r.s1, rotated)
 	stored := storedEntries(t, r.datastore)
-	basis.Run(t, "server that was down", basis.Derived("Token rotation", "pkg/cluster/bootstrap.go", "pkg/cluster/cluster.go", "pkg/cli/server/server.go"),
+	basis.Run(t, "server that was down", basis.Observed(basis.SuiteRun, "a stale server needs a start with the old token, then one with the new"),
 		func(t *testing.T) { r.staleServerNeedsBothTokens(t) })
-	basis.Run(t, "join too early", basis.Derived("Token rotation", "pkg/cluster/bootstrap.go", "pkg/cluster/cluster.go"),
+	basis.Run(t, "join too early", basis.Observed(basis.SuiteRun, "neither token joins through a server that has not restarted"),
 		func(t *testing.T) { r.noTokenJoinsBeforeARestart(t) })
-	basis.Run(t, "old token too late", basis.Derived("Token rotation", "pkg/cluster/bootstrap.go", "pkg/cluster/cluster.go", "pkg/cli/server/server.go"),
+	basis.Run(t, "old token too late", basis.Observed(basis.SuiteRun, "after the request, only the new token starts a server"),
 		func(t *testing.T) { r.oldTokenFailsAfterTheRequest(t) })
-	basis.Run(t, "backdating", basis.Derived("Token rotation", "pkg/daemons/control/deps/deps.go", "pkg/cluster/bootstrap.go"),
+	basis.Run(t, "backdating", basis.Observed(basis.SuiteRun, "a changed agent token needs a backdated cred/passwd"),
 		func(t *testing.T) { r.agentTokenNeedsBackdating(t) })
-	basis.Run(t, "data after failed starts", basis.Derived("Token rotation", "pkg/cluster/storage.go"), func(t *testing.T) {
+	basis.Run(t, "data after failed starts", basis.Observed(basis.SuiteRun, "failed starts change neither the bootstrap data nor the objects"), func(t *testing.T) {
 		assert.Equal(t, stored, storedEntries(t, r.datastore))
 		for _, m := range []*machine{r.s1, r.s2, r.s3} {
 			assertKept(t, m)
 		}
 	})
-	basis.Run(t, "stored agent token", basis.Derived("Token rotation", "pkg/server/handlers/token.go", "pkg/passwd/passwd.go"),
+	basis.Run(t, "stored agent token", basis.Observed(basis.SuiteRun, "a request to a restarted server stores its agent token"),
 		func(t *testing.T) { r.requestStoresTheAgentToken(t) })
-	basis.Run(t, "old snapshot", basis.Derived("Token rotation", "pkg/etcd/etcd.go", "pkg/cluster/bootstrap.go"),
+	basis.Run(t, "old snapshot", basis.Observed(basis.SuiteRun, "an old snapshot restores with its server token and the new agent token"),
 		func(t *testing.T) { r.oldSnapshotRestoresWithTheNewAgentToken(t) })
 }
 

@@ -47,19 +47,19 @@ func TestSnapshots(t *testing.T) {
 	var packed string
 	basis.Run(t, "save", basis.Observed(basis.Probe, "a snapshot is named <name>-<node>-<time> and gets an object with the token hash"),
 		func(t *testing.T) { packed = saveSnapshots(t, r1) })
-	basis.Run(t, "location", basis.Derived("Listing snapshots", "pkg/etcd/snapshot.go"),
+	basis.Run(t, "location", basis.Observed(basis.SuiteRun, "each snapshot's object names its location"),
 		func(t *testing.T) { snapshotLocations(t, r1) })
 	basis.Run(t, "delete", basis.Observed(basis.Probe, "delete returns the name, or {} for an unknown name"),
 		func(t *testing.T) { deleteSnapshot(t, r1, packed) })
-	basis.Run(t, "deleted object", basis.Derived("Listing snapshots", "pkg/etcd/snapshot.go"),
+	basis.Run(t, "deleted object", basis.Observed(basis.SuiteRun, "deleting a snapshot deletes its object"),
 		func(t *testing.T) { assert.NotContains(t, r1.snapshotObjects(t), packed) })
-	basis.Run(t, "retention", basis.Derived("Snapshot retention", "pkg/etcd/snapshot.go"),
+	basis.Run(t, "retention", basis.Observed(basis.SuiteRun, "retention counts all files whose names have the same prefix"),
 		func(t *testing.T) { pruneSnapshots(t, r1) })
 	basis.Run(t, "refused S3", basis.Observed(basis.Probe, "S3 settings without a timeout, or with only a Secret, get 400"),
 		func(t *testing.T) { refusedS3(t, r1) })
 	basis.Run(t, "S3", basis.Observed(basis.Probe, "settings in the request or in a Secret save to the disk and to S3"),
 		func(t *testing.T) { store.save(t, r1) })
-	basis.Run(t, "S3 list", basis.Derived("Snapshots in S3", "pkg/etcd/s3/s3.go", "pkg/etcd/snapshot_handler.go"),
+	basis.Run(t, "S3 list", basis.Observed(basis.SuiteRun, "both forms of the settings list the bucket's snapshots"),
 		func(t *testing.T) { store.list(t, r1) })
 
 	first := firstLife(t, r1)
@@ -73,17 +73,17 @@ func TestSnapshots(t *testing.T) {
 		func(t *testing.T) { refusedRestores(t, r2, full, snapshot) })
 	basis.Run(t, "restore from S3", basis.Observed(basis.Probe, "a restore by name needs the S3 settings in config.yaml"),
 		func(t *testing.T) { store.restore(t, r2, saved.Created[0]) })
-	basis.Run(t, "interrupted restore", basis.Derived("Restoring a snapshot", "pkg/etcd/etcd.go"),
+	basis.Run(t, "interrupted restore", basis.Observed(basis.SuiteRun, "after a restore that is killed early, K3s starts an empty cluster"),
 		func(t *testing.T) { interruptedRestore(t, r2, full) })
 	basis.Run(t, "wrong token", basis.Observed(basis.Probe, "the restore fails but leaves a database, with which K3s does not start"),
 		func(t *testing.T) { restoreWithWrongToken(t, r2, seed, full, snapshot) })
 	basis.Run(t, "restore", basis.Observed(basis.Probe, "the snapshot's server CA replaces a seeded one, and --server= overrides config.yaml"),
 		func(t *testing.T) { restore(t, r2, seed, full) })
-	basis.Run(t, "restored CAs", basis.Derived("Restoring a snapshot", "pkg/cluster/bootstrap.go"),
+	basis.Run(t, "restored CAs", basis.Observed(basis.SuiteRun, "the snapshot replaces every seeded CA and key"),
 		func(t *testing.T) { restoredCAs(t, r2, seed) })
 	basis.Run(t, "second life", basis.Observed(basis.Probe, "objects, node passwords and resourceVersion return to the state of the snapshot"),
 		func(t *testing.T) { secondLife(t, r2, full, first) })
-	basis.Run(t, "reset without data", basis.Observed(basis.Probe, "a reset on an empty disk creates a new cluster"),
+	basis.Run(t, "reset without data", basis.Observed(basis.Probe, "a reset on an empty disk creates a new database, and ends with exit code 0 or 1"),
 		func(t *testing.T) { resetNothing(t, r1) })
 }
 

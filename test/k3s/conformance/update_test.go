@@ -37,15 +37,15 @@ func TestRestart(t *testing.T) {
 
 	p := start(119, settings{"tls-san": "first.example", "kube-apiserver-arg": "service-node-port-range=31000-31099"})
 	p.waitUp(t)
-	basis.Run(t, "version output", basis.Derived("In-place updates", "pkg/cli/cmds/root.go"), func(t *testing.T) {
+	basis.Run(t, "version output", basis.Observed(basis.SuiteRun, "the output begins with the name that the binary was called by"), func(t *testing.T) {
 		name := m.path("k3s.next")
 		require.NoError(t, os.Symlink(m.binary, name))
 		assert.Regexp(t, `^k3s\.next version v1\.\d+\.\d+\S*\+k3s\d+ \(\w*\)\ngo version go`, m.output(t, name, "--version"))
 		assert.Contains(t, m.output(t, name, "kubectl", "version", "--client"), "Client Version: v1.")
 	})
-	basis.Run(t, "kubectl", basis.Derived("In-place updates", "pkg/kubectl/main.go", "pkg/daemons/control/deps/deps.go"),
+	basis.Run(t, "kubectl", basis.Observed(basis.SuiteRun, "admin.kubeconfig leads to the server's own kube-apiserver"),
 		func(t *testing.T) { kubectlOnServer(t, m) })
-	basis.Run(t, "own Node", basis.Derived("In-place updates", "pkg/server/handlers/handlers.go", "pkg/daemons/control/server.go"),
+	basis.Run(t, "own Node", basis.Observed(basis.SuiteRun, "a kubelet's certificate can read its Node and Lease"),
 		func(t *testing.T) { kubeletReadsItsNode(t, m) })
 	require.Contains(t, nodePortError(t, m), "31000-31099")
 	m.createNamespace(t, "before")
@@ -56,32 +56,33 @@ func TestRestart(t *testing.T) {
 	p = start(121, settings{"kube-apiserver-arg": "service-node-port-range=32000-32099"})
 	p.waitUp(t)
 	renewed := m.certificates(t)
-	basis.Run(t, "renewal", basis.Derived("In-place updates", "pkg/daemons/control/deps/deps.go", "pkg/daemons/config/types.go"), func(t *testing.T) {
+	basis.Run(t, "renewal", basis.Observed(basis.SuiteRun, "a start renews certificates that expire within 120 days, with new keys"), func(t *testing.T) {
 		for _, name := range renewedCertificates {
-			assert.WithinDuration(t, time.Now().Add(121*24*time.Hour), renewed[name].NotAfter, time.Hour, name)
+			assertJustIssued(t, renewed[name], 121)
 			assert.NotEqual(t, first[name].RawSubjectPublicKeyInfo, renewed[name].RawSubjectPublicKeyInfo, "%s must have a new key", name)
 		}
 	})
-	basis.Run(t, "changed setting", basis.Derived("In-place updates", "pkg/configfilearg/parser.go", "pkg/daemons/control/server.go"),
+	basis.Run(t, "changed setting", basis.Observed(basis.SuiteRun, "a restart applies a changed kube-apiserver argument"),
 		func(t *testing.T) { assert.Contains(t, nodePortError(t, m), "32000-32099") })
-	basis.Run(t, "removed tls-san", basis.Derived("In-place updates", "pkg/cluster/https.go", "dynamiclistener/factory/gen.go"), func(t *testing.T) {
+	basis.Run(t, "removed tls-san", basis.Observed(basis.SuiteRun, "the name stays in the certificate"), func(t *testing.T) {
 		assert.Contains(t, m.servedCertificate(t).DNSNames, "first.example", "K3s never removes a name from the certificate")
 	})
 	m.createNamespace(t, "after")
 	p.stop(t)
 
-	basis.Run(t, "bad argument", basis.Derived("In-place updates", "pkg/executor/embed/embed.go", "pkg/signals/signals.go"), func(t *testing.T) {
+	basis.Run(t, "bad argument", basis.Observed(basis.SuiteRun, "an unknown kube-apiserver flag ends K3s with exit code 0"), func(t *testing.T) {
 		p := start(365, settings{"kube-apiserver-arg": "no-such-flag=1"})
 		assert.Equal(t, 0, p.waitExit(t), "K3s shuts down in an orderly way")
 		assert.Contains(t, p.message(), "unknown flag: --no-such-flag")
+		assert.Contains(t, p.message(), `level=error msg="Shutdown request received: "apiserver exited: `)
 		assert.NotContains(t, p.message(), "k3s is up and running")
 	})
 
 	p = start(365, settings{})
 	p.waitUp(t)
-	basis.Run(t, "removed setting", basis.Derived("In-place updates", "pkg/configfilearg/parser.go", "pkg/daemons/control/server.go"),
+	basis.Run(t, "removed setting", basis.Observed(basis.SuiteRun, "a restart returns to the default"),
 		func(t *testing.T) { assert.Contains(t, nodePortError(t, m), "30000-32767") })
-	basis.Run(t, "no renewal", basis.Derived("In-place updates", "pkg/daemons/control/deps/deps.go", "pkg/daemons/config/types.go"), func(t *testing.T) {
+	basis.Run(t, "no renewal", basis.Observed(basis.SuiteRun, "a start keeps certificates that are valid for more than 120 days"), func(t *testing.T) {
 		for name, certificate := range m.certificates(t) {
 			assert.Equal(t, renewed[name].SerialNumber, certificate.SerialNumber, name)
 		}
@@ -90,14 +91,24 @@ func TestRestart(t *testing.T) {
 
 	m.useDatabaseCopy(t)
 	p = start(365, settings{"tls-san": "second.example"})
-	basis.Run(t, "copied database", basis.Derived("In-place updates", "pkg/etcd/etcd.go", "pkg/cluster/bootstrap.go"), func(t *testing.T) {
+	basis.Run(t, "copied database", basis.Observed(basis.SuiteRun, "a server starts from a copy of its stopped database"), func(t *testing.T) {
 		p.waitUp(t)
 		assert.True(t, m.hasNamespace(t, "before"))
 		assert.False(t, m.hasNamespace(t, "after"))
 		waitMembers(t, m, m)
 	})
-	basis.Run(t, "added tls-san", basis.Derived("In-place updates", "pkg/cluster/https.go", "dynamiclistener/factory/gen.go"),
-		func(t *testing.T) { assert.Contains(t, m.servedCertificate(t).DNSNames, "second.example") })
+	basis.Run(t, "added tls-san", basis.Observed(basis.SuiteRun, "the certificate gets the name, at the latest when a client requests it"), func(t *testing.T) {
+		// The listener's certificate is due for renewal in this start, and the renewal can overwrite the pending certificate with
+		// the new name. K3s then adds the name when a client requests it, which it does only for configured names.
+		eventually(t, func() error { return m.certificateFor(t, "second.example").VerifyHostname("second.example") })
+	})
+}
+
+// assertJustIssued checks the lifetime of a new certificate. It begins an hour before the issue, to allow for clock skew.
+func assertJustIssued(t *testing.T, certificate *x509.Certificate, days int) {
+	t.Helper()
+	assert.WithinDuration(t, time.Now().Add(-time.Hour), certificate.NotBefore, patience, certificate.Subject.CommonName)
+	assert.Equal(t, time.Duration(days)*24*time.Hour, certificate.NotAfter.Sub(certificate.NotBefore), certificate.Subject.CommonName)
 }
 
 // kubectlOnServer checks the default kubeconfig, and that admin.kubeconfig leads to this server's own kube-apiserver.
@@ -157,7 +168,13 @@ func (m *machine) certificates(t *testing.T) map[string]*x509.Certificate {
 // servedCertificate returns the certificate on port 6443.
 func (m *machine) servedCertificate(t *testing.T) *x509.Certificate {
 	t.Helper()
-	conn, err := tls.Dial("tcp", m.ip+":6443", &tls.Config{InsecureSkipVerify: true})
+	return m.certificateFor(t, "")
+}
+
+// certificateFor returns the certificate on port 6443 for a client that requests a server name, which may be empty.
+func (m *machine) certificateFor(t *testing.T, name string) *x509.Certificate {
+	t.Helper()
+	conn, err := tls.Dial("tcp", m.ip+":6443", &tls.Config{InsecureSkipVerify: true, ServerName: name})
 	require.NoError(t, err)
 	defer func() { _ = conn.Close() }()
 	return conn.ConnectionState().PeerCertificates[0]

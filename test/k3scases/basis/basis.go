@@ -16,8 +16,9 @@ const (
 	// Probe is a series of single requests, joins and restores.
 	Probe Observation = "K3s v1.36.3 with --disable-agent, probed with single commands"
 
-	// SuiteRun is a run of the conformance suite. Use it only for assertions that were part of that run.
-	SuiteRun Observation = "K3s v1.36.3+k3s1 (built from main of 2026-06-29) with --disable-agent, in a run of this case on 2026-12-17"
+	// SuiteRun is a run of the conformance suite, on the build that docs/test-doubles.md describes. Use it only if every assertion
+	// of the case ran, and none depends on the emulator or on a part that the build replaces.
+	SuiteRun Observation = "K3s v1.36.3 with --disable-agent, in a run of this case"
 )
 
 // Mark is the evidence for a case. The zero value is invalid.

@@ -27,16 +27,24 @@ const (
 	addressInterval = 10 * time.Second
 )
 
-// HasAddressLease reports whether the datastore still has a lease for the server's advertise-address.
-func HasAddressLease(ctx context.Context, store *clientv3.Client, cfg *config.Config) (bool, error) {
-	resp, err := store.Get(ctx, AddressPrefix+cfg.Server.Control.AdvertiseIP)
-	return err == nil && len(resp.Kvs) > 0, err
+// ResetsPort reports whether a starting kube-apiserver corrects the published port. It does so when it removes the lease of its
+// previous run, and only if the lease of a different address remains.
+func ResetsPort(ctx context.Context, store *clientv3.Client, cfg *config.Config) (bool, error) {
+	resp, err := store.Get(ctx, AddressPrefix, clientv3.WithPrefix())
+	if err != nil {
+		return false, err
+	}
+	own := false
+	for _, kv := range resp.Kvs {
+		own = own || string(kv.Key) == AddressPrefix+cfg.Server.Control.AdvertiseIP
+	}
+	return own && len(resp.Kvs) > 1, nil
 }
 
 // publishAddress keeps advertise-address in the EndpointSlice default/kubernetes. It follows Kubernetes'
 // pkg/controlplane/reconcilers/lease.go, which the emulator disables because only K3s' fork has an advertise-port.
 //
-// kube-apiserver corrects a changed port only if it finds the lease of its previous run at startup, which resetPort reports.
+// resetPort is the result of [ResetsPort] at startup.
 //
 // A server that stops does not remove its address, because K3s exits before it stops kube-apiserver. The lease expires,
 // and a different server removes the address.

@@ -61,8 +61,8 @@ func ensureCA(name, certPath, keyPath string) error {
 	template := &x509.Certificate{
 		SerialNumber:          big.NewInt(0),
 		Subject:               pkix.Name{CommonName: fmt.Sprintf("%s-ca@%d", name, now.Unix())},
-		NotBefore:             now.UTC(),
-		NotAfter:              now.Add(caLifetime).UTC(),
+		NotBefore:             now.Add(-clockSkew).UTC(),
+		NotAfter:              now.Add(caLifetime - clockSkew).UTC(),
 		KeyUsage:              x509.KeyUsageKeyEncipherment | x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign,
 		BasicConstraintsValid: true,
 		IsCA:                  true,

@@ -1,7 +1,6 @@
 package pki
 
 import (
-	"cmp"
 	"crypto"
 	"crypto/rand"
 	"crypto/x509"
@@ -17,6 +16,9 @@ import (
 
 	"github.com/capk3s/capk3s/test/k3s/internal/token"
 )
+
+// clockSkew is how long before its issue the lifetime of a certificate begins, as in dynamiclistener's cert/validity.go.
+const clockSkew = time.Hour
 
 // leafLifetime returns the default lifetime of a certificate. K3s signs with dynamiclistener, which reads the variable and
 // ignores a value that is not a number.
@@ -35,7 +37,7 @@ type Request struct {
 	// Names are DNS names and addresses.
 	Names  []string
 	Usages []x509.ExtKeyUsage
-	// Lifetime is zero for the default.
+	// Lifetime counts from the time of issue. It is zero for the default.
 	Lifetime time.Duration
 }
 
@@ -47,11 +49,19 @@ func (ca *CA) Sign(req Request, key crypto.PublicKey) ([]byte, error) {
 		return nil, err
 	}
 	issuer := ca.Chain[0]
+	notBefore := time.Now().Add(-clockSkew)
+	if notBefore.Before(issuer.NotBefore) {
+		notBefore = issuer.NotBefore
+	}
+	notAfter := notBefore.Add(leafLifetime())
+	if req.Lifetime != 0 {
+		notAfter = time.Now().Add(req.Lifetime)
+	}
 	template := &x509.Certificate{
 		SerialNumber: serial,
 		Subject:      pkix.Name{CommonName: req.CommonName, Organization: req.Organization},
-		NotBefore:    issuer.NotBefore,
-		NotAfter:     time.Now().Add(cmp.Or(req.Lifetime, leafLifetime())).UTC(),
+		NotBefore:    notBefore.UTC(),
+		NotAfter:     notAfter.UTC(),
 		KeyUsage:     x509.KeyUsageKeyEncipherment | x509.KeyUsageDigitalSignature,
 		ExtKeyUsage:  req.Usages,
 	}

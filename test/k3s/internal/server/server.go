@@ -242,9 +242,9 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 		shutdown(cancel, fmt.Errorf("failed to save bootstrap data: %w", err))
 		return nil
 	}
-	hadLease, err := controllers.HasAddressLease(ctx, s.etcd.Client(), s.cfg)
+	resetPort, err := controllers.ResetsPort(ctx, s.etcd.Client(), s.cfg)
 	if err != nil {
-		logrus.Errorf("Failed to read the lease of the server's address: %v", err)
+		logrus.Errorf("Failed to read the leases of the servers' addresses: %v", err)
 	}
 	api, err := apiserver.New(s.cfg, s.files, s.etcd.Access())
 	if err != nil {
@@ -262,9 +262,6 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 	if err := s.supervisor.SetAPIServer(api.URL); err != nil {
 		return err
 	}
-	if err := s.startControllers(ctx, api.URL, hadLease); err != nil {
-		return err
-	}
 	if err := s.writeKubeconfig(); err != nil {
 		return fmt.Errorf("write kubeconfig: %w", err)
 	}
@@ -278,6 +275,11 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 	if _, err := daemon.SdNotify(true, daemon.SdNotifyReady); err != nil {
 		logrus.Warnf("Failed to notify the service manager: %v", err)
 	}
+	// As in K3s, the server reports that it is ready before its controllers run. Until then, it signs no certificate for a different node.
+	if err := s.startControllers(ctx, api.URL, resetPort); err != nil {
+		return err
+	}
+	logrus.Infof("Starting /v1, Kind=Node controller")
 	return nil
 }
 
@@ -308,7 +310,7 @@ func (s *server) saveBootstrap(ctx context.Context) error {
 	return bootstrap.Save(ctx, s.etcd.Client(), s.token.Password(), data)
 }
 
-func (s *server) startControllers(ctx context.Context, url string, hadLease bool) error {
+func (s *server) startControllers(ctx context.Context, url string, resetPort bool) error {
 	cert, key := s.files.Leaf("client-supervisor")
 	access := &rest.Config{
 		Host:            url,
@@ -334,7 +336,7 @@ func (s *server) startControllers(ctx context.Context, url string, hadLease bool
 	if err != nil {
 		return err
 	}
-	all.Start(ctx, hadLease)
+	all.Start(ctx, resetPort)
 	s.controllers.Store(all)
 	return s.supervisor.SetReady(ctx, kube)
 }
