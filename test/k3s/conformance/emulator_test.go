@@ -259,8 +259,8 @@ func deadNode(t *testing.T, s1, m *machine, agent *process) {
 	waitReady(t, s1, "e22")
 }
 
-// deletedNode: the Node goes, with its password, and an agent that is restarted
-// comes back with its token.
+// deletedNode checks that the node password is deleted with its Node, and that a restarted agent registers again. The server checks
+// the agent token before the client certificate, so it never rejects the certificate of the missing Node.
 func deletedNode(t *testing.T, s1, m *machine) {
 	kube := s1.kube(t)
 	require.NoError(t, runCommand("sh", "-c", "kill -9 $(ip netns pids "+m.name+")"))
@@ -278,7 +278,7 @@ func deletedNode(t *testing.T, s1, m *machine) {
 	})
 	p := m.start(t, "agent")
 	waitReady(t, s1, "e22")
-	assert.Contains(t, p.message(), "Node authorization rejected, retrying without client certificate authentication")
+	assert.NotContains(t, p.message(), "Node authorization rejected")
 }
 
 // watchThroughProxy: events arrive while the request is open.
