@@ -9,6 +9,8 @@ import (
 	"maps"
 	"time"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
@@ -245,7 +247,11 @@ func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 	memory.background.Go(func() {
 		defer memory.savingSnapshot.Store(false)
 		defer memory.snapshotSaves.Add(1)
-		saved, err := supervisor.SaveSnapshotWith(context.WithoutCancel(ctx), name, settings)
+		var saved string
+		err := isolation.Recover(ctx, func() (err error) {
+			saved, err = supervisor.SaveSnapshotWith(context.WithoutCancel(ctx), name, settings)
+			return err
+		})
 		if err != nil {
 			fail(err)
 			return

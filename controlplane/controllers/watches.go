@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -41,6 +43,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.Client = clusterindex.Client(r.Client, mgr.GetFieldIndexer())
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	toControlPlane := handler.EnqueueRequestsFromMapFunc(r.labelledToControlPlane)
+	options, reconciler := isolation.Workers(mgr.GetLogger(), options, r)
 	b := capicontrollerutil.NewControllerManagedBy(mgr, log).
 		Named(controllerName).
 		For(&controlplanev1.KThreesControlPlane{},
@@ -55,7 +58,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		b = b.Watches(&clusterv1.MachinePool{}, toControlPlane, onlyDeletions)
 	}
 	var err error
-	if r.controller, err = b.Build(ctx, r); err != nil {
+	if r.controller, err = b.Build(ctx, reconciler); err != nil {
 		return fmt.Errorf("setting up the KThreesControlPlane controller: %w", err)
 	}
 	r.machineDeleter, err = capicontrollerutil.NewClientWithDeleteResponse(&clusterv1.Machine{},

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -23,6 +22,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/capk3s/capk3s/internal/isolation"
 )
 
 // controllerName is the name that Cluster API's cluster cache has in logs and metrics, so dashboards work for both.
@@ -105,14 +106,14 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, options Options, co
 		lifetime:   ctrl.LoggerInto(ctx, mgr.GetLogger().WithValues("controller", controllerName)),
 		options:    &c.options,
 		scheme:     mgr.GetScheme(),
-		codecs:     serializer.NewCodecFactory(mgr.GetScheme()),
 		mapper:     newMapper(),
 		management: mgr.GetConfig(),
 		pod:        client.ObjectKey{Namespace: os.Getenv("POD_NAMESPACE"), Name: os.Getenv("POD_NAME")},
 		podUID:     types.UID(os.Getenv("POD_UID")),
 	}
+	controllerOptions, r := isolation.Workers(mgr.GetLogger(), controllerOptions, reconcile.Func(c.reconcile))
 	// The filters are not predicates, because a Cluster that stops matching them must be disconnected.
-	err = ctrl.NewControllerManagedBy(mgr).Named(controllerName).For(&clusterv1.Cluster{}).WithOptions(controllerOptions).Complete(reconcile.Func(c.reconcile))
+	err = ctrl.NewControllerManagedBy(mgr).Named(controllerName).For(&clusterv1.Cluster{}).WithOptions(controllerOptions).Complete(r)
 	if err != nil {
 		return nil, fmt.Errorf("setting up the %s controller: %w", controllerName, err)
 	}
@@ -143,7 +144,7 @@ func (c *Cache) GetReader(ctx context.Context, cluster client.ObjectKey) (client
 	return c.GetClient(ctx, cluster)
 }
 
-// GetUncachedClient returns a client that reads all objects from the API server.
+// GetUncachedClient returns a client that reads all objects from the API server. Its Nodes and Pods are incomplete; see [decode].
 func (c *Cache) GetUncachedClient(_ context.Context, cluster client.ObjectKey) (client.Client, error) {
 	conn, err := c.connection(cluster)
 	if err != nil {

@@ -82,7 +82,7 @@ func TestCache_DeletionReleasesSocketsGoroutinesAndMetrics(t *testing.T) {
 	await(t, "the goroutines to end", func() bool { return runtime.NumGoroutine() < goroutines+clusters })
 	assert.Zero(t, series())
 	require.ErrorIs(t, stale.List(t.Context(), &corev1.NodeList{}), clustercache.ErrClusterNotConnected)
-	require.ErrorIs(t, stale.List(t.Context(), &corev1.PodList{}), clustercache.ErrClusterNotConnected)
+	require.ErrorIs(t, stale.Get(t.Context(), f.key, &corev1.Pod{}), clustercache.ErrClusterNotConnected)
 }
 
 func TestCache_DropsADeadConnectionAndWatchesAgainAfterRecovery(t *testing.T) {

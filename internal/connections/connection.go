@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"slices"
 	"sync"
@@ -14,18 +13,17 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
-	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
-	"k8s.io/client-go/util/connrotation"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/secret"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+
+	"github.com/capk3s/capk3s/internal/isolation"
 )
 
 // errClosed is returned by the clients of a closed connection.
@@ -38,7 +36,6 @@ type connector struct {
 
 	options *Options
 	scheme  *runtime.Scheme
-	codecs  serializer.CodecFactory
 	mapper  meta.RESTMapper
 
 	// management is the configuration for the cluster that the operator runs on.
@@ -114,7 +111,7 @@ func (c *connector) runsOn(ctx context.Context, conn *connection) (bool, error) 
 		return false, nil
 	}
 	pod := &corev1.Pod{}
-	err := conn.core.Get().Namespace(c.pod.Namespace).Resource("pods").Name(c.pod.Name).Timeout(c.options.RequestTimeout).Do(ctx).Into(pod)
+	err := conn.client.Get(ctx, c.pod, pod)
 	if client.IgnoreNotFound(err) != nil {
 		return false, fmt.Errorf("checking whether the operator runs on the workload cluster: %w", err)
 	}
@@ -125,6 +122,7 @@ func (c *connector) runsOn(ctx context.Context, conn *connection) (bool, error) 
 func (c *connector) open(ctx context.Context, cluster client.ObjectKey, config *rest.Config) (_ *connection, err error) {
 	log := ctrl.LoggerFrom(c.lifetime).WithValues("Cluster", klog.KRef(cluster.Namespace, cluster.Name))
 	lifetime, cancel := context.WithCancel(ctrl.LoggerInto(c.lifetime, log))
+	config.ContentType = runtime.ContentTypeJSON
 	defer func() {
 		if err != nil {
 			cancel()
@@ -134,7 +132,7 @@ func (c *connector) open(ctx context.Context, cluster client.ObjectKey, config *
 	if conn.transport, err = newTransport(lifetime, config); err != nil {
 		return nil, fmt.Errorf("applying the kubeconfig's TLS settings and credentials: %w", err)
 	}
-	conn.core, err = apiutil.RESTClientForGVK(corev1.SchemeGroupVersion.WithKind("Node"), false, false, config, c.codecs, &http.Client{Transport: conn.transport})
+	conn.core, err = apiutil.RESTClientForGVK(corev1.SchemeGroupVersion.WithKind("Node"), false, false, config, statusCodecs, &http.Client{Transport: conn.transport})
 	if err != nil {
 		return nil, fmt.Errorf("creating the client for Nodes: %w", err)
 	}
@@ -144,48 +142,19 @@ func (c *connector) open(ctx context.Context, cluster client.ObjectKey, config *
 		return nil, err
 	}
 	httpClient := &http.Client{Transport: conn.transport, Timeout: config.Timeout}
-	if conn.client, err = client.New(config, client.Options{HTTPClient: httpClient, Scheme: c.scheme, Mapper: c.mapper}); err != nil {
+	generic, err := client.New(config, client.Options{HTTPClient: httpClient, Scheme: statusScheme, Mapper: c.mapper})
+	if err != nil {
 		return nil, fmt.Errorf("creating the client: %w", err)
 	}
+	conn.client = typedClient{Client: generic, scheme: c.scheme}
 	conn.probeURL = conn.core.Get().AbsPath("/").URL().String()
-	conn.nodes = newNodeCache(lifetime, conn.core, config.Timeout)
+	conn.nodes = newNodeCache(lifetime, cancel, conn.core, config.Timeout)
 	return conn, nil
-}
-
-// newTransport returns an authenticating transport whose TCP connections are closed when lifetime ends. The transports that
-// client-go creates cannot be closed while they are in use, and are shared by all clients with the same TLS settings.
-func newTransport(lifetime context.Context, config *rest.Config) (http.RoundTripper, error) {
-	tlsConfig, err := rest.TLSConfigFor(config)
-	if err != nil {
-		return nil, err
-	}
-	dialer := connrotation.NewDialer((&net.Dialer{Timeout: 30 * time.Second, KeepAlive: 30 * time.Second}).DialContext)
-	context.AfterFunc(lifetime, dialer.CloseAll)
-	dial := func(ctx context.Context, network, address string) (net.Conn, error) {
-		if lifetime.Err() != nil {
-			return nil, errClosed
-		}
-		ctx, cancel := context.WithCancel(ctx)
-		defer cancel()
-		defer context.AfterFunc(lifetime, cancel)()
-		conn, err := dialer.DialContext(ctx, network, address)
-		if lifetime.Err() != nil {
-			// The dial may have finished after the other connections were closed.
-			dialer.CloseAll()
-			return nil, errClosed
-		}
-		return conn, err
-	}
-	return rest.HTTPWrappersForConfig(config, utilnet.SetTransportDefaults(&http.Transport{
-		Proxy:              config.Proxy,
-		DialContext:        dial,
-		TLSClientConfig:    tlsConfig,
-		DisableCompression: config.DisableCompression,
-	}))
 }
 
 // probe returns nil if GET / succeeds within the timeout.
 func (c *connection) probe(ctx context.Context, timeout time.Duration) error {
+	defer isolation.Wait(ctx)()
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	// Probes are most of the operator's work at rest, so first try a plain request that does not buffer the response.
@@ -209,6 +178,7 @@ func (c *connection) probe(ctx context.Context, timeout time.Duration) error {
 
 // getRoot sends GET / with client-go, which retries after a connection reset or throttling, and returns typed API errors.
 func (c *connection) getRoot(ctx context.Context) error {
+	defer isolation.Wait(ctx)()
 	if _, err := c.core.Get().AbsPath("/").SetHeader("Accept", runtime.ContentTypeJSON).DoRaw(ctx); err != nil {
 		return fmt.Errorf("probing the API server: %w", err)
 	}

@@ -12,51 +12,33 @@ import (
 
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 
+	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// trimNode returns a Node with only the fields that the controllers read from cached Nodes. The result shares memory with node.
-// Never send it in an update, which would erase the other fields. A merge patch between two copies is safe.
-func trimNode(node *corev1.Node) *corev1.Node {
-	trimmed := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: node.Name, UID: node.UID, ResourceVersion: node.ResourceVersion, Labels: node.Labels,
-			CreationTimestamp: node.CreationTimestamp, DeletionTimestamp: node.DeletionTimestamp,
-		},
-		Spec: corev1.NodeSpec{ProviderID: node.Spec.ProviderID},
-		Status: corev1.NodeStatus{
-			Addresses: node.Status.Addresses,
-			NodeInfo:  corev1.NodeSystemInfo{KubeletVersion: node.Status.NodeInfo.KubeletVersion},
-		},
-	}
-	for key, value := range node.Annotations {
-		if strings.Contains(key, "k3s") {
-			metav1.SetMetaDataAnnotation(&trimmed.ObjectMeta, key, value)
-		}
-	}
-	for _, condition := range node.Status.Conditions {
-		if condition.Type == corev1.NodeReady || condition.Type == k3s.EtcdIsVoterCondition {
-			trimmed.Status.Conditions = append(trimmed.Status.Conditions, condition)
-		}
-	}
-	return trimmed
-}
+// The limits of a nodeCache. A server's trimmed Node has about 3 KiB, and etcd does not scale beyond a few members.
+const (
+	maxServers     = 100
+	maxServerBytes = 1 << 20
+)
+
+var errTooManyServers = fmt.Errorf("the Nodes with the label %s exceed the limit of %d Nodes or %d bytes", k3s.ControlPlaneLabel, maxServers, maxServerBytes)
 
 // nodesByName is a set of trimmed Nodes. Neither the map nor its Nodes are modified after they are published.
 type nodesByName map[string]*corev1.Node
 
 // nodeCache holds the server Nodes of one connection. It is the store of a reflector and calls event handlers directly, because a
-// shared informer would add queues and several goroutines for each cluster.
+// shared informer would add queues and several goroutines for each cluster. [serverNodes] gives it only trimmed Nodes.
 type nodeCache struct {
 	lifetime    context.Context
 	core        rest.Interface
 	readTimeout time.Duration
+
+	// closeConnection ends lifetime.
+	closeConnection context.CancelFunc
 
 	started sync.Once
 
@@ -69,8 +51,8 @@ type nodeCache struct {
 	handlers []toolscache.ResourceEventHandler
 }
 
-func newNodeCache(lifetime context.Context, core rest.Interface, readTimeout time.Duration) *nodeCache {
-	n := &nodeCache{lifetime: lifetime, core: core, readTimeout: readTimeout, synced: make(chan struct{})}
+func newNodeCache(lifetime context.Context, closeConnection context.CancelFunc, core rest.Interface, readTimeout time.Duration) *nodeCache {
+	n := &nodeCache{lifetime: lifetime, closeConnection: closeConnection, core: core, readTimeout: readTimeout, synced: make(chan struct{})}
 	n.nodes.Store(&nodesByName{})
 	return n
 }
@@ -78,42 +60,28 @@ func newNodeCache(lifetime context.Context, core rest.Interface, readTimeout tim
 // start runs the reflector until the connection is closed. Only the first call has an effect.
 func (n *nodeCache) start() {
 	n.started.Do(func() {
-		// The constructor would log a notice about withoutWatchList for each connection. Errors go to the logger of the context.
+		// The constructor would log a notice about streaming lists for each connection. Errors go to the logger of the context.
 		log := logr.Discard()
 		options := toolscache.ReflectorOptions{Name: "server-nodes", Logger: &log}
-		go toolscache.NewReflectorWithOptions(n.listWatch(), &corev1.Node{}, n, options).RunWithContext(n.lifetime)
+		reflector := toolscache.NewReflectorWithOptions(serverNodes(n.core), &corev1.Node{}, n, options)
+		go func() {
+			if err := isolation.Recover(n.lifetime, func() error { reflector.RunWithContext(n.lifetime); return nil }); err != nil {
+				n.fail(err)
+			}
+		}()
 	})
 }
 
-func (n *nodeCache) listWatch() toolscache.ListerWatcher {
-	request := func(options metav1.ListOptions) *rest.Request {
-		options.LabelSelector = k3s.ControlPlaneLabel
-		return n.core.Get().Resource("nodes").SpecificallyVersionedParams(&options, metav1.ParameterCodec, metav1.SchemeGroupVersion)
-	}
-	return withoutWatchList{&toolscache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
-			// Always request the latest state. The endpoint may route to a server that lags behind, and a restore from a
-			// snapshot rolls resourceVersion back.
-			options.ResourceVersion = ""
-			return request(options).Timeout(time.Minute).Do(ctx).Get()
-		},
-		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
-			options.Watch = true
-			return request(options).Watch(ctx)
-		},
-	}}
+// fail closes the connection, because the cache can no longer follow the cluster. Reads fail until the next connection has its list.
+func (n *nodeCache) fail(cause error) {
+	logr.FromContextOrDiscard(n.lifetime).Error(cause, "Closing the connection, because the server Nodes cannot be cached")
+	n.closeConnection()
 }
-
-// withoutWatchList makes a reflector use a plain list. With a streaming list, it would ignore its context during a backoff, and
-// outlive a closed connection by up to a minute.
-type withoutWatchList struct{ *toolscache.ListWatch }
-
-// IsWatchListSemanticsUnSupported is the method that the reflector checks.
-func (withoutWatchList) IsWatchListSemanticsUnSupported() bool { return true }
 
 // read returns the current Nodes. It starts the reflector if necessary, and waits for the first list.
 func (n *nodeCache) read(ctx context.Context) (nodesByName, error) {
 	if !n.HasSynced() {
+		defer isolation.Wait(ctx)()
 		ctx, cancel := context.WithTimeout(ctx, n.readTimeout)
 		defer cancel()
 		if !n.waitForSync(ctx) && n.lifetime.Err() == nil {
@@ -163,7 +131,10 @@ func (n *nodeCache) change(edit func(nodesByName)) {
 	defer n.mu.Unlock()
 	before := *n.nodes.Load()
 	after := maps.Clone(before)
-	edit(after)
+	if edit(after); len(after) > maxServers || after.size() > maxServerBytes {
+		n.fail(errTooManyServers)
+		return
+	}
 	n.nodes.Store(&after)
 	initial := !n.HasSynced()
 	if initial {
@@ -191,7 +162,7 @@ func (n *nodeCache) Add(object any) error { return n.Update(object) }
 
 // Update implements [toolscache.ReflectorStore].
 func (n *nodeCache) Update(object any) error {
-	node := trimNode(object.(*corev1.Node))
+	node := object.(*corev1.Node)
 	n.change(func(nodes nodesByName) { nodes[node.Name] = node })
 	return nil
 }
@@ -207,7 +178,7 @@ func (n *nodeCache) Replace(objects []any, _ string) error {
 	n.change(func(nodes nodesByName) {
 		clear(nodes)
 		for _, object := range objects {
-			node := trimNode(object.(*corev1.Node))
+			node := object.(*corev1.Node)
 			nodes[node.Name] = node
 		}
 	})
@@ -219,4 +190,11 @@ func (n *nodeCache) Resync() error { return nil }
 
 func (nodes nodesByName) sorted() []*corev1.Node {
 	return slices.SortedFunc(maps.Values(nodes), func(a, b *corev1.Node) int { return strings.Compare(a.Name, b.Name) })
+}
+
+func (nodes nodesByName) size() (bytes int) {
+	for _, node := range nodes {
+		bytes += node.Size()
+	}
+	return bytes
 }

@@ -19,6 +19,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 )
@@ -31,8 +33,8 @@ const (
 	// connection can reach a different one.
 	supervisorAttempts = 3
 
-	// supervisorBodyLimit limits the size of a response, in bytes. A bootstrap response is about 30 kB.
-	supervisorBodyLimit = 4 << 20
+	// maxMembers limits the list of etcd members, because callers compare each member with each Node and Machine.
+	maxMembers = 100
 )
 
 // StatusError is a response from the supervisor with a status other than 200.
@@ -169,6 +171,7 @@ func (s *Supervisor) HasEndpointName(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, fmt.Errorf("creating the request for /ping: %w", err)
 	}
+	defer isolation.Wait(ctx)()
 	res, err := s.anonymous.Do(req)
 	if err != nil {
 		return false, fmt.Errorf("calling the K3s supervisor at %s: %w", s.location(), withoutAddresses(err))
@@ -247,6 +250,9 @@ func (s *Supervisor) Members(ctx context.Context) ([]Member, error) {
 	if err := json.Unmarshal(body, &info); err != nil {
 		return nil, fmt.Errorf("decoding the response to /db/info: %w", err)
 	}
+	if len(info.Members) > maxMembers {
+		return nil, fmt.Errorf("/db/info lists more than %d etcd members", maxMembers)
+	}
 	return info.Members, nil
 }
 
@@ -322,12 +328,13 @@ func (s *Supervisor) send(ctx context.Context, c *http.Client, method, path stri
 
 // do sends a request. It returns the response body for status 200, and a [*StatusError] for any other status.
 func (s *Supervisor) do(c *http.Client, req *http.Request) ([]byte, error) {
+	defer isolation.Wait(req.Context())()
 	path := req.URL.Path
 	res, err := c.Do(req)
 	if err != nil {
 		return nil, fmt.Errorf("calling the K3s supervisor at %s: %w", s.location(), withoutAddresses(err))
 	}
-	body, readErr := io.ReadAll(io.LimitReader(res.Body, supervisorBodyLimit))
+	body, readErr := io.ReadAll(isolation.Body(req.Context(), res))
 	if err := errors.Join(readErr, res.Body.Close()); err != nil {
 		return nil, fmt.Errorf("reading the response to %s: %w", path, err)
 	}

@@ -12,6 +12,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	corev1 "k8s.io/api/core/v1"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"k8s.io/client-go/tools/clientcmd"
@@ -96,5 +98,7 @@ func newTransport(tlsConfig *tls.Config) *http.Transport {
 		ForceAttemptHTTP2:   false,
 		MaxIdleConnsPerHost: 1,
 		IdleConnTimeout:     idleTimeout,
+
+		MaxResponseHeaderBytes: isolation.MaxHeaderBytes,
 	}
 }

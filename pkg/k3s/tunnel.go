@@ -15,6 +15,8 @@ import (
 	"net/netip"
 	"net/url"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	"golang.org/x/net/proxy"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -132,7 +134,7 @@ func requestTunnel(conn net.Conn, peer, target string, header http.Header) error
 	}
 	// The buffer cannot swallow data of the tunnel, because a TLS server sends nothing before the client does. The body is never
 	// closed: K3s declares the response to be chunked, so closing it would read from the tunnel.
-	res, err := http.ReadResponse(bufio.NewReader(io.LimitReader(conn, supervisorBodyLimit)), req) //nolint:bodyclose // See above.
+	res, err := http.ReadResponse(bufio.NewReader(io.LimitReader(conn, isolation.MaxHeaderBytes)), req) //nolint:bodyclose // See above.
 	if err != nil {
 		return fmt.Errorf("reading the response of %s to CONNECT: %w", peer, err)
 	}

@@ -1,11 +1,14 @@
 package snapshot
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
 	"maps"
 	"slices"
+
+	"github.com/capk3s/capk3s/internal/isolation"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,11 +34,28 @@ type file struct {
 		Location     string `json:"location"`
 	} `json:"spec"`
 	Status struct {
-		ReadyToUse   bool              `json:"readyToUse"`
-		Size         resource.Quantity `json:"size"`
-		CreationTime metav1.Time       `json:"creationTime"`
+		ReadyToUse   bool        `json:"readyToUse"`
+		Size         size        `json:"size"`
+		CreationTime metav1.Time `json:"creationTime"`
 	} `json:"status"`
 }
+
+// size is a quantity of bytes.
+type size int64
+
+// UnmarshalJSON leaves the size at zero if it is long or has an exponent. K3s writes neither, and parsing them can take minutes.
+func (s *size) UnmarshalJSON(data []byte) error {
+	if len(data) > 32 || bytes.ContainsAny(data, "eE") {
+		return nil
+	}
+	var quantity resource.Quantity
+	err := quantity.UnmarshalJSON(data)
+	*s = size(quantity.Value())
+	return err
+}
+
+// filesPerPage keeps a page within the limits for a response of a workload cluster.
+const filesPerPage = 250
 
 // List returns the snapshots that K3s lists in the workload cluster, newest first. A snapshot that exists both locally and in S3
 // is returned once, with its S3 location.
@@ -50,20 +70,15 @@ func ListOf(ctx context.Context, workload client.Reader, controlPlane *controlpl
 }
 
 func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot) bool) ([]Snapshot, error) {
-	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(Kind)
-	if err := workload.List(ctx, list); err != nil {
-		return nil, fmt.Errorf("listing etcd snapshots: %w", err)
-	}
 	found := map[string]Snapshot{}
-	for i := range list.Items {
+	err := isolation.EachItem(ctx, workload, Kind, filesPerPage, func(item *unstructured.Unstructured) error {
 		f := &file{}
-		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(list.Items[i].Object, f); err != nil {
-			return nil, fmt.Errorf("decoding %s %s: %w", Kind.Kind, list.Items[i].GetName(), err)
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(item.Object, f); err != nil {
+			return fmt.Errorf("decoding %s %.253s: %w", Kind.Kind, item.GetName(), err)
 		}
 		s, usable := f.snapshot()
 		if !usable || skip(s) {
-			continue
+			return nil
 		}
 		if other, copied := found[s.Name]; copied {
 			inBucket, onDisk := s, other
@@ -77,6 +92,10 @@ func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot)
 			s.TokenHash = cmp.Or(onDisk.TokenHash, inBucket.TokenHash)
 		}
 		found[s.Name] = s
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("listing etcd snapshots: %w", err)
 	}
 	return slices.SortedFunc(maps.Values(found), NewestFirst), nil
 }
@@ -85,7 +104,7 @@ func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot)
 // upload.
 func (f *file) snapshot() (Snapshot, bool) {
 	s := Snapshot{
-		Name: f.Spec.SnapshotName, Created: f.Status.CreationTime, Size: f.Status.Size.Value(), Node: f.Spec.NodeName,
+		Name: f.Spec.SnapshotName, Created: f.Status.CreationTime, Size: int64(f.Status.Size), Node: f.Spec.NodeName,
 		Location: f.Spec.Location, TokenHash: f.Annotations[k3s.SnapshotTokenHashAnnotation],
 	}
 	// Treat a snapshot with very long fields as unusable, because snapshots are listed in an annotation, which has a size limit.

@@ -43,13 +43,14 @@ func BenchmarkOfflineClusters(b *testing.B) {
 	s := newFixture(b)
 	runManager(b, managerSettings{options: cachingSecrets})
 	s.awaitSettled(1, 0)
-	s.reportChanges(b, "alone")
+	s.reportChanges(b, "alone", func() {})
 	s.createOffline(offlineClusters)
-	s.reportChanges(b, fmt.Sprintf("beside-%d-offline-clusters", offlineClusters))
+	s.reportChanges(b, fmt.Sprintf("beside-%d-offline-clusters", offlineClusters), func() {})
 	b.ReportMetric(0, "ns/op") // says nothing here
 }
 
-func (s *fixture) reportChanges(b *testing.B, when string) {
+// reportChanges calls prepare before each change.
+func (s *fixture) reportChanges(b *testing.B, when string, prepare func()) {
 	b.Helper()
 	var times []time.Duration
 	for i := range changes {
@@ -58,6 +59,7 @@ func (s *fixture) reportChanges(b *testing.B, when string) {
 		defer cancel()
 		machines, err := s.env.Client.Watch(ctx, &clusterv1.MachineList{}, client.InNamespace(s.name))
 		require.NoError(s, err)
+		prepare()
 		start := time.Now()
 		s.label(value)
 		for event := range machines.ResultChan() {
@@ -81,6 +83,12 @@ func (s *fixture) createOffline(n int) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(s, err)
 	s.Cleanup(func() { _ = listener.Close() })
+	s.createClustersAt(listener, n)
+}
+
+// createClustersAt creates initialized clusters with the keys of this one behind a listener, and returns their namespace.
+func (s *fixture) createClustersAt(listener net.Listener, n int) string {
+	s.Helper()
 	_, text, err := net.SplitHostPort(listener.Addr().String())
 	require.NoError(s, err)
 	port, err := strconv.ParseInt(text, 10, 32)
@@ -109,6 +117,7 @@ func (s *fixture) createOffline(n int) {
 		return true
 	}, 15*time.Minute, pause, "the operator never looked after all of them")
 	require.Eventually(s, nothingWaits, 5*time.Minute, pause, "the operator is never done with them")
+	return namespace
 }
 
 // nothingWaits reports whether no object waits for a controller, those of Cluster API included, but for the attempts to

@@ -11,6 +11,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/tokenprobe"
@@ -61,13 +63,15 @@ func Observe(ctx context.Context, cluster workload.Cluster, servers []Server, re
 			if server.Err = err; err == nil {
 				group.Go(func() {
 					defer client.Close()
-					if server.Err = client.Ready(ctx); server.Err != nil {
-						return
-					}
-					server.Err = server.checkTokens(ctx, client, previous, next)
-					if server.Err == nil && (!record.Active() || record.Phase == staging) {
-						server.Err = tokenprobe.CheckRejection(ctx, client)
-					}
+					server.Err = isolation.Recover(ctx, func() error {
+						if err := client.Ready(ctx); err != nil {
+							return err
+						}
+						if err := server.checkTokens(ctx, client, previous, next); err != nil || record.Active() && record.Phase != staging {
+							return err
+						}
+						return tokenprobe.CheckRejection(ctx, client)
+					})
 					server.Unrecognized = tokenprobe.IsUnrecognized(server.Err)
 				})
 			}
@@ -144,7 +148,11 @@ func (r Results) Run(ctx context.Context, cluster workload.Cluster, steps []Step
 	var group sync.WaitGroup
 	for i, step := range steps {
 		group.Go(func() {
-			status, err := step.run(ctx, cluster)
+			var status nodetask.Status
+			err := isolation.Recover(ctx, func() (err error) {
+				status, err = step.run(ctx, cluster)
+				return err
+			})
 			if results[i] = (Result{Status: status, At: now}); err != nil {
 				results[i] = Result{Err: err, Errors: r[step.ID].Errors + 1, At: now}
 			}

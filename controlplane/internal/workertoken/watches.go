@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -30,6 +32,7 @@ const controllerName = "workertoken"
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.Client = clusterindex.Client(r.Client, mgr.GetFieldIndexer())
 	workers := predicate.NewPredicateFuncs(func(o client.Object) bool { return isWorker(o.(*clusterv1.Machine)) })
+	options, reconciler := isolation.Workers(mgr.GetLogger(), options, r)
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
@@ -42,7 +45,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		Watches(&controlplanev1.KThreesControlPlane{}, handler.EnqueueRequestsFromMapFunc(r.controlPlaneToWorkers),
 			builder.WithPredicates(predicate.Funcs{UpdateFunc: recordChanged})).
 		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, r.clusterToWorkers)).
-		Complete(r)
+		Complete(reconciler)
 	if err != nil {
 		return fmt.Errorf("setting up the worker token controller: %w", err)
 	}

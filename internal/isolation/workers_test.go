@@ -1,0 +1,73 @@
+package isolation
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/go-logr/logr"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+)
+
+// startedAfter queues 300 requests for a controller with 10 slots, and returns how many have started after a second of simulated time.
+func startedAfter(t *testing.T, work func(context.Context)) (count int64) {
+	synctest.Test(t, func(t *testing.T) {
+		var started atomic.Int64
+		end := time.Now().Add(2 * time.Second)
+		options, r := Workers(logr.Discard(), controller.Options{MaxConcurrentReconciles: 10, SkipNameValidation: new(true)},
+			reconcile.Func(func(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
+				started.Add(1)
+				ctx, cancel := context.WithDeadline(ctx, end)
+				defer cancel()
+				work(ctx)
+				return reconcile.Result{}, nil
+			}))
+		options.Reconciler = r
+		c, err := controller.NewUnmanaged("test", options)
+		require.NoError(t, err)
+		require.NoError(t, c.Watch(source.Func(func(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+			for i := range 300 {
+				queue.Add(reconcile.Request{NamespacedName: types.NamespacedName{Name: fmt.Sprint(i)}})
+			}
+			return nil
+		})))
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		counted := make(chan int64, 1)
+		time.AfterFunc(time.Second, func() { counted <- started.Load() })
+		require.NoError(t, c.Start(ctx))
+		require.EqualValues(t, 300, started.Load(), "no slot was lost")
+		count = <-counted
+	})
+	return count
+}
+
+func TestWorkers_OnlyWaitsForAWorkloadClusterReleaseASlot(t *testing.T) {
+	for name, tc := range map[string]struct {
+		work func(context.Context)
+		want int64
+	}{
+		"other work":    {func(ctx context.Context) { Wait(ctx)(); <-ctx.Done() }, 10},
+		"short work":    {func(context.Context) { time.Sleep(time.Millisecond) }, 300},
+		"one long wait": {func(ctx context.Context) { defer Wait(ctx)(); <-ctx.Done() }, 10 + spareWorkers},
+		"many short waits": {func(ctx context.Context) {
+			for range 4 {
+				done := Wait(ctx)
+				time.Sleep(patience / 3)
+				done()
+			}
+			<-ctx.Done()
+		}, 10 + spareWorkers},
+	} {
+		assert.Equal(t, tc.want, startedAfter(t, tc.work), name)
+	}
+}
