@@ -140,7 +140,8 @@ func parseFlags(args []string) (*options, error) {
 	fs.IntVar(&o.webhookPort, "webhook-port", 9443, "The port of the conversion webhook and the in-place update hooks. Set to 0 to disable both if the CRDs have only the current API version.")
 	fs.StringVar(&o.webhookCertDir, "webhook-cert-dir", "/tmp/k8s-webhook-server/serving-certs/",
 		"The directory with the webhook's tls.crt and tls.key. The webhook starts when both files exist.")
-	fs.IntVar(&o.concurrency, "concurrency", 10, "The maximum number of objects of each kind to reconcile at the same time.")
+	fs.IntVar(&o.concurrency, "concurrency", 10,
+		"The maximum number of objects of each kind to reconcile at the same time, not counting up to 200 whose workload cluster is slow to respond.")
 	fs.Float32Var(&o.clusterCacheQPS, "clustercache-client-qps", 20, "The maximum queries per second to each workload cluster.")
 	fs.IntVar(&o.clusterCacheBurst, "clustercache-client-burst", 30, "The maximum burst of queries to each workload cluster.")
 	fs.DurationVar(&o.syncPeriod, "sync-period", 10*time.Minute, "The interval at which all objects are reconciled again.")
@@ -307,7 +308,12 @@ func addHooks(ctx context.Context, mgr ctrl.Manager, o *options) error {
 	if o.webhookPort == 0 || !o.runs(controlPlaneControllers) || !feature.Gates.Enabled(feature.InPlaceUpdates) {
 		return nil
 	}
-	hooks := &controlplanecontrollers.WorkerUpdateHooks{APIReader: mgr.GetAPIReader(), Namespace: o.namespace, WatchFilterValue: o.watchFilter}
+	// The hooks have their own client, so that their callers cannot use up the controllers' rate limit.
+	reader, err := client.New(mgr.GetConfig(), client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), HTTPClient: mgr.GetHTTPClient()})
+	if err != nil {
+		return fmt.Errorf("creating the client for the hooks: %w", err)
+	}
+	hooks := &controlplanecontrollers.WorkerUpdateHooks{APIReader: reader, Namespace: o.namespace, WatchFilterValue: o.watchFilter}
 	return hooks.Register(ctx, mgr.GetWebhookServer())
 }
 

@@ -13,6 +13,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/capk3s/capk3s/internal/webhooklimit"
+
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -39,10 +41,16 @@ type webhookServer struct {
 	crds client.Reader
 
 	certificateFound atomic.Bool
+	limits           webhooklimit.Limits
 }
 
 func newWebhookServer(o *options, tlsOptions []func(*tls.Config)) *webhookServer {
 	return &webhookServer{options: o, Server: webhook.NewServer(webhook.Options{Port: o.webhookPort, CertDir: o.webhookCertDir, TLSOpts: tlsOptions})}
+}
+
+// Register serves a handler within limits that all handlers share.
+func (s *webhookServer) Register(path string, handler http.Handler) {
+	s.Server.Register(path, s.limits.Handler(handler))
 }
 
 // Start waits for the certificate, then serves until the context ends. An invalid certificate is an error.

@@ -3,13 +3,17 @@ package main
 import (
 	"bytes"
 	"context"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/capk3s/capk3s/pkg/conversion"
 
 	"github.com/go-logr/logr/funcr"
 	"github.com/stretchr/testify/assert"
@@ -128,4 +132,13 @@ func captureLog(t *testing.T) func() string {
 		defer mutex.Unlock()
 		return log.String()
 	}
+}
+
+func TestWebhookServer_LimitsTheBodyOfAConversion(t *testing.T) {
+	server := newWebhookServer(&options{}, nil)
+	server.Register(conversion.Path, conversion.Webhook())
+	// White space is valid at the start of any JSON document.
+	spaces := strings.NewReader(strings.Repeat(" ", 129<<20))
+	server.WebhookMux().ServeHTTP(httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, conversion.Path, io.MultiReader(spaces)))
+	assert.Positive(t, spaces.Len(), "the handler buffered the whole request")
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"github.com/capk3s/capk3s/hack/checkout"
 )
 
 // These are the file names that clusterctl looks for.
@@ -15,11 +17,12 @@ const (
 
 // These files are for users; clusterctl does not read them.
 const (
-	MonitoringFile = "monitoring.yaml"
-	Metal3RBACFile = "metal3-rbac.yaml"
-	HostedRBACFile = "hosted-control-plane-rbac.yaml"
-	SBOMFile       = "sbom.cdx.json"
-	ChecksumsFile  = "SHA256SUMS"
+	MonitoringFile    = "monitoring.yaml"
+	Metal3RBACFile    = "metal3-rbac.yaml"
+	HostedRBACFile    = "hosted-control-plane-rbac.yaml"
+	NetworkPolicyFile = "network-policy.yaml"
+	SBOMFile          = "sbom.cdx.json"
+	ChecksumsFile     = "SHA256SUMS"
 )
 
 // Options configure a release build.
@@ -50,6 +53,9 @@ func Build(o Options) (Files, error) {
 		return nil, err
 	}
 	if files[HostedRBACFile], err = HostedRBAC(); err != nil {
+		return nil, err
+	}
+	if files[NetworkPolicyFile], err = os.ReadFile(filepath.Join(checkout.Root(), "config", "network-policy", NetworkPolicyFile)); err != nil {
 		return nil, err
 	}
 	if err := files.addTemplates(); err != nil {
