@@ -3,6 +3,7 @@ package controllers
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -96,7 +97,7 @@ func (p *plan) requireSnapshot(s *scope, d disruption) *refusal.Error {
 	if !s.needsSnapshot(d) {
 		return nil
 	}
-	return p.awaitSnapshot(s, snapshotBeforeRollout(s), "before the rollout")
+	return p.awaitSnapshot(s, snapshotBeforeRollout(s), time.Time{}, "before the rollout")
 }
 
 // snapshotBeforeRollout returns the name of the snapshot that precedes a rollout.
@@ -105,15 +106,15 @@ func snapshotBeforeRollout(s *scope) string {
 }
 
 // awaitSnapshot returns an error until a recent etcd snapshot with the given name exists, and adds a request for it to the plan.
-// purpose completes the messages, such as "before the rollout".
-func (p *plan) awaitSnapshot(s *scope, name, purpose string) *refusal.Error {
+// The snapshot must not be older than since, which may be zero. purpose completes the messages, such as "before the rollout".
+func (p *plan) awaitSnapshot(s *scope, name string, since time.Time, purpose string) *refusal.Error {
 	prefix := name + "-"
 	if _, saveFailed := s.retries[failedSnapshotOperation]; saveFailed {
 		// If the last snapshot request failed, accept any recent snapshot, such as a scheduled one. For a large cluster, every
 		// request may be cut off by the load balancer's idle timeout, while scheduled snapshots still succeed.
-		prefix = ""
+		prefix, since = "", time.Time{}
 	}
-	if s.catalog().HasFresh(prefix) {
+	if s.catalog().HasFresh(prefix, since) {
 		return nil
 	}
 	if blocked := s.retryDue(saveSnapshotOperation, snapshotRequiredReason, "The etcd snapshot "+purpose+" is not available"); blocked != nil {

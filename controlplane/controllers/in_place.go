@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -19,6 +20,10 @@ import (
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
+
+// snapshotBeforeUpdate is the name of all snapshots before in-place updates. K3s keeps five snapshots for each name, and the hosts
+// are never replaced.
+const snapshotBeforeUpdate = "before-update"
 
 // inPlaceFacts holds what a reconcile knows about the in-place update of a server.
 type inPlaceFacts struct {
@@ -96,7 +101,8 @@ func (p *plan) planNextUpdate(s *scope, restoring bool) {
 			"is disabled. Enable it in the control plane provider, or set spec.rollout.strategy.type to RollingUpdate"))
 		return
 	}
-	if blocked := cmp.Or(p.otherChangeFirst(s, restoring), p.mayRestart(s, machine)); blocked != nil {
+	untrusted := s.taskImageTrusted(inPlaceUpdateReason, machine.Name, s.ControlPlane.Spec.Version)
+	if blocked := cmp.Or(p.otherChangeFirst(s, restoring), p.mayRestart(s, machine), untrusted); blocked != nil {
 		p.waitFor(updateInPlace, blocked)
 		p.update.Status = inplace.Status{Reason: controlplanev1.UpdatingReason, Message: "Updating Machine " + machine.Name + ". " + blocked.Message}
 		return
@@ -157,9 +163,13 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine, restoring bo
 		in.Unprotected = refusal.New(inPlaceUpdateReason, "Waiting for the Machine to be excluded from remediation")
 	}
 	if s.embeddedEtcd() && spec.Rollout.SnapshotPolicy != controlplanev1.SnapshotNever {
-		// The digest keeps a recent snapshot from before a different change from being reused.
 		in.Snapshot = func() *refusal.Error {
-			return p.awaitSnapshot(s, snapshotBeforeRollout(s)+"-"+record.Target, "before the update")
+			// The first server of a rollout needs a new snapshot, because a recent one may predate a different change.
+			var since time.Time
+			if len(s.outdated()) == len(s.Active()) {
+				since = record.Since.Time
+			}
+			return p.awaitSnapshot(s, snapshotBeforeUpdate, since, "before the update")
 		}
 	}
 	return in

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -72,7 +74,7 @@ func (s *scope) probeServers(ctx context.Context) {
 		if notServing(err); err == nil {
 			group.Go(func() {
 				defer server.Close()
-				notServing(server.Ready(ctx))
+				notServing(isolation.Recover(ctx, func() error { return server.Ready(ctx) }))
 			})
 		}
 	}
@@ -114,8 +116,25 @@ func (r *Reconciler) updateInPlace(ctx context.Context, s *scope, p *plan) error
 // taskHost describes the host of a Machine's server. version selects the image of the task Pod.
 func (s *scope) taskHost(machine string, node *corev1.Node, version string) nodetask.Host {
 	config := s.serverConfig(machine)
-	image := nodetask.Image(s.ControlPlane.Spec.NodeTasks.ImageRepository, config.Effective("system-default-registry"), version)
-	return nodetask.Host{Node: node.Name, DataDir: config.DataDir(), Image: image}
+	host := nodetask.Host{Node: node.Name, DataDir: config.DataDir(), Image: nodetask.Image(s.ControlPlane.Spec.NodeTasks, config, version)}
+	if set := s.credentials.Certificates; set != nil {
+		for _, key := range set.ServerCAKeys() {
+			host.Keys = append(host.Keys, nodetask.NewKey(key))
+		}
+	}
+	return host
+}
+
+// taskImageTrusted returns an error if an operation must not begin on a server, because a worker could supply the task image.
+func (s *scope) taskImageTrusted(reason, machine, version string) *refusal.Error {
+	spec := &s.ControlPlane.Spec.KThreesConfigSpec
+	if config := s.Configs[machine]; config != nil {
+		spec = &config.Spec
+	}
+	if message := nodetask.WaitForDigest(s.ControlPlane.Spec.NodeTasks, s.serverConfig(machine), version, spec.AgentConfig.Registries); message != "" {
+		return refusal.New(reason, "%s", message)
+	}
+	return nil
 }
 
 // reportUpdatePhase records an event when an update restarts K3s, and when the result is written to the Machine.

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/capk3s/capk3s/pkg/snapshot"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -237,4 +239,53 @@ func TestCredentialsInput_StartsNoCARotationThatCouldNotReplaceTheServers(t *tes
 	assert.Equal(t, s.now, certificatesInput(r, s).RotateBefore)
 	updating(s, inplace.Staging)
 	assert.Zero(t, certificatesInput(r, s).RotateBefore)
+}
+
+// useEmbeddedRegistry lets the servers pull every image from the other Nodes.
+func useEmbeddedRegistry(s *scope) {
+	s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EmbeddedRegistry = new(true)
+	for _, config := range s.Configs {
+		config.Spec = s.ControlPlane.Spec.KThreesConfigSpec
+	}
+}
+
+func pinTaskImage(s *scope, version string) {
+	s.ControlPlane.Spec.NodeTasks.ImageDigests = &[]controlplanev1.ImageDigest{{Version: version, Digest: "sha256:ab"}}
+}
+
+func TestDecide_BeginsAnInPlaceUpdateWithTheEmbeddedRegistryOnlyWithADigest(t *testing.T) {
+	s := inPlaceScope(3)
+	s.ControlPlane.Spec.Rollout.Strategy.InPlace.Fallback = controlplanev1.FallbackReplace
+	useEmbeddedRegistry(s)
+	target := inplace.Digest(&s.ControlPlane.Spec)
+	pinTaskImage(s, testVersion)
+	assert.Equal(t, target, inplace.Digest(&s.ControlPlane.Spec), "the digest of a different version restarts no update")
+	p := decide(s)
+	assert.Zero(t, p.machineChange)
+	assert.Nil(t, p.update.Record)
+	assert.Contains(t, updatingCondition(s, &p).Message, "spec.nodeTasks.imageDigests")
+
+	updating(s, inplace.Staging)
+	assert.Equal(t, inplace.Stage, decide(s).update.Action, "a running update continues")
+
+	s.inPlace.record = inplace.Record{}
+	pinTaskImage(s, nextPatch)
+	assert.Equal(t, inplace.Stage, decide(s).update.Action)
+}
+
+// K3s keeps five snapshots for each name.
+func TestDescribeUpdate_SavesOneSnapshotForEachRolloutUnderOneName(t *testing.T) {
+	s := inPlaceScope(3)
+	requested := func() string {
+		p := plan{}
+		_ = p.describeUpdate(s, s.Machines["m0"], false).Snapshot()
+		return p.snapshot
+	}
+	updating(s, inplace.Staging)
+	s.snapshots = []snapshot.Snapshot{snapshotAged("before-update-m0-1", onDisk, time.Minute)}
+	assert.Equal(t, "before-update", requested(), "the snapshot predates an earlier change")
+
+	s.Machines["m1"].Spec.Version = nextPatch
+	s.Machines["m1"].Status.NodeInfo.KubeletVersion, s.workload.Nodes["m1"].Status.NodeInfo.KubeletVersion = nextPatch, nextPatch
+	assert.Empty(t, requested(), "the snapshot was saved before the first server's update")
 }

@@ -40,7 +40,7 @@ type rotationFacts struct {
 var mayRotateTokens = []check{certificatesAvailable, apiReachable, membersKnown, clusterUIDKnown, dataKept}
 
 // mayStartTokenRotation lists the further checks that must pass before a token rotation starts.
-var mayStartTokenRotation = []check{tokenAvailable, noCARotation, serversSettled, noMemberJoining}
+var mayStartTokenRotation = []check{tokenAvailable, noCARotation, serversSettled, noMemberJoining, rotationImagesTrusted}
 
 func (s *scope) rotationRequest() rotation.Request {
 	return rotation.Request{
@@ -138,7 +138,7 @@ func (p *plan) describeCluster(s *scope, in *rotation.Input) {
 		if !s.embeddedEtcd() || s.ControlPlane.Spec.Rollout.SnapshotPolicy == controlplanev1.SnapshotNever {
 			return nil
 		}
-		return p.awaitSnapshot(s, name, "for the token rotation")
+		return p.awaitSnapshot(s, name, time.Time{}, "for the token rotation")
 	}
 	in.MayRestart = func(server string) *refusal.Error { return p.admit(s, disruption{restart: s.Machines[server]}) }
 }
@@ -162,6 +162,16 @@ func serversSettled(s *scope) *refusal.Error {
 		return refusal.New(tokenRotationReason, "Waiting for the rollout of %s", text.Machines(s.outdated()))
 	}
 	return cmp.Or(everyServerReady(s), everyMemberVotes(s))
+}
+
+// rotationImagesTrusted returns an error if a worker could supply the task image of any server.
+func rotationImagesTrusted(s *scope) *refusal.Error {
+	for _, name := range machines.Names(s.Machines) {
+		if untrusted := s.taskImageTrusted(tokenRotationReason, name, s.Machines[name].Spec.Version); untrusted != nil {
+			return untrusted
+		}
+	}
+	return nil
 }
 
 // noWorkerJoining returns an error while a worker is booting with a token that a rotation would invalidate.

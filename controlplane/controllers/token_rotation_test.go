@@ -54,6 +54,8 @@ func TestDecide_StartsATokenRotationOnlyInASettledCluster(t *testing.T) {
 		"a CA rotation":        {func(s *scope) { s.record.FormerCAs = []string{"gone"} }, "CA rotation"},
 		"a different cluster":  {func(s *scope) { s.record.ClusterUID, s.workload.ClusterUID = "a", "b" }, "different cluster"},
 		"a joining worker":     {func(s *scope) { s.rotation.joiningWorkers = []string{"w1"} }, "w1"},
+		"an unpinned image":    {useEmbeddedRegistry, "spec.nodeTasks.imageDigests"},
+		"a pinned image":       {func(s *scope) { useEmbeddedRegistry(s); pinTaskImage(s, testVersion) }, "etcd snapshot"},
 		"nothing":              {func(*scope) {}, "etcd snapshot"},
 	} {
 		s := rotatingScope("")
@@ -63,7 +65,7 @@ func TestDecide_StartsATokenRotationOnlyInASettledCluster(t *testing.T) {
 		p := decide(s)
 		assert.Nil(t, p.rotation.Record, name)
 		assert.Contains(t, p.rotation.Wait, tc.wait, name)
-		assert.Equal(t, name == "nothing", p.snapshot == rotation.SnapshotBefore, name)
+		assert.Equal(t, tc.wait == "etcd snapshot", p.snapshot == rotation.SnapshotBefore, name)
 	}
 }
 

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -31,6 +33,10 @@ const (
 	// podStartTimeout limits how long a Pod may be pending, which includes the image pull.
 	podStartTimeout = 5 * time.Minute
 )
+
+func podKey(node string) types.NamespacedName {
+	return types.NamespacedName{Namespace: metav1.NamespaceSystem, Name: podName(node)}
+}
 
 func podName(node string) string {
 	name := "capk3s-task-" + node

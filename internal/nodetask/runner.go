@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -112,20 +114,24 @@ func (r *podRunner) DeletePods(ctx context.Context) error {
 
 // send delivers a request through the host's Pod, and returns that Pod. It deletes the Pod if the request cannot succeed.
 func (r *podRunner) send(ctx context.Context, host Host, request request) (response, *corev1.Pod, error) {
+	if !host.Worker && len(host.Keys) == 0 {
+		return response{}, nil, errNoKey
+	}
+	defer isolation.Wait(ctx)()
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	pod, err := r.ensurePod(ctx, host)
-	if err != nil {
-		return response{}, nil, err
+	connected := false
+	if pod != nil {
+		connected, err = r.connect(ctx, host, pod)
 	}
-	connected, err := r.connect(ctx, host, pod)
 	if err != nil {
 		return response{}, nil, err
 	}
 	if !connected {
-		return pending("Waiting for Pod %s to start", client.ObjectKeyFromObject(pod)), pod, nil
+		return pending("Waiting for Pod %s to start", podKey(host.Node)), nil, nil
 	}
-	result, err := r.shell(pod).send(ctx, request, enterHost...)
+	result, err := r.shell(pod).sendTo(ctx, host, request, enterHost...)
 	switch {
 	case errors.Is(err, errNoStatus):
 		return pending("Waiting for the kubelet of Node %s: %v", host.Node, err), pod, nil
@@ -139,17 +145,30 @@ func pending(format string, args ...any) response {
 	return response{Status: Status{State: Pending, Message: fmt.Sprintf(format, args...)}}
 }
 
-// ensurePod returns the host's Pod. It creates the Pod if it is missing, and replaces it if it can no longer be used.
-func (r *podRunner) ensurePod(ctx context.Context, host Host) (*corev1.Pod, error) {
+// readPod returns the host's Pod, or nil if there is none. It returns an error for a Pod that only has the same name, which any Node
+// can create as a mirror Pod.
+func (r *podRunner) readPod(ctx context.Context, host Host) (*corev1.Pod, error) {
 	pod := &corev1.Pod{}
-	err := r.client.Get(ctx, client.ObjectKey{Namespace: metav1.NamespaceSystem, Name: podName(host.Node)}, pod)
-	switch {
+	switch err := r.client.Get(ctx, podKey(host.Node), pod); {
 	case apierrors.IsNotFound(err):
-		return r.createPod(ctx, host)
+		return nil, nil
 	case err != nil:
 		return nil, fmt.Errorf("reading the task Pod: %w", err)
-	case !metav1.HasLabel(pod.ObjectMeta, podLabel) || pod.Spec.NodeName != host.Node:
-		return nil, fmt.Errorf("the operator did not create Pod %s. Delete or rename it", client.ObjectKeyFromObject(pod))
+	case !metav1.HasLabel(pod.ObjectMeta, podLabel) || pod.Spec.NodeName != host.Node || metav1.HasAnnotation(pod.ObjectMeta, corev1.MirrorPodAnnotationKey):
+		return nil, fmt.Errorf("the operator did not create Pod %s, which is on Node %.253q. Delete or rename it", podKey(host.Node), pod.Spec.NodeName)
+	}
+	return pod, nil
+}
+
+// ensurePod returns the host's Pod. It creates the Pod if it is missing, and replaces it if it can no longer be used. It returns nil
+// if the caller should try again later.
+func (r *podRunner) ensurePod(ctx context.Context, host Host) (*corev1.Pod, error) {
+	pod, err := r.readPod(ctx, host)
+	switch {
+	case err != nil:
+		return nil, err
+	case pod == nil:
+		return r.createPod(ctx, host)
 	case !isUsedUp(pod, host.Image, time.Now()):
 		return pod, nil
 	}
@@ -171,8 +190,8 @@ func (r *podRunner) createPod(ctx context.Context, host Host) (*corev1.Pod, erro
 	err := r.client.Create(ctx, pod)
 	switch {
 	case apierrors.IsAlreadyExists(err):
-		// A concurrent call created the Pod, or a finalizer keeps the previous one. Only its name is used until it is read again.
-		pod.CreationTimestamp = metav1.Now()
+		// A concurrent call created the Pod, or a finalizer keeps the previous one.
+		return nil, nil
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
 		return nil, fmt.Errorf("the cluster rejected the task Pod (%w). Allow privileged Pods with the label %s in kube-system", err, podLabel)
 	case err != nil:
@@ -206,12 +225,15 @@ func (r *podRunner) connect(ctx context.Context, host Host, pod *corev1.Pod) (bo
 	if err != nil {
 		return false, err
 	}
-	if _, err := r.shell(pod).send(ctx, probe, enterHost...); err != nil {
+	if _, err := r.shell(pod).sendTo(ctx, host, probe, enterHost...); err != nil {
 		if ctx.Err() != nil && !wasRunning {
 			// The Pod's start used up most of this call's time.
 			return false, nil
 		}
-		return false, r.abandon(ctx, pod, fmt.Errorf("%w. Make sure that kubectl exec works for Pods on this Node", err))
+		if !errors.Is(err, errNotAServer) {
+			err = fmt.Errorf("%w. Make sure that kubectl exec works for Pods on this Node", err)
+		}
+		return false, r.abandon(ctx, pod, err)
 	}
 	patch := client.MergeFrom(pod.DeepCopy())
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, connectedAnnotation, "true")
@@ -238,9 +260,11 @@ func (r *podRunner) awaitRunning(ctx context.Context, host Host, pod *corev1.Pod
 			return false, ctx.Err()
 		case <-time.After(pollInterval):
 		}
-		if err := r.client.Get(ctx, client.ObjectKeyFromObject(pod), pod); err != nil {
-			return false, client.IgnoreNotFound(err)
+		current, err := r.readPod(ctx, host)
+		if current == nil {
+			return false, err
 		}
+		*pod = *current
 	}
 }
 

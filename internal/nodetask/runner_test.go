@@ -6,8 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
-	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -19,14 +18,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"k8s.io/apimachinery/pkg/util/validation"
-	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
 var (
-	host    = Host{Node: "server", Image: "task:v1"}
+	host    = Host{Node: "server", Image: "task:v1", Keys: []Key{NewKey([]byte(keyContent))}}
 	running = corev1.PodStatus{Phase: corev1.PodRunning}
 )
 
@@ -42,7 +40,7 @@ type cluster struct {
 	// response is the host's output for requests other than the probe. execErr ends those requests, and probeErr the probe.
 	response          string
 	execErr, probeErr error
-	// command is the last command that ran in the Pod.
+	// command is the last command that ran in the Pod, without the proof.
 	command []string
 }
 
@@ -61,7 +59,11 @@ func newCluster(t *testing.T) *cluster {
 		return api.Create(ctx, object, options...)
 	}
 	shell := func(_ context.Context, command []string, stdin io.Reader, stdout, _ io.Writer) error {
-		c.command = command
+		c.command = slices.Clone(command)
+		// The arguments of the proof are the shell, its flag, the script, its name, the key file and the challenge.
+		at := slices.Index(command, proveScript) - 2
+		c.command = slices.Delete(c.command, at, at+6)
+		_, _ = stdout.Write(host.Keys[0].proof(command[at+5]))
 		request, err := io.ReadAll(stdin)
 		require.NoError(t, err)
 		response, err := c.response, c.execErr
@@ -270,22 +272,37 @@ func TestPodName_IsValidForALongNodeName(t *testing.T) {
 	assert.Empty(t, validation.IsDNS1123Subdomain(podName(strings.Repeat("a", 253))))
 }
 
-func TestPodShell_ReturnsIfTheAPIServerHangs(t *testing.T) {
+// Any Node can create a mirror Pod with the name of the task Pod, at any time.
+func TestRunner_SendsNothingToAPodThatItDidNotCreate(t *testing.T) {
 	t.Parallel()
-	ctx, cancel := context.WithCancel(t.Context())
-	release := make(chan struct{})
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		assert.Equal(t, "/api/v1/namespaces/kube-system/pods/capk3s-task-server/exec", r.URL.Path)
-		assert.Equal(t, []string{"true"}, r.URL.Query()["command"])
-		if r.Method == http.MethodGet {
-			http.Error(w, "no WebSocket", http.StatusBadRequest)
-			return
+	for name, change := range map[string]func(*corev1.Pod){
+		"different Node": func(pod *corev1.Pod) { pod.Spec.NodeName = "worker" },
+		"mirror Pod":     func(pod *corev1.Pod) { pod.Annotations[corev1.MirrorPodAnnotationKey] = "" },
+	} {
+		for _, beforeCreate := range []bool{true, false} {
+			c := newCluster(t)
+			c.podWait = time.Minute
+			c.client = interceptor.NewClient(c.store, interceptor.Funcs{
+				Create: func(ctx context.Context, api client.WithWatch, object client.Object, options ...client.CreateOption) error {
+					pod, isPod := object.(*corev1.Pod)
+					if !isPod {
+						return api.Create(ctx, object, options...)
+					}
+					pod.CreationTimestamp = metav1.Now()
+					foreign := pod.DeepCopy()
+					foreign.Status = running
+					change(foreign)
+					if err := api.Create(ctx, foreign); !beforeCreate {
+						return err
+					}
+					return api.Create(ctx, pod)
+				},
+			})
+			status, _ := c.run()
+			assert.NotEqual(t, Succeeded, status.State, name)
+			_, err := c.run()
+			assert.ErrorContains(t, err, "the operator did not create Pod", name)
+			assert.Empty(t, c.command, name)
 		}
-		cancel()
-		<-release
-	}))
-	defer server.Close()
-	defer close(release)
-	shell := podShell(&rest.Config{Host: server.URL}, newPod(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: host.Node}}, host.Image))
-	assert.ErrorIs(t, shell(ctx, []string{"true"}, strings.NewReader(""), io.Discard, io.Discard), context.Canceled)
+	}
 }

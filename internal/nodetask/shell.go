@@ -14,7 +14,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -58,7 +57,8 @@ var (
 // errNoStatus means that the connection failed before the host reported a status. The request may still have taken effect.
 var errNoStatus = errors.New("the host did not respond")
 
-// Shell runs a command as root on a host. A Runner uses the exec subresource of a Pod as its Shell.
+// Shell runs a command as root on a host. A Runner uses the exec subresource of a Pod as its Shell. The exported methods do not
+// authenticate the host.
 type Shell func(ctx context.Context, command []string, stdin io.Reader, stdout, stderr io.Writer) error
 
 // Run is [Runner.Run] without the Pod. The task's ImageFile is a path on the host.
@@ -202,25 +202,19 @@ func (s Shell) send(ctx context.Context, r request, enter ...string) (response, 
 	return response{}, fmt.Errorf("%w: %w%s", errNoStatus, cmp.Or(err, io.ErrUnexpectedEOF), stderr.firstLine())
 }
 
-// output keeps the first limit bytes of a stream. It is safe for concurrent use, because a Shell that has timed out may still
-// write to it.
+// output keeps the first limit bytes of a stream.
 type output struct {
 	limit int
-	mu    sync.Mutex
 	data  bytes.Buffer
 }
 
 func (o *output) Write(p []byte) (int, error) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
 	o.data.Write(p[:min(len(p), o.limit-o.data.Len())])
 	return len(p), nil
 }
 
 // String returns the text. A line that was cut at the limit counts as complete.
 func (o *output) String() string {
-	o.mu.Lock()
-	defer o.mu.Unlock()
 	text := strings.ToValidUTF8(o.data.String(), "?")
 	if o.data.Len() == o.limit {
 		text += "\n"

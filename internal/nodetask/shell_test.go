@@ -268,10 +268,3 @@ func TestTask_FormatsWithoutItsInputs(t *testing.T) {
 	require.NoError(t, err)
 	assert.JSONEq(t, `"task a with inputs [secret]"`, string(encoded))
 }
-
-func TestImage_UsesTheRegistryOnlyForTheDefaultRepository(t *testing.T) {
-	t.Parallel()
-	assert.Equal(t, "rancher/k3s-upgrade:v1.36.3-k3s1", Image("", "", "v1.36.3+k3s1"))
-	assert.Equal(t, "example.com:5000/rancher/k3s-upgrade:v1.36.3-k3s1", Image("", "example.com:5000", "v1.36.3+k3s1"))
-	assert.Equal(t, "example.org/task:v1.36.3-k3s1", Image("example.org/task", "example.com", "v1.36.3+k3s1"))
-}

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 )
 
 // These are the reasons of failed tasks.
@@ -20,8 +19,6 @@ const (
 	ImageFileReason = "ImageFileUnavailable"
 )
 
-const defaultRepository = "rancher/k3s-upgrade"
-
 // Host is a machine that runs tasks.
 type Host struct {
 	// Node is the name of the host's Node.
@@ -30,18 +27,11 @@ type Host struct {
 	Image string
 	// DataDir is the data directory of K3s. Empty means K3s' default.
 	DataDir string
-}
 
-// Image returns the Pod image for a host that runs the given K3s version. An empty repository means rancher/k3s-upgrade, in
-// systemDefaultRegistry if that is set.
-func Image(repository, systemDefaultRegistry, version string) string {
-	if repository == "" {
-		repository = defaultRepository
-		if systemDefaultRegistry != "" {
-			repository = strings.TrimSuffix(systemDefaultRegistry, "/") + "/" + repository
-		}
-	}
-	return repository + ":" + strings.ReplaceAll(version, "+", "-")
+	// Keys lists the keys of which a server must prove one before each request. Without any, every request to a server fails.
+	Keys []Key
+	// Worker is true for a host that proves nothing. A different worker may receive its requests, so they must contain no secret.
+	Worker bool
 }
 
 // Task is a script and its inputs.

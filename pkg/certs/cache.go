@@ -117,6 +117,7 @@ func (s *summary) setOf(secrets map[Purpose]*corev1.Secret) *Set {
 		set.pairs[purpose] = pair
 		if s.previous[string(purpose)] != "" {
 			set.previousBundles[purpose] = secret.Data[previousCertKey]
+			set.keepPreviousKey(purpose, secret)
 		}
 	}
 	if root := secrets[Root]; root != nil {

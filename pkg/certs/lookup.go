@@ -88,6 +88,7 @@ func setOf(secrets map[Purpose]*corev1.Secret, now time.Time) (*Set, error) {
 	for purpose, secret := range secrets {
 		if previous, err := Fingerprint(secret.Data[previousCertKey]); err == nil {
 			set.previous[string(purpose)], set.previousBundles[purpose] = previous, secret.Data[previousCertKey]
+			set.keepPreviousKey(purpose, secret)
 		}
 	}
 	if root := secrets[Root]; root != nil {

@@ -41,6 +41,7 @@ func TestReconcile_RotatesTheCAsUnderTheirRoot(t *testing.T) {
 	require.Zero(t, f.verified, "no server can know them yet")
 	require.True(t, set.Rotates(f.Fingerprints))
 	require.Len(t, set.Bootstrap(now), 2*len(authorities))
+	require.Equal(t, [][]byte{set.pairs[ServerCA].Key, previous.pairs[ServerCA].Key}, set.ServerCAKeys(), "servers may have either key")
 	for _, purpose := range allPurposes {
 		before, _ := previous.Pair(purpose)
 		after, _ := set.Pair(purpose)
@@ -63,10 +64,11 @@ func TestReconcile_RotatesTheCAsUnderTheirRoot(t *testing.T) {
 
 	f.FormerInUse = false
 	for range 2 {
-		_, err = f.reconcile()
+		set, err = f.reconcile()
 		require.NoError(t, err)
 		require.Len(t, f.cached.Writes(), len(authorities), "the former ones are forgotten once")
 	}
+	require.Len(t, set.ServerCAKeys(), 1)
 	for _, purpose := range authorities {
 		require.Len(t, f.read(t, purpose.SecretName("c")).Data, 2)
 	}

@@ -2,6 +2,9 @@ package certs
 
 import (
 	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -20,6 +23,9 @@ type Set struct {
 
 	// previousBundles holds the certificate bundles of the CAs that a rotation replaced.
 	previousBundles map[Purpose][]byte
+
+	// previousServerKey has only the private key of the server CA that a rotation replaced. It is zero at other times.
+	previousServerKey KeyPair
 
 	// roots holds the root CA of each CA except the server CA, whose root is in pairs.
 	roots map[Purpose]KeyPair
@@ -67,6 +73,18 @@ func (s *Set) ClientCA() KeyPair { return s.pairs[ClientCA] }
 // ServerCABundle returns the server CA followed by its chain. These are the exact bytes that a server stores in server-ca.crt
 // and serves at /cacerts.
 func (s *Set) ServerCABundle() []byte { return s.pairs[ServerCA].Cert }
+
+// ServerCAKeys returns the private keys that a server may have in server-ca.key: the current key and, until a rotation has replaced
+// all servers, the previous one.
+func (s *Set) ServerCAKeys() [][]byte {
+	return slices.DeleteFunc([][]byte{s.pairs[ServerCA].Key, s.previousServerKey.Key}, func(key []byte) bool { return len(key) == 0 })
+}
+
+func (s *Set) keepPreviousKey(purpose Purpose, secret *corev1.Secret) {
+	if purpose == ServerCA {
+		s.previousServerKey = KeyPair{Key: secret.Data[previousKeyKey]}
+	}
+}
 
 // TrustedServerCAs returns the CA certificates with which a client should verify the cluster's servers.
 func (s *Set) TrustedServerCAs() []byte {

@@ -50,6 +50,11 @@ func TestConvert_RoundTripLosesNothing(t *testing.T) {
 	filler := capiconversion.GetFuzzer(runtime.NewScheme(), func(runtimeserializer.CodecFactory) []any {
 		return []any{func(value *apiextensionsv1.JSON, c randfill.Continue) {
 			value.Raw = []byte([]string{`{"a":[1,null,{"b":"c"}]}`, `2.5`, `""`, `false`}[c.Intn(4)])
+		}, func(value *controlplanev1.NodeTasksSpec, c randfill.Continue) {
+			// A pointer to a nil list is encoded as null, which the API server removes before a conversion.
+			if c.FillNoCustom(value); value.ImageDigests != nil && *value.ImageDigests == nil {
+				value.ImageDigests = nil
+			}
 		}}
 	})
 	for _, from := range all {

@@ -43,7 +43,7 @@ func (s *clusterScope) checkRotation(ctx context.Context, p *rotationPlan, machi
 	if last := s.controlPlane.Status.Token.Rotation; last.Phase == controlplanev1.TokenRotationRefused {
 		p.Warnings = append(p.Warnings, "The operator refused the previous request: "+last.Message)
 	}
-	if ptr.Deref(s.controlPlane.Spec.Replicas, 1) > 1 && s.serverSetting("egress-selector-mode") == "pod" {
+	if ptr.Deref(s.controlPlane.Spec.Replicas, 1) > 1 && s.serverConfig().Effective("egress-selector-mode") == "pod" {
 		p.Obstacles = append(p.Obstacles, "The K3s setting egress-selector-mode is pod, so the operator cannot reach each server through the "+
 			"control plane endpoint. Rotate the tokens manually; see docs/token-rotation.md")
 	}

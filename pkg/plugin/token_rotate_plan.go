@@ -61,29 +61,30 @@ func (s *clusterScope) planRotation(ctx context.Context) (*rotationPlan, error) 
 		return p, err
 	}
 	slices.SortFunc(machines, func(a, b clusterv1.Machine) int { return cmp.Compare(a.Name, b.Name) })
-	spec, registry := &s.controlPlane.Spec, s.serverSetting("system-default-registry")
+	spec, config := &s.controlPlane.Spec, s.serverConfig()
 	for i := range machines {
 		if machine := &machines[i]; util.IsControlPlaneMachine(machine) && machine.DeletionTimestamp.IsZero() {
-			p.Servers = append(p.Servers, restartedServer{
-				Machine: machine.Name, Node: machine.Status.NodeRef.Name,
-				Image: nodetask.Image(spec.NodeTasks.ImageRepository, registry, cmp.Or(machine.Spec.Version, spec.Version)),
-			})
+			image := nodetask.Image(spec.NodeTasks, config, cmp.Or(machine.Spec.Version, spec.Version))
+			p.Servers = append(p.Servers, restartedServer{Machine: machine.Name, Node: machine.Status.NodeRef.Name, Image: image})
 		}
+	}
+	if wait := nodetask.WaitForDigest(spec.NodeTasks, config, spec.Version, spec.KThreesConfigSpec.AgentConfig.Registries); wait != "" && !p.InProgress {
+		p.Delays = append(p.Delays, wait)
 	}
 	count := cmp.Or(len(p.Servers), int(ptr.Deref(spec.Replicas, 1)))
 	p.Outage = restartOutage(count, k3s.UsesDatastore(&spec.KThreesConfigSpec))
 	return p, s.checkRotation(ctx, p, machines)
 }
 
-// serverSetting returns the effective value of a K3s setting in the control plane's spec. It ignores drop-in files whose content
-// comes from a Secret, and returns "" if the spec is invalid.
-func (s *clusterScope) serverSetting(name string) string {
+// serverConfig returns the K3s settings in the control plane's spec. It ignores drop-in files whose content comes from a Secret,
+// and returns no settings if the spec is invalid.
+func (s *clusterScope) serverConfig() k3s.Config {
 	spec := &s.controlPlane.Spec.KThreesConfigSpec
 	config, err := k3s.ServerConfig(k3s.Server{Endpoint: k3s.EndpointOf(s.cluster)}, spec)
 	if err != nil {
-		return ""
+		return k3s.Config{}
 	}
-	return config.WithDropIns(spec).Effective(name)
+	return config.WithDropIns(spec)
 }
 
 // restartOutage describes the API outage that restarting one server at a time causes, or returns "" if there is none.

@@ -30,6 +30,9 @@ const modulePrefix = "github.com/capk3s/capk3s/"
 // notProduct are the top-level directories whose packages carry no compatibility promise.
 var notProduct = []string{"hack", "test"}
 
+// previousDependencies lists the packages that a release uses in a declaration, and that the product no longer imports.
+var previousDependencies = []string{"k8s.io/client-go/tools/remotecommand"}
+
 // exportFiles maps each dependency of the working tree to its compiled export data. Releases are type-checked against
 // the same dependencies, so the test compiles nothing that the operator does not need.
 var exportFiles = sync.OnceValues(func() (map[string]string, error) {
@@ -40,7 +43,7 @@ var exportFiles = sync.OnceValues(func() (map[string]string, error) {
 	for i := range product {
 		product[i] = modulePrefix + product[i]
 	}
-	dependencies, err := goList(append([]string{"-deps", "-f", "{{if not (and .Module .Module.Main)}}{{.ImportPath}}{{end}}"}, product...))
+	dependencies, err := goList(slices.Concat([]string{"-deps", "-f", "{{if not (and .Module .Module.Main)}}{{.ImportPath}}{{end}}"}, product, previousDependencies))
 	if err != nil {
 		return nil, err
 	}

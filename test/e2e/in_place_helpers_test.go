@@ -177,14 +177,14 @@ func (c *cluster) undisturbed(do func()) {
 	}
 }
 
-// requireSnapshotBefore checks that the operator saved a snapshot before the update to a version.
-func (c *cluster) requireSnapshotBefore(version string) {
+// requireOneSnapshot checks that the operator has saved exactly one snapshot before in-place updates.
+func (c *cluster) requireOneSnapshot() {
 	c.t.Helper()
 	saved := 0
 	for _, server := range c.servers() {
-		files, err := filepath.Glob(c.hostOf(&server).Path("/var/lib/rancher/k3s/server/db/snapshots") + "/before-" + strings.ReplaceAll(version, "+", "-") + "-*")
+		files, err := filepath.Glob(c.hostOf(&server).Path("/var/lib/rancher/k3s/server/db/snapshots") + "/before-update-*")
 		require.NoError(c.t, err)
 		saved += len(files)
 	}
-	assert.Equal(c.t, 1, saved, "snapshots before %s", version)
+	assert.Equal(c.t, 1, saved, "snapshots before updates")
 }

@@ -31,7 +31,7 @@ func (c *cluster) upgradeByPatchAndMinor(servers, workers int) {
 			c.clusterctl("upgrade", c.name, "--version", next, "--timeout", patience.String())
 			c.awaitUpdated(next)
 			c.awaitSpec(chaos.Cluster{Servers: servers, Workers: workers, Version: next})
-			c.requireSnapshotBefore(next)
+			c.requireOneSnapshot()
 		}
 	})
 }

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -39,7 +41,8 @@ func TestNodeTasks_RunThroughAPodAndSurviveAPowerCut(t *testing.T) {
 	machine, err := c.at.Host.Open(c.namespace, server.Spec.InfrastructureRef.Name)
 	require.NoError(t, err)
 	runner := nodetask.NewRunner(c.workload.Config, c.workload.Client)
-	host := nodetask.Host{Node: server.Status.NodeRef.Name, Image: nodetask.Image("", "", c.version)}
+	key := nodetask.NewKey(getNamed(c, c.name+"-ca", &corev1.Secret{}).Data[corev1.TLSPrivateKeyKey])
+	host := nodetask.Host{Node: server.Status.NodeRef.Name, Image: nodetask.Image(controlplanev1.NodeTasksSpec{}, nil, c.version), Keys: []nodetask.Key{key}}
 	await := func(task nodetask.Task, want nodetask.State) (status nodetask.Status) {
 		t.Helper()
 		start := time.Now()
@@ -62,7 +65,7 @@ func TestNodeTasks_RunThroughAPodAndSurviveAPowerCut(t *testing.T) {
 
 	c.eventually("an error for a missing image", func(ctx context.Context) error {
 		var status nodetask.Status
-		if status, err = runner.Run(ctx, nodetask.Host{Node: host.Node, Image: "example.invalid/missing:v1"}, resumableTask); err == nil {
+		if status, err = runner.Run(ctx, nodetask.Host{Node: host.Node, Image: "example.invalid/missing:v1", Keys: host.Keys}, resumableTask); err == nil {
 			return fmt.Errorf("the status is %v", status)
 		}
 		return nil

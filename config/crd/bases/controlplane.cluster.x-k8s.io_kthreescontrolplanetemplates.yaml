@@ -2485,6 +2485,29 @@ spec:
                       nodeTasks:
                         minProperties: 1
                         properties:
+                          imageDigests:
+                            items:
+                              properties:
+                                digest:
+                                  maxLength: 71
+                                  minLength: 71
+                                  pattern: ^sha256:[0-9a-f]{64}$
+                                  type: string
+                                version:
+                                  maxLength: 64
+                                  minLength: 1
+                                  pattern: ^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.]+)?\+k3s[0-9]+$
+                                  type: string
+                              required:
+                              - digest
+                              - version
+                              type: object
+                            maxItems: 32
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - version
+                            x-kubernetes-list-type: map
                           imageRepository:
                             maxLength: 255
                             minLength: 1
@@ -5114,6 +5137,38 @@ spec:
                           servers, such as for a token rotation.
                         minProperties: 1
                         properties:
+                          imageDigests:
+                            description: |-
+                              imageDigests pins the Pods' image for each listed K3s version. While K3s' embedded registry may serve the image, a token
+                              rotation or an in-place update begins only if its version is listed. A change of this list replaces no Machine.
+                            items:
+                              description: ImageDigest is the digest of an image for
+                                one K3s version.
+                              properties:
+                                digest:
+                                  description: 'digest is the digest of the image
+                                    or of its multi-platform index: "sha256:" and
+                                    64 hexadecimal digits.'
+                                  maxLength: 71
+                                  minLength: 71
+                                  pattern: ^sha256:[0-9a-f]{64}$
+                                  type: string
+                                version:
+                                  description: version is a K3s version, such as v1.36.3+k3s1.
+                                  maxLength: 64
+                                  minLength: 1
+                                  pattern: ^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.]+)?\+k3s[0-9]+$
+                                  type: string
+                              required:
+                              - digest
+                              - version
+                              type: object
+                            maxItems: 32
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - version
+                            x-kubernetes-list-type: map
                           imageRepository:
                             description: |-
                               imageRepository is the Pods' image without a tag. The tag is the server's K3s version, or the target version of an in-place

@@ -13,6 +13,34 @@ type NodeTasksSpec struct {
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$')",message="imageRepository must be an image name without a tag or digest, for example registry.example.com/rancher/k3s-upgrade"
 	ImageRepository string `json:"imageRepository,omitempty"`
+
+	// The list is a pointer so that this struct stays comparable, as it was in v0.6.
+
+	// imageDigests pins the Pods' image for each listed K3s version. While K3s' embedded registry may serve the image, a token
+	// rotation or an in-place update begins only if its version is listed. A change of this list replaces no Machine.
+	// +optional
+	// +listType=map
+	// +listMapKey=version
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=32
+	ImageDigests *[]ImageDigest `json:"imageDigests,omitempty"`
+}
+
+// ImageDigest is the digest of an image for one K3s version.
+type ImageDigest struct {
+	// version is a K3s version, such as v1.36.3+k3s1.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:Pattern=`^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.]+)?\+k3s[0-9]+$`
+	Version string `json:"version,omitempty"`
+
+	// digest is the digest of the image or of its multi-platform index: "sha256:" and 64 hexadecimal digits.
+	// +required
+	// +kubebuilder:validation:MinLength=71
+	// +kubebuilder:validation:MaxLength=71
+	// +kubebuilder:validation:Pattern=`^sha256:[0-9a-f]{64}$`
+	Digest string `json:"digest,omitempty"`
 }
 
 // TokenStatus describes the cluster's server and agent tokens. It never contains a token.

@@ -75,10 +75,8 @@ type Executor struct {
 	// Host must name the image of the record's Version.
 	Host nodetask.Host
 
-	// Agent is true if the host is a worker.
-	Agent bool
-
-	// Files returns the files to change, given the host's config.yaml. It is called only if the record has settings.
+	// Files returns the files to change, given the host's config.yaml. It is called only if the record has settings, and never
+	// for a worker, because settings can contain the servers' secrets.
 	Files func(ctx context.Context, config []byte) ([]rendered.File, error)
 }
 
@@ -101,10 +99,10 @@ func (e Executor) Run(ctx context.Context, record Record, action Action, last Re
 var pending = nodetask.Status{State: nodetask.Pending}
 
 func (e Executor) run(ctx context.Context, runner nodetask.Runner, r Record, action Action, result *Result) (nodetask.Status, error) {
-	update := updatetask.Update{ID: r.ID, Agent: e.Agent, Node: e.Host.Node, Version: r.Version, Timeout: r.timeout(), Rewind: r.Rewind}
+	update := updatetask.Update{ID: r.ID, Agent: e.Host.Worker, Node: e.Host.Node, Version: r.Version, Timeout: r.timeout(), Rewind: r.Rewind}
 	switch action {
 	case Stage:
-		if r.Settings != nil {
+		if r.Settings != nil && !e.Host.Worker {
 			var err error
 			if update.Files, err = e.files(ctx, runner); update.Files == nil {
 				return pending, err

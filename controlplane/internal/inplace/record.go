@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/capk3s/capk3s/internal/nodetask"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -89,10 +91,13 @@ func (s *Settings) Apply(spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThre
 
 // Digest returns a short hash of everything in a spec that can change the result of an update.
 func Digest(spec *controlplanev1.KThreesControlPlaneSpec) string {
-	hash := sha256.New()
+	hash, tasks := sha256.New(), controlplanev1.NodeTasksSpec{ImageRepository: spec.NodeTasks.ImageRepository}
+	if digest := nodetask.Digest(spec.NodeTasks, spec.Version); digest != "" {
+		tasks.ImageDigests = &[]controlplanev1.ImageDigest{{Digest: digest}}
+	}
 	// Encoding fails only for invalid raw JSON, which the API server does not store.
 	_ = json.NewEncoder(hash).Encode(controlplanev1.KThreesControlPlaneSpec{
-		Version: spec.Version, KThreesConfigSpec: spec.KThreesConfigSpec, NodeTasks: spec.NodeTasks,
+		Version: spec.Version, KThreesConfigSpec: spec.KThreesConfigSpec, NodeTasks: tasks,
 		Rollout: controlplanev1.RolloutSpec{Before: spec.Rollout.Before, Strategy: controlplanev1.RolloutStrategy{InPlace: spec.Rollout.Strategy.InPlace}},
 	})
 	return fmt.Sprintf("%.4x", hash.Sum(nil))

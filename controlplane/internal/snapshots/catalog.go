@@ -45,13 +45,14 @@ type Catalog struct {
 // HasBucket reports whether the spec configures an S3 bucket for snapshots.
 func (c *Catalog) HasBucket() bool { return snapshot.SettingsOf(c.ControlPlane).Bucket != nil }
 
-// HasFresh reports whether this cluster has a snapshot with the given name prefix that is younger than maxFreshAge. If an S3
-// bucket is configured, only snapshots in the bucket count.
-func (c *Catalog) HasFresh(prefix string) bool {
+// HasFresh reports whether this cluster has a snapshot with the given name prefix that is younger than maxFreshAge, and was not
+// created before since. If an S3 bucket is configured, only snapshots in the bucket count.
+func (c *Catalog) HasFresh(prefix string, since time.Time) bool {
 	return slices.ContainsFunc(c.Known, func(s snapshot.Snapshot) bool {
 		// Compare the token hashes to exclude the snapshots of a deleted cluster that used the same bucket.
 		own := s.TokenHash == "" || c.Token == nil || s.TokenHash == k3s.TokenHash(c.Token.Server)
-		return own && strings.HasPrefix(s.Name, prefix) && c.Now.Sub(s.Created.Time) < maxFreshAge && (s.InBucket() || !c.HasBucket())
+		fresh := c.Now.Sub(s.Created.Time) < maxFreshAge && !s.Created.Time.Before(since)
+		return own && fresh && strings.HasPrefix(s.Name, prefix) && (s.InBucket() || !c.HasBucket())
 	})
 }
 

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/capk3s/capk3s/internal/isolation"
+
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/events"
@@ -85,11 +87,12 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 	updating.UpdateFunc = func(e event.UpdateEvent) bool {
 		return hasWork(e.ObjectOld.(*clusterv1.Machine)) || hasWork(e.ObjectNew.(*clusterv1.Machine))
 	}
+	options, reconciler := isolation.Workers(mgr.GetLogger(), options, r)
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("workerupdate").
 		WithOptions(options).
 		For(&clusterv1.Machine{}, builder.WithPredicates(updating)).
-		Complete(r)
+		Complete(reconciler)
 	if err != nil {
 		return fmt.Errorf("setting up the worker update controller: %w", err)
 	}
@@ -115,7 +118,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		err = r.report(ctx, s.machine, p.Status)
 	}
 	if err == nil && p.Action != "" {
-		err = r.run(ctx, s, p.Action)
+		r.run(ctx, s, p.Action)
 	}
 	switch {
 	case apierrors.IsConflict(err):
@@ -182,6 +185,7 @@ func (r *Reconciler) read(ctx context.Context, s *scope) error {
 		return fmt.Errorf("reading KThreesConfig %s: %w", config, err)
 	default:
 		s.node, s.unreachable = r.readNode(ctx, s)
+		return r.readSettings(ctx, s)
 	}
 	return nil
 }
@@ -212,25 +216,22 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope) (*corev1.Node, *ref
 }
 
 // run runs an action of the saved record on the worker's host, and remembers the result.
-func (r *Reconciler) run(ctx context.Context, s *scope, action inplace.Action) error {
-	host, err := r.host(ctx, s)
-	if err != nil {
-		return err
-	}
-	executor := inplace.Executor{Runner: (&workload.Remote{Cluster: s.cluster, Cache: r.ClusterCache}).Tasks, Host: host, Agent: true}
+func (r *Reconciler) run(ctx context.Context, s *scope, action inplace.Action) {
+	image := nodetask.Image(s.controlPlane.Spec.NodeTasks, s.serverConfig, s.record.Version)
+	host := nodetask.Host{Node: s.node.Name, DataDir: s.dataDir, Image: image, Worker: true}
+	executor := inplace.Executor{Runner: (&workload.Remote{Cluster: s.cluster, Cache: r.ClusterCache}).Tasks, Host: host}
 	if r.runner != nil {
 		executor.Runner = func(context.Context) (nodetask.Runner, error) { return r.runner, nil }
 	}
 	r.results.Store(client.ObjectKeyFromObject(s.machine), executor.Run(ctx, s.record, action, s.result, s.now))
-	return nil
 }
 
-// host describes a worker's host. The default registry comes from the control plane, because an agent gets it from the servers.
-func (r *Reconciler) host(ctx context.Context, s *scope) (nodetask.Host, error) {
+// readSettings reads the K3s settings that a task on the worker depends on.
+func (r *Reconciler) readSettings(ctx context.Context, s *scope) error {
 	serverSpec, agentSpec := &s.controlPlane.Spec.KThreesConfigSpec, &s.config.Spec
 	dropIns, err := speccheck.ReadDropIns(ctx, s.machine.Namespace, []*bootstrapv1.KThreesConfigSpec{serverSpec, agentSpec}, r.Client, r.APIReader)
 	if err != nil {
-		return nodetask.Host{}, err
+		return err
 	}
 	serverSpec, agentSpec = dropIns.Resolve(serverSpec), dropIns.Resolve(agentSpec)
 	// An invalid spec yields the defaults. The host refuses the update if the data directory is then wrong.
@@ -242,10 +243,6 @@ func (r *Reconciler) host(ctx context.Context, s *scope) (nodetask.Host, error) 
 	if err != nil {
 		agent = k3s.Config{}
 	}
-	registry := server.WithDropIns(serverSpec).Effective("system-default-registry")
-	return nodetask.Host{
-		Node:    s.node.Name,
-		DataDir: agent.WithDropIns(agentSpec).DataDir(),
-		Image:   nodetask.Image(s.controlPlane.Spec.NodeTasks.ImageRepository, registry, s.record.Version),
-	}, nil
+	s.serverConfig, s.dataDir = server.WithDropIns(serverSpec), agent.WithDropIns(agentSpec).DataDir()
+	return nil
 }

@@ -38,7 +38,8 @@ func TestReconcile_UpdatesAWorkerAndLeavesNoTrace(t *testing.T) {
 
 	require.Len(t, f.host.switches, 1)
 	assert.Equal(t, "k3s-agent.service", string(f.host.switches[0]["unit"]))
-	assert.Equal(t, nodetask.Host{Node: f.node.Name, DataDir: "/data/agent", Image: "registry.example.com/rancher/k3s-upgrade:v1.36.3-k3s1"}, f.host.last)
+	assert.Equal(t, nodetask.Host{Node: f.node.Name, DataDir: "/data/agent", Image: "registry.example.com/rancher/k3s-upgrade:v1.36.3-k3s1", Worker: true},
+		f.host.last)
 	assert.Empty(t, f.host.id, "the host is cleaned")
 	assert.Equal(t, []string{"UpdatingInPlace", "UpdatedInPlace"}, f.eventReasons())
 

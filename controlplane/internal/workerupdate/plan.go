@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/capk3s/capk3s/internal/nodetask"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -31,6 +33,10 @@ type scope struct {
 	cluster      *clusterv1.Cluster
 	controlPlane *controlplanev1.KThreesControlPlane
 	config       *bootstrapv1.KThreesConfig
+
+	// serverConfig is the servers' configuration, from which an agent gets its registry settings. dataDir is the worker's.
+	serverConfig k3s.Config
+	dataDir      string
 
 	// superseded is true if the Machine's MachineDeployment requests a different version than the Machine.
 	superseded bool
@@ -68,6 +74,10 @@ func plan(s *scope) inplace.Plan {
 	}
 	if blocked := s.mayRestart(); blocked != nil {
 		return s.blocked(blocked)
+	}
+	registries := s.config.Spec.AgentConfig.Registries
+	if message := nodetask.WaitForDigest(s.controlPlane.Spec.NodeTasks, s.serverConfig, s.machine.Spec.Version, registries); message != "" {
+		return s.blocked(wait("%s", message))
 	}
 	return inplace.Begin(inplace.Record{
 		Machine: s.machine.Name, Target: s.target(), From: s.runningVersion(), Version: s.machine.Spec.Version,

@@ -3,6 +3,8 @@ package workerupdate
 import (
 	"testing"
 
+	"github.com/capk3s/capk3s/pkg/k3s"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -133,4 +135,21 @@ func TestPlan_StoppedUpdateStartsAgainWithADifferentImageRepository(t *testing.T
 	s.controlPlane.Spec.NodeTasks.ImageRepository = "example.com/k3s"
 
 	assert.Equal(t, &inplace.Record{}, plan(s).Record)
+}
+
+func TestPlan_BeginsWithTheEmbeddedRegistryOnlyWithADigest(t *testing.T) {
+	s := requested()
+	begun := plan(s).Record
+	s.serverConfig = k3s.Config{"embedded-registry": true}
+	p := plan(s)
+	assert.Nil(t, p.Record)
+	assert.Equal(t, controlplanev1.UpdatingReason, p.Status.Reason, "Cluster API must keep waiting")
+	assert.Contains(t, p.Status.Message, "spec.nodeTasks.imageDigests")
+
+	s.record = *begun
+	assert.Equal(t, inplace.Stage, plan(s).Action, "a running update continues")
+
+	s.record = inplace.Record{}
+	s.controlPlane.Spec.NodeTasks.ImageDigests = &[]controlplanev1.ImageDigest{{Version: newVersion, Digest: "sha256:ab"}}
+	assert.Equal(t, inplace.Stage, plan(s).Action)
 }
