@@ -144,6 +144,12 @@ func (w *Writer) dropGuessedManager(ctx context.Context, machine *clusterv1.Mach
 	if !slices.ContainsFunc(machine.ManagedFields, isGuessed) {
 		return nil
 	}
+	// The patch replaces the whole list, from which the cache has dropped the entries of other managers.
+	live := &clusterv1.Machine{}
+	if err := w.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), live); err != nil {
+		return fmt.Errorf("reading the managed fields of Machine %s: %w", machine.Name, err)
+	}
+	machine.ManagedFields = live.ManagedFields
 	patch := client.MergeFromWithOptions(machine.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	machine.ManagedFields = slices.DeleteFunc(machine.ManagedFields, isGuessed)
 	if err := w.Client.Patch(ctx, machine, patch); err != nil {

@@ -1,8 +1,12 @@
 package machines
 
 import (
+	"context"
 	"testing"
 	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -38,4 +42,24 @@ func TestAnnotateExpiry_DerivesAMissingDateFromTheNode(t *testing.T) {
 			assert.Equal(t, tc.want, stored.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation])
 		})
 	}
+}
+
+// The manager's cache keeps only the entries for server-side apply, and that of the guessed manager.
+func TestDropGuessedManager_KeepsTheEntriesThatTheCacheOmits(t *testing.T) {
+	guessed, other := metav1.ManagedFieldsEntry{Manager: GuessedManager}, metav1.ManagedFieldsEntry{Manager: "other"}
+	var patched string
+	c := interceptor.NewClient(fake.NewFakeClient(), interceptor.Funcs{
+		Get: func(_ context.Context, _ client.WithWatch, _ client.ObjectKey, live client.Object, _ ...client.GetOption) error {
+			live.SetManagedFields([]metav1.ManagedFieldsEntry{guessed, other})
+			return nil
+		},
+		Patch: func(_ context.Context, _ client.WithWatch, object client.Object, patch client.Patch, _ ...client.PatchOption) error {
+			data, err := patch.Data(object)
+			patched = string(data)
+			return err
+		},
+	})
+	cached := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{ResourceVersion: "1", ManagedFields: []metav1.ManagedFieldsEntry{guessed}}}
+	require.NoError(t, (&Writer{Client: c, APIReader: c}).dropGuessedManager(t.Context(), cached))
+	assert.JSONEq(t, `{"metadata":{"resourceVersion":"1","managedFields":[{"manager":"other"}]}}`, patched)
 }
