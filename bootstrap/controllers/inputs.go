@@ -5,6 +5,8 @@ import (
 	"errors"
 	"path"
 
+	"sigs.k8s.io/cluster-api/util/collections"
+
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -44,10 +46,15 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 		}
 		s.tokenWasRotated = len(history.ByHash) > 1
 	}
-	if role == bootdata.JoiningServer {
-		if node.Peers, err = r.readPeers(ctx, s); err != nil {
-			return nil, err
-		}
+	switch {
+	case role == bootdata.JoiningServer:
+		node.Peers, err = r.readPeers(ctx, s)
+	case role == bootdata.RestoredServer && s.config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] != "true":
+		// A load balancer does not forward to these servers, so a silent endpoint does not show that they are down.
+		node.Peers, err = r.readPeers(ctx, s, collections.HasDeletionTimestamp)
+	}
+	if err != nil {
+		return nil, err
 	}
 	if node.Content, err = nodeconfig.ReadContent(&s.config.Spec, role, r.secretGetter(ctx, s)); err != nil {
 		return nil, specRefusal(err)

@@ -3,6 +3,8 @@ package controllers
 import (
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/stretchr/testify/require"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -39,6 +41,28 @@ func TestReconcile_ARestoredServerStartsFromItsSnapshot(t *testing.T) {
 	require.Equal(t, "b", data.config["etcd-s3-bucket"])
 	require.NotContains(t, data.config, "cluster-init")
 	require.Equal(t, "https://10.0.0.1:6443", data.config["server"], "with an empty disk it joins, and never begins a new cluster")
+}
+
+func TestReconcile_ARestoredServerChecksHeldServersUnlessItDiscardsThem(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).complete().initialize()
+	for name, address := range map[string]string{"active": "192.0.2.1", "held": "192.0.2.2"} {
+		f.machine(name, bootstrapv1.RoleJoin, func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) { m.Finalizers = []string{"example.com/hold"} })
+		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name}}
+		env.Refresh(t, machine)
+		machine.Status.Addresses = clusterv1.MachineAddresses{{Type: clusterv1.MachineInternalIP, Address: address}}
+		require.NoError(t, env.Client.Status().Update(t.Context(), machine))
+		if name == "held" {
+			require.NoError(t, env.Client.Delete(t.Context(), machine))
+		}
+	}
+	for discards, arguments := range map[string]string{"false": ` https://10.0.0.1:6443 'https://192.0.2.2:6443'"`, "true": ` https://10.0.0.1:6443"`} {
+		config := f.machine("discards-"+discards, bootstrapv1.RoleRestore, restores("/snapshot"), func(_ *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
+			config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] = discards
+		})
+		f.mustReconcile(config)
+		require.Contains(t, f.requireData(config).files["/etc/systemd/system/k3s.service.d/20-restore.conf"], arguments)
+	}
 }
 
 func TestReconcile_RefusesASnapshotThatTheMachineCouldNotRead(t *testing.T) {

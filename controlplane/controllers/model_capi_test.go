@@ -78,7 +78,8 @@ func (m *model) provision(s *modelServer) {
 		s.bootsAt = m.now.Add(30*time.Second + m.within(time.Minute))
 		s.machine.Spec.Bootstrap.DataSecretName = ptr.To(s.name)
 		s.peers = slices.DeleteFunc(slices.Clone(m.servers), func(peer *modelServer) bool {
-			return peer.machine == nil || len(peer.machine.Status.Addresses) == 0
+			return peer.machine == nil || len(peer.machine.Status.Addresses) == 0 ||
+				role == restores && (peer.isActive() || s.config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] == "true")
 		})
 		if m.pki != nil {
 			s.bootstrapCAs = m.pki.inSecrets

@@ -5,6 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/utils/ptr"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
@@ -20,7 +24,50 @@ func (m *model) isBackend(s *modelServer) bool { return m.virtualIP || s.isActiv
 // reachesServer reports whether a joining server can connect to a server of the cluster.
 func (m *model) reachesServer(s *modelServer) bool {
 	return slices.ContainsFunc(m.servers, m.responds) ||
-		m.now.Sub(s.bootsAt) < peersTriedFor && slices.ContainsFunc(s.peers, func(peer *modelServer) bool { return peer.hasDatastore() && m.runs(peer) })
+		m.now.Sub(s.bootsAt) < peersTriedFor && slices.ContainsFunc(s.peers, m.runsWithData)
+}
+
+// runsWithData reports whether a server responds at its own address.
+func (m *model) runsWithData(s *modelServer) bool { return s.hasDatastore() && m.runs(s) }
+
+// restoreRunningCluster simulates a user who requests a restore although no server is lost. Half of these users have first deleted
+// all Machines by mistake, and see an outage.
+func (m *model) restoreRunningCluster() {
+	if m.faults%2 == 0 && !m.virtualIP && m.served && m.original == nil && !m.isRestoring() && m.serves() {
+		for _, s := range m.servers {
+			if s.isActive() {
+				m.deleteByUser(s)
+			}
+		}
+		m.reached[restoreOverHeldServers] = true
+	}
+	m.restoreSnapshot()
+}
+
+// checkHeldServersDown checks that a restore does not replace a running server whose Machine was deleted before the restore began.
+func (m *model) checkHeldServersDown() {
+	for _, s := range m.servers {
+		if s.machine != nil && m.runsWithData(s) && len(s.machine.Status.Addresses) > 0 && s.machine.DeletionTimestamp.Before(new(m.record().Time)) &&
+			!ptr.Deref(m.controlPlane.Spec.Restore.DiscardCurrentData, false) {
+			m.fail(heldServerLost)
+		}
+	}
+}
+
+// followAdviceOnRestoreOverHeldServers simulates a user who withdraws a restore if the held servers still have their quorum, and
+// otherwise gives up their data.
+func (m *model) followAdviceOnRestoreOverHeldServers() {
+	switch request, advises := &m.controlPlane.Spec.Restore, m.controller.advises; {
+	case request.Snapshot == "":
+	case m.hasQuorum() && advises(heldServerReason, "remove spec.restore"):
+		m.logf("the user removes spec.restore")
+		*request = controlplanev1.RestoreSpec{}
+		m.controller.wake()
+	case !m.hasQuorum() && (advises(heldServerReason, "remove spec.restore") || advises(heldServerReason, "discardCurrentData")):
+		m.requestRestore(request.Snapshot)
+		m.logf("the user sets discardCurrentData")
+		request.DiscardCurrentData = new(true)
+	}
 }
 
 // followAdviceOnHeldServers simulates a user who follows the ScalingDown condition and "Delete all servers" in docs/deletion.md.

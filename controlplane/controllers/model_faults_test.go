@@ -35,7 +35,7 @@ var modelFaults = []func(*model){
 
 // etcdFaults are the additional faults of a cluster with embedded etcd.
 var etcdFaults = []func(*model){
-	(*model).restoreSnapshot,
+	(*model).restoreRunningCluster,
 	(*model).loseAllServers,
 	(*model).replaceDiskOfFirstServer,
 }
@@ -312,6 +312,7 @@ func (m *model) followAdvice() {
 	m.recoverFromEmptyCluster()
 	m.deleteDeadServersOfDatastore()
 	m.repairCrashingReplacement()
+	m.followAdviceOnRestoreOverHeldServers()
 	m.followTokenAdvice()
 	m.followUpdateAdvice()
 	advises := m.controller.advises

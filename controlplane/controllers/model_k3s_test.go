@@ -171,11 +171,17 @@ func (m *model) initializeDatastore(s *modelServer) {
 	m.logf("%s initializes %s", s.name, m.uid)
 }
 
-// startFromSnapshot restores the snapshot, unless another server responds. The snapshot contains the Nodes of all servers.
+// startFromSnapshot restores the snapshot, unless the endpoint or a held server responds. The snapshot contains
+// the Nodes of all servers.
 func (m *model) startFromSnapshot(s *modelServer) {
 	if slices.ContainsFunc(m.servers, m.responds) {
 		return
 	}
+	if slices.ContainsFunc(s.peers, m.runsWithData) {
+		m.reached[restoreWaitsForHeldServer] = true
+		return
+	}
+	m.checkHeldServersDown()
 	for _, other := range m.servers {
 		if other.membership != notYetMember {
 			other.membership = removedFromEtcd

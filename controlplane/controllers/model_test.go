@@ -38,6 +38,7 @@ const (
 
 	bootDisturbed = "a message advises restarting or deleting a healthy server that is booting"
 
+	heldServerLost  = "a snapshot is restored without discardCurrentData while a held server runs with the data"
 	restoreRepeated = "the control plane acts again on a restore request that has ended"
 
 	dataDeleted       = "a server with the data is deleted while an empty cluster is reachable"
@@ -69,6 +70,8 @@ const (
 	removedAmongUnevenDomains     situation = "a healthy server is removed while the failure domains are uneven"
 	replacedAfterRestore          situation = "the control plane object is replaced after a completed restore"
 	voterWithoutNode              situation = "a change waits while a booting server votes but has no Node"
+	restoreOverHeldServers        situation = "a restore is requested while only held servers run"
+	restoreWaitsForHeldServer     situation = "a restored server waits for a held server"
 	revertedAfterRestore          situation = "annotations from before a restore completed are applied again"
 )
 
@@ -80,7 +83,7 @@ var situations = []situation{
 	rotationCompleted, rotationRetried, snapshotWithPreviousCAs,
 	datastoreServerDeleted, datastoreOutlivedServers,
 	placedAmongUnevenDomains, removedAmongUnevenDomains,
-	replacedAfterRestore, revertedAfterRestore, voterWithoutNode,
+	replacedAfterRestore, revertedAfterRestore, voterWithoutNode, restoreOverHeldServers, restoreWaitsForHeldServer,
 }
 
 // TestDecide_KeepsSimulatedClustersAlive injects random faults into simulated clusters; [parseSeeds] lists the environment

@@ -23,6 +23,8 @@ import (
 //   - Unreachable old servers are kept until the restored server is ready, and are deleted before the control plane scales up. If
 //     they come back before it is ready, the restored server is deleted instead. The restored server does not start K3s while a
 //     different server responds at the endpoint.
+//   - Held servers are unreachable even if they run. Without spec.restore.discardCurrentData, their replacement gets its chance
+//     first, and the restored server does not start K3s while one of them responds at its own address.
 //   - Reachable old servers are deleted first, because the load balancer would keep forwarding to them. This requires
 //     spec.restore.discardCurrentData.
 //
@@ -56,6 +58,8 @@ func planRestore(s *scope, p *plan) (exclusive bool) {
 		return false
 	case s.restore.endpointResponds:
 		return planDiscardOfRunningServers(s, p, requested)
+	case p.waitFor(restoreSnapshot, heldServersGivenUp(s)):
+		return false
 	case !s.record.Served && first != nil:
 		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Deleting Machine %s, which never accepted requests", first.Name))
 		p.abandon(first, s.draftRecord())
@@ -102,7 +106,7 @@ func planDiscardOfRunningServers(s *scope, p *plan, requested *controlplanev1.Re
 // whyKeepData returns a message that explains why a restore must not delete the running servers, or "" if it may delete them.
 func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
 	endpoint, discard := k3s.EndpointOf(s.Cluster), ptr.Deref(requested.DiscardCurrentData, false)
-	expired := requested.RequestedAt.Before(&s.ControlPlane.CreationTimestamp) || s.now.Sub(requested.RequestedAt.Time) > discardPeriod
+	expired := s.discardExpired(requested)
 	switch {
 	case len(s.Machines) == 0 && (!discard || expired):
 		return fmt.Sprintf("A K3s server responds at the control plane endpoint %s, but this cluster has no Machines. Restore the Machines from a "+
@@ -115,6 +119,17 @@ func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
 			"Such an old request may already have been processed. To replace the servers anyway, set spec.restore.requestedAt to the current time"
 	}
 	return ""
+}
+
+// discardExpired reports whether a request is too old to discard servers that may be running.
+func (s *scope) discardExpired(requested *controlplanev1.RestoreSpec) bool {
+	return requested.RequestedAt.Before(&s.ControlPlane.CreationTimestamp) || s.now.Sub(requested.RequestedAt.Time) > discardPeriod
+}
+
+// discardsHeldServers reports whether spec.restore allows a restore although held servers may be running.
+func (s *scope) discardsHeldServers() bool {
+	request := &s.ControlPlane.Spec.Restore
+	return ptr.Deref(request.DiscardCurrentData, false) && !s.discardExpired(request)
 }
 
 // startRestore chooses a name for the Machine that will restore the snapshot, and plans to save it in the initialization record
@@ -183,7 +198,7 @@ func planRestoredServer(s *scope, p *plan) {
 		record.Served, record.Abandoned = true, false
 		p.record = record
 	case server == nil && !record.Abandoned:
-		p.planCreate(s, restoreSnapshot, machines.Creation{Name: record.Machine, Snapshot: record.Restore.Snapshot}, checks...)
+		p.planCreate(s, restoreSnapshot, machines.Creation{Name: record.Machine, Snapshot: record.Restore.Snapshot, Discards: s.discardsHeldServers()}, checks...)
 	case server == nil:
 		// Read the snapshot name from the spec again, because the user may have corrected it since the failed attempt.
 		if name := s.catalog().Requested().Name; name != "" && s.ControlPlane.Spec.Restore.RequestedAt.Equal(&record.Restore.RequestedAt) {
@@ -204,7 +219,8 @@ func planRestoredServer(s *scope, p *plan) {
 				refusal.New(serverOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),
 				refusal.New(previousServersReason, "The restored server will not start while a different server responds at %s. "+
 					"Stop that server yourself, or let the operator delete the previous servers and their data: "+
-					"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time", k3s.EndpointOf(s.Cluster)))
+					"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time", k3s.EndpointOf(s.Cluster)),
+				heldServersDown(s))
 		}
 	}
 }
@@ -218,6 +234,8 @@ func whyCancelRestore(s *scope) string {
 			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time"
 	case requested != nil && ptr.Deref(requested.DiscardCurrentData, false):
 		return "The restore was canceled by a newer request"
+	case s.ControlPlane.Spec.Restore.Snapshot == "" && heldServersDown(s) != nil && s.isOverdue(s.Machines[s.record.Machine], s.record.Time.Time):
+		return "The restore was canceled because spec.restore was removed while deleted servers may still be running"
 	case s.ControlPlane.Spec.Restore.Snapshot == "" && initialization.ReinitAllowed(s.ControlPlane):
 		return "The restore was canceled because spec.restore was removed and the k3s-allow-init annotation was set"
 	}

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/capk3s/capk3s/pkg/initialization"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -217,4 +219,26 @@ func endpointForwards(s *scope, server *clusterv1.Machine) *refusal.Error {
 	return refusal.New(silentEndpointReason, "No server responds at the control plane endpoint %s. Its load balancer may not forward to the "+
 		"restored server while it still lists the lost %s.%s If K3s is running on Machine %s, repair the load balancer, or delete the lost "+
 		"servers and the data on their disks: %s", k3s.EndpointOf(s.Cluster), text.Machines(previous), evidence, server.Name, strings.Join(actions, ", and "))
+}
+
+// heldServersGivenUp returns an error while a replacement may still recover a cluster of held servers with all its data.
+func heldServersGivenUp(s *scope) *refusal.Error {
+	replacement := s.Active().Oldest()
+	if !s.onlyHeldServers() || s.discardsHeldServers() || initialization.ReinitAllowed(s.ControlPlane) ||
+		replacement != nil && s.isOverdue(replacement, replacement.CreationTimestamp.Time) {
+		return nil
+	}
+	return refusal.New(heldServerReason, "Waiting for a replacement to join the deleted %s, which may still be running with the current data. To restore "+
+		"now and lose all data written since the snapshot, set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the "+
+		"current time", text.Machines(s.unreachableHeld()))
+}
+
+// heldServersDown returns an error if the restored server exists, and may be waiting for held servers to stop.
+func heldServersDown(s *scope) *refusal.Error {
+	held, config := s.previousMachines().Filter(collections.HasDeletionTimestamp, s.hasJoined), s.Configs[s.record.Machine]
+	if len(held) == 0 || s.Machines[s.record.Machine] == nil || config != nil && config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] == "true" {
+		return nil
+	}
+	return refusal.New(heldServerReason, "The restored server also does not start while K3s is running on the deleted %s. To keep the data "+
+		"of a running server, remove spec.restore", text.Machines(held))
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -65,7 +64,7 @@ skip, and exit with 2 if one of those is unavailable.`,
   clusterctl k3s restore my-cluster --from SNAPSHOT --discard-current-data`
 	flags := cmd.Flags()
 	flags.StringVar(&f.from, "from", "", "The snapshot to restore: its name in the S3 bucket, \"latest\", or the path of a file on the new server.")
-	flags.BoolVar(&f.discard, "discard-current-data", false, "Restore even if the control plane is reachable. Deletes its servers and all data written since the snapshot.")
+	flags.BoolVar(&f.discard, "discard-current-data", false, "Restore even if servers are still running. Deletes its servers and all data written since the snapshot.")
 	flags.BoolVar(&f.ignoreTokenHash, "ignore-token-hash", false, "Restore with the current join token, even if the snapshot's metadata says that it was taken with a different token.")
 	flags.BoolVarP(&f.yes, "yes", "y", false, "Skip the confirmation prompt. The prompt is still shown if you repeat a restore with --discard-current-data within an hour.")
 	flags.BoolVar(&f.all, "all", false, "Restore all unavailable clusters in the namespace.")
@@ -109,6 +108,7 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 			restores = append(restores, newRestoreTracker(s))
 		default:
 			wanted = append(wanted, s)
+			s.warnOfHeldServers(ctx, f, cmd.ErrOrStderr())
 			if s.isRestoring(c.now()) {
 				fmt.Fprintf(cmd.ErrOrStderr(), "%s: a different restore is in progress: %s\n", client.ObjectKeyFromObject(s.cluster),
 					oneLine(conditions.GetMessage(s.controlPlane, controlplanev1.RestoredCondition)))
@@ -237,42 +237,6 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 func hasLostControlPlane(cluster *clusterv1.Cluster) bool {
 	return ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) && !conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneAvailableCondition) &&
 		conditions.GetReason(cluster, clusterv1.ClusterControlPlaneAvailableCondition) != controlplanev1.ScaledToZeroReason
-}
-
-// confirmRestore lists the clusters and snapshots, warns about the data loss, and prompts for confirmation.
-func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *restoreFlags, scopes []*clusterScope) error {
-	out := cmd.ErrOrStderr()
-	fmt.Fprintf(out, "In the management cluster %s, a restore replaces all servers of these clusters, and discards the data written since their snapshots:\n",
-		scopes[0].client.host)
-	for _, s := range scopes {
-		wanted, err := s.snapshotOf(ctx, f.from)
-		if err != nil {
-			return err
-		}
-		taken := " of unknown age"
-		if !wanted.Created.IsZero() {
-			taken = fmt.Sprintf(" of %s (%s ago)", wanted.Created.UTC().Format(time.RFC3339), duration.HumanDuration(c.now().Sub(wanted.Created.Time)))
-		}
-		if last := s.lastRestore(f); last.Status == metav1.ConditionTrue {
-			taken += fmt.Sprintf("; an identical restore already finished %s ago", duration.HumanDuration(c.now().Sub(last.LastTransitionTime.Time)))
-		}
-		if !f.discard && conditions.IsTrue(s.controlPlane, controlplanev1.AvailableCondition) {
-			taken += "; the control plane was recently available. If it is still reachable, the operator will refuse the restore unless you add --discard-current-data"
-		}
-		fmt.Fprintf(out, "  %s: snapshot %s%s%s\n", client.ObjectKeyFromObject(s.cluster), oneLine(wanted.Name), taken, s.restoreEffectOnTokens(wanted))
-	}
-	return confirm(ctx, cmd)
-}
-
-// restoreEffectOnTokens returns a remark for the confirmation prompt if the restore causes a token rotation, and otherwise "".
-func (s *clusterScope) restoreEffectOnTokens(wanted snapshot.Snapshot) string {
-	switch recorded := s.controlPlane.Annotations[controlplanev1.TokenRotationAnnotation] != ""; {
-	case isRunning(s.rotationPhase()):
-		return "; the restore ends the running token rotation, which starts again if it is still requested"
-	case recorded && !wanted.Created.IsZero() && wanted.Created.Before(&s.controlPlane.Status.Token.CreatedAt):
-		return "; the snapshot is older than the current tokens, so its server token is valid again until the operator has rotated the tokens after the restore"
-	}
-	return ""
 }
 
 // lastRestore returns the Restored condition if spec.restore already matches the command-line flags, which means that the same

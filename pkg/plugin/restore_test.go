@@ -36,6 +36,19 @@ func TestRestore_PromptsForConfirmation(t *testing.T) {
 	assert.Empty(t, f.controlPlane.Spec.Restore)
 }
 
+func TestRestore_SaysWhatHeldServersWouldLose(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	held := f.server(t, "held", nil)
+	held.Finalizers, held.Annotations[controlplanev1.PreTerminateHookAnnotation] = []string{"example.com/hold"}, ""
+	require.NoError(t, env.Client.Update(t.Context(), held))
+	assert.NotContains(t, f.run(t, "restore", "c", "--from", "s").err, "Warning")
+
+	require.NoError(t, env.Client.Delete(t.Context(), held))
+	assert.Contains(t, f.run(t, "restore", "c", "--from", "s").err, "all data written since the snapshot: held. The operator first tries to recover")
+	assert.Contains(t, f.run(t, "restore", "c", "--from", "s", "--discard-current-data").err, "they are deleted and that data is lost")
+}
+
 func TestRestore_FollowsTheRestoreToItsEnd(t *testing.T) {
 	t.Parallel()
 	for reason, code := range map[string]int{controlplanev1.RestoredReason: 0, controlplanev1.RestoreRefusedReason: 1} {

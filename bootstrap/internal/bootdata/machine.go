@@ -69,6 +69,7 @@ type Machine struct {
 	Endpoint k3s.Endpoint
 
 	// Peers lists the addresses of the other servers. A joining server tries them if the control plane endpoint is unreachable.
+	// A restored server does not start while one of them responds.
 	Peers []netip.Addr
 
 	// Config holds the settings for the K3s config.yaml file.

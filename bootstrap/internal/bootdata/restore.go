@@ -17,6 +17,9 @@ var restoreScript = compact(restoreSource)
 func (m Machine) restoreFiles() []File {
 	const at = Dir + "/restore.sh"
 	arguments := []string{at, m.Config.DataDir(), quoted(m.Snapshot), m.Endpoint.URL()}
+	for _, peer := range m.Peers {
+		arguments = append(arguments, quoted(m.peerURL(peer)))
+	}
 	// systemd runs this command before every start of K3s, but the snapshot must be restored only once. The command therefore
 	// does nothing if restore.sh is missing. That script is deleted with the other files in [Dir] as soon as K3s is running.
 	run := "test ! -e " + at + " || exec sh " + strings.Join(arguments, " ")

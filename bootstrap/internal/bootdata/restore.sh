@@ -1,8 +1,9 @@
-# Restores the snapshot before K3s starts for the first time: restore.sh DATA-DIR SNAPSHOT SERVER-URL
+# Restores the snapshot before K3s starts for the first time: restore.sh DATA-DIR SNAPSHOT SERVER-URL [HELD-SERVER-URL]...
 # systemd runs this script before each start, so K3s never starts with an empty or partly restored datastore, even after
 # a reboot or a failure. K3s would otherwise initialize a new cluster.
 set -e
 data=$1 snapshot=$2 server=$3
+shift 3
 [ ! -e "$data/restored" ] || exit 0
 
 # Only INSTALL_K3S_BIN_DIR is read from the environment file. The K3s unit has the proxy settings, which may include a password.
@@ -17,15 +18,16 @@ say() {
 
 ping_server() {
 	if command -v curl >/dev/null; then
-		curl -sfk --connect-timeout 5 --max-time 10 "$server/ping"
+		curl -sfk --connect-timeout 5 --max-time 10 "$1/ping"
 	else
-		$(! command -v timeout >/dev/null || echo timeout 10) wget -q -t 1 -O - --no-check-certificate "$server/ping"
+		$(! command -v timeout >/dev/null || echo timeout 10) wget -q -t 1 -O - --no-check-certificate "$1/ping"
 	fi 2>/dev/null
 }
 
 # Two clusters with the same keys must never share an endpoint. The check is repeated, because a load balancer may route to this
 # machine or to a dead server. Once a server has responded, the endpoint must stay silent for a minute: systemd keeps restarting this
 # script, so a short check would eventually pass by chance. After a reboot the period is ten minutes, since other servers may be booting.
+# The servers of deleted Machines are checked directly, because the endpoint no longer forwards to them.
 boot=/proc/sys/kernel/random/boot_id
 answered=${0%/*}/answered
 other_answers() {
@@ -35,10 +37,12 @@ other_answers() {
 		[ "$(cat "$answered")" = "$(cat $boot)" ] || pause=20
 	fi
 	while [ $tries -gt 0 ]; do
-		if ping_server | grep -q pong; then
-			cat $boot >"$answered"
-			return 0
-		fi
+		for url in "$server" "$@"; do
+			if ping_server "$url" | grep -q pong; then
+				cat $boot >"$answered"
+				return 0
+			fi
+		done
 		tries=$((tries - 1))
 		sleep $pause
 	done
@@ -68,8 +72,8 @@ unpack() {
 	restore "$1" --etcd-s3=false
 }
 
-if other_answers; then
-	say "a server answers at $server: this one waits until no other does" >&2
+if other_answers "$@"; then
+	say "a server answers at $url: this one waits until no other does" >&2
 	exit 1
 fi
 rm -rf "$data/server/db/etcd" "$data"/server/db/etcd-old-* "$data/server/db/reset-flag"

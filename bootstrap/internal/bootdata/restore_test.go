@@ -1,6 +1,7 @@
 package bootdata
 
 import (
+	"net/netip"
 	"slices"
 	"strings"
 	"testing"
@@ -117,6 +118,19 @@ func TestRestore_WaitsWhileAnotherServerAnswers(t *testing.T) {
 	}
 }
 
+func TestRestore_WaitsWhileAHeldServerResponds(t *testing.T) {
+	t.Parallel()
+	c, m := computer.New(t), testMachine(RestoredServer)
+	m.Snapshot, m.Peers = "s", []netip.Addr{netip.MustParseAddr("192.0.2.1"), netip.MustParseAddr("2001:db8::2")}
+	write(t, c, m)
+	c.Command("k3s", resets)
+	c.Command("curl", `case $* in *'https://[2001:db8::2]:6443/ping') echo pong;; esac`)
+	out, err := restore(c, m)
+	require.Error(t, err)
+	require.Contains(t, out, "a server answers at https://[2001:db8::2]:6443")
+	require.False(t, c.Exists("/root/calls"), "K3s was not started")
+}
+
 // K3s' unit has the proxy as a command of the user's exported it; the spec names it without the password.
 func TestRestore_KeepsTheProxyOfTheUnit(t *testing.T) {
 	t.Parallel()
@@ -168,6 +182,9 @@ func write(t *testing.T, c *computer.Computer, m Machine) {
 func restore(c *computer.Computer, m Machine, variables ...string) (string, error) {
 	at := "/etc/cluster-api/k3s/restore.sh"
 	command := "test ! -e " + at + " || exec sh " + at + " " + dataDir + " " + quoted(m.Snapshot) + " " + m.Endpoint.URL()
+	for _, peer := range m.Peers {
+		command += " " + quoted(m.peerURL(peer))
+	}
 	return c.Run(slices.Concat([]string{"env"}, variables, []string{"sh", "-c", command})...)
 }
 

@@ -30,7 +30,7 @@ type Node struct {
 	// Network holds the network settings that a server inherits from the Cluster's spec.clusterNetwork.
 	Network clusternetwork.Network
 
-	// Peers lists the addresses of the other servers. It is used only for a server that joins an existing cluster.
+	// Peers lists the addresses of the other servers. It is used only for a server that joins or restores a cluster.
 	Peers []netip.Addr
 
 	// WorkerTaints lists the taints that a worker registers with, in addition to those in the spec.

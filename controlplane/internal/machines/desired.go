@@ -41,6 +41,9 @@ type Creation struct {
 	// Snapshot is the name or path of the etcd snapshot that the new server will restore. It is empty for all other servers.
 	Snapshot string
 
+	// Discards is true if the snapshot may be restored although held servers still run.
+	Discards bool
+
 	// First is true if the server will initialize the cluster. Its KThreesConfig is then created without a bootstrap role. The
 	// controller assigns the init role later, after it has recorded which Machine initializes the cluster.
 	First bool
@@ -183,6 +186,9 @@ func (d *Desired) Config(c *Creation, name string, network clusternetwork.Networ
 	case c.Snapshot != "":
 		annotations = map[string]string{
 			bootstrapv1.BootstrapRoleAnnotation: bootstrapv1.RoleRestore, bootstrapv1.RestoreSnapshotAnnotation: c.Snapshot,
+		}
+		if c.Discards {
+			annotations[bootstrapv1.RestoreDiscardsAnnotation] = "true"
 		}
 	case !c.First:
 		annotations = map[string]string{bootstrapv1.BootstrapRoleAnnotation: bootstrapv1.RoleJoin}
