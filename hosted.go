@@ -2,15 +2,9 @@ package main
 
 import (
 	"context"
-	"fmt"
-	"slices"
-	"strings"
 	"time"
 
-	"github.com/spf13/pflag"
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/cluster-api/feature"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -25,50 +19,6 @@ import (
 
 // hostedRoleRetry is the interval at which the manager checks whether it has been granted the role for hosted control planes.
 const hostedRoleRetry = 10 * time.Second
-
-func addHostedFlags(fs *pflag.FlagSet, o *controlplanecontrollers.HostedPodOptions) {
-	fs.StringVar(&o.ImageRepository, "hosted-image-repository", controlplanecontrollers.DefaultHostedImageRepository,
-		"The image of hosted servers, without a tag.")
-	fs.StringVar(&o.ImagePullSecret, "hosted-image-pull-secret", "", "The name of a pull Secret for that image, in the namespace of each hosted control plane.")
-	fs.StringVar(&o.PriorityClassName, "hosted-priority-class", "", "The PriorityClass of hosted servers.")
-	fs.Var((*tolerations)(&o.Tolerations), "hosted-tolerations",
-		"The taints that hosted servers tolerate, separated by commas, each as key=value:effect, or as key:effect for any value.")
-	fs.StringSliceVar(&o.ServiceAnnotations, "hosted-service-annotations", nil,
-		"The annotation keys that a hosted control plane may set on its Services. A key that ends in * allows all keys with that prefix.")
-}
-
-// tolerations is a flag that lists taints.
-type tolerations []corev1.Toleration
-
-// Type implements [pflag.Value].
-func (*tolerations) Type() string { return "strings" }
-
-// String implements [pflag.Value].
-func (t *tolerations) String() string {
-	taints := make([]string, len(*t))
-	for i, toleration := range *t {
-		taints[i] = (&corev1.Taint{Key: toleration.Key, Value: toleration.Value, Effect: toleration.Effect}).ToString()
-	}
-	return strings.Join(taints, ",")
-}
-
-// Set implements [pflag.Value].
-func (t *tolerations) Set(list string) error {
-	effects := []corev1.TaintEffect{corev1.TaintEffectNoSchedule, corev1.TaintEffectPreferNoSchedule, corev1.TaintEffectNoExecute}
-	for _, taint := range strings.FieldsFunc(list, func(r rune) bool { return r == ',' }) {
-		pair, effect, _ := strings.Cut(taint, ":")
-		key, value, hasValue := strings.Cut(pair, "=")
-		toleration := corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists, Value: value, Effect: corev1.TaintEffect(effect)}
-		if len(validation.IsQualifiedName(key))+len(validation.IsValidLabelValue(value)) > 0 || !slices.Contains(effects, toleration.Effect) {
-			return fmt.Errorf("%q is not a taint: write key=value:effect or key:effect, with one of the effects %v", taint, effects)
-		}
-		if hasValue {
-			toleration.Operator = corev1.TolerationOpEqual
-		}
-		*t = append(*t, toleration)
-	}
-	return nil
-}
 
 // addHostedController adds the controller for hosted control planes if its feature gate is enabled. The controller starts only
 // when the manager has its permissions, because a cache that cannot sync would stop all other controllers too.

@@ -2,9 +2,12 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"testing"
 	"time"
+
+	utilnet "k8s.io/apimachinery/pkg/util/net"
 
 	"github.com/go-logr/logr/funcr"
 	"github.com/stretchr/testify/assert"
@@ -28,6 +31,30 @@ func TestHostedTolerations_AreParsedAsTaints(t *testing.T) {
 	assert.Equal(t, list, parsed.String())
 	for _, invalid := range []string{"dedicated", "a=b", ":NoSchedule", "a:Never", "a=b c:NoSchedule"} {
 		assert.ErrorContains(t, parsed.Set(invalid), "key=value:effect", invalid)
+	}
+}
+
+func TestHostedRestrictions_AreParsedOrRefusedWithAnExample(t *testing.T) {
+	o, err := parseFlags([]string{
+		"--hosted-load-balancer-ports=7443,8000-8099", "--hosted-load-balancer-class=example.com/a", "--hosted-node-selector=a=b,c=d",
+		"--hosted-dns-peers=fd00::53/128,kube-system:k8s-app=kube-dns",
+	})
+	require.NoError(t, err)
+	assert.Equal(t, []utilnet.PortRange{{Base: 7443, Size: 1}, {Base: 8000, Size: 100}}, o.hosted.LoadBalancerPorts)
+	assert.Equal(t, "example.com/a", o.hosted.LoadBalancerClass)
+	assert.Equal(t, map[string]string{"a": "b", "c": "d"}, o.hosted.NodeSelector)
+	peers, err := json.Marshal(o.hosted.DNSPeers)
+	require.NoError(t, err)
+	assert.JSONEq(t, `[{"ipBlock":{"cidr":"fd00::53/128"}}, {"podSelector":{"matchLabels":{"k8s-app":"kube-dns"}},
+		"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}}}]`, string(peers))
+
+	for _, invalid := range []string{"0", "65536", "9-8", "https", " "} {
+		_, err := parsePorts(invalid)
+		assert.ErrorContains(t, err, "such as 8000-8099", invalid)
+	}
+	for _, invalid := range []string{"10.0.0.2", "kube-system", "kube-system:", "k8s-app=kube-dns", "kube-system:k8s-app"} {
+		_, err := parsePeer(invalid)
+		assert.ErrorContains(t, err, "such as 10.0.0.2/32", invalid)
 	}
 }
 

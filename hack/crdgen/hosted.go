@@ -122,8 +122,9 @@ func keepHostedFields(schema *apiextensionsv1.JSONSchemaProps) {
 		addressAdvice         = " is immutable, because workers are configured with the endpoint. Restore the previous value, or create a new cluster"
 		defaultSize           = "'" + controlplanev1.DefaultHostedStorageSize + "'"
 	)
-	// The endpoint may be removed, so that kubectl replace accepts the original manifest. The operator then sets it again.
-	add(endpoint, notInitialized+" || !has(self"+endpoint+") || !has(oldSelf"+endpoint+") || self"+endpoint+" == oldSelf"+endpoint,
+	// The endpoint or its host may be removed, so that kubectl replace accepts the original manifest. The operator then sets it again.
+	add(endpoint, notInitialized+" || !has(self"+endpoint+") || !has(oldSelf"+endpoint+") || self"+endpoint+" == oldSelf"+endpoint+
+		" || "+same(endpoint+".port", "0")+" && !(has(self"+endpoint+".host) && has(oldSelf"+endpoint+".host))",
 		"controlPlaneEndpoint"+addressAdvice)
 	add(serviceType, notInitialized+" || "+same(serviceType, "'LoadBalancer'"), "service.type"+addressAdvice)
 	add(nodePort, notInitialized+" || "+same(nodePort, "0"), "service.nodePort"+addressAdvice)

@@ -7,6 +7,10 @@ import (
 	"slices"
 	"testing"
 
+	networkingv1 "k8s.io/api/networking/v1"
+	utilnet "k8s.io/apimachinery/pkg/util/net"
+	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
@@ -82,6 +86,11 @@ func TestHosted_WritesNothingAtRestWithAllOptions(t *testing.T) {
 	h.podOptions = controlplanecontrollers.HostedPodOptions{
 		ImageRepository: "mirror.invalid/k3s", ImagePullSecret: "mirror", PriorityClassName: priority.Name,
 		ServiceAnnotations: []string{"balancer.test/*", "dns.test/name"},
+		LoadBalancerPorts:  []utilnet.PortRange{{Base: int(h.node.endpoint.port), Size: 1}}, LoadBalancerClass: "balancer.test/class",
+		NodeSelector: map[string]string{"isolated": "true"},
+		DNSPeers: []*networkingv1ac.NetworkPolicyPeerApplyConfiguration{
+			networkingv1ac.NetworkPolicyPeer().WithIPBlock(networkingv1ac.IPBlock().WithCIDR("192.0.2.53/32")),
+		},
 		Tolerations: []corev1.Toleration{
 			{Key: "dedicated", Operator: corev1.TolerationOpEqual, Value: "control-planes", Effect: corev1.TaintEffectNoSchedule},
 			{Key: "spot", Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoExecute},
@@ -96,6 +105,9 @@ func TestHosted_WritesNothingAtRestWithAllOptions(t *testing.T) {
 	assert.Equal(t, "inline", string(server.files["/config/files/audit.yaml"]))
 	assert.Equal(t, "referenced", string(server.files["/config/files/config.yaml"]))
 	assert.Equal(t, "mirror.invalid/k3s:v1.36.3-k3s1", server.pod.Spec.Containers[0].Image)
+	assert.Equal(t, map[string]string{"pool": "control-planes", "isolated": "true"}, server.pod.Spec.NodeSelector)
+	assert.Equal(t, new("balancer.test/class"), h.service().Spec.LoadBalancerClass)
+	assert.Equal(t, "192.0.2.53/32", list(h.fixture, &networkingv1.NetworkPolicyList{}).Items[0].Spec.Egress[0].To[0].IPBlock.CIDR)
 
 	unconfined := &corev1.Pod{ObjectMeta: h.metaOf("unconfined"), Spec: *server.pod.Spec.DeepCopy()}
 	unconfined.Spec.SecurityContext = nil
@@ -236,28 +248,6 @@ func TestHosted_WorkersJoinAndAreDeletedFirst(t *testing.T) {
 	h.awaitRemaining(h.step)
 }
 
-func TestHosted_DeletingOnlyTheControlPlaneKeepsTheData(t *testing.T) {
-	t.Parallel()
-	h := runningHostedCluster(t)
-	cp, secrets := h.controlPlane(), list(h.fixture, &corev1.SecretList{}).Items
-	h.delete(cp)
-	h.awaitRemaining(h.step, "PersistentVolumeClaim "+hostedClaim, builder.GenericInfrastructureClusterKind+" "+h.name, "Cluster "+h.name)
-
-	h.env.Create(t, &controlplanev1.KThreesHostedControlPlane{ObjectMeta: h.metaOf(hostedName), Spec: cp.Spec})
-	h.awaitReason(controlplanev1.CertificatesAvailableCondition, controlplanev1.CertificatesLostReason)
-	require.Empty(t, h.readSecrets(), "no key is generated")
-	if thoroughness(t) == 1 {
-		return
-	}
-
-	for _, secret := range secrets {
-		if h.isKept(secret.Name) {
-			h.env.Create(t, &corev1.Secret{ObjectMeta: h.metaOf(secret.Name), Type: secret.Type, Data: secret.Data})
-		}
-	}
-	h.settle("the servers with the restored Secrets")
-}
-
 func TestHosted_BlocksAMoveUntilItIsAllowed(t *testing.T) {
 	t.Parallel()
 	h := runningHostedCluster(t)
@@ -284,7 +274,7 @@ func TestHosted_BlocksAMoveUntilItIsAllowed(t *testing.T) {
 		require.NoError(t, client.IgnoreNotFound(h.env.Client.Delete(background, object)))
 		require.NoError(t, client.IgnoreNotFound(h.env.Client.Patch(background, object, client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"finalizers":null}}`)))))
 	}
-	h.awaitRemaining(h.step, "PersistentVolumeClaim "+hostedClaim)
+	h.awaitRemaining(h.step, "PersistentVolumeClaim "+hostedClaim, "NetworkPolicy "+hostedName)
 
 	h.awaitNextSecond()
 	for _, object := range moved {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/capk3s/capk3s/internal/hostedserver"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -112,7 +114,8 @@ func (h *hostedCluster) requireRestored() {
 	require.Equal(h, h.workers.uid, h.record().ClusterUID)
 	cp := h.controlPlane()
 	for _, object := range onlyKinds(h.backup(), "Secret", "StatefulSet", "Service", "NetworkPolicy", "PodDisruptionBudget") {
-		require.Truef(h, metav1.IsControlledBy(object, cp), "the control plane controls %s %s", object.GetKind(), object.GetName())
+		outlivesIt := object.GetKind() == "NetworkPolicy" || slices.Contains(hostedserver.SecretNames(h.name), object.GetName())
+		require.Equalf(h, !outlivesIt, metav1.IsControlledBy(object, cp), "the control plane controls %s %s", object.GetKind(), object.GetName())
 	}
 	h.requireAtRest()
 }

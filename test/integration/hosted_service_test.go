@@ -53,13 +53,16 @@ func TestHosted_DefaultsTheEndpointToTheServiceAddress(t *testing.T) {
 		want clusterv1.APIEndpoint
 	}{
 		"load balancer": {func(*hostedManifest) {}, ipIngress, clusterv1.APIEndpoint{Host: "198.51.100.1", Port: 6443}},
-		"host name":     {func(*hostedManifest) {}, hostnameIngress, clusterv1.APIEndpoint{Host: "balancer-1.invalid", Port: 6443}},
-		"NodePort":      {withNodePort(30001), nil, clusterv1.APIEndpoint{Host: "203.0.113.1", Port: 30001}},
-		"ClusterIP":     {withClusterIP, nil, clusterv1.APIEndpoint{Port: 6443}},
+		"only a port": {
+			func(m *hostedManifest) { m.Spec.ControlPlaneEndpoint.Port = 7443 }, ipIngress, clusterv1.APIEndpoint{Host: "198.51.100.1", Port: 7443},
+		},
+		"host name": {func(*hostedManifest) {}, hostnameIngress, clusterv1.APIEndpoint{Host: "balancer-1.invalid", Port: 6443}},
+		"NodePort":  {withNodePort(30001), nil, clusterv1.APIEndpoint{Host: "203.0.113.1", Port: 30001}},
+		"ClusterIP": {withClusterIP, nil, clusterv1.APIEndpoint{Port: 6443}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			h := newHostedCluster(t, tc.change, managedBy("nobody"), func(m *hostedManifest) { m.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{} })
+			h := newHostedCluster(t, managedBy("nobody"), func(m *hostedManifest) { m.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{} }, tc.change)
 			h.node.cordoned, h.node.ingress = true, tc.ingress
 			h.await("the kubeconfig", h.step, func() error {
 				if h.allSecrets()[h.name+"-kubeconfig"] == nil {

@@ -2,7 +2,10 @@ package integration
 
 import (
 	"encoding/json"
+	"slices"
 	"testing"
+
+	"github.com/capk3s/capk3s/internal/hostedserver"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -43,6 +46,10 @@ func requireHostedContinues(t *testing.T, release releases.Release) {
 	h.requireAtRest()
 	assert.Equal(t, keys, s.readSecrets())
 	assert.Subset(t, h.objectUIDs(), uids, "no object was created again")
+	for _, object := range append(onlyKinds(h.backup(), "NetworkPolicy"), onlyKinds(h.backup(), "Secret")...) {
+		outlives := object.GetKind() == "NetworkPolicy" || slices.Contains(hostedserver.SecretNames(h.name), object.GetName())
+		assert.Equal(t, outlives, len(object.GetOwnerReferences()) == 0, describe(object))
+	}
 	assert.Same(t, volume, h.store())
 	assert.Equal(t, data.uid, volume.read().uid)
 	assert.Equal(t, c.recordOf(c.only(controlplanev1.KThreesHostedControlPlaneKind)), c.recordOf(h.controlPlane()))

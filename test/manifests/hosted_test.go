@@ -41,8 +41,12 @@ var hostedSettingsCases = []hostedCase{
 	{"no settings", ``, refusal{}},
 
 	{"endpoint", `controlPlaneEndpoint: {host: a.example.com, port: 443}`, refusal{}},
-	{"endpoint without a port", `controlPlaneEndpoint: {host: a.example.com}`, refusal{"controlPlaneEndpoint", "set both, or remove the field"}},
-	{"endpoint without a host", `controlPlaneEndpoint: {port: 443}`, refusal{"controlPlaneEndpoint", "set both, or remove the field"}},
+	{"endpoint without a port", `controlPlaneEndpoint: {host: a.example.com}`, refusal{"controlPlaneEndpoint", "needs a port"}},
+	{"endpoint without a host", `controlPlaneEndpoint: {port: 443}`, refusal{}},
+	{
+		"endpoint without a host beside a node port", `controlPlaneEndpoint: {port: 443}, service: {type: NodePort, nodePort: 30443, advertiseAddresses: [192.0.2.1]}`,
+		refusal{"controlPlaneEndpoint", "set a host, or remove controlPlaneEndpoint"},
+	},
 
 	{"storage", `storage: {size: 20Gi, storageClassName: fast}`, refusal{}},
 	{"size without a unit", `storage: {size: "5"}`, refusal{"storage.size", "for example 5Gi"}},

@@ -21,6 +21,9 @@ var hostedUpdateCases = []struct {
 }{
 	{"endpoint set by the operator", ``, withEndpoint, refusal{}},
 	{"kubectl replace without the endpoint", withEndpoint, ``, refusal{}},
+	{"host set by the operator", `controlPlaneEndpoint: {port: 6443}`, withEndpoint, refusal{}},
+	{"kubectl replace with only the port", withEndpoint, `controlPlaneEndpoint: {port: 6443}`, refusal{}},
+	{"different port without a host", withEndpoint, `controlPlaneEndpoint: {port: 443}`, refusal{"spec.controlPlaneEndpoint", "controlPlaneEndpoint is immutable"}},
 	{
 		"different host", withEndpoint, `controlPlaneEndpoint: {host: b.example.com, port: 6443}`,
 		refusal{"spec.controlPlaneEndpoint", "controlPlaneEndpoint is immutable"},

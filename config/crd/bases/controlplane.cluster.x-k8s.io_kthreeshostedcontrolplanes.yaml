@@ -97,7 +97,8 @@ spec:
               controlPlaneEndpoint:
                 description: |-
                   controlPlaneEndpoint is the address at which workers and the management cluster reach the servers. Its port is also the
-                  Services' port. If it is unset, the operator sets it to the Service's address. Prefer a DNS name, because a restored or moved
+                  Services' port. The operator sets an unset host to the Service's address, and an unset port to 6443.
+                  Prefer a DNS name, because a restored or moved
                   Service may get a different address. It is immutable once the control plane is initialized.
                 minProperties: 1
                 properties:
@@ -114,9 +115,9 @@ spec:
                     type: integer
                 type: object
                 x-kubernetes-validations:
-                - message: controlPlaneEndpoint needs a host and a port; set both,
-                    or remove the field to use the Service's address
-                  rule: has(self.host) && has(self.port)
+                - message: controlPlaneEndpoint needs a port; set it, or remove the
+                    field to use the Service's address and port 6443
+                  rule: has(self.port)
               files:
                 description: files lists files that the servers can read in /config/files,
                   such as an audit policy.
@@ -1550,6 +1551,12 @@ spec:
               message: storage holds a SQLite database, which is not used with serverConfig.datastore;
                 remove one of the two
               rule: '!has(self.storage) || !self.?serverConfig.?datastore.hasValue()'
+            - fieldPath: .controlPlaneEndpoint
+              message: without a host, the endpoint is a Node's address and service.nodePort;
+                set a host, or remove controlPlaneEndpoint
+              rule: '!has(self.controlPlaneEndpoint) || has(self.controlPlaneEndpoint.host)
+                || !self.?service.?nodePort.hasValue() || self.controlPlaneEndpoint.?port
+                == self.?service.?nodePort'
           status:
             description: status is the observed state of the control plane.
             minProperties: 1
@@ -1759,7 +1766,11 @@ spec:
             with the endpoint. Restore the previous value, or create a new cluster
           rule: '!(has(self.status) && has(self.status.initialization) && has(self.status.initialization.controlPlaneInitialized))
             || !has(self.spec.controlPlaneEndpoint) || !has(oldSelf.spec.controlPlaneEndpoint)
-            || self.spec.controlPlaneEndpoint == oldSelf.spec.controlPlaneEndpoint'
+            || self.spec.controlPlaneEndpoint == oldSelf.spec.controlPlaneEndpoint
+            || ((has(self.spec) && has(self.spec.controlPlaneEndpoint) && has(self.spec.controlPlaneEndpoint.port))
+            ? self.spec.controlPlaneEndpoint.port : 0) == ((has(oldSelf.spec) && has(oldSelf.spec.controlPlaneEndpoint)
+            && has(oldSelf.spec.controlPlaneEndpoint.port)) ? oldSelf.spec.controlPlaneEndpoint.port
+            : 0) && !(has(self.spec.controlPlaneEndpoint.host) && has(oldSelf.spec.controlPlaneEndpoint.host))'
         - fieldPath: .spec.service.type
           message: service.type is immutable, because workers are configured with
             the endpoint. Restore the previous value, or create a new cluster

@@ -90,7 +90,8 @@ spec:
                       controlPlaneEndpoint:
                         description: |-
                           controlPlaneEndpoint is the address at which workers and the management cluster reach the servers. Its port is also the
-                          Services' port. If it is unset, the operator sets it to the Service's address. Prefer a DNS name, because a restored or moved
+                          Services' port. The operator sets an unset host to the Service's address, and an unset port to 6443.
+                          Prefer a DNS name, because a restored or moved
                           Service may get a different address. It is immutable once the control plane is initialized.
                         minProperties: 1
                         properties:
@@ -109,9 +110,9 @@ spec:
                             type: integer
                         type: object
                         x-kubernetes-validations:
-                        - message: controlPlaneEndpoint needs a host and a port; set
-                            both, or remove the field to use the Service's address
-                          rule: has(self.host) && has(self.port)
+                        - message: controlPlaneEndpoint needs a port; set it, or remove
+                            the field to use the Service's address and port 6443
+                          rule: has(self.port)
                       files:
                         description: files lists files that the servers can read in
                           /config/files, such as an audit policy.
@@ -1565,6 +1566,12 @@ spec:
                       message: storage holds a SQLite database, which is not used
                         with serverConfig.datastore; remove one of the two
                       rule: '!has(self.storage) || !self.?serverConfig.?datastore.hasValue()'
+                    - fieldPath: .controlPlaneEndpoint
+                      message: without a host, the endpoint is a Node's address and
+                        service.nodePort; set a host, or remove controlPlaneEndpoint
+                      rule: '!has(self.controlPlaneEndpoint) || has(self.controlPlaneEndpoint.host)
+                        || !self.?service.?nodePort.hasValue() || self.controlPlaneEndpoint.?port
+                        == self.?service.?nodePort'
                 type: object
             required:
             - template

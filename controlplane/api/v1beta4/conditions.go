@@ -83,6 +83,9 @@ const (
 	// ForeignObjectReason means that an object with a name that the control plane needs exists without the control plane's labels.
 	ForeignObjectReason = "ForeignObject"
 
+	// PortInUseReason means that a new Service would take a port that the management cluster's Nodes already use.
+	PortInUseReason = "PortInUse"
+
 	// ClaimDeletingReason means that the claim with the cluster's data will be deleted as soon as its Pod stops.
 	ClaimDeletingReason = "ClaimDeleting"
 

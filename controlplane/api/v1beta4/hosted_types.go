@@ -11,12 +11,14 @@ import (
 // HostedSettings holds the fields that a KThreesHostedControlPlane shares with its template. No field names an image, a volume or
 // a service account, because a spec's author can run code in the servers' Pods.
 // +kubebuilder:validation:XValidation:rule="!has(self.storage) || !self.?serverConfig.?datastore.hasValue()",message="storage holds a SQLite database, which is not used with serverConfig.datastore; remove one of the two",fieldPath=".storage"
+// +kubebuilder:validation:XValidation:rule="!has(self.controlPlaneEndpoint) || has(self.controlPlaneEndpoint.host) || !self.?service.?nodePort.hasValue() || self.controlPlaneEndpoint.?port == self.?service.?nodePort",message="without a host, the endpoint is a Node's address and service.nodePort; set a host, or remove controlPlaneEndpoint",fieldPath=".controlPlaneEndpoint"
 type HostedSettings struct {
 	// controlPlaneEndpoint is the address at which workers and the management cluster reach the servers. Its port is also the
-	// Services' port. If it is unset, the operator sets it to the Service's address. Prefer a DNS name, because a restored or moved
+	// Services' port. The operator sets an unset host to the Service's address, and an unset port to 6443.
+	// Prefer a DNS name, because a restored or moved
 	// Service may get a different address. It is immutable once the control plane is initialized.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="has(self.host) && has(self.port)",message="controlPlaneEndpoint needs a host and a port; set both, or remove the field to use the Service's address"
+	// +kubebuilder:validation:XValidation:rule="has(self.port)",message="controlPlaneEndpoint needs a port; set it, or remove the field to use the Service's address and port 6443"
 	ControlPlaneEndpoint clusterv1.APIEndpoint `json:"controlPlaneEndpoint,omitempty,omitzero"`
 
 	// storage configures the PersistentVolumeClaim for the SQLite database. It cannot be set with serverConfig.datastore.

@@ -33,10 +33,14 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	}
 	var errs []error
 	if p.seed != nil {
-		errs = append(errs, writeOwnSecret(ctx, r.keeper(s), hostedserver.SeedSecretName(s.cluster.Name), p.seed))
+		errs = append(errs, writeCopy(ctx, r.keeper(s), hostedserver.SeedSecretName(s.cluster.Name), p.seed))
+	}
+	if s.foreign == nil {
+		// An invalid spec must not keep a new restriction from the Pods that already run.
+		errs = append(errs, apply(ctx, r.Client, s.policy, s.desiredPolicy(&r.PodOptions), networkingv1ac.ExtractNetworkPolicy))
 	}
 	if s.foreign == nil && len(s.config.problems) == 0 {
-		errs = append(errs, r.applyNetwork(ctx, s))
+		errs = append(errs, r.applyServices(ctx, s))
 	}
 	if err := errors.Join(errs...); err != nil || p.servers == nil {
 		return errors.Join(err, r.scaleDown(ctx, s))
@@ -87,10 +91,19 @@ func saveRecord(ctx context.Context, s *scope, p *plan) (err error) {
 	return nil
 }
 
-func (r *Reconciler) applyNetwork(ctx context.Context, s *scope) error {
-	errs := []error{apply(ctx, r.Client, s.policy, s.desiredPolicy(), networkingv1ac.ExtractNetworkPolicy)}
+func (r *Reconciler) applyServices(ctx context.Context, s *scope) error {
+	if slices.ContainsFunc(s.serviceNames(), func(name string) bool { return s.opensPort(name, &r.PodOptions) }) {
+		r.newPorts.Lock()
+		defer r.newPorts.Unlock()
+	}
+	var errs []error
 	for _, name := range s.serviceNames() {
-		errs = append(errs, r.applyService(ctx, s.services[name], s.desiredService(name)))
+		if s.opensPort(name, &r.PodOptions) {
+			if err := r.checkCollision(ctx, s); err != nil {
+				return err
+			}
+		}
+		errs = append(errs, r.applyService(ctx, s.services[name], s.desiredService(name, &r.PodOptions)))
 	}
 	for _, service := range s.unusedServices() {
 		errs = append(errs, r.delete(ctx, service))
@@ -103,7 +116,13 @@ func (r *Reconciler) applyServers(ctx context.Context, s *scope, want *servers) 
 	if err != nil {
 		return err
 	}
-	if err := writeOwnSecret(ctx, r.keeper(s), hostedserver.ConfigSecretName(s.cluster.Name), data); err != nil {
+	if want.restrictedNodes {
+		data[restrictedNodesKey] = []byte{}
+	}
+	if s.serviceType() != corev1.ServiceTypeLoadBalancer {
+		data[noLoadBalancerKey] = []byte{}
+	}
+	if err := writeCopy(ctx, r.keeper(s), hostedserver.ConfigSecretName(s.cluster.Name), data); err != nil {
 		return err
 	}
 	// A missing claim is not created again after the seeding, so that the loss of the data is noticed.

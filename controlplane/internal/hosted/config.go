@@ -41,6 +41,9 @@ type serverConfig struct {
 	// token is nil if neither the token Secret nor the config Secret has a usable token.
 	token *token.Token
 
+	// restrictedNodes is true if the administrator's node selector applies.
+	restrictedNodes bool
+
 	// problems keep the servers from being changed. warnings do not.
 	problems, warnings []string
 }

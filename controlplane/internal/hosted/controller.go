@@ -3,10 +3,17 @@ package hosted
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"sync"
 	"time"
+
+	"k8s.io/apimachinery/pkg/version"
+	"k8s.io/client-go/discovery"
+
+	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/internal/isolation"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -77,6 +84,12 @@ type Reconciler struct {
 	// Clock is the source of the current time. Nil means the system clock.
 	Clock clock.PassiveClock
 
+	// managementVersion returns the version of the management cluster's API server. If it is nil, that cluster is not K3s.
+	managementVersion func(context.Context) (string, error)
+
+	// newPorts is held from the check of a port until its Service exists, so that two control planes do not take the same one.
+	newPorts sync.Mutex
+
 	// memories maps the namespaced name of each control plane to its *memory.
 	memories sync.Map
 }
@@ -116,6 +129,19 @@ type scope struct {
 // SetupWithManager registers the reconciler with a manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.Client = clusterindex.Client(r.Client, mgr.GetFieldIndexer())
+	api, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+	if err != nil {
+		return fmt.Errorf("creating the discovery client: %w", err)
+	}
+	r.managementVersion = func(ctx context.Context) (string, error) {
+		var info version.Info
+		body, err := api.RESTClient().Get().AbsPath("/version").DoRaw(ctx)
+		if err == nil {
+			err = json.Unmarshal(body, &info)
+		}
+		return info.GitVersion, err
+	}
+	options, reconciler := isolation.Workers(mgr.GetLogger(), options, r)
 	b := ctrl.NewControllerManagedBy(mgr).
 		Named("kthreeshostedcontrolplane").
 		WithOptions(options).
@@ -123,12 +149,12 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(clusterToControlPlane), builder.WithPredicates(machines.IgnoreWorkerUpdates())).
 		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(r.secretToControlPlane))
 	for _, object := range Kinds() {
-		// Map by label, because the claim has no owner, and a restore drops the owners of the other objects.
+		// Map by label, because the claim and the NetworkPolicy have no owner, and a restore drops the owners of the other objects.
 		b = b.Watches(object, handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []ctrl.Request {
 			return requestFor(o.GetNamespace(), o.GetLabels()[controlplanev1.HostedLabel])
 		}))
 	}
-	if err := b.Complete(r); err != nil {
+	if err := b.Complete(reconciler); err != nil {
 		return fmt.Errorf("setting up the KThreesHostedControlPlane controller: %w", err)
 	}
 	return nil
@@ -211,6 +237,9 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 	if err := s.read(ctx, r.Client, r.APIReader); err != nil {
 		return 0, err
 	}
+	if err := r.disown(ctx, s); err != nil {
+		return 0, err
+	}
 	if !s.controlPlane.DeletionTimestamp.IsZero() {
 		return poll, r.reconcileDelete(ctx, s)
 	}
@@ -224,10 +253,15 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 	if endpoint := s.defaultEndpoint(); !s.spec().ControlPlaneEndpoint.IsValid() && endpoint.IsValid() {
 		return 0, r.patch(ctx, s.controlPlane, func(c *controlplanev1.KThreesHostedControlPlane) { c.Spec.ControlPlaneEndpoint = endpoint })
 	}
+	stored, err := readCopy(ctx, r.keeper(s), hostedserver.ConfigSecretName(s.cluster.Name))
+	if err != nil {
+		return 0, err
+	}
 	if err := r.readConfig(ctx, s); err != nil {
 		return 0, err
 	}
-	credentialsErr := r.reconcileCredentials(ctx, s)
+	s.restrict(&r.PodOptions, stored)
+	credentialsErr := r.reconcileCredentials(ctx, s, stored)
 	s.observe(ctx)
 	p := decide(s)
 	actErr := r.act(ctx, s, &p)

@@ -1,25 +1,19 @@
 package hosted
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"maps"
-	"strings"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/hostedserver"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -39,21 +33,21 @@ func (r *Reconciler) owner(s *scope) clustersecret.Owner {
 }
 
 func (r *Reconciler) keeper(s *scope) clustersecret.Keeper {
+	restored := ""
+	if s.record.Time.IsZero() && s.restoredKey != "" {
+		restored = "true"
+	}
 	return clustersecret.Keeper{
 		Client: r.Client, APIReader: r.APIReader, Recorder: r.Recorder, Cluster: s.withEndpoint(), Owner: r.owner(s),
 		Now: s.now, Initialized: s.state().Phase != initialization.NotStarted, Takeovers: &s.memory.takeovers,
+		Annotations: map[string]string{restoredKeyAnnotation: restored},
 	}
 }
 
 // reconcileCredentials reconciles the token, the CAs and the kubeconfig, and stores the result in the scope.
-func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope) error {
-	keeper := r.keeper(s)
-	config, err := readOwnSecret(ctx, keeper, hostedserver.ConfigSecretName(s.cluster.Name))
-	if err != nil {
-		s.credentials = credentials.Result{TokenErr: err, CertificatesErr: err}
-		return err
-	}
-	copied := token.FromCopy(config)
+// stored is the data of the config Secret, or nil.
+func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope, stored map[string][]byte) (err error) {
+	keeper, copied := r.keeper(s), token.FromCopy(stored)
 	s.credentials, err = credentials.Reconcile(ctx, credentials.Input{
 		Keeper: keeper, Memory: &s.memory.credentials, Phase: s.state().Phase, Record: s.record,
 		RotateCAsAfter: s.spec().Rollout.RotateCAsAfter.Time,
@@ -69,7 +63,7 @@ func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope) error {
 		},
 		TokenCopies: func(context.Context) ([]token.Token, error) { return []token.Token{copied}, nil },
 		CACopies: func(ctx context.Context) (map[certs.Purpose]certs.KeyPair, error) {
-			seed, err := readOwnSecret(ctx, keeper, hostedserver.SeedSecretName(s.cluster.Name))
+			seed, err := readCopy(ctx, keeper, hostedserver.SeedSecretName(s.cluster.Name))
 			files := map[string][]byte{}
 			for key, content := range seed {
 				files[seedPath(key)] = content
@@ -113,48 +107,4 @@ func (s *scope) observe(ctx context.Context) {
 		m.unreachableSince = s.now
 	}
 	m.nextProbe = s.now.Add(min(max(s.now.Sub(m.unreachableSince)/2, staleRetry), time.Minute))
-}
-
-// seedData returns the data of the seed Secret. Its keys are the files' paths, with underscores in place of the slashes.
-func seedData(set *certs.Set) map[string][]byte {
-	data := map[string][]byte{}
-	for _, file := range set.SeedFiles() {
-		data[strings.ReplaceAll(file.Path, "/", "_")] = file.Content
-	}
-	return data
-}
-
-func seedPath(key string) string { return strings.ReplaceAll(key, "_", "/") }
-
-// readOwnSecret returns the data of a Secret that the controller wrote for this cluster, or nil if there is no such Secret.
-func readOwnSecret(ctx context.Context, keeper clustersecret.Keeper, name string) (map[string][]byte, error) {
-	secret, err := keeper.Get(ctx, name)
-	if err != nil || !clustersecret.IsMarked(secret) || keeper.Check(secret) != nil {
-		return nil, client.IgnoreNotFound(err)
-	}
-	return secret.Data, nil
-}
-
-// writeOwnSecret creates or updates one of the controller's Secrets. It never changes a Secret that a different client created.
-func writeOwnSecret(ctx context.Context, keeper clustersecret.Keeper, name string, data map[string][]byte) error {
-	secret, err := keeper.Get(ctx, name)
-	if apierrors.IsNotFound(err) {
-		secret, _, err = keeper.Create(ctx, name, data)
-	}
-	if err != nil {
-		return err
-	}
-	if !clustersecret.IsMarked(secret) {
-		return refusal.New(controlplanev1.ForeignSecretReason,
-			"Secret %s was not created by the operator, which needs that name for the servers. Copy the Secret to a different name, then delete the original", name)
-	}
-	// If a different controller keeps claiming the Secret, EnsureMetadata returns both the Secret and an error. The data is still ours.
-	if secret, err = keeper.EnsureMetadata(ctx, secret); secret == nil {
-		return err
-	}
-	if maps.EqualFunc(secret.Data, data, bytes.Equal) {
-		return nil
-	}
-	_, err = keeper.Replace(ctx, secret, data)
-	return err
 }

@@ -16,22 +16,21 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/pkg/refusal"
-	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// reconcileDelete waits for the workers to be deleted, deletes the servers, and removes the finalizer. It deletes the claim only
-// together with the Cluster, and never touches an external datastore.
+// reconcileDelete waits for the workers to be deleted, deletes the servers, and removes the finalizer. It deletes the claim and the
+// copies of the keys only together with the Cluster, and never touches an external datastore.
 func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
 	live, err := r.readLive(ctx, s)
 	if err != nil {
 		return err
 	}
 	referenced := refusal.In(r.owner(s).CheckControlPlaneRef(live.cluster)) == nil
-	deletesClaim := live.claim != nil && referenced && !live.cluster.DeletionTimestamp.IsZero()
-	if !deletesClaim && live.record.Served && !conditions.IsTrue(s.controlPlane, controlplanev1.DeletingCondition) {
-		r.Recorder.Eventf(s.controlPlane, nil, corev1.EventTypeWarning, "DeletingToken", "Delete", "The cluster's data is kept, but cannot be used "+
-			"without Secret %s and the CA Secrets, which are deleted with this control plane. To keep them, back up the Secrets with the label %s=%s now",
-			token.SecretName(s.cluster.Name), clusterv1.ClusterNameLabel, s.cluster.Name)
+	withCluster := referenced && !live.cluster.DeletionTimestamp.IsZero()
+	if withCluster && !live.usesSQLite() && live.record.Served && !conditions.IsTrue(s.controlPlane, controlplanev1.DeletingCondition) {
+		r.Recorder.Eventf(s.controlPlane, nil, corev1.EventTypeWarning, "DeletingToken", "Delete", "The external datastore is kept, but cannot be used "+
+			"without the token and the CAs, which are deleted with the Cluster. To keep them, back up the Secrets with the label %s=%s now",
+			clusterv1.ClusterNameLabel, s.cluster.Name)
 	}
 	if referenced || live.record.Served {
 		workers, err := (&machines.Group{Cluster: s.cluster}).Workers(ctx, r.APIReader)
@@ -44,8 +43,13 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
 		}
 	}
 
-	remaining := live.deletable(deletesClaim)
+	remaining := live.deletable(withCluster && live.claim != nil)
 	if len(remaining) == 0 {
+		if withCluster {
+			if err := r.ownCopies(ctx, s); err != nil {
+				return err
+			}
+		}
 		return r.patch(ctx, s.controlPlane, func(c *controlplanev1.KThreesHostedControlPlane) {
 			controllerutil.RemoveFinalizer(c, controlplanev1.Finalizer)
 		})

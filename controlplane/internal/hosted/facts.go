@@ -43,6 +43,10 @@ type facts struct {
 	// workers holds the cluster's Machines. They are read only until the record shows that the cluster is initialized.
 	workers collections.Machines
 
+	// restoredKey names a Secret with keys that the operator generated for an earlier control plane, or is empty. It is read only
+	// while there is no record.
+	restoredKey string
+
 	statefulSet *appsv1.StatefulSet
 	claim       *corev1.PersistentVolumeClaim
 	policy      *networkingv1.NetworkPolicy
@@ -76,6 +80,11 @@ func (f *facts) read(ctx context.Context, reader, apiReader client.Reader) (err 
 	if f.decodeRecord(); !f.record.Served {
 		if f.workers, err = collections.GetFilteredMachinesForCluster(ctx, reader, f.cluster); err != nil {
 			return fmt.Errorf("listing the Machines of Cluster %s: %w", f.cluster.Name, err)
+		}
+	}
+	if f.record.Time.IsZero() {
+		if f.restoredKey, err = f.findRestoredKey(ctx, reader); err != nil {
+			return err
 		}
 	}
 	if f.pods, err = f.listPods(ctx, reader); err != nil {

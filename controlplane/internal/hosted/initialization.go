@@ -8,6 +8,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/token"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -23,6 +26,23 @@ import (
 )
 
 var errStale = errors.New("the cached control plane is outdated")
+
+// restoredKeyAnnotation marks a Secret that a control plane without a record has adopted. It is set in the same write as the owner
+// reference, which would otherwise hide that the keys are not new. It is removed once there is a record.
+const restoredKeyAnnotation = "controlplane.cluster.x-k8s.io/k3s-restored-key"
+
+// findRestoredKey returns the name of a Secret that the operator wrote for an earlier control plane, or "". The operator creates
+// keys with a controller, and their copies only after the record. A Secret with a different controller is about to be garbage collected.
+func (f *facts) findRestoredKey(ctx context.Context, reader client.Reader) (string, error) {
+	cluster := f.cluster.Name
+	secrets, err := f.managedSecrets(ctx, reader, append(hostedserver.SecretNames(cluster), token.SecretName(cluster), certs.ServerCA.SecretName(cluster))...)
+	for _, secret := range secrets {
+		if metav1.GetControllerOf(secret) == nil || metav1.IsControlledBy(secret, f.controlPlane) && secret.GetAnnotations()[restoredKeyAnnotation] != "" {
+			return secret.GetName(), nil
+		}
+	}
+	return "", err
+}
 
 // loadRecord repairs the initialization record from its backup. Unless the cluster is initialized, it then reads the facts again
 // from the API server, because a stale cache could make an initialized cluster look new.
@@ -93,6 +113,8 @@ func (f *facts) evidence() string {
 		return "the status reports an initialized control plane"
 	case !recorded && (f.claim != nil || f.statefulSet != nil):
 		return "the control plane's claim or StatefulSet exists"
+	case !recorded && f.restoredKey != "":
+		return "Secret " + f.restoredKey + " holds the keys of an earlier control plane"
 	}
 	// The Cluster's status and the workers are evidence in the same way as for a control plane with Machines.
 	return initialization.Of(initialization.Facts{Cluster: f.cluster, ControlPlane: &controlplanev1.KThreesControlPlane{}, Machines: f.workers}).Reason

@@ -27,18 +27,18 @@ func (f *facts) selector() *metav1ac.LabelSelectorApplyConfiguration {
 }
 
 // desiredPolicy returns the NetworkPolicy. It limits egress, because K3s lets an administrator of the workload cluster open
-// connections from the Pods to any address.
-func (f *facts) desiredPolicy() *networkingv1ac.NetworkPolicyApplyConfiguration {
+// connections from the Pods to any address. It has no owner, so that it outlives the Pods in a foreground deletion.
+func (f *facts) desiredPolicy(options *PodOptions) *networkingv1ac.NetworkPolicyApplyConfiguration {
 	port := func(protocol corev1.Protocol, number int32) *networkingv1ac.NetworkPolicyPortApplyConfiguration {
 		return networkingv1ac.NetworkPolicyPort().WithProtocol(protocol).WithPort(intstr.FromInt32(number))
 	}
 	const dnsPort = 53
-	return networkingv1ac.NetworkPolicy(f.name(), f.cluster.Namespace).WithLabels(f.labels()).WithOwnerReferences(f.ownerReference()).
+	return networkingv1ac.NetworkPolicy(f.name(), f.cluster.Namespace).WithLabels(f.labels()).
 		WithSpec(networkingv1ac.NetworkPolicySpec().WithPodSelector(f.selector()).
 			WithPolicyTypes(networkingv1.PolicyTypeIngress, networkingv1.PolicyTypeEgress).
 			WithIngress(networkingv1ac.NetworkPolicyIngressRule().WithPorts(port(corev1.ProtocolTCP, serverPort))).
 			WithEgress(
-				networkingv1ac.NetworkPolicyEgressRule().WithPorts(port(corev1.ProtocolUDP, dnsPort), port(corev1.ProtocolTCP, dnsPort)),
+				networkingv1ac.NetworkPolicyEgressRule().WithPorts(port(corev1.ProtocolUDP, dnsPort), port(corev1.ProtocolTCP, dnsPort)).WithTo(options.DNSPeers...),
 				networkingv1ac.NetworkPolicyEgressRule().WithPorts(port(corev1.ProtocolTCP, serverPort)).
 					WithTo(networkingv1ac.NetworkPolicyPeer().WithPodSelector(f.selector()))))
 }

@@ -55,6 +55,9 @@ type servers struct {
 	// seed is the data of the seed Secret if the Pod must mount it, and otherwise nil.
 	seed map[string][]byte
 
+	// restrictedNodes is true if the administrator's node selector applies.
+	restrictedNodes bool
+
 	// revision identifies everything that a Pod is created with, except its address and the administrator's options.
 	revision string
 }
@@ -85,7 +88,7 @@ func decide(s *scope) plan {
 		p.blocked = waitingForAddress(s.name())
 		return p
 	}
-	p.servers = &servers{addresses: addresses, clusterUID: p.record.ClusterUID}
+	p.servers = &servers{addresses: addresses, clusterUID: p.record.ClusterUID, restrictedNodes: s.config.restrictedNodes}
 	if seeds {
 		p.servers.seed = p.seed
 	}

@@ -66,12 +66,15 @@ func (f *facts) serviceAnnotations(name string) map[string]string {
 	return annotations
 }
 
-func (f *facts) desiredService(name string) *corev1ac.ServiceApplyConfiguration {
+func (f *facts) desiredService(name string, options *PodOptions) *corev1ac.ServiceApplyConfiguration {
 	port := corev1ac.ServicePort().WithName("https").WithProtocol(corev1.ProtocolTCP).WithPort(f.servicePort()).WithTargetPort(intstr.FromInt32(serverPort))
 	if nodePort := f.spec().Service.NodePort; nodePort != 0 {
 		port.WithNodePort(nodePort)
 	}
 	spec := corev1ac.ServiceSpec().WithType(f.serviceType()).WithPorts(port).WithSelector(f.labels())
+	if class := f.loadBalancerClass(name, options); class != "" {
+		spec.WithLoadBalancerClass(class)
+	}
 	if name != f.name() {
 		// Workers open their tunnels before the server is ready, so that it can reach them with its first request.
 		spec.WithSelector(map[string]string{appsv1.StatefulSetPodNameLabel: name}).WithPublishNotReadyAddresses(true)
@@ -124,7 +127,7 @@ func waitingForAddress(service string) *refusal.Error {
 		"Waiting for Service %s to get an address. If the management cluster has no load balancer, set spec.service.type to NodePort", service)
 }
 
-// defaultEndpoint returns the value for an unset spec.controlPlaneEndpoint. It is not valid until the Service has an address.
+// defaultEndpoint returns the value for a spec.controlPlaneEndpoint without a host. It is not valid until the Service has an address.
 func (f *facts) defaultEndpoint() clusterv1.APIEndpoint {
 	if endpoint := f.cluster.Spec.ControlPlaneEndpoint; endpoint.IsValid() && f.evidence() != "" {
 		// The field was removed, for example by kubectl replace, and the workers use this endpoint.

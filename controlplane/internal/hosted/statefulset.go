@@ -9,6 +9,9 @@ import (
 	"strconv"
 	"strings"
 
+	utilnet "k8s.io/apimachinery/pkg/util/net"
+	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
+
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -37,6 +40,18 @@ type PodOptions struct {
 
 	// ServiceAnnotations lists the annotation keys that a spec may set on its Services. A trailing * matches any suffix.
 	ServiceAnnotations []string
+
+	// LoadBalancerPorts lists the ports that a new control plane may have on a load balancer. Empty means all.
+	LoadBalancerPorts []utilnet.PortRange
+
+	// LoadBalancerClass is the class of a new control plane's Services. Empty means the default load balancer.
+	LoadBalancerClass string
+
+	// DNSPeers lists the destinations that the servers may reach on port 53. Empty means all.
+	DNSPeers []*networkingv1ac.NetworkPolicyPeerApplyConfiguration
+
+	// NodeSelector is added to the node selector of each new control plane.
+	NodeSelector map[string]string
 }
 
 // The scripts in this package use these paths and variables.
@@ -79,7 +94,7 @@ var (
 // desiredStatefulSet returns the StatefulSet. It replaces no Pod by itself, so that a new operator version restarts nothing.
 func (f *facts) desiredStatefulSet(want *servers, options *PodOptions) *appsv1ac.StatefulSetApplyConfiguration {
 	container := f.container(want, options)
-	pod := corev1ac.PodSpec().WithAutomountServiceAccountToken(false).WithEnableServiceLinks(false).WithNodeSelector(f.spec().NodeSelector).
+	pod := corev1ac.PodSpec().WithAutomountServiceAccountToken(false).WithEnableServiceLinks(false).WithNodeSelector(f.nodeSelector(want, options)).
 		WithSecurityContext(corev1ac.PodSecurityContext().WithRunAsNonRoot(true).WithRunAsUser(user).WithRunAsGroup(user).WithFSGroup(user).
 			WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault)))
 	for _, key := range []string{corev1.LabelHostname, corev1.LabelTopologyZone} {
