@@ -120,6 +120,7 @@ func (s *dockerSuite) testOwnHost(t *testing.T) {
 		assert.Equal(c.t, c.servers()[0].Spec.ProviderID, node.Spec.ProviderID)
 		assert.Empty(c.t, node.Spec.Taints)
 	})
+	c.scenario(t, "ServiceLB", c.requireServiceLBRecognized)
 	s.upgradeScenario(t, c, "power cuts during an in-place upgrade", func() {
 		c.requirePowerCutsDuringUpgrade(s.current)
 		want.Version = s.current

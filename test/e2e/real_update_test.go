@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -32,17 +33,23 @@ func (s *dockerSuite) testOneServerInPlace(t *testing.T) {
 		c.requireUndisturbed(func() {
 			c.setVersion(s.current)
 			c.awaitUpdated(s.current)
-			c.requireSnapshotBefore(s.current)
+			c.requireOneSnapshot()
 			c.setWorkerVersion(s.current)
 			c.awaitWorkerUpdated(c.onlyWorker().Name, s.current)
 			want.Version = s.current
 			c.awaitSpec(want)
 		})
 	})
-	c.scenario(t, "settings", func() {
+	var digest string
+	c.scenario(t, "a host without the server CA's key gets no task", func() { digest = c.requireOnlyServerAuthenticates(s.current) })
+	c.scenario(t, "a restore waits for a running server", c.requireRestoreScriptWaits)
+	c.scenario(t, "settings, with a pinned image", func() {
+		c.pinTaskImage(s.current, "sha256:"+strings.Repeat("0", 64))
 		c.requireUndisturbed(func() {
 			c.patch(c.controlPlane(), `{"spec":{"kthreesConfigSpec":{"serverConfig":{"tlsSan":["edge.test"]},
 				"agentConfig":{"kubeletConfiguration":{"maxPods":43}}}}}`)
+			c.awaitUpdate(controlplanev1.UpdateRefusedReason, "cannot be pulled")
+			c.pinTaskImage(s.current, digest)
 			c.awaitUpdated(s.current)
 		})
 		assert.Equal(c.t, "43", c.inWorkload("get node "+server.Name+" --output=jsonpath={.status.capacity.pods}"))
@@ -60,6 +67,7 @@ func (s *dockerSuite) testOneServerInPlace(t *testing.T) {
 			c.awaitUpdated(s.current)
 		})
 	})
+	c.scenario(t, "snapshots do not accumulate", c.requireSnapshotsPruned)
 	testPerMachineTokens(t, c)
 }
 

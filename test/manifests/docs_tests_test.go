@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// testedBehaviours is the only page that may name tests.
+// testedBehaviours is the page that names tests. Otherwise only the threat model may do so.
 const testedBehaviours = "tested-behaviours.md"
 
 var (
@@ -34,7 +34,7 @@ func TestDocs_NameOnlyTestsThatExist(t *testing.T) {
 		for _, line := range readLines(t, doc) {
 			for name, in := range testsNamedIn(line) {
 				named++
-				assert.Equalf(t, testedBehaviours, filepath.Base(doc), "only this page may name %s", name)
+				assert.Containsf(t, []string{testedBehaviours, "SECURITY.md"}, filepath.Base(doc), "only these pages may name %s", name)
 				if len(in) == 0 {
 					assert.NotEmptyf(t, directories[name], "%s, named in %s", name, filepath.Base(doc))
 				}
