@@ -13,8 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/capk3s/capk3s/pkg/conversion"
-
 	"github.com/go-logr/logr/funcr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -24,6 +22,8 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/capk3s/capk3s/pkg/conversion"
 )
 
 // firstReleasesArgs are the arguments of v0.1.0's control plane Deployment, with the highest log level that it documented.

@@ -4,8 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/capk3s/capk3s/pkg/snapshot"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -19,6 +17,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/certs"
+	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 const nextPatch = "v1.36.4+k3s1"

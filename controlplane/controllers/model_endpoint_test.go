@@ -5,12 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
 	"k8s.io/utils/ptr"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-
-	"github.com/stretchr/testify/require"
-
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 )
 

@@ -6,8 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/capk3s/capk3s/internal/isolation"
-
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -28,6 +26,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/clusterindex"
+	"github.com/capk3s/capk3s/internal/isolation"
 )
 
 // controllerName identifies the controller in logs, metrics and watches.

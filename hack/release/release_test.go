@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/capk3s/capk3s/hack/checkout"
-
 	"github.com/capk3s/capk3s/test/programs"
 )
 

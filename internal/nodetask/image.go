@@ -3,9 +3,8 @@ package nodetask
 import (
 	"strings"
 
-	"k8s.io/utils/ptr"
-
 	yamlv2 "go.yaml.in/yaml/v2"
+	"k8s.io/utils/ptr"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"

@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/capk3s/capk3s/internal/isolation"
-
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/internal/isolation"
 )
 
 // These limits keep each call of a Runner below about 10 seconds.

@@ -12,12 +12,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/capk3s/capk3s/internal/isolation"
-
 	corev1 "k8s.io/api/core/v1"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/internal/isolation"
 )
 
 // connectTimeout limits the dial and the TLS handshake. They need their own limit, because Go continues them after the request

@@ -15,10 +15,10 @@ import (
 	"net/netip"
 	"net/url"
 
-	"github.com/capk3s/capk3s/internal/isolation"
-
 	"golang.org/x/net/proxy"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/capk3s/capk3s/internal/isolation"
 )
 
 // refusalLimit limits how many bytes of the response to a refused CONNECT request are read.

@@ -8,8 +8,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/capk3s/capk3s/internal/isolation"
-
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -18,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 

@@ -26,9 +26,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/environment"
-	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
-
 	"github.com/capk3s/capk3s/test/programs"
+	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 )
 
 const (

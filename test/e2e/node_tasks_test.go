@@ -9,12 +9,11 @@ import (
 	"testing"
 	"time"
 
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/tokentask"
 	"github.com/capk3s/capk3s/pkg/k3s"

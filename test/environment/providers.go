@@ -25,7 +25,6 @@ import (
 	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/hack/release"
 	"github.com/capk3s/capk3s/test/clusterapik3s"
-
 	"github.com/capk3s/capk3s/test/programs"
 )
 

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/capk3s/capk3s/internal/hostedserver"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -15,6 +13,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/test/builder"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/hostedserver"
 )
 
 var (

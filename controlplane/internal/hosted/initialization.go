@@ -8,9 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/token"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -21,8 +18,10 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/records"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
 var errStale = errors.New("the cached control plane is outdated")

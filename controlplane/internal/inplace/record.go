@@ -8,12 +8,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/capk3s/capk3s/internal/nodetask"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/nodetask"
 )
 
 // Phase is a step of an update. The package comment describes each one.

@@ -11,9 +11,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/capk3s/capk3s/internal/isolation"
-
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"

@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/capk3s/capk3s/internal/isolation"
-
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -21,6 +19,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/clusterindex"
+	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/internal/joinsecret"
 )
 

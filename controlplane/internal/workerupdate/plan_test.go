@@ -3,8 +3,6 @@ package workerupdate
 import (
 	"testing"
 
-	"github.com/capk3s/capk3s/pkg/k3s"
-
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +11,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
