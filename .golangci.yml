@@ -70,7 +70,7 @@ linters:
           list-mode: lax
           files: ["${base-path}/controlplane/internal/etcd/**", "!$test"]
           allow:
-            - github.com/capk3s/capk3s/controlplane/internal/text
+            - github.com/capk3s/capk3s/internal/text
           deny:
             - pkg: github.com/capk3s/capk3s/controlplane/internal/
             - pkg: k8s.io/client-go

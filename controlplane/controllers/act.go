@@ -17,11 +17,12 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/internal/legacy"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -100,20 +101,13 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 }
 
 // uploadCAs uploads the CAs from their Secrets to K3s. If that fails, it drops the planned update of the initialization record
-// annotation, so that a later reconcile will retry. Repeating an upload is safe.
+// annotation, so that a later reconcile will retry.
 func uploadCAs(ctx context.Context, s *scope, p *plan) {
-	supervisor, err := s.remote.Supervisor()
-	if err == nil {
-		err = supervisor.ReplaceCAs(ctx, s.credentials.Certificates.Bootstrap(s.now))
+	connect := func() (lifecycle.CAReplacer, error) { return s.remote.Supervisor() }
+	if s.memory.UploadCAs(ctx, connect, s.credentials.Certificates, s.now) != nil {
+		p.record = nil
+		p.requeue(slowPoll)
 	}
-	if err == nil {
-		s.memory.retries.Forget(uploadCAsOperation)
-		return
-	}
-	ctrl.LoggerFrom(ctx).Info("Failed to upload the new CAs to K3s", "cause", err.Error())
-	s.memory.retries.Add(uploadCAsOperation, err.Error(), s.now)
-	p.record = nil
-	p.requeue(slowPoll)
 }
 
 // saveRecords writes the control plane's state annotations, and backs them up to a Secret. It also persists any annotations that
@@ -201,14 +195,14 @@ func (r *Reconciler) changeMembers(ctx context.Context, s *scope, p *plan) error
 	var cancelErr, removeErr error
 	if rm := p.withdraw; rm != nil {
 		if cancelErr = workload.CancelRemoval(ctx, s.remote, rm.node); cancelErr == nil {
-			s.memory.retries.Forget(rm.member)
+			s.memory.Retries.Forget(rm.member)
 			r.writer(s).Event(rm.machine.Name, corev1.EventTypeNormal, "KeepingEtcdMember", "Wait",
 				"Postponed the removal of etcd member %s of Machine %s, because etcd would lose its quorum", rm.member, rm.machine.Name)
 		}
 	}
 	if rm := p.remove; rm != nil {
 		if removeErr = workload.RequestRemoval(ctx, s.remote, rm.node, s.etcd().Member(rm.member)); removeErr == nil {
-			s.memory.retries.Add(rm.member, "", s.now)
+			s.memory.Retries.Add(rm.member, "", s.now)
 			r.writer(s).Event(rm.machine.Name, corev1.EventTypeNormal, "RemovingEtcdMember", "Delete", "Removing etcd member %s of Machine %s", rm.member, rm.machine.Name)
 		}
 	} else if p.placeholder != nil {
@@ -220,19 +214,19 @@ func (r *Reconciler) changeMembers(ctx context.Context, s *scope, p *plan) error
 func (r *Reconciler) removeThroughPlaceholder(ctx context.Context, s *scope, member *k3s.Member) error {
 	created, err := workload.CreatePlaceholder(ctx, s.remote, member)
 	if created {
-		s.memory.retries.Add(member.Name, "", s.now)
+		s.memory.Retries.Add(member.Name, "", s.now)
 		r.event(s, corev1.EventTypeNormal, "RemovingEtcdMember", "Delete", "Removing etcd member %s, which has no Node", member.Name)
 	}
 	return err
 }
 
 // saveSnapshot requests a snapshot from K3s in the background, because saving one can take minutes. A later reconcile will find
-// the snapshot in K3s's list, or the error in [clusterState.retries].
+// the snapshot in K3s's list, or the error in [lifecycle.Memory.Retries].
 func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 	memory := s.memory
 	fail := func(err error) {
-		memory.retries.Add(failedSnapshotOperation, err.Error(), r.now())
-		memory.retries.Add(saveSnapshotOperation, err.Error(), r.now())
+		memory.Retries.Add(failedSnapshotOperation, err.Error(), r.now())
+		memory.Retries.Add(saveSnapshotOperation, err.Error(), r.now())
 	}
 	// The cache holds only labeled Secrets, so the user's S3 Secret is read from the API server.
 	settings, err := snapshot.ReadSettings(ctx, r.APIReader, s.ControlPlane)
@@ -255,8 +249,8 @@ func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 			fail(err)
 			return
 		}
-		memory.retries.Forget(failedSnapshotOperation)
-		memory.retries.Add(saveSnapshotOperation, fmt.Sprintf("K3s saved %s, but does not list it yet", saved), r.now())
+		memory.Retries.Forget(failedSnapshotOperation)
+		memory.Retries.Add(saveSnapshotOperation, fmt.Sprintf("K3s saved %s, but does not list it yet", saved), r.now())
 	})
 }
 
@@ -277,11 +271,11 @@ func (r *Reconciler) createMachine(ctx context.Context, s *scope, c *machines.Cr
 	}
 	w, name := r.writer(s), cmp.Or(c.Name, s.NewName())
 	if err := w.Create(ctx, c, name, s.network()); err != nil {
-		s.memory.retries.Add(createMachineOperation, text.APIError(err), s.now)
+		s.memory.Retries.Add(createMachineOperation, text.APIError(err), s.now)
 		w.Event(name, corev1.EventTypeWarning, "FailedScaleUp", "Create", "Failed to create Machine %s: %v", name, err)
 		return fmt.Errorf("creating Machine %s: %w", name, err)
 	}
-	s.memory.retries.Forget(createMachineOperation)
+	s.memory.Retries.Forget(createMachineOperation)
 	w.Event(name, corev1.EventTypeNormal, "ScalingUp", "Create", "Created Machine %s", name)
 	return nil
 }

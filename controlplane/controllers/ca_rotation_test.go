@@ -14,7 +14,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/backoff"
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
+	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
@@ -93,7 +94,7 @@ func TestDecide_PostponesCAUploadWhileAPreconditionFails(t *testing.T) {
 		"the cluster is unreachable":     loseAPI,
 		"the kubeconfig was not updated": func(s *scope) { s.credentials.KubeconfigErr = errors.New("conflict") },
 		"K3s recently rejected the CAs": func(s *scope) {
-			s.retries = map[string]backoff.Retry{uploadCAsOperation: {Next: s.now.Add(time.Minute), Cause: "no"}}
+			s.retries = map[string]backoff.Retry{lifecycle.UploadOperation: {Next: s.now.Add(time.Minute), Cause: "no"}}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -184,7 +185,7 @@ func TestDecide_UploadsCAsAgainAfterRestoringAnOlderSnapshot(t *testing.T) {
 	assert.Equal(t, initialization.RestoreCompleted, p.record.Restore.Result)
 	assert.Equal(t, []string{"m0", "m1", "m2"}, p.record.FormerCAs)
 
-	s.retries = map[string]backoff.Retry{uploadCAsOperation: {Next: s.now.Add(time.Minute), Cause: "no"}}
+	s.retries = map[string]backoff.Retry{lifecycle.UploadOperation: {Next: s.now.Add(time.Minute), Cause: "no"}}
 	p = decide(s)
 	assert.Nil(t, p.record, "the restore does not complete until the upload succeeds")
 	assert.Contains(t, waitMessages(p), "upload the new CAs to K3s: no")

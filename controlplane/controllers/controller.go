@@ -7,21 +7,16 @@ import (
 	"fmt"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
-	"sigs.k8s.io/cluster-api/util"
 	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
-	"sigs.k8s.io/cluster-api/util/finalizers"
-	"sigs.k8s.io/cluster-api/util/labels"
-	"sigs.k8s.io/cluster-api/util/paused"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -104,44 +99,22 @@ type Reconciler struct {
 
 	controller     capicontrollerutil.Controller
 	machineDeleter capicontrollerutil.ClientWithDeleteResponse
-	states         clusterStates
+	states         lifecycle.Memories[clusterState, *clusterState]
 }
 
 // Reconcile moves one KThreesControlPlane toward its spec.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	controlPlane := &controlplanev1.KThreesControlPlane{}
-	if err := r.Client.Get(ctx, req.NamespacedName, controlPlane); err != nil {
-		if apierrors.IsNotFound(err) {
+	start := lifecycle.Start{Client: r.Client, Recorder: r.Recorder, WatchFilterValue: r.WatchFilterValue, Forget: func(deleted bool) {
+		if deleted {
 			r.controller.ClearConsistencyStore(req.NamespacedName, "")
-			r.states.drop(req.NamespacedName)
+		}
+		if r.states.Drop(req.NamespacedName) {
 			snapshots.DeleteMetrics(req.NamespacedName)
 		}
-		return ctrl.Result{}, client.IgnoreNotFound(err)
-	}
-	if r.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, r.WatchFilterValue) {
-		// This check is needed because the watches of related objects, such as Secrets, do not apply the watch filter.
-		if _, movedAway := r.states.states.Load(req.NamespacedName); movedAway {
-			r.states.drop(req.NamespacedName)
-			snapshots.DeleteMetrics(req.NamespacedName)
-		}
-		return ctrl.Result{}, nil
-	}
-	cluster, err := util.GetOwnerCluster(ctx, r.Client, controlPlane.ObjectMeta)
-	if client.IgnoreNotFound(err) != nil {
-		return ctrl.Result{}, fmt.Errorf("reading the Cluster of KThreesControlPlane %s: %w", controlPlane.Name, err)
-	}
-	if err != nil || cluster == nil {
-		// A new or restored control plane has no owner Cluster until Cluster API sets the reference.
-		if err != nil && !controlPlane.DeletionTimestamp.IsZero() {
-			r.Recorder.Eventf(controlPlane, nil, corev1.EventTypeWarning, "ClusterMissing", "Delete",
-				"The servers cannot be deleted because Cluster %s does not exist. Create the Cluster again, then delete it", controlPlane.Labels[clusterv1.ClusterNameLabel])
-		}
-		return ctrl.Result{}, nil
-	}
-	if added, err := finalizers.EnsureFinalizer(ctx, r.Client, controlPlane, controlplanev1.Finalizer); err != nil || added {
-		return ctrl.Result{}, err
-	}
-	if isPaused, requeue, err := paused.EnsurePausedCondition(ctx, r.Client, cluster, controlPlane); err != nil || isPaused || requeue {
+	}}
+	cluster, err := start.Read(ctx, req.NamespacedName, controlPlane)
+	if cluster == nil {
 		return ctrl.Result{}, err
 	}
 
@@ -168,24 +141,45 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 		r.reportOwnershipConflict(s, conflict.Reason, conflict.Message)
 		return ctrl.Result{}, nil
 	}
+	p, err := r.run(ctx, s, r)
+	// A token rotation on the servers causes no watch event, so the token is verified periodically.
+	p.requeue(token.CheckInterval)
+	return ctrl.Result{RequeueAfter: p.requeueAfter}, err
+}
 
+// steps are the steps of [Reconciler.run] that the simulation replaces or observes. [Reconciler] implements them.
+type steps interface {
+	adopt(context.Context, *scope) error
+	reconcileCredentials(context.Context, *scope) error
+	checkSpec(context.Context, *scope) error
+	sync(context.Context, *scope) error
+	act(context.Context, *scope, *plan) error
+	report(context.Context, *scope, *plan) error
+}
+
+// run takes the steps of a reconcile in order, and returns its plan.
+func (r *Reconciler) run(ctx context.Context, s *scope, do steps) (plan, error) {
 	if err := r.loadRecords(ctx, s); err != nil {
-		return ctrl.Result{}, err
+		return plan{}, err
 	}
-	if err := r.writer(s).Adopt(ctx); err != nil {
-		return ctrl.Result{}, err
+	if err := do.adopt(ctx, s); err != nil {
+		return plan{}, err
 	}
-	err = errors.Join(s.InfraErr, r.reconcileCredentials(ctx, s), r.checkSpec(ctx, s))
+	err := r.confirmNotStarted(ctx, s)
+	if err == nil {
+		err = do.reconcileCredentials(ctx, s)
+	}
+	err = errors.Join(s.InfraErr, err, do.checkSpec(ctx, s))
 	r.readWorkload(ctx, s)
 	r.readTokenRotation(ctx, s)
 	s.readInPlaceUpdate(ctx)
 	r.readRestartingWorkers(ctx, s)
 	p := decide(s)
-	err = errors.Join(err, r.sync(ctx, s), r.act(ctx, s, &p), r.report(ctx, s, &p))
-	// A token rotation on the servers causes no watch event, so the token is verified periodically.
-	p.requeue(token.CheckInterval)
-	return ctrl.Result{RequeueAfter: p.requeueAfter}, err
+	err = errors.Join(err, do.sync(ctx, s), do.act(ctx, s, &p), do.report(ctx, s, &p))
+	return p, err
 }
+
+func (r *Reconciler) adopt(ctx context.Context, s *scope) error { return r.writer(s).Adopt(ctx) }
 
 // gracePeriods are the grace periods of a [Reconciler], with the defaults applied.
 type gracePeriods struct {

@@ -194,7 +194,7 @@ func TestReconcile_DeletesOnlyItsOwnUnclaimedConfigs(t *testing.T) {
 	f.run(t, 1)
 	require.NoError(t, env.Client.Get(context.Background(), client.ObjectKeyFromObject(ours), ours), "nothing is deleted unless a Machine creation has failed")
 
-	f.states.of(f.cluster, f.controlPlane).retries.Add(createMachineOperation, "refused", time.Now())
+	f.states.Of(f.cluster, f.controlPlane).Retries.Add(createMachineOperation, "refused", time.Now())
 	f.run(t, 1)
 	assert.True(t, apierrors.IsNotFound(env.Client.Get(context.Background(), client.ObjectKeyFromObject(ours), ours)))
 	assert.NoError(t, env.Client.Get(context.Background(), client.ObjectKeyFromObject(restored), restored), "its Machine may still be restored")

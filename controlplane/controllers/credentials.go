@@ -13,10 +13,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
-	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -24,9 +24,6 @@ import (
 
 // reconcileCredentials reconciles the token, the CAs and the kubeconfig, and stores the result in the scope.
 func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope) (err error) {
-	if err := r.confirmNotStarted(ctx, s); err != nil {
-		return err
-	}
 	s.credentials, err = credentials.Reconcile(ctx, r.credentialsInput(s))
 	return err
 }
@@ -34,7 +31,7 @@ func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope) (err er
 func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 	in := credentials.Input{
 		Keeper:         r.keeper(s),
-		Memory:         &s.memory.credentials,
+		Memory:         &s.memory.Credentials,
 		Phase:          s.state().Phase,
 		Record:         s.record,
 		Rotation:       s.rotation.record,
@@ -47,7 +44,8 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 		},
 	}
 	// A CA rotation ends only when all servers are replaced, so it does not start unless that is allowed.
-	if rollout := &s.ControlPlane.Spec.Rollout; rollout.Strategy.ReplacesMachines() && !s.inPlace.record.Active() {
+	if rollout := &s.ControlPlane.Spec.Rollout; !rollout.RotateCAsAfter.IsZero() && rollout.Strategy.ReplacesMachines() &&
+		(&plan{restoring: s.record.Restores()}).operations(s).MayStart(operation.CARotation) == nil {
 		in.RotateCAsAfter = rollout.RotateCAsAfter.Time
 	}
 	if s.record.Restores() {
@@ -62,19 +60,10 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 	return in
 }
 
-// needsNewServer reports whether all servers are deleted while the cluster's data still exists, either in an external datastore or
-// on servers that the pre-terminate hook keeps running.
-func (s *scope) needsNewServer() bool {
-	if !s.embeddedEtcd() {
-		return len(s.Active()) == 0
-	}
-	return len(s.Active().Filter(s.hasJoined)) == 0 && len(s.Deleting().Filter(etcd.HasHook, s.hasJoined)) > 0
-}
-
 func (r *Reconciler) keeper(s *scope) clustersecret.Keeper {
 	return clustersecret.Keeper{
 		Client: r.Client, APIReader: r.APIReader, Recorder: r.Recorder, Cluster: s.Cluster, ControlPlane: s.ControlPlane,
-		Now: s.now, Initialized: s.state().Phase != initialization.NotStarted, Takeovers: &s.memory.takeovers,
+		Now: s.now, Initialized: s.state().Phase != initialization.NotStarted, Takeovers: &s.memory.Takeovers,
 	}
 }
 
@@ -126,7 +115,7 @@ func (s *scope) activeFingerprints() map[string]string {
 func planCARotation(s *scope, p *plan) {
 	set, rotating := s.credentials.Certificates, len(s.record.FormerCAs) > 0
 	switch {
-	case p.record != nil || set == nil || !s.workload.Ready || s.rotation.record.Exclusive() || s.inPlace.record.Exclusive(s.now):
+	case p.record != nil || set == nil || !s.workload.Ready || p.operations(s).MayContinue(operation.CARotation) != nil:
 	case set.Rotates(s.record.Certificates):
 		// Wait until the kubeconfig Secret is updated, because servers with the new CAs may reject the old kubeconfig. Also
 		// verify the cluster's UID, so that the CAs are not uploaded to a different cluster.

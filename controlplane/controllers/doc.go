@@ -15,6 +15,7 @@
 //
 //	plan.go            the plan, and the order of the planners
 //	preflight.go       the checks that must pass before a change
+//	operations.go      how far each operation has come, for the table in internal/operation
 //	gate.go            protects the etcd quorum, and requires a snapshot before a rollout
 //	initialization.go  plans the first server
 //	scale.go           plans scaling and the steps of a rollout
@@ -32,5 +33,7 @@
 //	conditions.go      computes the conditions
 //	delete.go          deletes a control plane
 //
-//	worker_token.go    starts the separate controller for the join tokens of workers
+//	hosted.go          exports the separate controller for hosted control planes
+//	worker_token.go    exports the separate controller for the join tokens of workers
+//	worker_update.go   exports the separate controller for in-place updates of workers
 package controllers

@@ -12,6 +12,8 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -40,12 +42,12 @@ type removal struct {
 }
 
 // admit adds a Machine creation, Machine deletion or etcd member removal to the plan. For a restart, it only runs the checks. It
-// returns an error instead if a token rotation or an in-place update forbids the change, if etcd would lose quorum, or if the
+// returns an error instead if a different operation excludes the change, if etcd would lose quorum, or if the
 // pre-rollout snapshot has not been taken yet. Call it after all other checks, so that the snapshot is as recent as possible.
 //
 // Snapshot restores and control plane deletion bypass admit, because they discard the whole etcd cluster.
 func (p *plan) admit(s *scope, d disruption) *refusal.Error {
-	if blocked := cmp.Or(allowedDuringTokenRotation(s, p, d), allowedDuringInPlaceUpdate(s, d), keepsQuorum(s, d)); blocked != nil {
+	if blocked := cmp.Or(p.mayChangeMachines(s, d), p.quorumKnown(s, d), keepsQuorum(s, d)); blocked != nil {
 		return blocked
 	}
 	if blocked := p.requireSnapshot(s, d); blocked != nil {
@@ -74,6 +76,44 @@ func (p *plan) planCreate(s *scope, c change, creation machines.Creation, checks
 // planDelete adds the deletion of a Machine to the plan if [plan.admit] allows it, and reports whether it did.
 func (p *plan) planDelete(s *scope, machine *clusterv1.Machine) bool {
 	return !p.waitFor(scaleDown, p.admit(s, disruption{machineChange: machineChange{delete: machine}}))
+}
+
+// mayChangeMachines returns an error if the creation or deletion of a Machine must wait for a different operation.
+func (p *plan) mayChangeMachines(s *scope, d disruption) *refusal.Error {
+	kind := operation.Scaling
+	switch {
+	case d.machineChange == machineChange{}:
+		return nil
+	case d.create != nil && d.create.Snapshot != "":
+		kind = operation.Restore
+	case d.remediate != nil:
+		kind = operation.Remediation
+	case len(s.toReplace()) > 0:
+		kind = operation.Rollout
+	}
+	return p.operations(s).MayStart(kind)
+}
+
+// quorumKnown returns an error if [keepsQuorum] cannot be trusted, because K3s may be restarting on a server whose Node still looks
+// ready.
+func (p *plan) quorumKnown(s *scope, d disruption) *refusal.Error {
+	update, rotating := s.inPlace.record, s.rotation.record.Exclusive()
+	updated, restarting := s.Machines[update.Machine], s.Active()[s.rotation.record.Restarting]
+	switch {
+	case updated == nil:
+	case update.Exclusive(s.now) && (d.restart != nil && d.restart != updated || d.remove != nil && d.remove.machine != updated):
+		return update.Progress(s.now).Wait
+	case d.create != nil && d.create.Snapshot == "" && update.Rewind && update.Phase == inplace.Switching && updated.DeletionTimestamp.IsZero():
+		// Even an overdue host may still rewind its database, which would corrupt a cluster of several members.
+		return update.Progress(s.now).Wait
+	}
+	switch {
+	case rotating && d.remove != nil && restarting != nil:
+		return refusal.Wait(operation.WaitReason, "Waiting for Machine %s to restart K3s", restarting.Name)
+	case rotating && d.restart != nil:
+		return noLeavingVoterAtRisk(s, p)
+	}
+	return nil
 }
 
 // keepsQuorum returns an error if the given Machine deletion, member removal or restart would cause etcd to lose quorum.

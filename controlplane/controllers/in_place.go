@@ -13,10 +13,10 @@ import (
 
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
-	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -49,13 +49,13 @@ var mayReachHost = []check{apiReachable, membersKnown, clusterUIDKnown, dataKept
 // mayRestartServer lists the checks that must pass before an in-place update begins, and again before it stops K3s. They include
 // the token, because K3s does not start if its token has been changed in the datastore.
 var mayRestartServer = slices.Concat(mayReachHost, []check{
-	tokenAvailable, certificatesAvailable, specValid, upgradePathSafe, topologyVersionSettled, noTokenRotation, noCARotation,
-	allServersPresent, everyServerReady, membersMatchMachines, everyMemberVotes, notTwoVoters, everyServerResponds, noWorkerRestarting,
+	tokenAvailable, certificatesAvailable, specValid, upgradePathSafe, topologyVersionSettled, everyServerReady,
+	membersMatchMachines, everyMemberVotes, notTwoVoters, everyServerResponds,
 })
 
 // planInPlaceUpdate plans the next step of an in-place update. It runs after the planners that create and delete Machines, because
-// those changes take precedence until K3s is stopped. restoring is true if a restore blocks all other changes.
-func planInPlaceUpdate(s *scope, p *plan, restoring bool) {
+// those changes take precedence until K3s is stopped.
+func planInPlaceUpdate(s *scope, p *plan) {
 	record := s.inPlace.record
 	machine := s.Machines[record.Machine]
 	// A retry that is requested during the cleanup applies afterwards, because the failure is already visible.
@@ -65,15 +65,15 @@ func planInPlaceUpdate(s *scope, p *plan, restoring bool) {
 		// A deleted Machine keeps its record while K3s may be restarting, which its Node does not show, and until it reflects its host.
 		p.update = inplace.Plan{Record: &inplace.Record{}, RequeueAfter: fastPoll}
 	case record.Active():
-		p.update = inplace.Decide(p.describeUpdate(s, machine, restoring))
+		p.update = inplace.Decide(p.describeUpdate(s, machine))
 	default:
-		p.planNextUpdate(s, restoring)
+		p.planNextUpdate(s)
 	}
 	p.requeue(p.update.RequeueAfter)
 }
 
 // planNextUpdate begins the update of the oldest outdated server, unless a failure has stopped the rollout.
-func (p *plan) planNextUpdate(s *scope, restoring bool) {
+func (p *plan) planNextUpdate(s *scope) {
 	last, strategy := s.inPlace.record, &s.ControlPlane.Spec.Rollout.Strategy
 	if last.Phase == inplace.Stopped {
 		retryAt := last.RetryAt()
@@ -101,8 +101,8 @@ func (p *plan) planNextUpdate(s *scope, restoring bool) {
 			"is disabled. Enable it in the control plane provider, or set spec.rollout.strategy.type to RollingUpdate"))
 		return
 	}
-	untrusted := s.taskImageTrusted(inPlaceUpdateReason, machine.Name, s.ControlPlane.Spec.Version)
-	if blocked := cmp.Or(p.otherChangeFirst(s, restoring), p.mayRestart(s, machine), untrusted); blocked != nil {
+	untrusted := s.taskImageTrusted(machine.Name, s.ControlPlane.Spec.Version)
+	if blocked := cmp.Or(p.mayRestart(s, machine), untrusted); blocked != nil {
 		p.waitFor(updateInPlace, blocked)
 		p.update.Status = inplace.Status{Reason: controlplanev1.UpdatingReason, Message: "Updating Machine " + machine.Name + ". " + blocked.Message}
 		return
@@ -144,14 +144,14 @@ func (s *scope) nodeVersion(machine *clusterv1.Machine) string {
 }
 
 // describeUpdate returns the state of the cluster as the input for the running update.
-func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine, restoring bool) inplace.Input {
+func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine) inplace.Input {
 	record, spec := s.inPlace.record, &s.ControlPlane.Spec
 	sameSpec := record.Target == inplace.Digest(spec)
 	in := inplace.Input{Now: s.now, Record: record, Result: s.inPlace.result, Committed: s.Reflects(machine, record)}
 	in.Deleted, in.Reconnecting = !machine.DeletionTimestamp.IsZero(), s.inGracePeriod() || clusterUIDKnown(s) != nil
 	in.Misreported = s.settledVersion(machine) != s.etcd().RunningVersion(machine)
 	in.Wanted = sameSpec && s.inPlace.enabled && spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.updatesInPlace(machine) &&
-		record.Rewind == s.mayRewind() && replacementBlocksUpdate(s) == nil && p.otherChangeFirst(s, restoring) == nil
+		record.Rewind == s.mayRewind() && replacementBlocksUpdate(s) == nil && !p.changesServers(s)
 	if sameSpec && in.Committed {
 		in.Remaining = s.changesOf(machine).Restart
 	}
@@ -160,7 +160,7 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine, restoring bo
 	}
 	in.Unstable, in.Unverified = p.mayRestart(s, machine), updateVerified(s, machine)
 	if !annotations.HasSkipRemediation(machine) {
-		in.Unprotected = refusal.New(inPlaceUpdateReason, "Waiting for the Machine to be excluded from remediation")
+		in.Unprotected = refusal.New(operation.WaitReason, "Waiting for the Machine to be excluded from remediation")
 	}
 	if s.embeddedEtcd() && spec.Rollout.SnapshotPolicy != controlplanev1.SnapshotNever {
 		in.Snapshot = func() *refusal.Error {
@@ -238,51 +238,32 @@ func waitingForFallback(blocked collections.Machines, fields []string) *refusal.
 		"change, or set spec.rollout.strategy.inPlace.fallback to Replace", text.Machines(blocked), strings.Join(fields, ", "))
 }
 
-// otherChangeFirst returns an error if the set of servers must change before an update stops K3s.
-func (p *plan) otherChangeFirst(s *scope, restoring bool) *refusal.Error {
-	switch replaced := s.toReplace(); {
-	case restoring:
-		return refusal.New(inPlaceUpdateReason, "Waiting for the restore to finish")
-	case len(replaced) > 0:
-		return refusal.New(inPlaceUpdateReason, "Waiting for the rollout to replace %s", text.Machines(replaced))
-	case p.machineChange != machineChange{} || len(s.Deleting()) > 0 || len(s.Machines) != s.Replicas():
-		return refusal.New(inPlaceUpdateReason, "Waiting for the control plane to scale to %d replicas", s.Replicas())
-	}
-	return nil
+// changesServers reports whether the set of servers is about to change. An update that has not stopped K3s is then canceled.
+func (p *plan) changesServers(s *scope) bool {
+	return p.restoring || p.machineChange != machineChange{} ||
+		p.progress(s, operation.Rollout).Stage != operation.Idle || p.progress(s, operation.Scaling).Stage != operation.Idle
 }
 
 // mayRestart returns an error if it is unsafe to stop K3s on a Machine.
 func (p *plan) mayRestart(s *scope, machine *clusterv1.Machine) *refusal.Error {
-	if blocked := cmp.Or(failed(s, mayRestartServer...)...); blocked != nil {
+	if blocked := cmp.Or(p.mayStart(s, operation.ServerUpdate, mayRestartServer), versionAllowed(s, machine.Name, s.nodeVersion(machine))); blocked != nil {
 		return blocked
 	}
-	if running, wanted := s.nodeVersion(machine), s.ControlPlane.Spec.Version; running != "" && k3s.Compare(wanted, running) < 0 {
-		return cannotDowngrade(machine.Name, running, wanted)
-	}
 	if p.record != nil {
-		return refusal.New(inPlaceUpdateReason, "Waiting for other changes to the control plane to finish")
+		return refusal.New(operation.WaitReason, "Waiting for other changes to the control plane to finish")
 	}
 	return p.admit(s, disruption{restart: machine})
-}
-
-func noTokenRotation(s *scope) *refusal.Error {
-	if s.rotation.record.Active() {
-		return waitingForTokenRotation()
-	}
-	return nil
 }
 
 // notTwoVoters fails if etcd has two voters. Stopping one costs the quorum, after which the other K3s exits too.
 func notTwoVoters(s *scope) *refusal.Error {
 	if s.embeddedEtcd() && s.etcd().Voters() == 2 {
-		return refusal.New(inPlaceUpdateReason, "etcd has two voters, so restarting one would stop both. Set spec.replicas to 1 or 3")
+		return refusal.New(operation.WaitReason, "etcd has two voters, so restarting one would stop both. Set spec.replicas to 1 or 3")
 	}
 	return nil
 }
 
 func everyServerResponds(s *scope) *refusal.Error { return s.inPlace.notServing }
-
-func noWorkerRestarting(s *scope) *refusal.Error { return s.inPlace.workerRestarting }
 
 // updateVerified returns an error until a Machine's server is healthy with the version of the update.
 func updateVerified(s *scope, machine *clusterv1.Machine) *refusal.Error {
@@ -296,25 +277,4 @@ func updateVerified(s *scope, machine *clusterv1.Machine) *refusal.Error {
 		return refusal.New(serverNotReadyReason, "Waiting for the Node and its etcd member to become healthy")
 	}
 	return nil
-}
-
-// allowedDuringInPlaceUpdate returns an error if an in-place update forbids a disruption. The updated server's Node can look ready
-// while K3s is stopped, so the quorum checks cannot be trusted.
-func allowedDuringInPlaceUpdate(s *scope, d disruption) *refusal.Error {
-	record := s.inPlace.record
-	machine := s.Machines[record.Machine]
-	switch {
-	case machine == nil, d.restart == machine, d.remove != nil && d.remove.machine == machine, d.create != nil && d.create.Snapshot != "":
-		return nil
-	case record.Exclusive(s.now):
-	case d.create != nil && record.Rewind && record.Phase == inplace.Switching && machine.DeletionTimestamp.IsZero():
-		// Even an overdue host may still rewind its database, which would corrupt a cluster of several members.
-	default:
-		return nil
-	}
-	return waitingForInPlaceUpdate(s)
-}
-
-func waitingForInPlaceUpdate(s *scope) *refusal.Error {
-	return refusal.New(inPlaceUpdateReason, "Waiting for the in-place update of Machine %s to finish", s.inPlace.record.Machine)
 }

@@ -1,10 +1,9 @@
 package controllers
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"sync"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,11 +11,12 @@ import (
 
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/inplace"
-	"github.com/capk3s/capk3s/controlplane/internal/machines"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -40,9 +40,9 @@ func (r *Reconciler) readRestartingWorkers(ctx context.Context, s *scope) {
 	}
 	switch workers, err := s.RestartingWorkers(ctx, r.Client, s.now); {
 	case err != nil:
-		s.inPlace.workerRestarting = refusal.New(inPlaceUpdateReason, "Failed to list the workers: %s", text.APIError(err))
+		s.inPlace.workerRestarting = refusal.New(operation.WaitReason, "Failed to list the workers: %s", text.APIError(err))
 	case len(workers) > 0:
-		s.inPlace.workerRestarting = refusal.New(inPlaceUpdateReason, "Waiting for the in-place update of %s to finish", text.Machines(workers))
+		s.inPlace.workerRestarting = refusal.New(operation.WaitReason, "Waiting for the in-place update of %s to finish", text.Machines(workers))
 	}
 }
 
@@ -53,32 +53,14 @@ func (s *scope) mayStopK3sSoon() bool {
 // probeServers probes each server while an update may be about to stop K3s. The Nodes' conditions are not enough, because they stay
 // unchanged for most of a minute after a server has failed.
 func (s *scope) probeServers(ctx context.Context) {
-	if !s.mayStopK3sSoon() || len(s.Machines) < 2 || !s.reachesEachServer() || len(failed(s, mayRestartServer...)) > 0 {
+	if !s.mayStopK3sSoon() || len(s.Machines) < 2 || !s.reachesEachServer() || (&plan{}).mayStart(s, operation.ServerUpdate, mayRestartServer) != nil {
 		return
 	}
-	names := machines.Names(s.Machines)
-	failures := make([]*refusal.Error, len(names))
-	var group sync.WaitGroup
-	for i, name := range names {
-		address, err := supervisorAddress(s.etcd().NodeOf(s.Machines[name]), s.serverConfig(name))
-		notServing := func(err error) {
-			if err != nil {
-				failures[i] = refusal.New(serverNotReadyReason, "Waiting for the server of Machine %s to respond: %v", name, err)
-			}
-		}
-		if notServing(err); err != nil {
-			continue
-		}
-		server, err := s.remote.Server(address)
-		if notServing(err); err == nil {
-			group.Go(func() {
-				defer server.Close()
-				notServing(isolation.Recover(ctx, func() error { return server.Ready(ctx) }))
-			})
-		}
+	servers := s.rotationServers()
+	rotation.Probe(ctx, s.remote, servers, func(_ *rotation.Server, client workload.Server) error { return client.Ready(ctx) })
+	if i := slices.IndexFunc(servers, func(server rotation.Server) bool { return server.Err != nil }); i >= 0 {
+		s.inPlace.notServing = refusal.New(serverNotReadyReason, "Waiting for the server of Machine %s to respond: %v", servers[i].Name, servers[i].Err)
 	}
-	group.Wait()
-	s.inPlace.notServing = cmp.Or(failures...)
 }
 
 // updateInPlace carries out the in-place update's part of a plan whose records have been saved.
@@ -125,13 +107,13 @@ func (s *scope) taskHost(machine string, node *corev1.Node, version string) node
 }
 
 // taskImageTrusted returns an error if an operation must not begin on a server, because a worker could supply the task image.
-func (s *scope) taskImageTrusted(reason, machine, version string) *refusal.Error {
+func (s *scope) taskImageTrusted(machine, version string) *refusal.Error {
 	spec := &s.ControlPlane.Spec.KThreesConfigSpec
 	if config := s.Configs[machine]; config != nil {
 		spec = &config.Spec
 	}
 	if message := nodetask.WaitForDigest(s.ControlPlane.Spec.NodeTasks, s.serverConfig(machine), version, spec.AgentConfig.Registries); message != "" {
-		return refusal.New(reason, "%s", message)
+		return refusal.New(operation.WaitReason, "%s", message)
 	}
 	return nil
 }

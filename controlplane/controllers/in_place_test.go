@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/certs"
@@ -277,7 +277,7 @@ func TestDescribeUpdate_SavesOneSnapshotForEachRolloutUnderOneName(t *testing.T)
 	s := inPlaceScope(3)
 	requested := func() string {
 		p := plan{}
-		_ = p.describeUpdate(s, s.Machines["m0"], false).Snapshot()
+		_ = p.describeUpdate(s, s.Machines["m0"]).Snapshot()
 		return p.snapshot
 	}
 	updating(s, inplace.Staging)

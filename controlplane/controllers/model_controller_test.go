@@ -71,64 +71,82 @@ func (m *model) stepController() {
 			InPlaceUpdates: m.updates != nil && !m.updates.gateOff, controller: capicontrollerutil.NewFakeController(), machineDeleter: modelDeleter{m},
 		}
 	}
-	m.reconcile(context.Background(), c.reconciler)
+	p, err := c.reconciler.run(context.Background(), m.scope(c.reconciler), modelSteps{m, c.reconciler})
+	utilruntime.Must(err)
+	c.plan = p
 	if c.plan.requeueAfter > 0 {
 		c.requeueAt = m.now.Add(c.plan.requeueAfter)
 	}
 	m.served = m.served || m.record().Served
 }
 
-// reconcile runs the steps of [Reconciler.reconcile]. It leaves out those that are too slow to simulate and that the model has no
-// faults for: the kubeconfig, the validation of the spec, the Machines' metadata, and most of the status.
-func (m *model) reconcile(ctx context.Context, r *Reconciler) {
-	c, s := &m.controller, m.scope(r)
-	utilruntime.Must(r.loadRecords(ctx, s))
-	// The invariants read the repaired records from the model's object.
-	m.controlPlane.Annotations = maps.Clone(s.ControlPlane.Annotations)
-	utilruntime.Must(r.confirmNotStarted(ctx, s))
-	m.reconcileCAs(r, s)
-	if m.runsTasks() {
-		m.drawLinkFaults()
+// modelSteps replaces the steps of [Reconciler.run] that are too slow to simulate and that the model has no faults for: the
+// kubeconfig, the validation of the spec, the Machines' metadata, and most of the status.
+type modelSteps struct {
+	m *model
+	r *Reconciler
+}
+
+// adopt stores the repaired records in the model's object, from which the invariants read them.
+func (do modelSteps) adopt(_ context.Context, s *scope) error {
+	do.m.controlPlane.Annotations = maps.Clone(s.ControlPlane.Annotations)
+	return nil
+}
+
+func (do modelSteps) reconcileCredentials(ctx context.Context, s *scope) error {
+	do.m.reconcileCAs(do.r, s)
+	if do.m.runsTasks() {
+		do.m.drawLinkFaults()
 	}
-	m.reconcileToken(ctx, r, s)
-	r.readWorkload(ctx, s)
-	r.readTokenRotation(ctx, s)
-	s.readInPlaceUpdate(ctx)
+	do.m.reconcileToken(ctx, do.r, s)
+	return nil
+}
 
-	c.plan = decide(s)
-	c.reportsLostData = dataKept(s) != nil
-	m.noteEmptyCluster(s)
-	m.checkNoEtcdWork(&c.plan)
-	m.checkAdvice()
+func (modelSteps) checkSpec(context.Context, *scope) error { return nil }
 
+func (do modelSteps) sync(_ context.Context, s *scope) error {
 	desired := s.desired()
-	for _, server := range m.servers {
+	for _, server := range do.m.servers {
 		if server.machine != nil {
-			m.syncAnnotations(server.machine, desired.Annotations(server.machine))
+			do.m.syncAnnotations(server.machine, desired.Annotations(server.machine))
 		}
 	}
-	if err := m.act(ctx, r, s); errors.Is(err, errNoConnection) {
-		c.wake()
-	} else {
-		utilruntime.Must(err)
-	}
+	return nil
+}
 
+func (do modelSteps) act(ctx context.Context, s *scope, p *plan) error {
+	m, c := do.m, &do.m.controller
+	c.plan, c.reportsLostData = *p, dataKept(s) != nil
+	m.noteEmptyCluster(s)
+	m.checkNoEtcdWork(p)
+	m.checkAdvice()
+	err := m.act(ctx, do.r, s)
+	if *p = c.plan; errors.Is(err, errNoConnection) {
+		c.wake()
+		return nil
+	}
+	return err
+}
+
+func (do modelSteps) report(_ context.Context, s *scope, p *plan) error {
+	m := do.m
 	for _, machine := range s.Machines {
-		reportRemediated(&c.plan, machine)
+		reportRemediated(p, machine)
 		if machine.Annotations == nil {
 			// The response to an apply omits an empty map, but the model writes to it.
 			machine.Annotations = map[string]string{}
 		}
 	}
 	m.reportUpdate(s)
-	r.reportInitialized(s, &c.plan)
+	do.r.reportInitialized(s, p)
 	m.controlPlane.Status.Initialization = s.ControlPlane.Status.Initialization
 	if m.tokens != nil {
-		reportToken(s, &c.plan)
+		reportToken(s, p)
 		m.controlPlane.Status.Token = s.ControlPlane.Status.Token
-		c.tokenErr = s.credentials.TokenErr
-		c.plan.requeue(token.CheckInterval)
+		m.controller.tokenErr = s.credentials.TokenErr
+		p.requeue(token.CheckInterval)
 	}
+	return nil
 }
 
 // act carries out the plan, and waits for its work in the background.

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -40,6 +40,9 @@ type plan struct {
 
 	// update is the next step of the in-place update.
 	update inplace.Plan
+
+	// restoring is true if a restore is in progress, and remediating if an unhealthy Machine is about to be deleted.
+	restoring, remediating bool
 
 	// endRetry is true if the annotation that retries a failed in-place update must be removed.
 	endRetry bool
@@ -107,23 +110,25 @@ const (
 )
 
 // decide returns the changes to make in this reconcile. It is not called for a control plane that is being deleted.
+//
+// The planners run in the order of their precedence, and each sees the plan so far. Package operation decides which must wait.
 func decide(s *scope) plan {
 	p := plan{}
-	if planRestore(s, &p) {
-		planInPlaceUpdate(s, &p, true)
-		planTokenRotation(s, &p, true)
+	if p.restoring = planRestore(s, &p); p.restoring {
+		planInPlaceUpdate(s, &p)
+		planTokenRotation(s, &p)
 		return p
 	}
 	planInitRole(s, &p)
 	planEtcdRemoval(s, &p)
 	planEtcdOrphans(s, &p)
-	if !planRemediation(s, &p) {
+	if p.remediating = planRemediation(s, &p); !p.remediating {
 		planReplicas(s, &p)
 	}
 	planCARotation(s, &p)
 	planRecord(s, &p)
-	planInPlaceUpdate(s, &p, false)
-	planTokenRotation(s, &p, false)
+	planInPlaceUpdate(s, &p)
+	planTokenRotation(s, &p)
 	planRequeue(s, &p)
 	return p
 }

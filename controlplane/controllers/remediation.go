@@ -13,7 +13,8 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -56,7 +57,7 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 			case blocked.Reason == snapshotRequiredReason:
 				p.refused = &blockedRemediation{machine, deferred("Waiting for an etcd snapshot before the Machine is replaced")}
 				return p.waitFor(scaleDown, blocked)
-			case blocked.Reason == tokenRotationReason, blocked.Reason == inPlaceUpdateReason:
+			case blocked.Reason == operation.WaitReason:
 				refused = deferred("%s", blocked.Message)
 			default:
 				refused = impossible("%s", blocked.Message)

@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"slices"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -71,22 +73,18 @@ func upgradePathSafe(s *scope) *refusal.Error {
 		from, wanted, through)
 }
 
-// versionInOrder fails if spec.version would downgrade a server or skip a minor K3s version. The check is needed because CRD
-// validation does not reject these changes if they are made through an older API version from cluster-api-k3s.
-func versionInOrder(s *scope) *refusal.Error {
-	view, wanted := s.etcd(), s.ControlPlane.Spec.Version
+// versionInOrder fails if spec.version would downgrade any server or skip a minor K3s version.
+func versionInOrder(s *scope) (blocked *refusal.Error) {
+	view := s.etcd()
 	for _, name := range machines.Names(s.Machines) {
-		switch running := view.RunningVersion(s.Machines[name]); {
-		case running == "":
-		case k3s.Compare(wanted, running) < 0:
-			return cannotDowngrade(name, running, wanted)
-		case k3s.SkipsMinor(running, wanted):
-			return refusal.New(versionReason, "Machine %s runs K3s %s, and an upgrade cannot skip a minor version: set spec.version to the next minor version first", name, running)
-		}
+		blocked = cmp.Or(blocked, versionAllowed(s, name, view.RunningVersion(s.Machines[name])))
 	}
-	return nil
+	return blocked
 }
 
-func cannotDowngrade(machine, running, wanted string) *refusal.Error {
-	return refusal.New(versionReason, "Machine %s runs K3s %s, and cannot be downgraded to %s: set spec.version to %s or newer", machine, running, wanted, running)
+func versionAllowed(s *scope, machine, running string) *refusal.Error {
+	if problem := speccheck.ServerVersion("Machine "+machine, running, s.ControlPlane.Spec.Version); problem != "" {
+		return refusal.New(versionReason, "%s", problem)
+	}
+	return nil
 }

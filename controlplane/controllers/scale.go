@@ -13,7 +13,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -90,20 +90,28 @@ func (s *scope) hasJoined(machine *clusterv1.Machine) bool {
 	return machine.Status.NodeRef.IsDefined() || machine.Annotations[controlplanev1.EtcdMemberAnnotation] != "" || machine.Name == s.record.Machine
 }
 
-// unreachableHeld returns the held Machines of an unreachable cluster, or nil if the cluster is reachable. A held Machine is
-// being deleted, but its pre-terminate hook keeps the server running. Such a server may have the cluster's etcd data.
+// held returns the Machines whose server is held, and may have the cluster's etcd data.
+func (s *scope) held() collections.Machines { return s.Deleting().Filter(etcd.HasHook, s.hasJoined) }
+
+// unreachableHeld returns the held Machines of an unreachable cluster, or nil if the cluster is reachable.
 func (s *scope) unreachableHeld() collections.Machines {
 	if s.workload.NodesErr == nil && s.workload.MembersErr == nil || !s.embeddedEtcd() || !s.initialized() {
 		return nil
 	}
-	return s.Deleting().Filter(etcd.HasHook, s.hasJoined)
+	return s.held()
 }
 
-// onlyHeldServers reports whether an unreachable cluster has only held servers left. A server is held if its Machine is being
-// deleted but the pre-terminate hook keeps the server running. Machines that have not joined the cluster are ignored.
-func (s *scope) onlyHeldServers() bool {
-	return len(s.unreachableHeld()) > 0 && len(s.Active().Filter(s.hasJoined)) == 0
+// needsNewServer reports whether all servers are deleted while the cluster's data still exists, either in an external datastore or
+// on held servers. With embedded etcd, Machines that have not joined the cluster are ignored.
+func (s *scope) needsNewServer() bool {
+	if !s.embeddedEtcd() {
+		return len(s.Active()) == 0
+	}
+	return len(s.held()) > 0 && len(s.Active().Filter(s.hasJoined)) == 0
 }
+
+// onlyHeldServers reports whether an unreachable cluster has only held servers left.
+func (s *scope) onlyHeldServers() bool { return len(s.unreachableHeld()) > 0 && s.needsNewServer() }
 
 // planReplacementOfHeldServers recovers a cluster whose Machines are all being deleted. The pre-terminate hook keeps ("holds")
 // the old servers running, but the cluster is unreachable because the load balancer no longer forwards to them. The function

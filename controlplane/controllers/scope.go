@@ -9,10 +9,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/backoff"
+	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
-	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
@@ -84,11 +84,11 @@ type scope struct {
 // newScope returns a scope for a control plane and its Machines. It loads the cluster's in-memory state and decodes the
 // annotations that record the initialization, the token rotation and the in-place update.
 func (r *Reconciler) newScope(group machines.Group) *scope {
-	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.of(group.Cluster, group.ControlPlane)}
+	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.Of(group.Cluster, group.ControlPlane)}
 	// Read savingSnapshot before retries. The goroutine that saves a snapshot stores its outcome in retries and then clears
 	// savingSnapshot. If this reconcile read retries first, it could miss the outcome and still see the flag cleared.
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
-	s.retries = s.memory.retries.All(s.now)
+	s.retries = s.memory.Retries.All(s.now)
 	s.rotation.enabled, s.rotation.results = r.TokenRotation, s.memory.rotationResults
 	s.inPlace.enabled, s.inPlace.result = r.InPlaceUpdates, s.memory.updateResult
 	s.setRecords(s.memory.record(s.ControlPlane))
@@ -131,7 +131,7 @@ func (s *scope) draftRecord() *initialization.Record {
 // loadRecords restores the control plane's state annotations from their backup Secret if they were removed or reverted. It must
 // run before anything is decided based on those annotations.
 func (r *Reconciler) loadRecords(ctx context.Context, s *scope) error {
-	s.records = &records.Store{Keeper: r.keeper(s), Written: &s.memory.recordsRevision}
+	s.records = &records.Store{Keeper: r.keeper(s), Written: &s.memory.RecordsRevision}
 	repaired, err := s.records.Load(ctx)
 	if err != nil {
 		return err

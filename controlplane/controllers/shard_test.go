@@ -13,12 +13,12 @@ func TestReconcile_DropsTheStateOfAControlPlaneThatLeftTheShard(t *testing.T) {
 	f := newFixture(t)
 	key := client.ObjectKeyFromObject(f.controlPlane)
 	f.run(t, 2)
-	_, found := f.states.states.Load(key)
-	require.True(t, found)
+	before := f.states.Of(f.cluster, f.controlPlane)
+	f.run(t, 1)
+	require.Same(t, before, f.states.Of(f.cluster, f.controlPlane))
 
 	f.WatchFilterValue = "different"
 	f.run(t, 1)
 
-	_, found = f.states.states.Load(key)
-	assert.False(t, found)
+	assert.False(t, f.states.Drop(key))
 }

@@ -5,40 +5,30 @@ import (
 	"sync/atomic"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/backoff"
-	"github.com/capk3s/capk3s/controlplane/internal/credentials"
-	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
+	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 
-// These constants identify the operations whose backoff is tracked in [clusterState.retries]. The removal of an etcd member is
+// These constants identify the operations whose backoff is tracked in [lifecycle.Memory.Retries]. The removal of an etcd member is
 // tracked under the member's name.
 const (
 	createMachineOperation = "Machine/"
-	uploadCAsOperation     = "CertificateAuthorities/"
 	saveSnapshotOperation  = "Snapshot/"
 
-	// failedSnapshotOperation marks a failure: [clusterState.retries] has an entry with this key if the last attempt to save a
+	// failedSnapshotOperation marks a failure: [lifecycle.Memory.Retries] has an entry with this key if the last attempt to save a
 	// snapshot failed. A successful attempt deletes the entry.
 	failedSnapshotOperation = "Snapshot/failed"
 )
 
-// clusterState holds everything that the reconciler keeps in memory for one cluster. It serves only to avoid repeated requests
-// and to delay retries, so it is safe to lose in a restart. The goroutine that saves a snapshot may access only the retries,
-// savingSnapshot and snapshotSaves fields.
+// clusterState holds everything that the reconciler keeps in memory for one cluster. The goroutine that saves a snapshot may access
+// only the Retries, savingSnapshot and snapshotSaves fields.
 type clusterState struct {
-	cluster, controlPlane types.UID
+	lifecycle.Memory
 
-	credentials    credentials.Memory
-	takeovers      clustersecret.Takeovers
-	retries        backoff.Retries
 	savingSnapshot atomic.Bool
 
 	// snapshotSaves counts the finished snapshot requests, and snapshotListing describes when the snapshots were last listed.
@@ -57,9 +47,6 @@ type clusterState struct {
 
 	// updateResult is the result of the last action of an in-place update.
 	updateResult inplace.Result
-
-	// recordsRevision is the revision number of this process's latest backup of the control plane's annotations to a Secret.
-	recordsRevision int64
 
 	// unreachableSince is when reading the workload cluster started to fail, or zero if the last read succeeded.
 	unreachableSince time.Time
@@ -81,28 +68,4 @@ func (c *clusterState) record(controlPlane *controlplanev1.KThreesControlPlane) 
 		c.recordVersion, c.parsedRecord = version, initialization.Parse(controlPlane)
 	}
 	return c.parsedRecord
-}
-
-// clusterStates maps the namespaced name of each control plane to its in-memory state. The zero value is ready to use.
-type clusterStates struct{ states sync.Map }
-
-// of returns the in-memory state of a cluster. It resets the state if the Cluster or the control plane was recreated.
-func (c *clusterStates) of(cluster, controlPlane client.Object) *clusterState {
-	key := client.ObjectKeyFromObject(controlPlane)
-	if value, found := c.states.Load(key); found {
-		if state := value.(*clusterState); state.cluster == cluster.GetUID() && state.controlPlane == controlPlane.GetUID() {
-			return state
-		}
-		c.drop(key)
-	}
-	state := &clusterState{cluster: cluster.GetUID(), controlPlane: controlPlane.GetUID()}
-	c.states.Store(key, state)
-	return state
-}
-
-// drop discards the state of a cluster and closes its connections.
-func (c *clusterStates) drop(controlPlane client.ObjectKey) {
-	if value, found := c.states.LoadAndDelete(controlPlane); found {
-		value.(*clusterState).credentials.Close()
-	}
 }

@@ -9,13 +9,13 @@ import (
 )
 
 func TestClusterStates_ResetForARecreatedObject(t *testing.T) {
-	s, states := testScope(0), &clusterStates{}
-	state := states.of(s.Cluster, s.ControlPlane)
-	assert.Same(t, state, states.of(s.Cluster, s.ControlPlane))
+	s, states := testScope(0), &(&Reconciler{}).states
+	state := states.Of(s.Cluster, s.ControlPlane)
+	assert.Same(t, state, states.Of(s.Cluster, s.ControlPlane))
 	for _, recreated := range []client.Object{s.Cluster, s.ControlPlane} {
 		recreated.SetUID("new")
 		previous := state
-		state = states.of(s.Cluster, s.ControlPlane)
+		state = states.Of(s.Cluster, s.ControlPlane)
 		assert.NotSame(t, previous, state, "%T", recreated)
 	}
 }
@@ -23,13 +23,10 @@ func TestClusterStates_ResetForARecreatedObject(t *testing.T) {
 func TestReconcile_DropsTheStateOfADeletedControlPlane(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
-	hasState := func() bool {
-		_, found := f.states.states.Load(client.ObjectKeyFromObject(f.controlPlane))
-		return found
-	}
+	state := f.states.Of(f.cluster, f.controlPlane)
 	require.NoError(t, env.Client.Delete(t.Context(), f.controlPlane))
 	f.run(t, 1)
-	require.True(t, hasState())
+	require.Same(t, state, f.states.Of(f.cluster, f.controlPlane))
 	f.run(t, 1)
-	assert.False(t, hasState())
+	assert.False(t, f.states.Drop(client.ObjectKeyFromObject(f.controlPlane)))
 }

@@ -21,9 +21,11 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -71,9 +73,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, controlPlane *cont
 	before.ResourceVersion = controlPlane.ResourceVersion
 	if !equality.Semantic.DeepEqual(before.Status, controlPlane.Status) {
 		written := controlPlane.DeepCopy()
-		if err := r.patchStatus(ctx, before, written); client.IgnoreNotFound(err) != nil {
-			errs = append(errs, fmt.Errorf("writing the status of KThreesControlPlane %s: %w", controlPlane.Name, err))
-		}
+		errs = append(errs, r.patchStatus(ctx, before, written))
 		before.ResourceVersion, controlPlane.ResourceVersion = written.ResourceVersion, written.ResourceVersion
 	}
 	if controlPlane.ResourceVersion != read {
@@ -87,10 +87,9 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, controlPlane *cont
 	return errors.Join(errs...)
 }
 
-// patchStatus patches an object's status with an optimistic lock, so that concurrent updates are never mixed. It ignores
-// conflicts, because the conflicting update will trigger another reconcile.
+// patchStatus ignores conflicts, because the conflicting update will trigger another reconcile.
 func (r *Reconciler) patchStatus(ctx context.Context, before, after client.Object) error {
-	err := r.Client.Status().Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
+	err := lifecycle.PatchStatus(ctx, r.Client, before, after)
 	if apierrors.IsConflict(err) {
 		ctrl.LoggerFrom(ctx).V(4).Info("Skipped a status update because the object has changed", "object", client.ObjectKeyFromObject(after))
 		return nil
@@ -187,9 +186,7 @@ func (r *Reconciler) reportMachines(ctx context.Context, s *scope, p *plan) erro
 		if equality.Semantic.DeepEqual(before.Status, machine.Status) {
 			continue
 		}
-		if err := r.patchStatus(ctx, before, machine); client.IgnoreNotFound(err) != nil {
-			errs = append(errs, fmt.Errorf("writing the conditions of Machine %s: %w", name, err))
-		}
+		errs = append(errs, r.patchStatus(ctx, before, machine))
 		r.controller.DeferNextReconcileUntilCacheUpToDate(s.ControlPlane, machineKind, machine.ResourceVersion)
 	}
 	return errors.Join(errs...)
@@ -227,7 +224,8 @@ func (r *Reconciler) reportWaits(ctx context.Context, s *scope, p *plan) {
 	for _, blocked := range p.waiting {
 		switch {
 		case slices.Contains(s.memory.waiting, blocked):
-		case blocked.change == removeMember || blocked.reason == tokenRotationReason || blocked.reason == inPlaceUpdateReason || p.snapshot != "" || len(s.Machines) == 0 || len(s.Deleting()) > 0 || len(s.Machines.Filter(s.etcd().IsStarting)) > 0:
+		case blocked.change == removeMember || blocked.reason == operation.WaitReason || p.snapshot != "" ||
+			len(s.Machines) == 0 || len(s.Deleting()) > 0 || len(s.Machines.Filter(s.etcd().IsStarting)) > 0:
 			ctrl.LoggerFrom(ctx).V(4).Info("Waiting for a preflight check to pass", "change", blocked.change, "reason", blocked.reason, "message", blocked.message)
 		default:
 			warnings = append(warnings, fmt.Sprintf("%s is blocked: %s", blocked.change, blocked.message))

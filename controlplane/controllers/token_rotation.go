@@ -15,7 +15,8 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/snapshot"
@@ -40,7 +41,7 @@ type rotationFacts struct {
 var mayRotateTokens = []check{certificatesAvailable, apiReachable, membersKnown, clusterUIDKnown, dataKept}
 
 // mayStartTokenRotation lists the further checks that must pass before a token rotation starts.
-var mayStartTokenRotation = []check{tokenAvailable, noCARotation, serversSettled, noMemberJoining, rotationImagesTrusted}
+var mayStartTokenRotation = []check{tokenAvailable, everyServerReady, everyMemberVotes, noMemberJoining, rotationImagesTrusted}
 
 func (s *scope) rotationRequest() rotation.Request {
 	return rotation.Request{
@@ -54,15 +55,14 @@ func (s *scope) rotationRequest() rotation.Request {
 func (r *Reconciler) readTokenRotation(ctx context.Context, s *scope) {
 	facts := &s.rotation
 	if !s.ControlPlane.Spec.Rollout.RotateTokensAfter.IsZero() && !s.reachesEachServer() {
-		facts.unsupported = "The tokens cannot be rotated, because the K3s setting egress-selector-mode is pod. In that mode, the operator " +
-			"cannot reach each server through the control plane endpoint. Rotate the tokens manually; see docs/token-rotation.md"
+		facts.unsupported = operation.ServersUnreachable
 	}
 	request := s.rotationRequest()
 	if !request.NeedsServers() || len(failed(s, mayRotateTokens...)) > 0 {
 		return
 	}
 	facts.servers = s.rotationServers()
-	if facts.record.Active() || len(failed(s, mayStartTokenRotation...)) == 0 {
+	if facts.record.Active() || (&plan{}).mayStart(s, operation.TokenRotation, mayStartTokenRotation) == nil {
 		facts.joiningWorkers, facts.workersErr = s.JoiningWorkers(ctx, r.Client, s.now)
 		rotation.Observe(ctx, s.remote, facts.servers, facts.record, request.Secrets)
 	}
@@ -95,8 +95,8 @@ func (s *scope) rotationServers() []rotation.Server {
 }
 
 // planTokenRotation plans the next step of a token rotation. It runs after all other planners, because a rotation starts only if
-// they change nothing. restoring is true if a restore blocks all other changes.
-func planTokenRotation(s *scope, p *plan, restoring bool) {
+// they change nothing.
+func planTokenRotation(s *scope, p *plan) {
 	in := rotation.Input{Request: s.rotationRequest(), Servers: s.rotation.servers, Results: s.rotation.results, Verified: s.credentials.Token != nil}
 	if record := cmp.Or(p.record, s.record); record.Restores() {
 		in.Restore = rotation.Restore{
@@ -104,7 +104,7 @@ func planTokenRotation(s *scope, p *plan, restoring bool) {
 			TokenHash: s.catalog().Resolve(record.Restore.Snapshot).TokenHash,
 		}
 	}
-	in.Restore.Blocks = restoring
+	in.Restore.Blocks = p.restoring
 	if in.NeedsServers() {
 		p.describeCluster(s, &in)
 	}
@@ -119,9 +119,9 @@ func planTokenRotation(s *scope, p *plan, restoring bool) {
 // describeCluster adds the state of the cluster and of the plan to the rotation's input.
 func (p *plan) describeCluster(s *scope, in *rotation.Input) {
 	in.Unreachable = cmp.Or(failed(s, mayRotateTokens...)...)
-	in.Unstable = cmp.Or(failed(s, mayStartTokenRotation...)...)
+	in.Unstable = p.mayStart(s, operation.TokenRotation, mayStartTokenRotation)
 	if in.Unstable == nil && (p.machineChange != machineChange{} || p.record != nil) {
-		in.Unstable = refusal.New(tokenRotationReason, "Waiting for other changes to the control plane to finish")
+		in.Unstable = refusal.New(operation.WaitReason, "Waiting for other changes to the control plane to finish")
 	}
 	in.Unknown, in.Joining = membersMatchMachines(s), noWorkerJoining(s)
 	if replaced := s.Machines.Filter(func(m *clusterv1.Machine) bool { return !m.DeletionTimestamp.IsZero() || s.Unhealthy().Has(m) }); len(replaced) > 0 {
@@ -143,31 +143,10 @@ func (p *plan) describeCluster(s *scope, in *rotation.Input) {
 	in.MayRestart = func(server string) *refusal.Error { return p.admit(s, disruption{restart: s.Machines[server]}) }
 }
 
-// noCARotation returns an error during a CA rotation. K3s' token rotation would overwrite the new CAs with those of an old server.
-func noCARotation(s *scope) *refusal.Error {
-	if set := s.credentials.Certificates; len(s.record.FormerCAs) == 0 && (set == nil || !set.Rotates(s.record.Certificates)) {
-		return nil
-	}
-	return refusal.New(tokenRotationReason, "Waiting for the CA rotation to finish")
-}
-
-// serversSettled returns an error unless the control plane has its desired servers, and all of them are up to date and healthy.
-func serversSettled(s *scope) *refusal.Error {
-	switch missing := allServersPresent(s); {
-	case missing != nil:
-		return missing
-	case s.inPlace.record.Active():
-		return waitingForInPlaceUpdate(s)
-	case len(s.outdated()) > 0:
-		return refusal.New(tokenRotationReason, "Waiting for the rollout of %s", text.Machines(s.outdated()))
-	}
-	return cmp.Or(everyServerReady(s), everyMemberVotes(s))
-}
-
 // rotationImagesTrusted returns an error if a worker could supply the task image of any server.
 func rotationImagesTrusted(s *scope) *refusal.Error {
 	for _, name := range machines.Names(s.Machines) {
-		if untrusted := s.taskImageTrusted(tokenRotationReason, name, s.Machines[name].Spec.Version); untrusted != nil {
+		if untrusted := s.taskImageTrusted(name, s.Machines[name].Spec.Version); untrusted != nil {
 			return untrusted
 		}
 	}
@@ -178,27 +157,10 @@ func rotationImagesTrusted(s *scope) *refusal.Error {
 func noWorkerJoining(s *scope) *refusal.Error {
 	switch workers := s.rotation.joiningWorkers; {
 	case s.rotation.workersErr != nil:
-		return refusal.New(tokenRotationReason, "Failed to list the workers: %s", text.APIError(s.rotation.workersErr))
+		return refusal.New(operation.WaitReason, "Failed to list the workers: %s", text.APIError(s.rotation.workersErr))
 	case len(workers) > 0:
-		return refusal.New(tokenRotationReason, "Waiting for workers that have the current token to join, for up to %d minutes after their "+
+		return refusal.New(operation.WaitReason, "Waiting for workers that have the current token to join, for up to %d minutes after their "+
 			"bootstrap data was generated: %s", machines.WorkerJoinTimeout/time.Minute, strings.Join(workers[:min(len(workers), 5)], ", "))
-	}
-	return nil
-}
-
-// allowedDuringTokenRotation returns an error if a running token rotation forbids a disruption. The creation of a restored server
-// is always allowed.
-func allowedDuringTokenRotation(s *scope, p *plan, d disruption) *refusal.Error {
-	record := s.rotation.record
-	switch restarting := s.Active()[record.Restarting]; {
-	case !record.Exclusive():
-	case d.delete != nil, d.create != nil && d.create.Snapshot == "":
-		return waitingForTokenRotation()
-	case d.remove != nil && restarting != nil:
-		// The restarting server's Node still looks ready, so the quorum check cannot see that its member is down.
-		return refusal.New(tokenRotationReason, "Waiting for Machine %s to restart K3s", restarting.Name)
-	case d.restart != nil:
-		return noLeavingVoterAtRisk(s, p)
 	}
 	return nil
 }
@@ -216,10 +178,6 @@ func noLeavingVoterAtRisk(s *scope, p *plan) *refusal.Error {
 	return nil
 }
 
-func waitingForTokenRotation() *refusal.Error {
-	return refusal.New(tokenRotationReason, "Waiting for the token rotation to finish. See status.token.rotation")
-}
-
 // withoutMislabeled removes the snapshots that were taken while the datastore was re-encrypted. Their token labels may be wrong, so
 // "latest" must not select them. The rotation's own snapshots were taken before or after that time.
 func (s *scope) withoutMislabeled(snapshots []snapshot.Snapshot) []snapshot.Snapshot {
@@ -235,7 +193,7 @@ func (r *Reconciler) rotateTokens(ctx context.Context, s *scope, p *plan) {
 		if record.Phase != s.rotation.record.Phase {
 			r.reportRotationPhase(s, record)
 			// The snapshot of the previous phase has been listed, so its delay must not apply to the next snapshot.
-			s.memory.retries.Forget(saveSnapshotOperation)
+			s.memory.Retries.Forget(saveSnapshotOperation)
 		}
 		s.rotation.record = *record
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"slices"
 	"strconv"
 	"time"
 
@@ -14,21 +15,26 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
-var errNoServerYet = errors.New("no server has been started yet")
+var (
+	errNoServerYet = errors.New("no server has been started yet")
+	errPreviousCAs = errors.New("the server uses the previous CAs")
+)
 
 // remote returns the connection to the scope's workload cluster.
 func (r *Reconciler) remote(s *scope) workload.Cluster {
 	return &workload.Remote{
 		Cluster: s.Cluster, Cache: r.ClusterCache, NodeWatcher: r.nodeWatcher(client.ObjectKeyFromObject(s.Cluster)),
 		GetSupervisor: func() (*k3s.Supervisor, error) {
-			return s.memory.credentials.Supervisor(s.Cluster, s.credentials.Certificates, s.record, s.now)
+			return s.memory.Credentials.Supervisor(s.Cluster, s.credentials.Certificates, s.record, s.now)
 		},
 	}
 }
@@ -112,35 +118,25 @@ func (s *scope) readServerCAs(ctx context.Context, serverCA string) {
 	if !s.reachesEachServer() {
 		return
 	}
-	var stale []string
-	anyCurrent := false
-	for _, server := range s.rotationServers() {
-		if server.Err != nil {
-			continue
-		}
-		client, err := s.remote.Server(server.Address)
-		if err != nil {
-			return
-		}
+	servers := s.rotationServers()
+	rotation.Probe(ctx, s.remote, servers, func(_ *rotation.Server, client workload.Server) error {
 		bundle, err := client.CABundle(ctx)
-		client.Close()
-		switch {
-		case err != nil:
-		case certs.CertificateOf(bundle, serverCA) == nil:
-			stale = append(stale, server.Name)
-		default:
-			anyCurrent = true
+		if err == nil && certs.CertificateOf(bundle, serverCA) == nil {
+			return errPreviousCAs
 		}
-	}
+		return err
+	})
 	// Replacing the servers helps only if the datastore has the new CAs, which a server that uses them proves.
-	if anyCurrent {
-		s.staleCAs = stale
+	anyCurrent := slices.ContainsFunc(servers, func(server rotation.Server) bool { return server.Err == nil })
+	for _, server := range servers {
+		if anyCurrent && errors.Is(server.Err, errPreviousCAs) {
+			s.staleCAs = append(s.staleCAs, server.Name)
+		}
 	}
 }
 
-// reachesEachServer reports whether the endpoint lets the operator open a tunnel to every server.
 func (s *scope) reachesEachServer() bool {
-	return s.Replicas() <= 1 || s.serverConfig("").Effective("egress-selector-mode") != "pod"
+	return operation.ReachesEachServer(s.Replicas(), s.serverConfig(""))
 }
 
 // serverConfig returns the K3s settings of a Machine's server, as far as they are known. If the Machine has no
@@ -150,12 +146,7 @@ func (s *scope) serverConfig(machine string) k3s.Config {
 	if config := s.Configs[machine]; config != nil {
 		spec = &config.Spec
 	}
-	spec = s.dropIns.Resolve(spec)
-	config, err := k3s.ServerConfig(k3s.Server{Endpoint: k3s.EndpointOf(s.Cluster)}, spec)
-	if err != nil {
-		config = k3s.Config{}
-	}
-	return config.WithDropIns(spec)
+	return s.dropIns.ServerSettings(s.Cluster, spec)
 }
 
 // supervisorAddress returns the address at which the other servers reach a server's supervisor.

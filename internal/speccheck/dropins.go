@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -54,4 +55,15 @@ func (d DropIns) Resolve(spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThre
 		}
 	}
 	return &resolved
+}
+
+// ServerSettings returns the K3s settings of a server with the given spec, including its drop-in files. A file whose content comes
+// from a Secret is ignored unless d has it. An invalid spec yields only the settings in those files.
+func (d DropIns) ServerSettings(cluster *clusterv1.Cluster, spec *bootstrapv1.KThreesConfigSpec) k3s.Config {
+	spec = d.Resolve(spec)
+	config, err := k3s.ServerConfig(k3s.Server{Endpoint: k3s.EndpointOf(cluster)}, spec)
+	if err != nil {
+		config = k3s.Config{}
+	}
+	return config.WithDropIns(spec)
 }

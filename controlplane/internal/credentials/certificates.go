@@ -11,8 +11,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// CertificatesInput builds the input for [certs.Reconcile]. It requests a CA rotation only if RotateCAsAfter has passed, the
-// cluster is running, and no token rotation is in progress.
+// CertificatesInput builds the input for [certs.Reconcile]. It requests a CA rotation only if RotateCAsAfter has passed and the
+// cluster is running.
 func (in *Input) CertificatesInput() certs.Input {
 	input := certs.Input{
 		Keeper:       in.Keeper,
@@ -27,7 +27,7 @@ func (in *Input) CertificatesInput() certs.Input {
 	if in.CACopies != nil {
 		input.Recover, input.RecoversFrom = in.CACopies, "a copy in the management cluster"
 	}
-	if in.Phase == initialization.Served && !in.RotateCAsAfter.After(in.Now) && !in.Rotation.Active() {
+	if in.Phase == initialization.Served && !in.RotateCAsAfter.After(in.Now) {
 		input.RotateBefore = in.RotateCAsAfter
 	}
 	return input

@@ -13,19 +13,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/internal/hostedserver"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
-
-// uploadOperation identifies the upload of new CAs in [memory.retries].
-const uploadOperation = "CertificateAuthorities"
 
 // act carries out a plan. Nothing else is written unless the record is saved, and no Pod is created unless its NetworkPolicy and
 // its Secrets exist.
 func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	if p.uploadCAs {
-		if err := uploadCAs(ctx, s); err != nil {
-			return err
+		connect := func() (lifecycle.CAReplacer, error) { return s.supervisor() }
+		if err := s.memory.UploadCAs(ctx, connect, s.credentials.Certificates, s.now); err != nil {
+			s.uploadFailure = uploadFailure(err.Error())
+			return s.uploadFailure
 		}
 	}
 	if err := saveRecord(ctx, s, p); err != nil {
@@ -49,22 +49,6 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 		return err
 	}
 	return errors.Join(r.restart(ctx, s, p), r.expandClaim(ctx, s), r.provisionInfrastructure(ctx, s))
-}
-
-// uploadCAs stores the CAs of the Secrets in the datastore. Repeating an upload is safe.
-func uploadCAs(ctx context.Context, s *scope) error {
-	set := s.credentials.Certificates
-	supervisor, err := s.memory.credentials.Supervisor(s.withEndpoint(), set, s.record, s.now)
-	if err == nil {
-		err = supervisor.ReplaceCAs(ctx, set.Bootstrap(s.now))
-	}
-	if err == nil {
-		s.memory.retries.Forget(uploadOperation)
-		return nil
-	}
-	s.memory.retries.Add(uploadOperation, err.Error(), s.now)
-	s.uploadFailure = uploadFailure(err.Error())
-	return s.uploadFailure
 }
 
 func uploadFailure(cause string) *refusal.Error {

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
 )
 
@@ -37,8 +38,8 @@ func TestAct_WritesNothingElseIfTheRecordIsNotSaved(t *testing.T) {
 		},
 	}).Build()
 	r, s := &Reconciler{Client: c, APIReader: c}, running(t, 1)
-	s.memory = &memory{}
-	s.records = &records.Store{Keeper: r.keeper(s), Written: &s.memory.recordsRevision}
+	s.memory = &lifecycle.Memory{}
+	s.records = &records.Store{Keeper: r.keeper(s), Written: &s.memory.RecordsRevision}
 	p := decide(s)
 	require.NotNil(t, p.servers)
 

@@ -15,6 +15,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -94,12 +95,11 @@ func (f *facts) checkSpec(allowedAnnotations []string) (problems []string) {
 		problems = append(problems, fmt.Sprintf("controlPlaneEndpoint is %s, but Cluster %s has the endpoint %s. Set both to the address at which "+
 			"workers reach Service %s, and disable the infrastructure provider's load balancer", ours, f.cluster.Name, theirs, f.name()))
 	}
-	// The CRD checks the version against the status, which a restore or a move drops.
-	if i := slices.IndexFunc(f.pods, func(pod server) bool {
-		return pod.ready() && (k3s.Compare(f.spec().Version, pod.version()) < 0 || k3s.SkipsMinor(pod.version(), f.spec().Version))
-	}); i >= 0 {
-		problems = append(problems, fmt.Sprintf("version is %s, but Pod %s runs %s. Use that version, or a newer one that skips no minor version",
-			f.spec().Version, f.pods[i].Name, f.pods[i].version()))
+	for _, pod := range f.pods {
+		if problem := speccheck.ServerVersion("Pod "+pod.Name, pod.version(), f.spec().Version); problem != "" && pod.ready() {
+			problems = append(problems, problem)
+			break
+		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(f.serviceAnnotations(f.name()))) {
 		if !slices.ContainsFunc(allowedAnnotations, func(allowed string) bool {

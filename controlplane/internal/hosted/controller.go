@@ -17,10 +17,6 @@ import (
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
-	"sigs.k8s.io/cluster-api/util/finalizers"
-	"sigs.k8s.io/cluster-api/util/labels"
-	"sigs.k8s.io/cluster-api/util/paused"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -28,14 +24,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/backoff"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
 	"github.com/capk3s/capk3s/internal/clusterindex"
 	"github.com/capk3s/capk3s/internal/hostedserver"
 	"github.com/capk3s/capk3s/internal/isolation"
-	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -88,29 +83,14 @@ type Reconciler struct {
 	// newPorts is held from the check of a port until its Service exists, so that two control planes do not take the same one.
 	newPorts sync.Mutex
 
-	// memories maps the namespaced name of each control plane to its *memory.
-	memories sync.Map
-}
-
-// memory is the state of one cluster that outlasts a reconcile. It only avoids repeated requests, so it is safe to lose.
-type memory struct {
-	cluster, controlPlane types.UID
-
-	credentials     credentials.Memory
-	takeovers       clustersecret.Takeovers
-	retries         backoff.Retries
-	recordsRevision int64
-
-	// unreachableSince is when the endpoint began to fail although a Pod is ready, or zero. No request is sent before nextProbe, so
-	// that endpoints that time out do not delay other clusters.
-	unreachableSince, nextProbe time.Time
+	memories lifecycle.Memories[lifecycle.Memory, *lifecycle.Memory]
 }
 
 // scope holds everything that one reconcile has read.
 type scope struct {
 	facts
 	now     time.Time
-	memory  *memory
+	memory *lifecycle.Memory
 	records *records.Store
 
 	credentials credentials.Result
@@ -182,18 +162,7 @@ func (r *Reconciler) secretToControlPlane(ctx context.Context, secret client.Obj
 
 // Reconcile moves one KThreesHostedControlPlane toward its spec.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	controlPlane := &controlplanev1.KThreesHostedControlPlane{}
-	if err := r.Client.Get(ctx, req.NamespacedName, controlPlane); err != nil {
-		if apierrors.IsNotFound(err) {
-			r.forget(req.NamespacedName)
-		}
-		return ctrl.Result{}, client.IgnoreNotFound(err)
-	}
-	if r.WatchFilterValue != "" && !labels.HasWatchLabel(controlPlane, r.WatchFilterValue) {
-		r.forget(req.NamespacedName) // The control plane may have moved to a different shard.
-		return ctrl.Result{}, nil
-	}
-	after, err := r.reconcileOwned(ctx, controlPlane)
+	after, err := r.reconcileOwned(ctx, req.NamespacedName)
 	if apierrors.IsConflict(err) || errors.Is(err, errStale) {
 		return ctrl.Result{RequeueAfter: staleRetry}, nil
 	}
@@ -204,26 +173,20 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 }
 
 // reconcileOwned reconciles a control plane once Cluster API has made a Cluster its owner. It returns the requeue delay.
-func (r *Reconciler) reconcileOwned(ctx context.Context, controlPlane *controlplanev1.KThreesHostedControlPlane) (time.Duration, error) {
-	cluster, err := util.GetOwnerCluster(ctx, r.Client, controlPlane.ObjectMeta)
-	if err != nil || cluster == nil {
-		return 0, client.IgnoreNotFound(err)
-	}
-	if added, err := finalizers.EnsureFinalizer(ctx, r.Client, controlPlane, controlplanev1.Finalizer); err != nil || added {
+func (r *Reconciler) reconcileOwned(ctx context.Context, key client.ObjectKey) (time.Duration, error) {
+	controlPlane := &controlplanev1.KThreesHostedControlPlane{}
+	cluster, err := lifecycle.Start{
+		Client: r.Client, Recorder: r.Recorder, WatchFilterValue: r.WatchFilterValue, Forget: func(bool) { r.memories.Drop(key) },
+		// clusterctl pauses a Cluster before it checks whether the move is blocked, and leaves it paused if it is.
+		BeforePause: func(cluster *clusterv1.Cluster) (bool, error) { return r.guardMove(ctx, cluster, controlPlane) },
+	}.Read(ctx, key, controlPlane)
+	if cluster == nil {
 		return 0, err
 	}
-	// clusterctl pauses a Cluster before it checks whether the move is blocked, and leaves it paused if it is.
-	if patched, err := r.guardMove(ctx, cluster, controlPlane); err != nil || patched {
-		return 0, err
-	}
-	if isPaused, requeue, err := paused.EnsurePausedCondition(ctx, r.Client, cluster, controlPlane); err != nil || isPaused || requeue {
-		return 0, err
-	}
-
 	s := &scope{
 		facts:  facts{cluster: cluster, controlPlane: controlPlane},
 		now:    cmp.Or[clock.PassiveClock](r.Clock, clock.RealClock{}).Now(),
-		memory: r.memoryOf(cluster, controlPlane),
+		memory: r.memories.Of(cluster, controlPlane),
 	}
 	before := controlPlane.Status.DeepCopy()
 	after, err := r.reconcile(k3s.WithKubeconfigProxy(ctx, r.Client, client.ObjectKeyFromObject(cluster)), s)
@@ -268,26 +231,6 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 		return poll, credentialsErr
 	}
 	return s.requeueAfter(), errors.Join(credentialsErr, actErr)
-}
-
-// memoryOf returns the state of a cluster. It resets the state if the Cluster or the control plane was recreated.
-func (r *Reconciler) memoryOf(cluster, controlPlane client.Object) *memory {
-	key := client.ObjectKeyFromObject(controlPlane)
-	if value, found := r.memories.Load(key); found {
-		if m := value.(*memory); m.cluster == cluster.GetUID() && m.controlPlane == controlPlane.GetUID() {
-			return m
-		}
-	}
-	r.forget(key)
-	m := &memory{cluster: cluster.GetUID(), controlPlane: controlPlane.GetUID()}
-	r.memories.Store(key, m)
-	return m
-}
-
-func (r *Reconciler) forget(controlPlane client.ObjectKey) {
-	if value, found := r.memories.LoadAndDelete(controlPlane); found {
-		value.(*memory).credentials.Close()
-	}
 }
 
 // patch writes a change to the control plane, outside its status, with an optimistic lock. The write triggers the next reconcile.

@@ -9,11 +9,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/hostedserver"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -39,7 +42,7 @@ func (r *Reconciler) keeper(s *scope) clustersecret.Keeper {
 	}
 	return clustersecret.Keeper{
 		Client: r.Client, APIReader: r.APIReader, Recorder: r.Recorder, Cluster: s.withEndpoint(), Owner: r.owner(s),
-		Now: s.now, Initialized: s.state().Phase != initialization.NotStarted, Takeovers: &s.memory.takeovers,
+		Now: s.now, Initialized: s.state().Phase != initialization.NotStarted, Takeovers: &s.memory.Takeovers,
 		Annotations: map[string]string{restoredKeyAnnotation: restored},
 	}
 }
@@ -49,14 +52,14 @@ func (r *Reconciler) keeper(s *scope) clustersecret.Keeper {
 func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope, stored map[string][]byte) (err error) {
 	keeper, copied := r.keeper(s), token.FromCopy(stored)
 	s.credentials, err = credentials.Reconcile(ctx, credentials.Input{
-		Keeper: keeper, Memory: &s.memory.credentials, Phase: s.state().Phase, Record: s.record,
+		Keeper: keeper, Memory: &s.memory.Credentials, Phase: s.state().Phase, Record: s.record,
 		RotateCAsAfter: s.spec().Rollout.RotateCAsAfter.Time,
 		// Without a record or a configuration, no server could ever start and verify the keys. Using them unverified is safe,
 		// because the servers take their CAs from the datastore, and K3s refuses a wrong token.
 		OnlySecretsLeft: len(s.record.Certificates) == 0 && !s.anyReady(),
 		NeedsNewServer:  copied.Server == "",
 		Reachable: func(context.Context) error {
-			if !s.anyReady() || s.now.Before(s.memory.nextProbe) {
+			if !s.anyReady() || s.now.Before(s.nextProbe()) {
 				return errUnreachable
 			}
 			return nil
@@ -78,33 +81,41 @@ func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope, stored 
 	if s.config.token = s.credentials.Token; s.config.token == nil && copied.Server != "" {
 		s.config.token = &copied
 	}
-	if retry, found := s.memory.retries.All(s.now)[uploadOperation]; found && s.now.Before(retry.Next) {
+	if retry := s.memory.Retries.Get(lifecycle.UploadOperation); s.now.Before(retry.Next) {
 		s.uploadFailure = uploadFailure(retry.Cause)
 	}
 	return err
 }
 
+func (s *scope) supervisor() (*k3s.Supervisor, error) {
+	return s.memory.Credentials.Supervisor(s.withEndpoint(), s.credentials.Certificates, s.record, s.now)
+}
+
+// probeOperation identifies the requests to the endpoint in the memory's retries.
+const probeOperation = "Endpoint/"
+
+// probeBackoff starts short, because a load balancer usually forwards to a Pod soon after it has become ready.
+var probeBackoff = backoff.Policy{First: time.Second, Limit: time.Minute, Factor: 1.5}
+
+// nextProbe returns the earliest time of the next request to the endpoint, so that endpoints that time out do not delay other clusters.
+func (s *scope) nextProbe() time.Time { return s.memory.Retries.Get(probeOperation).Next }
+
 // observe asks a server at the endpoint for the cluster's UID. It sends no request unless a Pod is ready.
 func (s *scope) observe(ctx context.Context) {
-	m := s.memory
 	if !s.anyReady() {
-		m.unreachableSince, m.nextProbe = time.Time{}, time.Time{}
+		s.memory.Retries.Forget(probeOperation)
 		return
 	}
-	supervisor, err := m.credentials.Supervisor(s.withEndpoint(), s.credentials.Certificates, s.record, s.now)
-	if err != nil || s.now.Before(m.nextProbe) {
+	supervisor, err := s.supervisor()
+	if err != nil || s.now.Before(s.nextProbe()) {
 		// Without CAs or an endpoint there is no client, which other conditions report.
 		return
 	}
 	if s.servedUID, err = supervisor.ClusterUID(ctx); err == nil {
-		m.unreachableSince = time.Time{}
+		s.memory.Retries.Forget(probeOperation)
 		return
 	}
 	// The error stays out of the conditions, because its text can vary, and each new message causes a status write.
 	ctrl.LoggerFrom(ctx).Info("Failed to reach a server at the control plane endpoint", "cause", err.Error())
-	// A load balancer usually forwards to a Pod soon after it has become ready, so the delay starts short and grows.
-	if m.unreachableSince.IsZero() {
-		m.unreachableSince = s.now
-	}
-	m.nextProbe = s.now.Add(min(max(s.now.Sub(m.unreachableSince)/2, staleRetry), time.Minute))
+	s.memory.Retries.AddWith(probeBackoff, probeOperation, "", s.now)
 }

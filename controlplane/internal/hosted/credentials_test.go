@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/test/envtest/authority"
 )
@@ -34,7 +35,7 @@ func TestObserve_ProbesAFailingEndpointLessAndLessOften(t *testing.T) {
 	address := netip.MustParseAddrPort(endpoint.Listener.Addr().String())
 
 	s := running(t, 1)
-	s.memory, s.spec().ControlPlaneEndpoint = &memory{}, clusterv1.APIEndpoint{Host: address.Addr().String(), Port: int32(address.Port())}
+	s.memory, s.spec().ControlPlaneEndpoint = &lifecycle.Memory{}, clusterv1.APIEndpoint{Host: address.Addr().String(), Port: int32(address.Port())}
 	ca, secrets := authority.New(t, nil, authority.RSA(t), time.Now().AddDate(1, 0, 0)), fake.NewClientBuilder()
 	for _, name := range certs.SecretNames(s.cluster.Name) {
 		data := map[string][]byte{"tls.crt": ca.Cert, "tls.key": ca.Key}

@@ -46,7 +46,7 @@ func (f *facts) findRestoredKey(ctx context.Context, reader client.Reader) (stri
 // loadRecord repairs the initialization record from its backup. Unless the cluster is initialized, it then reads the facts again
 // from the API server, because a stale cache could make an initialized cluster look new.
 func (r *Reconciler) loadRecord(ctx context.Context, s *scope) error {
-	s.records = &records.Store{Keeper: r.keeper(s), Written: &s.memory.recordsRevision}
+	s.records = &records.Store{Keeper: r.keeper(s), Written: &s.memory.RecordsRevision}
 	if _, err := s.records.Load(ctx); err != nil {
 		return err
 	}

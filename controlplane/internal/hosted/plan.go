@@ -227,7 +227,7 @@ func names(pods []server) []string {
 func (s *scope) requeueAfter() time.Duration {
 	// A change of the token on the servers, or of a referenced Secret without the cluster name label, causes no watch event.
 	rollout := s.spec().Rollout
-	delays := []time.Duration{token.CheckInterval, rollout.After.Sub(s.now), rollout.RotateCAsAfter.Sub(s.now), s.memory.nextProbe.Sub(s.now)}
+	delays := []time.Duration{token.CheckInterval, rollout.After.Sub(s.now), rollout.RotateCAsAfter.Sub(s.now), s.nextProbe().Sub(s.now)}
 	for _, refused := range s.credentials.Refusals() {
 		delays = append(delays, refused.RetryAfter)
 	}

@@ -6,8 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/internal/tokentask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -19,9 +20,13 @@ const (
 
 	// maxErrorDelay is the longest delay after a step could not be run.
 	maxErrorDelay = 2 * time.Minute
+)
 
-	// maxFailureDelay is the longest delay after a task has failed. It is long because each attempt may restart a server.
-	maxFailureDelay = time.Hour
+var (
+	errorBackoff = backoff.Policy{First: 4 * time.Second, Limit: maxErrorDelay, Factor: 2}
+
+	// failureBackoff applies after a task has failed. Its limit is long because each attempt may restart a server.
+	failureBackoff = backoff.Policy{First: 4 * time.Second, Limit: time.Hour, Factor: 2}
 )
 
 // planStaging ends at the point of no return. In the reconcile that passes it, each server has accepted the recorded tokens and
@@ -188,9 +193,9 @@ func (p *planner) fail(server Server, result Result) {
 	p.enter(phase, fmt.Sprintf("A node task failed on Machine %s: %s", server.Name, result.Message))
 }
 
-// waitAfterFailure waits until the next attempt after a failed task is due.
+// waitAfterFailure reports whether the next attempt after a failed task is not due yet, and then sets the message.
 func (p *planner) waitAfterFailure() bool {
-	retry := p.Record.Since.Add(delay(p.Record.Failures, maxFailureDelay))
+	retry := p.Record.Since.Add(failureBackoff.Delay(p.Record.Failures))
 	return p.Record.Message != "" && retry.After(p.Now) && p.wait("%s. Retrying at %s", p.Record.Message, text.Time(retry))
 }
 
@@ -202,7 +207,7 @@ func (p *planner) await(step Step, awaited string) bool {
 		return true
 	case result.Err != nil:
 		p.wait("Waiting for %s. The last attempt failed: %v", awaited, result.Err)
-		if result.At.Add(delay(result.Errors, maxErrorDelay)).After(p.Now) {
+		if result.At.Add(errorBackoff.Delay(result.Errors)).After(p.Now) {
 			return false
 		}
 	case result.Message != "":
@@ -212,11 +217,6 @@ func (p *planner) await(step Step, awaited string) bool {
 	}
 	p.plan.Steps = append(p.plan.Steps, step)
 	return false
-}
-
-// delay returns the time between two attempts, which doubles with each failure.
-func delay(failures int, limit time.Duration) time.Duration {
-	return min(2*time.Second<<min(failures, 16), limit)
 }
 
 // id returns an ID that is unique to a kind of step in this attempt of this rotation.

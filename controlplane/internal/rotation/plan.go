@@ -9,7 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -104,7 +105,7 @@ func (r *Request) createdAt() time.Time {
 
 // requested reports whether the spec asks for newer tokens than the current ones.
 func (r *Request) requested() bool {
-	return !r.After.IsZero() && !r.After.After(r.Now) && r.createdAt().Before(r.After)
+	return operation.RotationDue(r.After, r.createdAt(), r.Now)
 }
 
 // refusal returns why a requested rotation cannot be performed, or "".
@@ -116,9 +117,7 @@ func (r *Request) refusal() string {
 	case r.Unsupported != "":
 		return r.Unsupported
 	case r.Secrets.UserSupplied():
-		return fmt.Sprintf("The tokens cannot be rotated, because the operator does not change Secret %s, which a user supplied. "+
-			"To hand the Secret over, stop any tool that writes it and add the label %s. The Secret is then deleted with the cluster",
-			token.SecretName(r.Cluster), controlplanev1.ManagedLabel)
+		return operation.UserSuppliedToken(token.SecretName(r.Cluster))
 	case r.Record.Phase == refused && r.Record.RequestedAt.Time.Equal(r.After):
 		return r.Record.Message + ". To try again, set spec.rollout.rotateTokensAfter to the current time"
 	}
@@ -255,7 +254,7 @@ func (p *planner) cancelCause() string {
 	switch {
 	case !p.Enabled:
 		return "the feature gate TokenRotation was disabled"
-	case p.After.IsZero() || p.After.After(p.Now) || !p.Record.PreviousCreatedAt.Time.Before(p.After):
+	case !operation.RotationDue(p.After, p.Record.PreviousCreatedAt.Time, p.Now):
 		return "spec.rollout.rotateTokensAfter no longer requests it"
 	case p.Replacing != nil:
 		return p.Replacing.Message

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation"
 )
 
 // These are short names for the phases of a rotation. The API documents them.
@@ -102,13 +103,10 @@ func (r Record) in(phases ...controlplanev1.TokenRotationPhase) bool {
 func (r Record) Exists() bool { return r.Phase != "" }
 
 // Active reports whether a rotation has started and not ended.
-func (r Record) Active() bool { return r.Exclusive() || r.Phase == cleaningUp }
+func (r Record) Active() bool { return operation.RotationStage(r.Phase) >= operation.Running }
 
-// Exclusive reports whether the set of servers and the CAs must not change. A server that joined now could become an etcd voter
-// and then exit, and K3s' token rotation overwrites the stored CAs with those of a running server.
-func (r Record) Exclusive() bool {
-	return r.in(preparing, staging, reencrypting, restarting, committing, canceling)
-}
+// Exclusive reports whether the set of servers and the CAs must not change.
+func (r Record) Exclusive() bool { return operation.RotationStage(r.Phase) == operation.Critical }
 
 // committed reports whether the new token has replaced the previous one.
 func (r Record) committed() bool { return r.in(cleaningUp, completed) }

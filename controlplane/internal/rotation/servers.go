@@ -55,6 +55,20 @@ func Observe(ctx context.Context, cluster workload.Cluster, servers []Server, re
 	if record.Active() {
 		previous, next = secrets.find(record.Previous), secrets.find(record.Next)
 	}
+	Probe(ctx, cluster, servers, func(server *Server, client workload.Server) (err error) {
+		defer func() { server.Unrecognized = tokenprobe.IsUnrecognized(err) }()
+		if err := client.Ready(ctx); err != nil {
+			return err
+		}
+		if err := server.checkTokens(ctx, client, previous, next); err != nil || record.Active() && record.Phase != staging {
+			return err
+		}
+		return tokenprobe.CheckRejection(ctx, client)
+	})
+}
+
+// Probe calls probe concurrently for each server that has no error, and stores the result in the server's Err.
+func Probe(ctx context.Context, cluster workload.Cluster, servers []Server, probe func(*Server, workload.Server) error) {
 	var group sync.WaitGroup
 	for i := range servers {
 		if server := &servers[i]; server.Err == nil {
@@ -62,16 +76,7 @@ func Observe(ctx context.Context, cluster workload.Cluster, servers []Server, re
 			if server.Err = err; err == nil {
 				group.Go(func() {
 					defer client.Close()
-					server.Err = isolation.Recover(ctx, func() error {
-						if err := client.Ready(ctx); err != nil {
-							return err
-						}
-						if err := server.checkTokens(ctx, client, previous, next); err != nil || record.Active() && record.Phase != staging {
-							return err
-						}
-						return tokenprobe.CheckRejection(ctx, client)
-					})
-					server.Unrecognized = tokenprobe.IsUnrecognized(server.Err)
+					server.Err = isolation.Recover(ctx, func() error { return probe(server, client) })
 				})
 			}
 		}

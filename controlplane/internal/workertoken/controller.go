@@ -30,6 +30,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/joinsecret"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 )
@@ -58,7 +59,8 @@ type Reconciler struct {
 	// Clock is the source of the current time. Nil means the system clock.
 	Clock clock.PassiveClock
 
-	outages outages
+	// outages is keyed by the namespaced name of the Cluster.
+	outages backoff.Retries
 }
 
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch

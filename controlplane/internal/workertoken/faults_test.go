@@ -119,7 +119,7 @@ func TestReconcile_SendsNoRequestsAfterATimeout(t *testing.T) {
 		f.reconcile(bootstrapv1.WaitingForWorkloadClusterReason)
 	}
 	assert.Len(t, f.workload.Calls(), 1)
-	assert.False(t, f.r.outages.has(client.ObjectKey{Namespace: f.cluster.Namespace, Name: "other"}, f.clock.Now()))
+	assert.Len(t, f.r.outages.All(f.clock.Now()), 1, "other clusters are not affected")
 	f.skip(retryInterval)
 	f.reconcile(bootstrapv1.JoinTokenValidReason)
 }

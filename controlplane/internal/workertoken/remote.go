@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -20,6 +18,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/joinsecret"
 )
 
@@ -46,7 +45,7 @@ type remoteToken struct {
 // to be unreachable.
 func (r *Reconciler) readRemoteToken(ctx context.Context, s *scope, token joinsecret.Token) (*remoteToken, error) {
 	cluster := client.ObjectKeyFromObject(s.cluster)
-	if _, err := workload.HealthyClient(ctx, r.ClusterCache, cluster); err != nil || r.outages.has(cluster, s.now) {
+	if _, err := workload.HealthyClient(ctx, r.ClusterCache, cluster); err != nil || s.now.Before(r.outages.Get(cluster.String()).Next) {
 		return nil, errUnreachable
 	}
 	// The cached client would start watching all Secrets of the workload cluster.
@@ -121,31 +120,12 @@ func (r *Reconciler) unavailable(ctx context.Context, s *scope, valid bool, err 
 			"policies and quotas allow bootstrap token Secrets in Namespace kube-system", goal, redact(err)).retryIn(retryInterval)
 	case !errors.Is(err, errUnreachable):
 		ctrl.LoggerFrom(ctx).Info("Failed to reach the workload cluster", "cause", redact(err).Error())
-		r.outages.add(client.ObjectKeyFromObject(s.cluster), s.now)
+		r.outages.AddWith(outageBackoff, client.ObjectKeyFromObject(s.cluster).String(), "", s.now)
 	}
 	return waiting(bootstrapv1.WaitingForWorkloadClusterReason, "Waiting for a connection to the workload cluster to %s. If this persists, "+
 		"see the control plane's Available condition", goal).retryIn(retryInterval)
 }
 
-// outages remembers for [retryInterval] the clusters in which a request has failed. A cluster without etcd quorum passes its
-// health probes while its requests time out, so without this its Machines would occupy every reconcile worker.
-type outages struct {
-	mu    sync.Mutex
-	until map[client.ObjectKey]time.Time
-}
-
-func (o *outages) add(cluster client.ObjectKey, now time.Time) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if o.until == nil {
-		o.until = map[client.ObjectKey]time.Time{}
-	}
-	maps.DeleteFunc(o.until, func(_ client.ObjectKey, until time.Time) bool { return !until.After(now) })
-	o.until[cluster] = now.Add(retryInterval)
-}
-
-func (o *outages) has(cluster client.ObjectKey, now time.Time) bool {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.until[cluster].After(now)
-}
+// outageBackoff pauses the requests to a cluster in which one has failed. A cluster without etcd quorum passes its health probes
+// while its requests time out, so without this its Machines would occupy every reconcile worker.
+var outageBackoff = backoff.Policy{First: retryInterval, Limit: retryInterval, Factor: 1}

@@ -24,7 +24,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/internal/nodetask"
@@ -232,16 +232,12 @@ func (r *Reconciler) readSettings(ctx context.Context, s *scope) error {
 	if err != nil {
 		return err
 	}
-	serverSpec, agentSpec = dropIns.Resolve(serverSpec), dropIns.Resolve(agentSpec)
+	agentSpec = dropIns.Resolve(agentSpec)
 	// An invalid spec yields the defaults. The host refuses the update if the data directory is then wrong.
-	server, err := k3s.ServerConfig(k3s.Server{Endpoint: k3s.EndpointOf(s.cluster)}, serverSpec)
-	if err != nil {
-		server = k3s.Config{}
-	}
 	agent, err := k3s.AgentConfig(k3s.Agent{Endpoint: k3s.EndpointOf(s.cluster)}, agentSpec)
 	if err != nil {
 		agent = k3s.Config{}
 	}
-	s.serverConfig, s.dataDir = server.WithDropIns(serverSpec), agent.WithDropIns(agentSpec).DataDir()
+	s.serverConfig, s.dataDir = dropIns.ServerSettings(s.cluster, serverSpec), agent.WithDropIns(agentSpec).DataDir()
 	return nil
 }

@@ -21,7 +21,8 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/inplace"
+	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -138,7 +139,7 @@ func canUpdateMachines(machines collections.Machines, desired string, now time.T
 	var undecided error
 	for _, machine := range machines {
 		switch record := recordOf(machine); {
-		case k3s.Compare(installedVersion(machine, record), desired) <= 0:
+		case !speccheck.Downgrades(installedVersion(machine, record), desired):
 		case record.Phase == inplace.Switching && record.Exclusive(now):
 			undecided = fmt.Errorf("waiting for the result of the in-place update of Machine %s", machine.Name)
 		default:

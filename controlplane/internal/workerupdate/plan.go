@@ -13,9 +13,11 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/inplace"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -133,7 +135,7 @@ func (s *scope) describe() inplace.Input {
 
 // mayRestart returns an error if K3s must not be restarted with the Machine's version now. The Node must have been read.
 func (s *scope) mayRestart() *refusal.Error {
-	if blocked := cmp.Or(s.inPlacePossible(), s.serversUpgraded(), s.serversStable(), s.nodeReady()); blocked != nil {
+	if blocked := cmp.Or(s.inPlacePossible(), s.serversUpgraded(), s.noOtherOperation(), s.nodeReady()); blocked != nil {
 		return blocked
 	}
 	if collections.IsUnhealthyAndOwnerRemediated(s.machine) {
@@ -151,7 +153,7 @@ func (s *scope) inPlacePossible() *refusal.Error {
 		cause = err.Error()
 	case ptr.Deref(s.config.Spec.Install.AirGapped, false):
 		cause = "install.airGapped is set"
-	case k3s.Compare(wanted, s.runningVersion()) < 0:
+	case speccheck.Downgrades(s.runningVersion(), wanted):
 		cause = "K3s cannot be downgraded to " + wanted
 	default:
 		return nil
@@ -173,21 +175,18 @@ func (s *scope) serversUpgraded() *refusal.Error {
 	return nil
 }
 
-// serversStable returns an error while the control plane may interrupt the cluster's API. The worker's host checks its health through
-// that API, and would roll a good update back.
-func (s *scope) serversStable() *refusal.Error {
+// noOtherOperation returns an error while an operation of the control plane excludes the update.
+func (s *scope) noOtherOperation() *refusal.Error {
 	annotations := s.controlPlane.Annotations
-	update := inplace.Parse(annotations[controlplanev1.InPlaceUpdateAnnotation])
 	record, _ := initialization.RecordOf(s.controlPlane)
-	switch {
-	case update.Started(), update.Active() && ptr.Deref(s.controlPlane.Status.Replicas, 0) <= 1:
-		return wait("Waiting for the in-place update of Machine %s to finish", update.Machine)
-	case rotation.Parse(annotations[controlplanev1.TokenRotationAnnotation]).Active():
-		return wait("Waiting for the token rotation to finish")
-	case record != nil && record.Restores():
-		return wait("Waiting for the restore to finish")
+	progress := map[operation.Kind]operation.Progress{
+		operation.Restore:       operation.StageIf(record != nil && record.Restores(), operation.Critical),
+		operation.TokenRotation: {Stage: operation.RotationStage(rotation.Parse(annotations[controlplanev1.TokenRotationAnnotation]).Phase)},
+		operation.ServerUpdate:  inplace.Parse(annotations[controlplanev1.InPlaceUpdateAnnotation]).Progress(s.now),
 	}
-	return nil
+	return operation.Cluster{
+		OneServer: ptr.Deref(s.controlPlane.Status.Replicas, 0) <= 1, Progress: func(kind operation.Kind) operation.Progress { return progress[kind] },
+	}.MayStart(operation.WorkerUpdate)
 }
 
 func (s *scope) nodeReady() *refusal.Error {

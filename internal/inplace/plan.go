@@ -9,8 +9,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/text"
+	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/internal/updatetask"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -28,11 +29,10 @@ const (
 
 	// cleanupTimeout is how long the cleanup is tried. The next update of the host removes any files that are left.
 	cleanupTimeout = 10 * time.Minute
-
-	// The delay before a refused update is retried doubles from minRetryDelay to maxRetryDelay.
-	minRetryDelay = 10 * time.Second
-	maxRetryDelay = 10 * time.Minute
 )
+
+// refusalBackoff delays the retry of a refused update.
+var refusalBackoff = backoff.Policy{First: 10 * time.Second, Limit: 10 * time.Minute, Factor: 2}
 
 // Input is what [Decide] knows about an update and its cluster. Each error is nil if its check passes.
 type Input struct {
@@ -106,7 +106,7 @@ func (r Record) RetryAt() time.Time {
 	if r.Failure.Reason != controlplanev1.UpdateRefusedReason {
 		return time.Time{}
 	}
-	return r.Since.Add(min(minRetryDelay<<min(max(r.Refusals-1, 0), 10), maxRetryDelay))
+	return r.Since.Add(refusalBackoff.Delay(r.Refusals))
 }
 
 // Decide returns the next step of the update in in.Record.

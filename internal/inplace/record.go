@@ -13,6 +13,8 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
 // Phase is a step of an update. The package comment describes each one.
@@ -135,6 +137,21 @@ func (r Record) Started() bool {
 // Exclusive reports whether no other server may be disrupted. That ends when the update is overdue, so that a failed server can
 // be replaced.
 func (r Record) Exclusive(now time.Time) bool { return r.Started() && now.Before(r.Deadline()) }
+
+// Progress returns how far the update has come, for the operations that may have to wait for it.
+func (r Record) Progress(now time.Time) operation.Progress {
+	progress := operation.Progress{Stage: operation.Running}
+	switch {
+	case !r.Active():
+		return operation.Progress{}
+	case r.Exclusive(now):
+		progress.Stage = operation.Critical
+	case r.Started():
+		progress.Stage = operation.Overdue
+	}
+	progress.Wait = refusal.Wait(operation.WaitReason, "Waiting for the in-place update of Machine %s to finish", r.Machine)
+	return progress
+}
 
 // Deadline returns when a started update is overdue in its phase.
 func (r Record) Deadline() time.Time { return r.Since.Add(hostStarts*r.timeout() + hostOverhead) }
