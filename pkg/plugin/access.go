@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -13,9 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -35,8 +34,8 @@ const controlPlaneProvider = "control-plane-k3s"
 type access struct {
 	kubeconfig, context, namespace string
 
-	// program identifies the running plugin, so that messages can name its commands.
-	program program
+	// rollout is the rollout command of the running plugin, which messages suggest.
+	rollout string
 
 	// timeout limits each request. Zero means no limit.
 	timeout time.Duration
@@ -52,7 +51,7 @@ type management struct {
 
 	// These fields are used to build the commands that messages suggest to the user. The flags field holds the user's
 	// --kubeconfig and --kubeconfig-context arguments, so that those commands target the same management cluster.
-	program program
+	rollout string
 	flags   []string
 }
 
@@ -89,7 +88,7 @@ func (a access) connect() (*management, error) {
 	if err != nil {
 		return nil, fmt.Errorf("creating a client for the management cluster %s: %w", rest.Host, err)
 	}
-	m := &management{Client: c, host: rest.Host, namespace: namespace, clock: clock, program: a.program}
+	m := &management{Client: c, host: rest.Host, namespace: namespace, clock: clock, rollout: a.rollout}
 	if a.kubeconfig != "" {
 		m.flags = append(m.flags, "--kubeconfig", a.kubeconfig)
 	}
@@ -97,53 +96,6 @@ func (a access) connect() (*management, error) {
 		m.flags = append(m.flags, "--kubeconfig-context", a.context)
 	}
 	return m, nil
-}
-
-// findClusters connects to the management cluster and lists the Clusters that have a K3s control plane, hosted or not, and match selector.
-func (a access) findClusters(ctx context.Context, selector labels.Selector, allNamespaces bool) (*management, []clusterv1.Cluster, error) {
-	m, err := a.connect()
-	if err != nil {
-		return nil, nil, err
-	}
-	if allNamespaces {
-		m.namespace = ""
-	}
-	clusters, err := m.listClusters(ctx, selector)
-	return m, clusters, err
-}
-
-func (m *management) listClusters(ctx context.Context, selector labels.Selector) ([]clusterv1.Cluster, error) {
-	clusters := &clusterv1.ClusterList{}
-	if err := m.List(ctx, clusters, client.InNamespace(m.namespace), client.MatchingLabelsSelector{Selector: selector}); meta.IsNoMatchError(err) {
-		return nil, fmt.Errorf("the cluster at %s does not have Cluster API 1.11 or newer (%w): select a different cluster with --kubeconfig or --kubeconfig-context, or upgrade Cluster API first", m.host, err)
-	} else if err != nil {
-		return nil, fmt.Errorf("listing the Clusters: %w", err)
-	}
-	return slices.DeleteFunc(clusters.Items, func(cluster clusterv1.Cluster) bool {
-		return !controlplanev1.IsK3sControlPlane(cluster.Spec.ControlPlaneRef)
-	}), nil
-}
-
-// listReferences returns a reference (kind and name) to each object of kind k that matches selector. If k is Cluster, it returns
-// only the Clusters that have a K3s control plane.
-func (m *management) listReferences(ctx context.Context, k resourceKind, selector labels.Selector) ([]reference, error) {
-	var references []reference
-	if k == kindCluster {
-		clusters, err := m.listClusters(ctx, selector)
-		for _, cluster := range clusters {
-			references = append(references, reference{k, cluster.Name})
-		}
-		return references, err
-	}
-	list := &metav1.PartialObjectMetadataList{}
-	list.SetGroupVersionKind(schema.GroupVersionKind{Group: k.group, Version: k.version, Kind: k.name + "List"})
-	if err := m.List(ctx, list, client.InNamespace(m.namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
-		return nil, m.explainMissingAPI(m.explainMissingHostedAPI(k, fmt.Errorf("listing the %ss: %w", k.name, err)))
-	}
-	for _, item := range list.Items {
-		references = append(references, reference{k, item.Name})
-	}
-	return references, nil
 }
 
 // find reads the control plane that the arguments name, and its Cluster.
@@ -186,7 +138,7 @@ func (s *clusterScope) command(name string, flags ...string) string {
 
 // rolloutCommand returns a shell command that runs a rollout verb in the same management cluster.
 func (m *management) rolloutCommand(verb, object, namespace string) string {
-	return m.program.rollout() + " " + shellWords(slices.Concat([]string{verb, object, "-n", namespace}, m.flags)...)
+	return m.rollout + " " + shellWords(slices.Concat([]string{verb, object, "-n", namespace}, m.flags)...)
 }
 
 // kubectl returns a shell command that runs kubectl in the same management cluster.
@@ -202,10 +154,6 @@ func (m *management) kubectl(args ...string) string {
 func (m *management) waitingForOperator() string {
 	return "Waiting for the operator. If there is no progress, check that the operator is running: " +
 		m.kubectl("get", "deployments", "-A", "-l", clusterv1.ProviderNameLabel+"="+controlPlaneProvider)
-}
-
-func (s *clusterScope) get(ctx context.Context, kind string, key client.ObjectKey, obj client.Object) error {
-	return s.client.get(ctx, kind, key, obj)
 }
 
 func (m *management) get(ctx context.Context, kind string, key client.ObjectKey, obj client.Object) error {
@@ -260,3 +208,6 @@ func scheme() *runtime.Scheme {
 	}
 	return s
 }
+
+// errNoEndpoint is returned if no request to the servers is possible yet.
+var errNoEndpoint = errors.New("the Cluster has no control plane endpoint yet (spec.controlPlaneEndpoint), so no server can be contacted")

@@ -2,8 +2,6 @@ package plugin
 
 import (
 	"fmt"
-	"os/exec"
-	"runtime/debug"
 	"strings"
 	"testing"
 
@@ -49,30 +47,5 @@ func TestParseReferences_RefusesOtherKindsAndMixedForms(t *testing.T) {
 	} {
 		_, err := parseReferences(strings.Fields(args))
 		assert.ErrorContains(t, err, want, args)
-	}
-}
-
-func TestShellWords_AreSplitIntoTheSameWords(t *testing.T) {
-	t.Parallel()
-	words := []string{"my $(echo x) conf", "it's", "", "a\nb", "`echo x`", `C:\kube`, "~", "*", "a;b", "#", "{a,b}", `"`, "ü", "=ls"}
-	out, err := exec.Command("sh", "-c", `printf '%s\0' `+shellWords(words...)).Output()
-	require.NoError(t, err)
-	assert.Equal(t, strings.Join(words, "\x00")+"\x00", string(out))
-	assert.Equal(t, "-n md/a admin@c a=b v1.36.3+k3s1", shellWords("-n", "md/a", "admin@c", "a=b", "v1.36.3+k3s1"))
-}
-
-func TestVersionOf_FallsBackToTheModuleVersion(t *testing.T) {
-	t.Parallel()
-	built := func(version string) *debug.BuildInfo { return &debug.BuildInfo{Main: debug.Module{Version: version}} }
-	assert.Equal(t, "v0.7.0", versionOf("v0.7.0", built("v0.6.0")))
-	assert.Equal(t, "v0.6.0", versionOf("", built("v0.6.0")))
-	assert.Equal(t, "devel", versionOf("", built("(devel)")))
-	assert.Equal(t, "devel", versionOf("", nil))
-}
-
-func TestSizeText_RoundsToABinaryUnit(t *testing.T) {
-	t.Parallel()
-	for bytes, want := range map[int64]string{0: "0", 1023: "1023", 1 << 20: "1Mi", 1<<20 - 1: "1Mi", 12_906_528: "12.3Mi", 5<<30 + 1: "5Gi"} {
-		assert.Equal(t, want, sizeText(bytes))
 	}
 }

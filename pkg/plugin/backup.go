@@ -125,7 +125,7 @@ func (s *clusterScope) backUp(ctx context.Context, file string, key *backupKey) 
 	if err := checkHostedBackup(objects); err != nil {
 		return nil, err
 	}
-	for _, secret := range append(keySecrets(s.cluster.Name), s.hostedSecrets()...) {
+	for _, secret := range append(keySecrets(s.cluster.Name), s.controlPlane.ExtraSecrets(s.cluster.Name)...) {
 		// Require every Secret except the one for the root CA that signs the other CAs. A cluster with user-supplied CAs does not
 		// have that Secret.
 		if secret != certs.Root.SecretName(s.cluster.Name) && !slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return nameOf(&o) == "Secret/"+secret }) {
@@ -153,7 +153,7 @@ func (s *clusterScope) backUp(ctx context.Context, file string, key *backupKey) 
 		return nil, err
 	}
 	result := newBackup(file, objects)
-	result.Note = missingDataNote(s.hosted)
+	result.Note = missingDataNote(s.common())
 	result.Warnings = slices.Concat(warnings, s.rotationWarnings(objects), s.updateWarnings(), key.unusedForBackup())
 	if len(encrypted) > input.MaxBackup || len(objects) > input.MaxObjects {
 		result.Warnings = append(result.Warnings, "The backup exceeds the size limit of --restore. Restore it with: age --decrypt FILE | kubectl create --filename=-")

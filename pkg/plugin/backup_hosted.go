@@ -10,7 +10,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/hostedserver"
 	"github.com/capk3s/capk3s/internal/manifest"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
@@ -19,12 +18,12 @@ import (
 // cluster that the workers trust. The operator seeds no server once the record shows a finished initialization, so the
 // checks in this file ensure that every restored control plane has such a record.
 
-// hostedIn returns the KThreesHostedControlPlane among the objects, or nil if there is none.
-func hostedIn(objects ...unstructured.Unstructured) (*controlplanev1.KThreesHostedControlPlane, error) {
+// hostedIn returns the hosted control plane among the objects, or nil if there is none.
+func hostedIn(objects ...unstructured.Unstructured) (controlPlane, error) {
 	for i := range objects {
 		if object := &objects[i]; object.GetKind() == kindHosted.name {
-			hosted := &controlplanev1.KThreesHostedControlPlane{}
-			return hosted, manifest.Redact(runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, hosted), object)
+			hosted := newControlPlane(kindHosted)
+			return hosted, manifest.Redact(runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, hosted.Fields().object), object)
 		}
 	}
 	return nil, nil
@@ -33,12 +32,12 @@ func hostedIn(objects ...unstructured.Unstructured) (*controlplanev1.KThreesHost
 var errInitAllowed = errors.New("it has the annotation " + controlplanev1.AllowInitAnnotation + ": remove the annotation")
 
 // initializedRecord returns a hosted control plane's record, or an error if the operator could seed a new cluster for it.
-func initializedRecord(hosted *controlplanev1.KThreesHostedControlPlane) (*initialization.Record, error) {
-	record, err := initialization.Decode(hosted)
+func initializedRecord(hosted controlPlane) (*initialization.Record, error) {
+	record, err := hosted.Record()
 	switch {
 	case err != nil:
 		return nil, err
-	case hosted.Annotations[controlplanev1.AllowInitAnnotation] == "true":
+	case hosted.Fields().meta.Annotations[controlplanev1.AllowInitAnnotation] == "true":
 		return nil, errInitAllowed
 	case record == nil || !record.Served || record.ClusterUID == "":
 		return nil, errors.New("it does not record a finished initialization: wait until the control plane is initialized")
@@ -53,18 +52,19 @@ func checkHostedBackup(objects []unstructured.Unstructured) error {
 		return err
 	}
 	if _, err := initializedRecord(hosted); err != nil {
-		return fmt.Errorf("nothing was backed up: a restore of %s %s could start an empty cluster, because %w", kindHosted.name, hosted.Name, err)
+		return fmt.Errorf("nothing was backed up: a restore of %s %s could start an empty cluster, because %w", kindHosted.name, hosted.Fields().meta.Name, err)
 	}
 	return nil
 }
 
 // checkHostedRestore returns an error if the operator could start an empty cluster after the restore. The argument is the control
 // plane in the backup. An existing control plane without a record is safe, because [restoreRecords] adds the backup's record.
-func checkHostedRestore(ctx context.Context, m *management, saved *controlplanev1.KThreesHostedControlPlane) error {
+func checkHostedRestore(ctx context.Context, m *management, hosted controlPlane) error {
+	saved := hosted.Fields().meta
 	refuse := func(where string, err error) error {
 		return fmt.Errorf("nothing was restored: %s %s %s could start an empty cluster that the workers trust, because %w", kindHosted.name, saved.Name, where, err)
 	}
-	record, err := initializedRecord(saved)
+	record, err := initializedRecord(hosted)
 	if err != nil {
 		return refuse("in the backup", err)
 	}
@@ -72,10 +72,10 @@ func checkHostedRestore(ctx context.Context, m *management, saved *controlplanev
 	if err := existing.readControlPlane(ctx, saved.Namespace, reference{kindHosted, saved.Name}); err != nil {
 		return client.IgnoreNotFound(err)
 	}
-	current, err := initialization.Decode(existing.hosted)
+	current, err := existing.controlPlane.Record()
 	switch {
 	case err != nil:
-	case existing.hosted.Annotations[controlplanev1.AllowInitAnnotation] == "true":
+	case existing.common().meta.Annotations[controlplanev1.AllowInitAnnotation] == "true":
 		err = errInitAllowed
 	case current != nil && (!current.Served || current.ClusterUID != record.ClusterUID):
 		err = errors.New("it records a different initialization than the backup: if the cluster was initialized again on purpose, restore a newer backup")
@@ -85,14 +85,14 @@ func checkHostedRestore(ctx context.Context, m *management, saved *controlplanev
 	return refuse("in namespace "+saved.Namespace, err)
 }
 
-// missingDataNote says which data of a hosted cluster is not in its backup. It returns "" if hosted is nil.
-func missingDataNote(hosted *controlplanev1.KThreesHostedControlPlane) string {
-	if hosted == nil {
+// missingDataNote says which data of a hosted cluster is not in its backup. It returns "" for other clusters.
+func missingDataNote(cp commonFields) string {
+	if !cp.runsPods {
 		return ""
 	}
-	place := "the volume of PersistentVolumeClaim " + hostedserver.ClaimName(hosted.Name)
-	if hosted.Spec.ServerConfig.HasDatastore() {
-		place = "the external database"
+	place := "the external database"
+	if cp.claim != "" {
+		place = "the volume of PersistentVolumeClaim " + cp.claim
 	}
 	return "The backup does not contain the cluster's data, which is in " + place + ". Back up and restore the data separately; " +
 		`without it, the control plane reports DataLost. See "Back up and restore" in docs/hosted.md.`

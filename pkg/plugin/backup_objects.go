@@ -91,10 +91,7 @@ func (s *clusterScope) checkBackupComplete(ctx context.Context, objects []unstru
 		{APIGroup: clusterv1.GroupVersion.Group, Kind: clusterv1.ClusterKind, Name: s.cluster.Name},
 		s.cluster.Spec.ControlPlaneRef, s.cluster.Spec.InfrastructureRef,
 	}
-	if s.hosted == nil {
-		refs = append(refs, s.controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef)
-	}
-	for _, ref := range refs {
+	for _, ref := range append(refs, s.common().templates...) {
 		object, err := s.getReferenced(ctx, ref)
 		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 			continue
@@ -133,7 +130,7 @@ func (s *clusterScope) kinds(ctx context.Context) ([]schema.GroupVersionKind, er
 			return nil, fmt.Errorf("looking up the kind of %s: %w", definitions.Items[i].Name, err)
 		}
 		// List the hosted kinds only for a hosted cluster. Permissions that were granted for an earlier release do not include them.
-		if s.hosted == nil && strings.TrimSuffix(kind.Kind, clusterv1.TemplateSuffix) == kindHosted.name {
+		if name := strings.TrimSuffix(kind.Kind, clusterv1.TemplateSuffix); name == kindHosted.name && name != s.common().kind.name {
 			continue
 		}
 		mapping, err := s.client.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
@@ -175,13 +172,9 @@ func (b *objectCollector) addNames(value any) {
 	}
 }
 
-func isCluster(object *unstructured.Unstructured) bool {
-	return object.GroupVersionKind().GroupKind() == clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind).GroupKind()
-}
-
 func (s *clusterScope) restoreOrder(object *unstructured.Unstructured) int {
 	switch {
-	case s.hosted != nil && nameOf(object) == "Secret/"+clustersecret.RecordsSecretName(s.cluster.Name):
+	case s.common().runsPods && nameOf(object) == "Secret/"+clustersecret.RecordsSecretName(s.cluster.Name):
 		return -1 // After an interrupted restore, CAs without the record could seed an empty cluster.
 	case object.GetAPIVersion() == "v1":
 		return 0

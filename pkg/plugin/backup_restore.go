@@ -144,7 +144,7 @@ func (b *backup) compare(ctx context.Context, m *management, source *backupfile.
 		if hosted == nil || err != nil {
 			return err
 		}
-		b.Note = missingDataNote(hosted)
+		b.Note = missingDataNote(hosted.Fields())
 		return checkHostedRestore(ctx, m, hosted)
 	})
 	if err != nil || saved == nil || b.missing() == 0 {
@@ -221,14 +221,6 @@ func (b *backup) checkExistingCluster(ctx context.Context, m *management, saved 
 	return nil
 }
 
-func asCluster(object *unstructured.Unstructured) (*clusterv1.Cluster, error) {
-	cluster := &clusterv1.Cluster{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, cluster); err != nil {
-		return nil, fmt.Errorf("decoding %s: %w", nameOf(object), err)
-	}
-	return cluster, nil
-}
-
 // restoreClusterRefs copies controlPlaneRef, infrastructureRef and a missing controlPlaneEndpoint from the backup to an existing
 // Cluster. Controllers set these fields, so a Cluster that was recreated from Git may not have them. Without the references, the
 // topology controller would create a second control plane.
@@ -293,8 +285,8 @@ func restoreRecords(ctx context.Context, m *management, object *unstructured.Uns
 				metav1.SetMetaDataAnnotation(cp.meta, name, value)
 			}
 		}
-		if saved != nil && !s.hosted.Spec.ControlPlaneEndpoint.IsValid() {
-			s.hosted.Spec.ControlPlaneEndpoint = saved.Spec.ControlPlaneEndpoint
+		if saved != nil && !cp.endpoint.IsValid() {
+			*cp.endpoint = *saved.Fields().endpoint
 		}
 	})
 }

@@ -38,7 +38,7 @@ func (s *clusterScope) verifyKeys(ctx context.Context) (warnings []string, err e
 	if err != nil {
 		return nil, err
 	}
-	record, err := s.common().record()
+	record, err := s.controlPlane.Record()
 	if err != nil || record == nil {
 		return warnings, err
 	}

@@ -43,7 +43,7 @@ func (s *clusterScope) rotateCertificates(ctx context.Context, now time.Time) (*
 	after := metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
 		Action: "rotate", Kind: cp.kind.name, Field: "spec.rollout.rotateCAsAfter", Value: after.Format(time.RFC3339),
-		Note: "The certificate authorities will be rotated, and then the servers will be replaced one at a time." + s.outageNote() +
+		Note: "The certificate authorities will be rotated, and then the servers will be replaced one at a time." + s.common().outageNote +
 			" To wait for the rollout, run: " + s.rolloutCommand("status"),
 	}
 	// Check that the CAs can be rotated before setting rotateCAsAfter. If the operator refused the rotation, the
@@ -61,7 +61,7 @@ func (s *clusterScope) rotateCertificates(ctx context.Context, now time.Time) (*
 }
 
 func (s *clusterScope) whyCAsCannotRotate(ctx context.Context, now time.Time) (string, error) {
-	record, err := s.common().record()
+	record, err := s.controlPlane.Record()
 	if err != nil {
 		return "", err
 	}

@@ -31,7 +31,7 @@ var completionScripts = map[string]func(*cobra.Command, io.Writer) error{
 }
 
 func (c *command) completion() *cobra.Command {
-	p := c.access.program
+	p := c.program
 	return &cobra.Command{
 		Use: "completion SHELL", Short: "Print a completion script for bash, zsh, fish or powershell",
 		Long: `Print a script that completes commands, flags, contexts, namespaces and the names of objects, for "clusterctl k3s" and

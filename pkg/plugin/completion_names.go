@@ -10,9 +10,6 @@ import (
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
-
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 // completionTimeout limits each request, so that an unreachable management cluster does not block the shell.
@@ -110,30 +107,6 @@ func (c *command) completeNamespaces(cmd *cobra.Command, _ []string, typed strin
 		}
 		return names, err
 	})(cmd, nil, typed)
-}
-
-// snapshotNames returns the values for "restore --from".
-func snapshotNames(ctx context.Context, m *management, args []string, _ string) ([]string, error) {
-	names := []string{controlplanev1.LatestSnapshot}
-	if len(args) == 0 {
-		return names, nil
-	}
-	wanted, err := parseTarget(args...)
-	if err != nil {
-		return nil, err
-	}
-	s, err := m.find(ctx, wanted)
-	if err != nil || s.hosted != nil {
-		return nil, err
-	}
-	recorded, err := snapshot.RecordOf(s.controlPlane)
-	for _, taken := range recorded {
-		// Skip names with shell metacharacters. Snapshot names come from the workload cluster, and not every shell quotes completions.
-		if plainWord.MatchString(taken.Name) {
-			names = append(names, taken.Name)
-		}
-	}
-	return names, err
 }
 
 // completeFlag registers the completion function for a flag of cmd.

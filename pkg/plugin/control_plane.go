@@ -4,17 +4,14 @@ import (
 	"context"
 	"fmt"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // clusterScope holds the Cluster and the control plane that a command operates on.
@@ -22,73 +19,25 @@ type clusterScope struct {
 	client  *management
 	cluster *clusterv1.Cluster
 
-	// Exactly one of controlPlane and hosted is set. Code that handles both kinds uses [clusterScope.common].
-	controlPlane *controlplanev1.KThreesControlPlane
-	hosted       *controlplanev1.KThreesHostedControlPlane
+	controlPlane controlPlane
 }
 
-// conditionedObject is a Kubernetes object with conditions.
-type conditionedObject interface {
-	client.Object
-	conditions.Getter
+// common returns the fields of the control plane as it was last read.
+func (s *clusterScope) common() commonFields { return s.controlPlane.Fields() }
+
+// kThrees returns the KThreesControlPlane, or nil if the control plane has a different kind.
+func (s *clusterScope) kThrees() *controlplanev1.KThreesControlPlane {
+	c, _ := s.controlPlane.(withMachines)
+	return c.object
 }
 
-// commonFields holds the fields that a KThreesControlPlane and a KThreesHostedControlPlane share.
-type commonFields struct {
-	kind   resourceKind
-	object conditionedObject
-
-	// These fields point into the object, so that a command can change them and patch the object.
-	meta                  *metav1.ObjectMeta
-	version               *string
-	after, rotateCAsAfter *metav1.Time
-
-	externalDatastore bool
-	replicas          replicas
-
-	// These fields are copies of status.observedGeneration, status.version and status.versions.
-	observedGeneration int64
-	lowestVersion      string
-	versions           []clusterv1.StatusVersion
+// servers lists the control plane's Machines or Pods.
+func (s *clusterScope) servers(ctx context.Context) ([]clusterv1.Machine, []corev1.Pod, error) {
+	return s.controlPlane.servers(ctx, s)
 }
 
-// String returns the control plane's kind, namespace and name, for use in messages.
-func (c commonFields) String() string {
-	return c.kind.name + " " + client.ObjectKeyFromObject(c.object).String()
-}
-
-// record returns the control plane's initialization record, or nil if it has none.
-func (c commonFields) record() (*initialization.Record, error) {
-	if controlPlane, ok := c.object.(*controlplanev1.KThreesControlPlane); ok {
-		return initialization.RecordOf(controlPlane)
-	}
-	return initialization.Decode(c.object)
-}
-
-// common returns the shared fields of the control plane as it was last read.
-func (s *clusterScope) common() commonFields {
-	if s.hosted != nil {
-		spec, status := &s.hosted.Spec, &s.hosted.Status
-		return commonFields{
-			kind: kindHosted, object: s.hosted, meta: &s.hosted.ObjectMeta,
-			version: &spec.Version, after: &spec.Rollout.After, rotateCAsAfter: &spec.Rollout.RotateCAsAfter,
-			externalDatastore:  spec.ServerConfig.HasDatastore(),
-			replicas:           replicas{spec.Replicas, status.Replicas, status.ReadyReplicas, status.AvailableReplicas, status.UpToDateReplicas},
-			observedGeneration: status.ObservedGeneration, lowestVersion: status.Version, versions: status.Versions,
-		}
-	}
-	spec, status := &s.controlPlane.Spec, &s.controlPlane.Status
-	return commonFields{
-		kind: kindControlPlane, object: s.controlPlane, meta: &s.controlPlane.ObjectMeta,
-		version: &spec.Version, after: &spec.Rollout.After, rotateCAsAfter: &spec.Rollout.RotateCAsAfter,
-		externalDatastore:  k3s.UsesDatastore(&spec.KThreesConfigSpec),
-		replicas:           replicas{spec.Replicas, status.Replicas, status.ReadyReplicas, status.AvailableReplicas, status.UpToDateReplicas},
-		observedGeneration: status.ObservedGeneration, lowestVersion: status.Version, versions: status.Versions,
-	}
-}
-
-// usesEtcd reports whether the servers run K3s' embedded etcd.
-func (s *clusterScope) usesEtcd() bool { return s.hosted == nil && !s.common().externalDatastore }
+// whyNotRestartable says why the servers cannot or must not be restarted, or returns "".
+func (s *clusterScope) whyNotRestartable() string { return s.controlPlane.whyNotRestartable(s) }
 
 // controlPlaneOf returns a reference to a Cluster's control plane, which must have one of this provider's kinds.
 func controlPlaneOf(cluster *clusterv1.Cluster) reference {
@@ -100,21 +49,16 @@ func controlPlaneOf(cluster *clusterv1.Cluster) reference {
 
 // readControlPlane reads a control plane of either kind into the scope. It keeps the previous object if the read fails.
 func (s *clusterScope) readControlPlane(ctx context.Context, namespace string, r reference) error {
-	read := clusterScope{client: s.client, cluster: s.cluster}
-	if r.kind == kindHosted {
-		read.hosted = &controlplanev1.KThreesHostedControlPlane{}
-	} else {
-		read.controlPlane = &controlplanev1.KThreesControlPlane{}
-	}
-	if err := s.get(ctx, r.kind.name, client.ObjectKey{Namespace: namespace, Name: r.name}, read.common().object); err != nil {
+	read := newControlPlane(r.kind)
+	if err := s.client.get(ctx, r.kind.name, client.ObjectKey{Namespace: namespace, Name: r.name}, read.Fields().object); err != nil {
 		return s.client.explainMissingHostedAPI(r.kind, err)
 	}
-	*s = read
+	s.controlPlane = read
 	return nil
 }
 
 func (s *clusterScope) byCluster(ctx context.Context, key client.ObjectKey) error {
-	if err := s.get(ctx, "Cluster", key, s.cluster); err != nil {
+	if err := s.client.get(ctx, "Cluster", key, s.cluster); err != nil {
 		return err
 	}
 	ref := s.cluster.Spec.ControlPlaneRef
@@ -158,12 +102,43 @@ func (s *clusterScope) byControlPlane(ctx context.Context, namespace string, r r
 // refresh reads the Cluster and the control plane again. It keeps the previous objects if a read fails.
 func (s *clusterScope) refresh(ctx context.Context) error {
 	cluster := &clusterv1.Cluster{}
-	if err := s.get(ctx, clusterv1.ClusterKind, client.ObjectKeyFromObject(s.cluster), cluster); err != nil {
+	if err := s.client.get(ctx, clusterv1.ClusterKind, client.ObjectKeyFromObject(s.cluster), cluster); err != nil {
 		return err
 	}
-	if err := s.readControlPlane(ctx, cluster.Namespace, s.reference()); err != nil {
+	if err := s.readControlPlane(ctx, cluster.Namespace, s.Reference()); err != nil {
 		return err
 	}
 	s.cluster = cluster
 	return nil
+}
+
+// Reference returns a reference to the control plane.
+func (s *clusterScope) Reference() reference {
+	cp := s.common()
+	return reference{cp.kind, cp.meta.Name}
+}
+
+// rolloutCommand returns the command line that runs a rollout verb on the control plane.
+func (s *clusterScope) rolloutCommand(verb string) string {
+	return s.client.rolloutCommand(verb, s.cluster.Name, s.cluster.Namespace)
+}
+
+// isHosted reports whether a Cluster references a KThreesHostedControlPlane.
+func isHosted(cluster *clusterv1.Cluster) bool {
+	return controlplanev1.IsKThreesHostedControlPlane(cluster.Spec.ControlPlaneRef)
+}
+
+// notApplicable returns the error of a command that does not support hosted clusters.
+func notApplicable(cluster *clusterv1.Cluster, why string) error {
+	return fmt.Errorf("this command does not apply to Cluster %s, which has a %s. %s", client.ObjectKeyFromObject(cluster), kindHosted.name, why)
+}
+
+// explainMissingHostedAPI replaces the error about a missing KThreesHostedControlPlane CRD, and returns other errors unchanged.
+// It does not wrap the error, because [management.explainMissingAPI] would then report that the providers are not installed.
+func (m *management) explainMissingHostedAPI(k resourceKind, err error) error {
+	if k != kindHosted || !meta.IsNoMatchError(err) {
+		return err
+	}
+	return fmt.Errorf("the cluster at %s does not serve the kind %s: upgrade the K3s providers, or select a different cluster with --kubeconfig or --kubeconfig-context",
+		m.host, k.name)
 }

@@ -111,3 +111,6 @@ func (p *pathsFlag) displayNames() string {
 	}
 	return strings.Join(names, ", ")
 }
+
+// whyNotHosted says why the command does not apply to a hosted cluster.
+const hostedDiff = `The command predicts which server Machines a change replaces, and hosted servers are Pods. Use kubectl diff to see the changed fields; see docs/hosted.md`

@@ -22,7 +22,7 @@ import (
 // requests returns the reasons why the changed control plane requests new servers, as [outdated.Requests] does. It includes an
 // earlier request for a CA rotation that the live strategy has kept from starting.
 func (c *comparison) requests(changed *controlplanev1.KThreesControlPlane, servers []clusterv1.Machine) []string {
-	live := c.controlPlane.DeepCopy()
+	live := c.kThrees().DeepCopy()
 	rollout := &live.Spec.Rollout
 	// A CA rotation replaces all servers, so it has not finished if a server is older than the request.
 	if !rollout.Strategy.ReplacesMachines() && slices.ContainsFunc(servers, func(server clusterv1.Machine) bool {
@@ -41,7 +41,7 @@ func (c *comparison) compareInPlace(ctx context.Context, o *objectDiff, changed 
 	if restore := outdated.Requests(changed, changed, c.now); !mayReplace && len(ofAll) > len(restore) {
 		o.BlockedFields, ofAll = []string{outdated.CARotationField}, restore
 	}
-	record := initialization.Parse(c.controlPlane).Record
+	record := initialization.Parse(c.kThrees()).Record
 	for i := range servers {
 		if !servers[i].DeletionTimestamp.IsZero() {
 			continue

@@ -32,11 +32,11 @@ func (c *comparison) compareControlPlane(ctx context.Context, source manifest.Ob
 	}
 	o := newObjectDiff(source, before, after)
 	o.Deleted = removedReplicas(wanted, before, after)
-	changed := *c.clusterScope
-	if changed.controlPlane, err = asControlPlane(after); err != nil {
+	changed, err := asControlPlane(after)
+	if err != nil {
 		return manifest.Redact(err, after)
 	}
-	spec := &changed.controlPlane.Spec
+	spec := &changed.Spec
 	machines, err := c.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
 	if err != nil {
 		return err
@@ -44,12 +44,12 @@ func (c *comparison) compareControlPlane(ctx context.Context, source manifest.Ob
 	if o.Ignored, err = c.checkServerSpec(ctx, spec, machines); err != nil {
 		return err
 	}
-	o.TokenRotation = tokenRotationEffect(c.controlPlane, changed.controlPlane, c.now)
+	o.TokenRotation = tokenRotationEffect(c.kThrees(), changed, c.now)
 	compare := c.compareRollingUpdate
-	if changed.updatesInPlace() {
+	if spec.Rollout.Strategy.Type == controlplanev1.InPlace {
 		compare = c.compareInPlace
 	}
-	if err := compare(ctx, &o, changed.controlPlane, machines); err != nil {
+	if err := compare(ctx, &o, changed, machines); err != nil {
 		return err
 	}
 	return c.addWithTemplates(ctx, o, spec.MachineTemplate.Spec.InfrastructureRef)
@@ -103,11 +103,11 @@ func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.K
 		return nil, err
 	}
 	result := speccheck.Check(speccheck.Input{
-		Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: c.cluster, Network: c.controlPlane.Status.InheritedNetwork,
+		Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: c.cluster, Network: c.kThrees().Status.InheritedNetwork,
 		Servers: speccheck.JoinedServers(machines, configs), DropIns: dropIns,
 	})
 	if len(result.Errors) > 0 {
-		return nil, fmt.Errorf("the operator would reject the change to %s %s: %s", controlPlaneKind.Kind, c.controlPlane.Name, strings.Join(result.Errors, "; "))
+		return nil, fmt.Errorf("the operator would reject the change to %s %s: %s", controlPlaneKind.Kind, c.kThrees().Name, strings.Join(result.Errors, "; "))
 	}
 	return append(result.Warnings, unread...), nil
 }

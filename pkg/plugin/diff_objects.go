@@ -68,11 +68,6 @@ func (c *comparison) dryRunWith(ctx context.Context, wanted *unstructured.Unstru
 	return before, after, err
 }
 
-// lacksPermission reports whether authorization denied a request. It checks the message, because admission webhooks also return Forbidden.
-func lacksPermission(err error) bool {
-	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "is forbidden: User ")
-}
-
 // overlay returns the result of recursively merging two decoded JSON values. Fields in the second value override those in the
 // first, and all other fields are kept. The arguments are not modified.
 func overlay(live, wanted any) any {
@@ -126,9 +121,9 @@ func (c *comparison) compareCluster(ctx context.Context, source manifest.Object,
 		}
 		const effect = "spec.controlPlaneRef would change. Deleting the existing control plane would delete its servers, the token and the certificate authorities. Keep the reference set to "
 		if len(o.Replaced) == 0 {
-			c.skipUndetermined(source, effect+c.controlPlane.Name)
+			c.skipUndetermined(source, effect+c.kThrees().Name)
 		} else {
-			o.Warnings = append(o.Warnings, effect+c.controlPlane.Name)
+			o.Warnings = append(o.Warnings, effect+c.kThrees().Name)
 		}
 	}
 	if live := c.cluster.Spec.InfrastructureRef; live.IsDefined() && changed.Spec.InfrastructureRef != live {
@@ -171,7 +166,7 @@ func (c *comparison) workerWarnings(object *unstructured.Unstructured) []string 
 	if err != nil || runtime.DefaultUnstructuredConverter.FromUnstructured(converted.Object, template) != nil {
 		return nil
 	}
-	return speccheck.Worker(&template.Spec.Template.Spec, c.controlPlane.Spec.Version)
+	return speccheck.Worker(&template.Spec.Template.Spec, c.kThrees().Spec.Version)
 }
 
 // compareUnpredictable compares an object whose own controller decides whether a change replaces Machines, such as a MachinePool.

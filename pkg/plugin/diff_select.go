@@ -98,7 +98,7 @@ func (s *clusterScope) diff(ctx context.Context, manifests *manifest.Set, inputN
 	if len(c.result.Objects) == 0 {
 		return nil, c.nothingCompared(inputName)
 	}
-	for _, missing := range c.notGiven(append([]objectRef{{controlPlaneKind, s.controlPlane.Name}}, c.workers...)) {
+	for _, missing := range c.notGiven(append([]objectRef{{controlPlaneKind, s.kThrees().Name}}, c.workers...)) {
 		c.result.Skipped = append(c.result.Skipped, skippedObject{
 			Kind: missing.kind.Kind, Name: missing.name, Reason: "the object exists but is not in the input. If your deployment tool prunes it, its machines will be deleted",
 		})
@@ -108,7 +108,7 @@ func (s *clusterScope) diff(ctx context.Context, manifests *manifest.Set, inputN
 
 func (c *comparison) nothingCompared(inputName string) error {
 	err := fmt.Errorf("nothing was compared: %s does not contain %s %s or any MachineDeployment of Cluster %s/%s",
-		inputName, controlPlaneKind.Kind, c.controlPlane.Name, c.cluster.Namespace, c.cluster.Name)
+		inputName, controlPlaneKind.Kind, c.kThrees().Name, c.cluster.Namespace, c.cluster.Name)
 	if len(c.result.Skipped) > 0 {
 		return fmt.Errorf("%w. Not compared: %s", err, summarize(c.result.Skipped))
 	}
@@ -132,7 +132,7 @@ func (c *comparison) readLive(ctx context.Context) error {
 	for _, cluster := range clusters.Items {
 		c.claimed[refTo(cluster.Spec.ControlPlaneRef)] = cluster.Name
 	}
-	c.templates.Insert(refTo(c.controlPlane.Spec.MachineTemplate.Spec.InfrastructureRef))
+	c.templates.Insert(refTo(c.kThrees().Spec.MachineTemplate.Spec.InfrastructureRef))
 	for _, d := range deployments.Items {
 		if d.Spec.ClusterName == c.cluster.Name {
 			c.workers = append(c.workers, objectRef{deploymentKind, d.Name})
@@ -220,7 +220,7 @@ func (c *comparison) handleServed(ctx context.Context, o manifest.Object) error 
 		return c.compareCluster(ctx, o, wanted)
 	case ref.kind == clusterKind:
 		c.skip(o, "only the Cluster named on the command line is compared")
-	case ref == objectRef{controlPlaneKind, c.controlPlane.Name}:
+	case ref == objectRef{controlPlaneKind, c.kThrees().Name}:
 		return c.compareControlPlane(ctx, o, wanted)
 	case ref.kind == controlPlaneKind:
 		c.skipControlPlane(o)
@@ -260,14 +260,14 @@ func (c *comparison) skipControlPlane(o manifest.Object) {
 	switch cluster := c.claimed[refOf(o)]; {
 	case cluster == c.cluster.Name:
 		c.skip(o, "this control plane is new, so it has no servers to compare yet. "+
-			"The Cluster in the input references the new control plane, which would replace the existing control plane "+c.controlPlane.Name)
+			"The Cluster in the input references the new control plane, which would replace the existing control plane "+c.kThrees().Name)
 	case cluster != "":
 		c.skip(o, "the control plane belongs to Cluster "+cluster)
-	case c.given.Has(objectRef{controlPlaneKind, c.controlPlane.Name}):
+	case c.given.Has(objectRef{controlPlaneKind, c.kThrees().Name}):
 		c.skip(o, "no Cluster references this control plane in spec.controlPlaneRef")
 	default:
 		c.skipUndetermined(o, fmt.Sprintf("the name differs from the Cluster's existing control plane, %s. Keep the existing name, because a rename would delete the servers, "+
-			"the token and the certificate authorities. If this control plane belongs to a new Cluster, add that Cluster to the input", c.controlPlane.Name))
+			"the token and the certificate authorities. If this control plane belongs to a new Cluster, add that Cluster to the input", c.kThrees().Name))
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation"
 )
 
 // tokenRotationEffect describes the effect of a change to spec.rollout.rotateTokensAfter. It returns "" if the field is unchanged,
@@ -15,11 +16,11 @@ func tokenRotationEffect(before, after *controlplanev1.KThreesControlPlane, now 
 	switch {
 	case request.Equal(&before.Spec.Rollout.RotateTokensAfter):
 		return ""
-	case isCancelable(tokens.Rotation.Phase) && !isDue(request, tokens, now):
+	case isCancelable(tokens.Rotation.Phase) && !operation.RotationDue(request.Time, tokens.CreatedAt.Time, now):
 		return fmt.Sprintf("The change to %s would cancel the token rotation, which is in the phase %s", rotateTokensField, tokens.Rotation.Phase)
 	case request.IsZero():
 		return ""
-	case isDue(request, tokens, now):
+	case operation.RotationDue(request.Time, tokens.CreatedAt.Time, now):
 		return fmt.Sprintf("%s requests a token rotation. %s", rotateTokensField, restart)
 	case request.After(now):
 		return fmt.Sprintf("%s schedules a token rotation for %s. %s", rotateTokensField, timeText(request), restart)

@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"io"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -70,4 +71,13 @@ func TestCompletion_ScriptsSendTheRequestsForClusterctlToThePlugin(t *testing.T)
 		assert.Equal(t, 1, strings.Count(script, "clusterctl-rollout "+completeClusterctl+" "), shell)
 		assert.Len(t, completionRequest.FindAllString(script, -1), 1, "%s: the request for the binary's own name", shell)
 	}
+}
+
+func TestVersionOf_FallsBackToTheModuleVersion(t *testing.T) {
+	t.Parallel()
+	built := func(version string) *debug.BuildInfo { return &debug.BuildInfo{Main: debug.Module{Version: version}} }
+	assert.Equal(t, "v0.7.0", versionOf("v0.7.0", built("v0.6.0")))
+	assert.Equal(t, "v0.6.0", versionOf("", built("v0.6.0")))
+	assert.Equal(t, "devel", versionOf("", built("(devel)")))
+	assert.Equal(t, "devel", versionOf("", nil))
 }

@@ -1,7 +1,6 @@
 package plugin
 
 import (
-	"encoding/json"
 	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -9,28 +8,27 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/inplace"
 )
 
 // allowReplacement tells the user how to let an InPlace rollout replace Machines.
 const allowReplacement = "set spec.rollout.strategy.inPlace.fallback to Replace"
 
+// updatesInPlace reports whether the rollout strategy is InPlace.
 func (s *clusterScope) updatesInPlace() bool {
-	return s.hosted == nil && s.controlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace
+	return s.common().strategy.Type == controlplanev1.InPlace
 }
 
 // updateCondition returns the UpdatingInPlace condition. It returns nil if the condition is missing, or describes a previous spec
 // or topology. A hosted control plane never has the condition.
 func (s *clusterScope) updateCondition() *metav1.Condition {
-	if s.hosted != nil {
-		return nil
-	}
 	if s.cluster.Spec.Topology.IsDefined() {
 		if c := conditions.Get(s.cluster, clusterv1.ClusterTopologyReconciledCondition); c == nil || c.ObservedGeneration < s.cluster.Generation {
 			return nil
 		}
 	}
-	c := conditions.Get(s.controlPlane, controlplanev1.UpdatingInPlaceCondition)
-	if c == nil || c.ObservedGeneration < s.controlPlane.Generation || isUpdateFailure(c.Reason) && !s.failureApplies() {
+	c := conditions.Get(s.common().object, controlplanev1.UpdatingInPlaceCondition)
+	if c == nil || c.ObservedGeneration < s.common().meta.Generation || isUpdateFailure(c.Reason) && !s.failureApplies() {
 		return nil
 	}
 	return c
@@ -45,13 +43,9 @@ func isUpdateFailure(reason string) bool {
 // condition is not enough: it lags behind a retry, which does not change the generation, and it keeps the failure of a previous
 // version until the host is cleaned up.
 func (s *clusterScope) failureApplies() bool {
-	var record struct {
-		Version string
-		Failure *struct{}
-	}
-	annotations := s.controlPlane.Annotations
-	return json.Unmarshal([]byte(annotations[controlplanev1.InPlaceUpdateAnnotation]), &record) == nil && record.Failure != nil &&
-		record.Version == s.controlPlane.Spec.Version && annotations[controlplanev1.RetryInPlaceUpdateAnnotation] != "true"
+	cp := s.common()
+	record := inplace.Parse(cp.meta.Annotations[controlplanev1.InPlaceUpdateAnnotation])
+	return record.Failure != inplace.Status{} && record.Version == *cp.version && cp.meta.Annotations[controlplanev1.RetryInPlaceUpdateAnnotation] != "true"
 }
 
 // stoppedRollout returns the UpdatingInPlace condition if the rollout needs the user's attention, or nil. A refused update does not
@@ -73,7 +67,7 @@ func (s *clusterScope) stoppedRollout() *metav1.Condition {
 // cause of ReplacementRequired while all servers are up to date, and it does not block their updates.
 func (s *clusterScope) stoppedUpdates() *metav1.Condition {
 	c := s.stoppedRollout()
-	if c != nil && c.Reason == controlplanev1.ReplacementRequiredReason && !conditions.IsTrue(s.controlPlane, controlplanev1.RollingOutCondition) {
+	if c != nil && c.Reason == controlplanev1.ReplacementRequiredReason && !conditions.IsTrue(s.common().object, controlplanev1.RollingOutCondition) {
 		return nil
 	}
 	return c
@@ -93,4 +87,15 @@ func (s *clusterScope) fallbackAdvice() string {
 		return allowReplacement + " through ClusterClass " + s.cluster.Spec.Topology.ClassRef.Name
 	}
 	return allowReplacement
+}
+
+// restartOutage describes the API outage that restarting one server at a time causes, or returns "" if there is none.
+func restartOutage(servers int, externalDatastore bool) string {
+	switch {
+	case servers == 1:
+		return "The Kubernetes API is unavailable while K3s restarts on the only server, usually for less than a minute"
+	case servers == 2 && !externalDatastore:
+		return "The Kubernetes API is unavailable during each restart, usually for less than a minute, because etcd needs both servers for its quorum"
+	}
+	return ""
 }

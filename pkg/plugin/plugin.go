@@ -13,7 +13,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -27,43 +26,6 @@ const (
 	exitNegative
 	exitFailed
 )
-
-// errNegativeResult makes the plugin exit with code 1 without printing an error. A command returns it after printing an
-// unsuccessful result, such as a rejected token.
-var errNegativeResult = errors.New("the command reported an unsuccessful result; see its output")
-
-// command holds the global flags and the output stream, which all commands share.
-type command struct {
-	access access
-	output string
-	out    io.Writer
-	now    func() time.Time
-}
-
-// program is the name of the running clusterctl plugin: "k3s" for "clusterctl k3s", or "rollout" for "clusterctl rollout".
-type program string
-
-const (
-	k3sProgram     program = "k3s"
-	rolloutProgram program = "rollout"
-)
-
-func (p program) binary() string { return "clusterctl-" + string(p) }
-
-// rollout returns "clusterctl rollout" or "clusterctl k3s rollout", depending on which plugin is running. Commands suggested in
-// messages must use the running plugin, because the other one may not be installed.
-func (p program) rollout() string {
-	if p == rolloutProgram {
-		return "clusterctl rollout"
-	}
-	return "clusterctl k3s rollout"
-}
-
-// examples replaces the placeholders PLUGIN and ROLLOUT in a help text with the commands of the running plugin, such as
-// "clusterctl k3s" and "clusterctl k3s rollout".
-func (p program) examples(text string) string {
-	return strings.NewReplacer("PLUGIN", "clusterctl "+string(p), "ROLLOUT", p.rollout()).Replace(text)
-}
 
 // Run runs "clusterctl k3s" and returns its exit code: 0 for success, 1 for a negative result such as a rejected token, and 2 for an error.
 func Run(ctx context.Context, args []string, out, errOut io.Writer) int {
@@ -99,7 +61,7 @@ func (p program) run(ctx context.Context, args []string, out, errOut io.Writer) 
 }
 
 func (p program) root(out io.Writer) *cobra.Command {
-	c := &command{access: access{program: p}, out: out, now: time.Now}
+	c := &command{program: p, access: access{rollout: p.rollout()}, out: out, now: time.Now}
 	root := c.rolloutGroup()
 	if p == k3sProgram {
 		root = c.k3sGroup(root)
@@ -115,13 +77,11 @@ func (p program) root(out io.Writer) *cobra.Command {
 }
 
 func (c *command) k3sGroup(rollout *cobra.Command) *cobra.Command {
-	plan := c.takeoverPlan()
-	plan.ValidArgsFunction = c.completeTarget
 	cmd := group("k3s", "Manage K3s control planes",
 		rollout, c.upgrade(), c.diff(), c.status(), c.snapshots(), c.restore(), c.backup(),
 		group("certificates", "Rotate the certificate authorities", c.rotateCertificates()),
 		group("token", "Verify or rotate the join tokens", c.verify(), c.rotateTokens()),
-		group("takeover", "Plan the migration from cluster-api-k3s to this operator", plan), c.version())
+		group("takeover", "Plan the migration from cluster-api-k3s to this operator", c.takeoverPlan()), c.version())
 	cmd.Long = `Manage K3s control planes through the management cluster.
 
 Name a control plane directly or by its Cluster:
@@ -158,65 +118,4 @@ func (c *command) addGlobalFlags(root *cobra.Command) {
 	completeFlag(root, "context", c.completeContexts)
 	completeFlag(root, "namespace", c.completeNamespaces)
 	completeFlag(root, "output", cobra.FixedCompletions([]string{outputJSON}, cobra.ShellCompDirectiveNoFileComp))
-}
-
-// group returns a parent command for the given subcommands. Its help shows the examples of the first subcommand. The parent
-// command fails on an unknown subcommand; by default, cobra would print the help and exit with 0.
-func group(use, short string, children ...*cobra.Command) *cobra.Command {
-	cmd := &cobra.Command{
-		Use: use, Short: short, Example: children[0].Example, Args: cobra.ArbitraryArgs, SuggestionsMinimumDistance: 2,
-		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if len(args) == 0 {
-				return cmd.Help()
-			}
-			advice := "see " + cmd.CommandPath() + " --help"
-			if similar := cmd.SuggestionsFor(args[0]); len(similar) > 0 {
-				advice = fmt.Sprintf("use %s, or %s", strings.Join(similar, " or "), advice)
-			}
-			return fmt.Errorf("unknown command %q for %q; %s", args[0], cmd.CommandPath(), advice)
-		},
-	}
-	cmd.AddCommand(children...)
-	return cmd
-}
-
-// controlPlaneCommand returns a command that reads the control plane named by its arguments and passes it to run.
-func (c *command) controlPlaneCommand(use, short, long string, run func(context.Context, *clusterScope) error) *cobra.Command {
-	return &cobra.Command{
-		Use: use + " NAME", Short: short, Long: long, ValidArgsFunction: c.completeTarget,
-		Args: func(_ *cobra.Command, args []string) error {
-			_, err := parseTarget(args...)
-			return err
-		},
-		RunE: func(cmd *cobra.Command, args []string) error {
-			s, err := c.access.find(cmd.Context(), args...)
-			if err != nil {
-				return err
-			}
-			return run(s.withProxy(cmd.Context()), s)
-		},
-	}
-}
-
-// withAlternative adds a second mode to cmd, such as "backup --restore" or "restore --all". That mode accepts no NAME argument.
-// If selected() returns true, cmd calls alternative() instead of its usual action.
-func withAlternative(cmd *cobra.Command, selected func() bool, alternative func(context.Context) error) *cobra.Command {
-	checkName, run := cmd.Args, cmd.RunE
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if selected() && len(args) > 0 {
-			return fmt.Errorf("a name cannot be combined with --restore, --all or --selector: remove %s", args[0])
-		}
-		if selected() {
-			return nil
-		}
-		return checkName(cmd, args)
-	}
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if selected() {
-			return alternative(cmd.Context())
-		}
-		return run(cmd, args)
-	}
-	return cmd
 }

@@ -111,7 +111,7 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 			s.warnOfHeldServers(ctx, f, cmd.ErrOrStderr())
 			if s.isRestoring(c.now()) {
 				fmt.Fprintf(cmd.ErrOrStderr(), "%s: a different restore is in progress: %s\n", client.ObjectKeyFromObject(s.cluster),
-					oneLine(conditions.GetMessage(s.controlPlane, controlplanev1.RestoredCondition)))
+					oneLine(conditions.GetMessage(s.kThrees(), controlplanev1.RestoredCondition)))
 			}
 			// If the same restore finished less than an hour ago, prompt even with --yes. The command may have been rerun by
 			// accident, and would discard the cluster's data a second time.
@@ -153,13 +153,13 @@ func (c *command) restoreSnapshots(ctx context.Context, cmd *cobra.Command, f *r
 
 // checkRestore returns an error if a request to restore the snapshot would have no effect.
 func (s *clusterScope) checkRestore(ctx context.Context, from string) error {
-	name := client.ObjectKeyFromObject(s.controlPlane)
+	name := client.ObjectKeyFromObject(s.kThrees())
 	switch {
 	case from == "":
 		return errors.New("--from is missing: set it to a snapshot name or to latest")
-	case !s.controlPlane.DeletionTimestamp.IsZero():
+	case !s.kThrees().DeletionTimestamp.IsZero():
 		return fmt.Errorf("%s %s is being deleted", controlplanev1.KThreesControlPlaneKind, name)
-	case annotations.IsPaused(s.cluster, s.controlPlane):
+	case annotations.IsPaused(s.cluster, s.kThrees()):
 		return fmt.Errorf("%s %s or its Cluster is paused, so the restore would not start: resume it first", controlplanev1.KThreesControlPlaneKind, name)
 	}
 	_, err := s.snapshotOf(ctx, from)
@@ -169,7 +169,7 @@ func (s *clusterScope) checkRestore(ctx context.Context, from string) error {
 // snapshotOf returns the snapshot that --from refers to, looking it up in the snapshot list annotation on the control plane. For
 // a snapshot name that is not listed, it returns a Snapshot with only Name set.
 func (s *clusterScope) snapshotOf(ctx context.Context, from string) (snapshot.Snapshot, error) {
-	known, err := snapshot.RecordOf(s.controlPlane)
+	known, err := snapshot.RecordOf(s.kThrees())
 	if err != nil {
 		return snapshot.Snapshot{}, fmt.Errorf("reading the recorded snapshots: %w", err)
 	}
@@ -223,7 +223,7 @@ func (a access) findUnavailable(ctx context.Context, selector string, allNamespa
 		// Skip control planes that were never initialized. record.Served is true after initialization, but the operator resets it
 		// while it restores a snapshot. A recorded restore (record.Restore) therefore also counts as initialized.
 		if err != nil || record != nil && (record.Served || record.Restore != nil) {
-			found = append(found, &clusterScope{client: m, cluster: cluster, controlPlane: &controlPlanes.Items[at]})
+			found = append(found, &clusterScope{client: m, cluster: cluster, controlPlane: withMachines{&controlPlanes.Items[at]}})
 		}
 	}
 	if len(found) == 0 {
@@ -242,11 +242,11 @@ func hasLostControlPlane(cluster *clusterv1.Cluster) bool {
 // lastRestore returns the Restored condition if spec.restore already matches the command-line flags, which means that the same
 // restore was requested before. Otherwise it returns an empty condition.
 func (s *clusterScope) lastRestore(f *restoreFlags) metav1.Condition {
-	last := &s.controlPlane.Spec.Restore
+	last := &s.kThrees().Spec.Restore
 	if last.Snapshot != f.from || ptr.Deref(last.DiscardCurrentData, false) != f.discard || ptr.Deref(last.IgnoreTokenHash, false) != f.ignoreTokenHash {
 		return metav1.Condition{}
 	}
-	return ptr.Deref(conditions.Get(s.controlPlane, controlplanev1.RestoredCondition), metav1.Condition{})
+	return ptr.Deref(conditions.Get(s.kThrees(), controlplanev1.RestoredCondition), metav1.Condition{})
 }
 
 // requestRestore sets spec.restore. It returns an error if a different restore was requested after the control plane was read,
@@ -259,19 +259,18 @@ func (c *command) requestRestore(ctx context.Context, s *clusterScope, f *restor
 	if f.ignoreTokenHash {
 		request.IgnoreTokenHash = ptr.To(true)
 	}
-	key, requestedAt := client.ObjectKeyFromObject(s.controlPlane), s.controlPlane.Spec.Restore.RequestedAt
+	key, requestedAt := client.ObjectKeyFromObject(s.kThrees()), s.kThrees().Spec.Restore.RequestedAt
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
-		s.controlPlane = &controlplanev1.KThreesControlPlane{}
-		if err := s.get(ctx, controlplanev1.KThreesControlPlaneKind, key, s.controlPlane); err != nil {
+		if err := s.readControlPlane(ctx, key.Namespace, s.Reference()); err != nil {
 			return err
 		}
-		if !s.controlPlane.Spec.Restore.RequestedAt.Equal(&requestedAt) {
+		if !s.kThrees().Spec.Restore.RequestedAt.Equal(&requestedAt) {
 			return fmt.Errorf("nothing was changed: a different restore of Cluster %s was just requested. To check its state, run: %s",
 				client.ObjectKeyFromObject(s.cluster), s.command("status"))
 		}
-		before := s.controlPlane.DeepCopy()
-		s.controlPlane.Spec.Restore = request
-		if err := s.client.Patch(ctx, s.controlPlane, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+		before := s.kThrees().DeepCopy()
+		s.kThrees().Spec.Restore = request
+		if err := s.client.Patch(ctx, s.kThrees(), client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
 			return fmt.Errorf("changing spec.restore of %s %s: %w", controlplanev1.KThreesControlPlaneKind, key, err)
 		}
 		return nil
@@ -280,21 +279,48 @@ func (c *command) requestRestore(ctx context.Context, s *clusterScope, f *restor
 
 // isRestoring reports whether the operator is performing the restore in spec.restore.
 func (s *clusterScope) isRestoring(now time.Time) bool {
-	return conditions.GetReason(s.controlPlane, controlplanev1.RestoredCondition) == controlplanev1.RestoringReason && !s.requestedInFuture(now)
+	return conditions.GetReason(s.kThrees(), controlplanev1.RestoredCondition) == controlplanev1.RestoringReason && !s.requestedInFuture(now)
 }
 
 // requestedInFuture returns true if spec.restore.requestedAt is more than five minutes in the future. The operator does not act
 // on such a request. A typical cause is a local time that was written with the UTC suffix "Z".
 func (s *clusterScope) requestedInFuture(now time.Time) bool {
-	return s.controlPlane.Spec.Restore.RequestedAt.After(now.Add(5 * time.Minute))
+	return s.kThrees().Spec.Restore.RequestedAt.After(now.Add(5 * time.Minute))
 }
 
 // nextRequest returns the spec.restore.requestedAt value for a new restore, normally the current time. The value must increase
 // with each request, so it is at least one second after the existing value, unless that value is far in the future.
 func (s *clusterScope) nextRequest(now time.Time) metav1.Time {
 	now = now.UTC().Truncate(time.Second)
-	if last := s.controlPlane.Spec.Restore.RequestedAt.Time; !now.After(last) && !s.requestedInFuture(now) {
+	if last := s.kThrees().Spec.Restore.RequestedAt.Time; !now.After(last) && !s.requestedInFuture(now) {
 		now = last.Add(time.Second)
 	}
 	return metav1.NewTime(now)
 }
+
+// snapshotNames returns the values for "restore --from".
+func snapshotNames(ctx context.Context, m *management, args []string, _ string) ([]string, error) {
+	names := []string{controlplanev1.LatestSnapshot}
+	if len(args) == 0 {
+		return names, nil
+	}
+	wanted, err := parseTarget(args...)
+	if err != nil {
+		return nil, err
+	}
+	s, err := m.find(ctx, wanted)
+	if err != nil || s.kThrees() == nil {
+		return nil, err
+	}
+	recorded, err := snapshot.RecordOf(s.kThrees())
+	for _, taken := range recorded {
+		// Skip names with shell metacharacters. Snapshot names come from the workload cluster, and not every shell quotes completions.
+		if plainWord.MatchString(taken.Name) {
+			names = append(names, taken.Name)
+		}
+	}
+	return names, err
+}
+
+// whyNotHosted says why the command does not apply to a hosted cluster.
+const hostedRestore = `Hosted servers have no etcd snapshots. Set spec.replicas to 0, restore the volume or the external database, and scale up again; see "Back up and restore" in docs/hosted.md`

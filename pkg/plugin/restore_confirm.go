@@ -62,7 +62,7 @@ func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *res
 		if last := s.lastRestore(f); last.Status == metav1.ConditionTrue {
 			taken += fmt.Sprintf("; an identical restore already finished %s ago", duration.HumanDuration(c.now().Sub(last.LastTransitionTime.Time)))
 		}
-		if !f.discard && conditions.IsTrue(s.controlPlane, controlplanev1.AvailableCondition) {
+		if !f.discard && conditions.IsTrue(s.kThrees(), controlplanev1.AvailableCondition) {
 			taken += "; the control plane was recently available. If it is still reachable, the operator will refuse the restore unless you add --discard-current-data"
 		}
 		fmt.Fprintf(out, "  %s: snapshot %s%s%s\n", client.ObjectKeyFromObject(s.cluster), oneLine(wanted.Name), taken, s.restoreEffectOnTokens(wanted))
@@ -72,10 +72,10 @@ func (c *command) confirmRestore(ctx context.Context, cmd *cobra.Command, f *res
 
 // restoreEffectOnTokens returns a remark for the confirmation prompt if the restore causes a token rotation, and otherwise "".
 func (s *clusterScope) restoreEffectOnTokens(wanted snapshot.Snapshot) string {
-	switch recorded := s.controlPlane.Annotations[controlplanev1.TokenRotationAnnotation] != ""; {
+	switch recorded := s.kThrees().Annotations[controlplanev1.TokenRotationAnnotation] != ""; {
 	case isRunning(s.rotationPhase()):
 		return "; the restore ends the running token rotation, which starts again if it is still requested"
-	case recorded && !wanted.Created.IsZero() && wanted.Created.Before(&s.controlPlane.Status.Token.CreatedAt):
+	case recorded && !wanted.Created.IsZero() && wanted.Created.Before(&s.kThrees().Status.Token.CreatedAt):
 		return "; the snapshot is older than the current tokens, so its server token is valid again until the operator has rotated the tokens after the restore"
 	}
 	return ""

@@ -7,7 +7,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,9 +17,6 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
-
-// pollInterval is the interval at which the progress of restores and rollouts is read.
-const pollInterval = time.Second
 
 // restoreSuperseded is the result reported when spec.restore is changed, or the control plane is deleted, before a restore
 // finishes.
@@ -49,11 +45,11 @@ type restoreTracker struct {
 
 // newRestoreTracker returns a tracker for the restore that is currently requested in the control plane's spec.restore.
 func newRestoreTracker(s *clusterScope) *restoreTracker {
-	request := s.controlPlane.Spec.Restore
+	request := s.kThrees().Spec.Restore
 	return &restoreTracker{clusterScope: s, request: *request.DeepCopy(), result: restoreResult{
 		Result: controlplanev1.RestoringReason,
 		change: change{
-			Action: "restore", Kind: controlplanev1.KThreesControlPlaneKind, Namespace: s.controlPlane.Namespace, Name: s.controlPlane.Name,
+			Action: "restore", Kind: controlplanev1.KThreesControlPlaneKind, Namespace: s.kThrees().Namespace, Name: s.kThrees().Name,
 			Field: "spec.restore.snapshot", Value: request.Snapshot, Note: "Requested the restore. The operator checks it before it replaces any server.",
 		},
 	}}
@@ -92,16 +88,16 @@ func followRestores(ctx context.Context, out io.Writer, restores []*restoreTrack
 // poll updates the restore's result from the Restored condition. A failed read is shown as a progress message and does not end
 // the wait, because the restore continues regardless.
 func (r *restoreTracker) poll(ctx context.Context) {
-	err := r.client.Get(ctx, client.ObjectKeyFromObject(r.controlPlane), r.controlPlane)
-	c, result := conditions.Get(r.controlPlane, controlplanev1.RestoredCondition), &r.result
+	err := r.client.Get(ctx, client.ObjectKeyFromObject(r.kThrees()), r.kThrees())
+	c, result := conditions.Get(r.kThrees(), controlplanev1.RestoredCondition), &r.result
 	switch {
 	case apierrors.IsNotFound(err):
 		result.Message, result.Result = "The control plane was deleted", restoreSuperseded
 	case err != nil:
 		result.Message = err.Error()
-	case !r.controlPlane.Spec.Restore.RequestedAt.Equal(&r.request.RequestedAt):
+	case !r.kThrees().Spec.Restore.RequestedAt.Equal(&r.request.RequestedAt):
 		result.Message, result.Result = "The restore was superseded, because a different user or tool changed spec.restore", restoreSuperseded
-	case c != nil && c.ObservedGeneration >= r.controlPlane.Generation:
+	case c != nil && c.ObservedGeneration >= r.kThrees().Generation:
 		result.Message, result.Result, r.restored = c.Message, c.Reason, c.Status == metav1.ConditionTrue
 	case result.Message == "":
 		result.Message = r.client.waitingForOperator()

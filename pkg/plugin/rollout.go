@@ -3,17 +3,15 @@ package plugin
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/labels"
 )
 
 // rollable is a control plane or a MachineDeployment.
 type rollable interface {
-	reference() reference
+	Reference() reference
 	restart(ctx context.Context, now time.Time) (*change, error)
 	pause(ctx context.Context) (*change, error)
 	resume(ctx context.Context) (*change, error)
@@ -48,7 +46,7 @@ objects, and nothing is changed if a named object does not exist. With -o json, 
 // and as the root command of "clusterctl rollout".
 func (c *command) rolloutGroup() *cobra.Command {
 	cmd := group("rollout", rolloutShort, c.restart(), c.rolloutStatus(), c.pause(), c.resume())
-	cmd.Long, cmd.Example = rolloutLong, c.access.program.examples(rolloutExample)
+	cmd.Long, cmd.Example = rolloutLong, c.program.examples(rolloutExample)
 	return cmd
 }
 
@@ -117,7 +115,7 @@ func (c *command) changeRollouts(cmd *cobra.Command, apply func(context.Context,
 			if err != nil {
 				return err
 			}
-			if !slices.ContainsFunc(objects, func(other rollable) bool { return other.reference() == object.reference() }) {
+			if !slices.ContainsFunc(objects, func(other rollable) bool { return other.Reference() == object.Reference() }) {
 				objects = append(objects, object)
 			}
 		}
@@ -134,7 +132,7 @@ func (c *command) withRolloutArgs(cmd *cobra.Command, run func(context.Context, 
 	selector := ""
 	cmd.Flags().StringVarP(&selector, "selector", "l", "", "Select the objects of KIND by their labels, as in kubectl.")
 	cmd.Use += " (KIND/NAME... | KIND NAME... | CLUSTER...)"
-	cmd.Example = c.access.program.examples(cmd.Example)
+	cmd.Example = c.program.examples(cmd.Example)
 	cmd.ValidArgsFunction = c.completeReferences(kindControlPlane, kindHosted, kindMachineDeployment)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		c.access.timeout = rolloutRequestTimeout
@@ -147,61 +145,11 @@ func (c *command) withRolloutArgs(cmd *cobra.Command, run func(context.Context, 
 	return cmd
 }
 
-// selectObjects connects to the management cluster and returns the objects selected by a command's arguments. With a label
-// selector, the only argument must be a comma-separated list of kinds.
-func (a access) selectObjects(ctx context.Context, args []string, selector string) (*management, []reference, error) {
-	if selector != "" {
-		return a.selectByLabels(ctx, args, selector)
-	}
-	if len(args) == 0 {
-		return nil, nil, errors.New("no object was specified: add kthreescontrolplane/NAME, machinedeployment/NAME or the name of a Cluster")
-	}
-	references, err := parseReferences(args)
-	if err != nil {
-		return nil, nil, err
-	}
-	m, err := a.connect()
-	return m, references, err
-}
-
-func (a access) selectByLabels(ctx context.Context, args []string, selector string) (*management, []reference, error) {
-	if len(args) != 1 {
-		return nil, nil, errors.New("--selector needs a kind and no name, as in: machinedeployment --selector " + shellWords(selector))
-	}
-	kinds, err := parseKinds(args[0])
-	if err != nil {
-		return nil, nil, err
-	}
-	labelled, err := labels.Parse(selector)
-	if err != nil {
-		return nil, nil, fmt.Errorf("reading --selector: %w", err)
-	}
-	if labelled.Empty() {
-		return nil, nil, errors.New("--selector is empty: specify a label, such as env=staging")
-	}
-	m, err := a.connect()
-	if err != nil {
-		return nil, nil, err
-	}
-	var references []reference
-	for _, k := range kinds {
-		found, err := m.listReferences(ctx, k, labelled)
-		if err != nil {
-			return nil, nil, err
-		}
-		references = append(references, found...)
-	}
-	if len(references) == 0 {
-		return nil, nil, fmt.Errorf("no %s in namespace %s has the labels %s: check the labels, or choose a different namespace with -n",
-			args[0], m.namespace, labelled)
-	}
-	return m, references, nil
-}
-
 // findRollable reads the referenced object and its Cluster. A reference to a Cluster selects its control plane.
 func (m *management) findRollable(ctx context.Context, r reference) (rollable, error) {
 	if r.kind == kindMachineDeployment {
 		return m.findWorkerGroup(ctx, r.name)
 	}
-	return m.find(ctx, r)
+	s, err := m.find(ctx, r)
+	return serverGroup{s}, err
 }

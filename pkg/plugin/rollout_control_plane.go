@@ -11,29 +11,19 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// topologyManager is the field manager of Cluster API's topology controller.
-const topologyManager = "capi-topology"
+// serverGroup is a control plane that a rollout command operates on.
+type serverGroup struct{ *clusterScope }
 
-func (s *clusterScope) reference() reference {
-	cp := s.common()
-	return reference{cp.kind, cp.meta.Name}
-}
-
-func (s *clusterScope) rolloutCommand(verb string) string {
-	return s.client.rolloutCommand(verb, s.cluster.Name, s.cluster.Namespace)
-}
-
-func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, error) {
+func (s serverGroup) restart(ctx context.Context, now time.Time) (*change, error) {
 	if err := s.checkRestart(now); err != nil {
 		return nil, err
 	}
 	cp, after := s.common(), metav1.NewTime(now.UTC().Truncate(time.Second))
 	result := &change{
 		Action: "restart", Kind: cp.kind.name, Field: "spec.rollout.after", Value: after.Format(time.RFC3339),
-		Note: "All existing servers will be replaced, one at a time." + s.outageNote() + " To wait for the rollout, run: " + s.rolloutCommand("status"),
+		Note: "All existing servers will be replaced, one at a time." + s.common().outageNote + " To wait for the rollout, run: " + s.rolloutCommand("status"),
 	}
 	// For a Cluster with a topology, set rollout.after in the topology, because the topology controller would revert a direct
 	// change to the control plane. If the ClusterClass uses the v1beta1 or v1beta2 control plane API, the topology controller
@@ -47,7 +37,7 @@ func (s *clusterScope) restart(ctx context.Context, now time.Time) (*change, err
 
 // hasOlderClass reports whether the cluster's ClusterClass uses the v1beta1 or v1beta2 control plane API, which have no
 // spec.rollout.after field.
-func (s *clusterScope) hasOlderClass() bool {
+func (s serverGroup) hasOlderClass() bool {
 	// The topology controller writes the control plane in the API version that the ClusterClass uses. The controller's
 	// managedFields entry on the control plane records that version.
 	return slices.ContainsFunc(s.common().meta.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
@@ -57,7 +47,7 @@ func (s *clusterScope) hasOlderClass() bool {
 }
 
 // checkRestart returns an error if a restart would have no effect or would overwrite a scheduled rollout.
-func (s *clusterScope) checkRestart(now time.Time) error {
+func (s serverGroup) checkRestart(now time.Time) error {
 	after := *s.common().after
 	if s.cluster.Spec.Topology.IsDefined() && !s.cluster.Spec.Topology.ControlPlane.Rollout.After.IsZero() {
 		after = s.cluster.Spec.Topology.ControlPlane.Rollout.After
@@ -68,35 +58,7 @@ func (s *clusterScope) checkRestart(now time.Time) error {
 	return s.checkServersReplaceable()
 }
 
-// checkServersReplaceable returns an error if the control plane is paused or being deleted, if its strategy forbids replacements,
-// or if its Pods cannot be restarted.
-func (s *clusterScope) checkServersReplaceable() error {
-	switch cp := s.common(); {
-	case !cp.meta.DeletionTimestamp.IsZero():
-		return fmt.Errorf("%s is being deleted, so its servers cannot be replaced", cp)
-	case s.whyPaused() != "":
-		return fmt.Errorf("nothing would be replaced, because %s", s.whyPaused())
-	case s.whyPodsCannotRestart() != "":
-		return fmt.Errorf("nothing was changed in %s: %s", cp, s.whyPodsCannotRestart())
-	case s.hosted == nil && !s.controlPlane.Spec.Rollout.Strategy.ReplacesMachines():
-		return fmt.Errorf("nothing was changed. This command replaces all servers, which the rollout strategy InPlace of %s forbids. To allow it, %s",
-			cp, s.fallbackAdvice())
-	}
-	return nil
-}
-
-// whyPaused returns a message that names the paused object and how to resume it, or "" if nothing is paused.
-func (s *clusterScope) whyPaused() string {
-	switch cp := s.common(); {
-	case s.clusterPaused():
-		return clusterPausedMessage(s.cluster)
-	case annotations.HasPaused(cp.object):
-		return fmt.Sprintf("%s is paused: run %s", cp, s.rolloutCommand("resume"))
-	}
-	return ""
-}
-
-func (s *clusterScope) pause(ctx context.Context) (*change, error) {
+func (s serverGroup) pause(ctx context.Context) (*change, error) {
 	cp := s.common()
 	if annotations.HasPaused(cp.object) {
 		return nil, fmt.Errorf("%s is already paused", cp)
@@ -113,7 +75,7 @@ func (s *clusterScope) pause(ctx context.Context) (*change, error) {
 	})
 }
 
-func (s *clusterScope) resume(ctx context.Context) (*change, error) {
+func (s serverGroup) resume(ctx context.Context) (*change, error) {
 	cp := s.common()
 	if !annotations.HasPaused(cp.object) {
 		err := fmt.Errorf("%s is not paused", cp)
@@ -132,36 +94,24 @@ func (s *clusterScope) resume(ctx context.Context) (*change, error) {
 	return result, patch(ctx, s.client, cp.object, result, func() { delete(cp.meta.Annotations, clusterv1.PausedAnnotation) })
 }
 
-func (s *clusterScope) clusterPaused() bool { return ptr.Deref(s.cluster.Spec.Paused, false) }
-
-func clusterPausedMessage(cluster *clusterv1.Cluster) string {
-	return fmt.Sprintf("Cluster %s is paused: set its spec.paused to false", cluster.Name)
-}
-
 func scheduledRolloutError(object string, after time.Time) error {
 	return fmt.Errorf("a rollout of %s is already scheduled for %s: remove rollout.after first", object, after.UTC().Format(time.RFC3339))
 }
 
-func (s *clusterScope) readRollout(ctx context.Context) (*rolloutState, error) {
-	if err := s.readControlPlane(ctx, s.cluster.Namespace, s.reference()); err != nil {
+func (s serverGroup) readRollout(ctx context.Context) (*rolloutState, error) {
+	if err := s.readControlPlane(ctx, s.cluster.Namespace, s.Reference()); err != nil {
 		return nil, err
 	}
 	cp := s.common()
 	state := &rolloutState{
 		object: cp.object, paused: s.whyPaused(), version: *cp.version, desired: ptr.Deref(cp.replicas.Desired, 1),
 		after:    latest(cp.after.Time, s.cluster.Spec.Topology.ControlPlane.Rollout.After.Time),
-		reported: []*int32{cp.replicas.Current, cp.replicas.UpToDate, cp.replicas.Available},
+		reported: cp.replicas,
 
-		observedGeneration: cp.observedGeneration, unreconciled: s.whyUnreconciled(),
+		observedGeneration: cp.observedGeneration, unreconciled: cp.unreconciled, runsPods: cp.runsPods,
 	}
 	var err error
-	if s.hosted != nil {
-		state.hosted = &s.hosted.Status
-		state.pods, err = s.pods(ctx)
-	} else {
-		state.machines, err = s.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
-	}
-	if err != nil {
+	if state.machines, state.pods, err = s.servers(ctx); err != nil {
 		return nil, err
 	}
 	if state.paused == "" {

@@ -46,16 +46,15 @@ type rolloutState struct {
 
 	// reported holds the total, up-to-date and available replica counts from the object's status. The rollout is complete only
 	// when all three equal the desired replica count.
-	reported []*int32
+	reported replicas
 
 	// sets holds a MachineDeployment's MachineSets. It is empty for a control plane.
 	sets     []clusterv1.MachineSet
 	machines []clusterv1.Machine
 
-	// hosted is the status of a hosted control plane, and nil for other objects. Its Pods take the place of the Machines. They
-	// are missing if the user cannot list them.
-	hosted *controlplanev1.KThreesHostedControlPlaneStatus
-	pods   []corev1.Pod
+	// runsPods is true if Pods take the place of the Machines. They are missing if the user cannot list them.
+	runsPods bool
+	pods []corev1.Pod
 
 	// unreconciled says why a hosted control plane has no status, or is empty.
 	unreconciled string
@@ -71,7 +70,7 @@ type rolloutCounts struct {
 }
 
 func (r *rolloutState) count() rolloutCounts {
-	if r.hosted != nil {
+	if r.runsPods {
 		return r.countPods()
 	}
 	counts := rolloutCounts{Desired: r.desired}
@@ -98,9 +97,9 @@ func (r *rolloutState) countPods() rolloutCounts {
 			old++
 		}
 	}
-	total := ptr.Deref(r.hosted.Replicas, 0)
-	old = max(old, total-ptr.Deref(r.hosted.UpToDateReplicas, 0))
-	return rolloutCounts{Desired: r.desired, Old: old, Updated: max(total-old, 0), Available: max(ptr.Deref(r.hosted.AvailableReplicas, 0)-old, 0)}
+	total := ptr.Deref(r.reported.Current, 0)
+	old = max(old, total-ptr.Deref(r.reported.UpToDate, 0))
+	return rolloutCounts{Desired: r.desired, Old: old, Updated: max(total-old, 0), Available: max(ptr.Deref(r.reported.Available, 0)-old, 0)}
 }
 
 func (r *rolloutState) isOld(machine *clusterv1.Machine) bool {
@@ -137,7 +136,7 @@ func (r *rolloutState) waitsFor(now time.Time) string {
 	}
 	rollingOut := conditions.Get(r.object, clusterv1.RollingOutCondition)
 	units := "Machines"
-	if r.hosted != nil {
+	if r.runsPods {
 		units = "Pods"
 	}
 	switch counts := r.count(); {
@@ -156,12 +155,12 @@ func (r *rolloutState) waitsFor(now time.Time) string {
 	case conditions.IsFalse(r.object, controlplanev1.ResourcesReadyCondition):
 		// The operator cannot compare the Pods with a spec that it cannot apply, so it reports them as up to date.
 		return "the operator cannot apply the spec yet"
-	case r.hosted != nil && r.desired > 0 && !conditions.IsTrue(r.object, controlplanev1.AvailableCondition):
+	case r.runsPods && r.desired > 0 && !conditions.IsTrue(r.object, controlplanev1.AvailableCondition):
 		return "the control plane is not available"
 	case conditions.GetReason(r.object, controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason:
 		return "the certificate authorities are being rotated"
 	case conditions.IsTrue(r.object, clusterv1.RollingOutCondition),
-		slices.ContainsFunc(r.reported, func(replicas *int32) bool { return ptr.Deref(replicas, 0) != r.desired }):
+		slices.ContainsFunc([]*int32{r.reported.Current, r.reported.UpToDate, r.reported.Available}, func(n *int32) bool { return ptr.Deref(n, 0) != r.desired }):
 		return "the controller has not reported all " + units + " as updated and available yet"
 	}
 	return ""

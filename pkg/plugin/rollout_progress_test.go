@@ -46,13 +46,13 @@ func TestRolloutState_IsCompleteOnlyWhenAllMachinesAreNewAndAvailable(t *testing
 		waits, detail string
 	}{
 		"complete":                    {change: func(*rolloutState, *controlPlane) {}},
-		"no replicas":                 {change: func(r *rolloutState, _ *controlPlane) { r.desired, r.machines, r.reported = 0, nil, []*int32{nil} }},
+		"no replicas":                 {change: func(r *rolloutState, _ *controlPlane) { r.desired, r.machines, r.reported = 0, nil, replicas{} }},
 		"created at rollout.after":    {change: func(r *rolloutState, _ *controlPlane) { r.after = now.Add(-time.Second) }},
 		"restarted in this second":    {func(r *rolloutState, _ *controlPlane) { r.after = now }, "0 of 1 Machines have been updated", ""},
 		"rollout.after in the future": {func(r *rolloutState, _ *controlPlane) { r.after = now.Add(time.Hour) }, "scheduled for 2026-01-02T04:04:05Z", ""},
 		"paused":                      {func(r *rolloutState, _ *controlPlane) { r.paused = "it is paused" }, "it is paused", ""},
 		"stale observedGeneration":    {func(r *rolloutState, _ *controlPlane) { r.observedGeneration-- }, "latest spec", ""},
-		"stale replica counts":        {func(r *rolloutState, _ *controlPlane) { r.reported = []*int32{ptr.To[int32](2)} }, "not reported", ""},
+		"stale replica counts":        {func(r *rolloutState, _ *controlPlane) { r.reported.Current = ptr.To[int32](2) }, "not reported", ""},
 		"a reconcile that ended early": {func(r *rolloutState, cp *controlPlane) {
 			cp.Generation++
 			r.observedGeneration++
@@ -105,7 +105,7 @@ func TestRolloutState_IsCompleteOnlyWhenAllMachinesAreNewAndAvailable(t *testing
 			cp := &controlPlane{ObjectMeta: metav1.ObjectMeta{Generation: 2}}
 			set(cp, clusterv1.RollingOutCondition, no, "", "")
 			state := &rolloutState{
-				object: cp, version: "v1", desired: 1, observedGeneration: 2, reported: []*int32{ptr.To[int32](1)}, machines: []clusterv1.Machine{machine("m")},
+				object: cp, version: "v1", desired: 1, observedGeneration: 2, reported: replicas{Current: new(int32(1)), UpToDate: new(int32(1)), Available: new(int32(1))}, machines: []clusterv1.Machine{machine("m")},
 			}
 			tc.change(state, cp)
 			if tc.waits == "" {

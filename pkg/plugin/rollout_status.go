@@ -14,9 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// rolloutRequestTimeout limits each request of a rollout command, so that "rollout status" retries on a connection that hangs.
-const rolloutRequestTimeout = 30 * time.Second
-
 // rolloutProgress is the state of one rollout.
 type rolloutProgress struct {
 	Kind      string        `json:"kind"`
@@ -158,7 +155,7 @@ func (w *rolloutWatcher) read(ctx context.Context, r reference) (*rolloutProgres
 	if err != nil {
 		return nil, err
 	}
-	progress.Kind, progress.Name = object.reference().kind.name, object.reference().name
+	progress.Kind, progress.Name = object.Reference().kind.name, object.Reference().name
 	state, err := object.readRollout(ctx)
 	if err != nil {
 		return nil, err
@@ -263,23 +260,4 @@ func (w *rolloutWatcher) pending() string {
 		}
 	}
 	return strings.TrimSpace(state.String())
-}
-
-func checkTimeout(timeout time.Duration) error {
-	if timeout < 0 {
-		return errors.New("--timeout is negative: use a duration such as 30m, or 0 for no limit")
-	}
-	return nil
-}
-
-// timeoutError reports that --timeout expired. The exit code is then 1, as in kubectl.
-type timeoutError struct {
-	timeout time.Duration
-
-	// awaited names the operation, and state describes its last known progress.
-	awaited, state string
-}
-
-func (e *timeoutError) Error() string {
-	return fmt.Sprintf("timed out after %s waiting for the %s, which was not cancelled.\n%s", e.timeout, e.awaited, e.state)
 }

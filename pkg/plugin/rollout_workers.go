@@ -31,7 +31,7 @@ func (m *management) findWorkerGroup(ctx context.Context, name string) (*workerG
 	return g, m.get(ctx, kindCluster.name, client.ObjectKey{Namespace: m.namespace, Name: g.deployment.Spec.ClusterName}, g.cluster)
 }
 
-func (g *workerGroup) reference() reference {
+func (g *workerGroup) Reference() reference {
 	return reference{kindMachineDeployment, g.deployment.Name}
 }
 
@@ -40,7 +40,7 @@ func (g *workerGroup) String() string {
 }
 
 func (g *workerGroup) rolloutCommand(verb string) string {
-	return g.client.rolloutCommand(verb, g.reference().String(), g.deployment.Namespace)
+	return g.client.rolloutCommand(verb, g.Reference().String(), g.deployment.Namespace)
 }
 
 // topologyIndex returns the index of the MachineDeployment in the Cluster's topology, or -1 if the topology does not manage it.
@@ -178,7 +178,7 @@ func (g *workerGroup) readRollout(ctx context.Context) (*rolloutState, error) {
 	state := &rolloutState{
 		object: d, paused: g.whyPaused(), version: d.Spec.Template.Spec.Version, desired: ptr.Deref(d.Spec.Replicas, 1),
 		after: latest(d.Spec.Rollout.After.Time, g.topologyAfter()), observedGeneration: d.Status.ObservedGeneration,
-		reported: []*int32{d.Status.Replicas, d.Status.UpToDateReplicas, d.Status.AvailableReplicas},
+		reported: replicas{Current: d.Status.Replicas, UpToDate: d.Status.UpToDateReplicas, Available: d.Status.AvailableReplicas},
 		onDelete: d.Spec.Rollout.Strategy.Type == clusterv1.OnDeleteMachineDeploymentStrategyType,
 		sets:     slices.DeleteFunc(sets.Items, func(set clusterv1.MachineSet) bool { return foreign(&set) }),
 		machines: slices.DeleteFunc(machines.Items, func(machine clusterv1.Machine) bool { return foreign(&machine) }),

@@ -37,7 +37,7 @@ type secretStatus struct {
 // The result includes missing Secrets.
 func (s *clusterScope) secrets(ctx context.Context) ([]secretStatus, error) {
 	var all []secretStatus
-	for _, name := range slices.Concat([]string{token.SecretName(s.cluster.Name)}, certs.SecretNames(s.cluster.Name), s.hostedSecrets()) {
+	for _, name := range slices.Concat([]string{token.SecretName(s.cluster.Name)}, certs.SecretNames(s.cluster.Name), s.controlPlane.ExtraSecrets(s.cluster.Name)) {
 		secret := &corev1.Secret{}
 		err := s.client.Get(ctx, client.ObjectKey{Namespace: s.cluster.Namespace, Name: name}, secret)
 		switch {

@@ -14,8 +14,8 @@ type serverClock struct {
 }
 
 // now returns the management cluster's time in whole seconds, the precision of times in the API. It can be a second behind.
-func (c *serverClock) now() time.Time {
-	return time.Now().Add(time.Duration(c.offset.Load())).UTC().Truncate(time.Second)
+func (m *management) now() time.Time {
+	return time.Now().Add(time.Duration(m.clock.offset.Load())).UTC().Truncate(time.Second)
 }
 
 // wrap returns a transport that sets the clock from each response.

@@ -83,7 +83,7 @@ The command does not apply to a hosted control plane, which has no etcd snapshot
 }
 
 func (s *clusterScope) snapshots(ctx context.Context) (*snapshots, error) {
-	record, err := snapshot.RecordOf(s.controlPlane)
+	record, err := snapshot.RecordOf(s.kThrees())
 	if err != nil {
 		return nil, fmt.Errorf("reading the recorded snapshots: %w", err)
 	}
@@ -146,7 +146,7 @@ func sizeText(bytes int64) string {
 }
 
 func (s *clusterScope) saveSnapshot(ctx context.Context, now time.Time) (*savedSnapshot, error) {
-	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
+	if k3s.UsesDatastore(&s.kThrees().Spec.KThreesConfigSpec) {
 		return nil, fmt.Errorf("the servers of Cluster %s use an external datastore, and K3s can take snapshots only of embedded etcd", s.cluster.Name)
 	}
 	// K3s labels a snapshot with the token that the server has in memory. In this phase, the data may already need the new token.
@@ -159,7 +159,7 @@ func (s *clusterScope) saveSnapshot(ctx context.Context, now time.Time) (*savedS
 		return nil, err
 	}
 	defer servers.Close()
-	settings, err := snapshot.ReadSettings(ctx, s.client, s.controlPlane)
+	settings, err := snapshot.ReadSettings(ctx, s.client, s.kThrees())
 	if err != nil {
 		return nil, err
 	}
@@ -182,3 +182,6 @@ func (r *savedSnapshot) text(w io.Writer) error {
 	_, err := fmt.Fprintf(w, "Saved snapshot %s of Cluster %s/%s %s.\n", r.Name, r.Namespace, r.Cluster, where)
 	return err
 }
+
+// whyNotHosted says why the command does not apply to a hosted cluster.
+const hostedSnapshots = `Hosted servers have no embedded etcd, so K3s takes no snapshots. Back up the volume or the external database instead; see "Back up and restore" in docs/hosted.md`

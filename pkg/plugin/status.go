@@ -3,7 +3,6 @@ package plugin
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -12,7 +11,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
@@ -51,14 +49,6 @@ type status struct {
 	Custody []secretStatus `json:"custody"`
 
 	now time.Time
-}
-
-type replicas struct {
-	Desired   *int32 `json:"desired,omitempty"`
-	Current   *int32 `json:"current,omitempty"`
-	Ready     *int32 `json:"ready,omitempty"`
-	Available *int32 `json:"available,omitempty"`
-	UpToDate  *int32 `json:"upToDate,omitempty"`
 }
 
 // server summarizes a control plane Machine. The status of a condition that the Machine lacks is Unknown.
@@ -119,31 +109,16 @@ func (s *clusterScope) status(ctx context.Context, now time.Time) (*status, erro
 		Replicas: cp.replicas, Secrets: secrets, Custody: secrets, Conditions: append([]metav1.Condition{}, cp.object.GetConditions()...),
 		RolloutStopped: describeCondition(s.stoppedRollout()), now: now,
 	}
-	if s.hosted != nil {
-		result.Servers, result.Etcd = []server{}, etcdOf(cp.object, nil, cp.externalDatastore)
-		result.Hosted, err = s.hostedStatus(ctx)
-		return result, err
-	}
-	machines, err := s.machines(ctx, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	machines, pods, err := s.servers(ctx)
 	if err != nil {
 		return nil, err
 	}
-	result.Servers = serversOf(machines, cp.externalDatastore)
-	result.Etcd, result.Token = etcdOf(cp.object, result.Servers, cp.externalDatastore), s.controlPlane.Status.Token
-	if request := s.controlPlane.Spec.Rollout.RotateTokensAfter; request.After(now) {
-		result.RotateTokensAfter = request
+	result.Servers, result.Hosted = serversOf(machines, cp.externalDatastore), hostedStatusOf(cp, pods)
+	result.Etcd, result.Token = etcdOf(cp.object, result.Servers, cp.externalDatastore), cp.token
+	if cp.rotateTokensAfter.After(now) {
+		result.RotateTokensAfter = cp.rotateTokensAfter
 	}
 	return result, nil
-}
-
-// machines lists the cluster's Machines that match the label filter.
-func (s *clusterScope) machines(ctx context.Context, filter client.ListOption) ([]clusterv1.Machine, error) {
-	machines := &clusterv1.MachineList{}
-	err := s.client.List(ctx, machines, client.InNamespace(s.cluster.Namespace), filter, client.MatchingLabels{clusterv1.ClusterNameLabel: s.cluster.Name})
-	if err != nil {
-		return nil, fmt.Errorf("listing the Machines of Cluster %s: %w", s.cluster.Name, err)
-	}
-	return machines.Items, nil
 }
 
 // serversOf summarizes the control plane Machines, oldest first.

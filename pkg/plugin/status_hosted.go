@@ -1,7 +1,6 @@
 package plugin
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"strconv"
@@ -13,7 +12,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/hostedserver"
 )
 
 // hostedStatus is the part of the result of "status" that only a hosted control plane has.
@@ -43,22 +41,19 @@ type hostedPod struct {
 	Deleting bool                   `json:"deleting"`
 }
 
-func (s *clusterScope) hostedStatus(ctx context.Context) (*hostedStatus, error) {
-	pods, err := s.pods(ctx)
-	if err != nil {
-		return nil, err
+// hostedStatusOf returns nil unless the control plane is hosted.
+func hostedStatusOf(cp commonFields, pods []corev1.Pod) *hostedStatus {
+	if !cp.runsPods {
+		return nil
 	}
-	result := &hostedStatus{NotReconciled: s.whyUnreconciled(), Pods: make([]hostedPod, 0, len(pods))}
-	if !s.common().externalDatastore {
-		result.Claim = hostedserver.ClaimName(s.hosted.Name)
-	}
-	if c := conditions.Get(s.hosted, controlplanev1.AvailableCondition); c != nil && c.Reason == controlplanev1.DataLostReason {
+	result := &hostedStatus{Claim: cp.claim, NotReconciled: cp.unreconciled, Pods: make([]hostedPod, 0, len(pods))}
+	if c := conditions.Get(cp.object, controlplanev1.AvailableCondition); c != nil && c.Reason == controlplanev1.DataLostReason {
 		result.DataLost = oneLine(c.Message)
 	}
 	for i := range pods {
 		result.Pods = append(result.Pods, hostedPodOf(&pods[i]))
 	}
-	return result, nil
+	return result
 }
 
 func hostedPodOf(pod *corev1.Pod) hostedPod {

@@ -84,7 +84,7 @@ The exit code is 0 without findings, 1 with findings, and 2 if the check failed.
 
   # Check one cluster, and print the findings as JSON
   clusterctl k3s takeover plan my-cluster -o json`,
-		Args: cobra.MaximumNArgs(2),
+		Args: cobra.MaximumNArgs(2), ValidArgsFunction: c.completeTarget,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			wanted := reference{}
 			if len(args) > 0 {
@@ -174,3 +174,6 @@ func checkTakeoverVersions(m *management) error {
 	}
 	return nil
 }
+
+// whyNotHosted says why the command does not apply to a hosted cluster.
+const hostedTakeover = `There is nothing to take over, because cluster-api-k3s has no hosted control planes`

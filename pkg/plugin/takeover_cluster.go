@@ -6,18 +6,13 @@ import (
 	"strings"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/conversion"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -26,8 +21,8 @@ import (
 // planTakeover predicts what this operator would do with a cluster that cluster-api-k3s manages today. The cluster's objects are
 // converted in memory only.
 func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*clusterTakeover, error) {
-	s.controlPlane = &controlplanev1.KThreesControlPlane{}
-	if err := s.getConverted(ctx, s.cluster.Spec.ControlPlaneRef, s.controlPlane); err != nil {
+	s.controlPlane = newControlPlane(kindControlPlane)
+	if err := s.getConverted(ctx, s.cluster.Spec.ControlPlaneRef, s.kThrees()); err != nil {
 		return nil, err
 	}
 	machines, err := s.machines(ctx, client.MatchingLabels{})
@@ -35,8 +30,8 @@ func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*cluste
 		return nil, err
 	}
 	result := &clusterTakeover{
-		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name, ControlPlane: s.controlPlane.Name, Version: s.controlPlane.Spec.Version,
-		Paused: annotations.IsPaused(s.cluster, s.controlPlane), Replaced: []string{}, Findings: []finding{},
+		Namespace: s.cluster.Namespace, Cluster: s.cluster.Name, ControlPlane: s.kThrees().Name, Version: s.kThrees().Spec.Version,
+		Paused: annotations.IsPaused(s.cluster, s.kThrees()), Replaced: []string{}, Findings: []finding{},
 	}
 	for i := range machines {
 		machine := &machines[i]
@@ -53,10 +48,10 @@ func (s *clusterScope) planTakeover(ctx context.Context, now time.Time) (*cluste
 		if err != nil {
 			return nil, err
 		}
-		result.findOutdated(&s.controlPlane.Spec, server, now)
+		result.findOutdated(&s.kThrees().Spec, server, now)
 	}
-	if desired := int(ptr.Deref(s.controlPlane.Spec.Replicas, 1)); desired != result.Servers {
-		result.addFinding("KThreesControlPlane "+s.controlPlane.Name, fmt.Sprintf("the control plane has %d servers, but spec.replicas is %d", result.Servers, desired), "would scale the control plane to match spec.replicas")
+	if desired := int(ptr.Deref(s.kThrees().Spec.Replicas, 1)); desired != result.Servers {
+		result.addFinding("KThreesControlPlane "+s.kThrees().Name, fmt.Sprintf("the control plane has %d servers, but spec.replicas is %d", result.Servers, desired), "would scale the control plane to match spec.replicas")
 	}
 	s.findUnsafeUpgrade(machines, result)
 	if err := s.findInSpecs(ctx, result); err != nil {
@@ -84,7 +79,7 @@ func (t *clusterTakeover) findOutdated(spec *controlplanev1.KThreesControlPlaneS
 // findUnsafeUpgrade adds a finding if spec.version requests an upgrade that is unsafe for etcd. The operator would block that
 // upgrade.
 func (s *clusterScope) findUnsafeUpgrade(machines []clusterv1.Machine, result *clusterTakeover) {
-	if k3s.UsesDatastore(&s.controlPlane.Spec.KThreesConfigSpec) {
+	if k3s.UsesDatastore(&s.kThrees().Spec.KThreesConfigSpec) {
 		return
 	}
 	var running []string
@@ -99,55 +94,15 @@ func (s *clusterScope) findUnsafeUpgrade(machines []clusterv1.Machine, result *c
 			running = append(running, machine.Spec.Version)
 		}
 	}
-	if from, through := k3s.UpgradeThrough(running, s.controlPlane.Spec.Version); through != "" {
-		result.addFinding("KThreesControlPlane "+s.controlPlane.Name,
-			fmt.Sprintf("upgrading directly from %s to %s is unsafe for etcd", from, s.controlPlane.Spec.Version),
+	if from, through := k3s.UpgradeThrough(running, s.kThrees().Spec.Version); through != "" {
+		result.addFinding("KThreesControlPlane "+s.kThrees().Name,
+			fmt.Sprintf("upgrading directly from %s to %s is unsafe for etcd", from, s.kThrees().Spec.Version),
 			"would not add or replace servers until you set spec.version to "+through)
 	}
 }
 
 func (t *clusterTakeover) addFinding(about, problem, action string) {
 	t.Findings = append(t.Findings, finding{About: about, Problem: problem, Action: action})
-}
-
-// getReferenced reads the referenced object in the API server's preferred version.
-func (s *clusterScope) getReferenced(ctx context.Context, ref clusterv1.ContractVersionedObjectReference) (*unstructured.Unstructured, error) {
-	mapping, err := s.client.RESTMapper().RESTMapping(ref.GroupKind())
-	if err != nil {
-		return nil, fmt.Errorf("looking up the kind %s: %w", ref.Kind, err)
-	}
-	object := &unstructured.Unstructured{}
-	object.SetGroupVersionKind(mapping.GroupVersionKind)
-	if err := s.client.Get(ctx, client.ObjectKey{Namespace: s.cluster.Namespace, Name: ref.Name}, object); err != nil {
-		return nil, fmt.Errorf("reading %s %s: %w", ref.Kind, ref.Name, err)
-	}
-	return object, nil
-}
-
-// getConverted reads the referenced object, which may have an API version of cluster-api-k3s, and converts it to the current version.
-func (s *clusterScope) getConverted(ctx context.Context, ref clusterv1.ContractVersionedObjectReference, into client.Object) error {
-	object, err := s.getReferenced(ctx, ref)
-	if err != nil {
-		return err
-	}
-	converted, err := conversion.Convert(object, controlplanev1.GroupVersion.Version)
-	if err != nil {
-		return err
-	}
-	return runtime.DefaultUnstructuredConverter.FromUnstructured(converted.Object, into)
-}
-
-// readServer reads the objects that a control plane Machine references. It omits those that do not exist.
-func (s *clusterScope) readServer(ctx context.Context, machine *clusterv1.Machine) (outdated.Server, error) {
-	server := outdated.Server{Machine: machine, Config: &bootstrapv1.KThreesConfig{}}
-	if err := s.getConverted(ctx, machine.Spec.Bootstrap.ConfigRef, server.Config); apierrors.IsNotFound(err) {
-		server.Config = nil
-	} else if err != nil {
-		return server, err
-	}
-	var err error
-	server.Infrastructure, err = s.getReferenced(ctx, machine.Spec.InfrastructureRef)
-	return server, client.IgnoreNotFound(err)
 }
 
 // findWrongSecrets compares the token Secret and the etcd CA Secret with the values that the servers use, and adds each mismatch

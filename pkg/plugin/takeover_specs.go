@@ -16,9 +16,9 @@ import (
 
 // findInSpecs adds a finding for each server or worker setting that this operator's API rejects or interprets differently.
 func (s *clusterScope) findInSpecs(ctx context.Context, result *clusterTakeover) error {
-	about := "KThreesControlPlane " + s.controlPlane.Name
-	result.findNotices(about, "spec.kthreesConfigSpec.", &s.controlPlane.Spec.KThreesConfigSpec)
-	if err := result.findInvalidFields(ctx, about, controlPlaneValidator, &controlplanev1.KThreesControlPlane{Spec: s.controlPlane.Spec}); err != nil {
+	about := "KThreesControlPlane " + s.kThrees().Name
+	result.findNotices(about, "spec.kthreesConfigSpec.", &s.kThrees().Spec.KThreesConfigSpec)
+	if err := result.findInvalidFields(ctx, about, controlPlaneValidator, &controlplanev1.KThreesControlPlane{Spec: s.kThrees().Spec}); err != nil {
 		return err
 	}
 	if err := s.findInDeployments(ctx, result); err != nil {

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -94,7 +95,7 @@ func (s *clusterScope) verification(ctx context.Context) (*verification, error) 
 	if s.cluster.Spec.ControlPlaneEndpoint.IsValid() {
 		v.Endpoint = k3s.EndpointOf(s.cluster).String()
 	}
-	if phase := s.rotationPhase(); isRunning(phase) || phase == controlplanev1.TokenRotationCanceling {
+	if phase := s.rotationPhase(); operation.RotationStage(phase) != operation.Idle {
 		v.RotationPhase = phase
 	}
 	err := s.verify(ctx)
@@ -119,14 +120,12 @@ const (
 	otherCAReason  = "OtherCA"
 )
 
-var errNoEndpoint = errors.New("the Cluster has no control plane endpoint yet (spec.controlPlaneEndpoint), so no server can be contacted")
-
 // verify returns nil if machines can join with the token and the CA in the Secrets, and a [*refusal.Error] if they cannot. Any other error
 // means that the check could not be completed.
 func (s *clusterScope) verify(ctx context.Context) error {
 	return s.withVerifiedTokens(ctx, func(servers *k3s.Supervisor) error {
 		// Without the embedded etcd, new servers do not join through the endpoint.
-		if s.usesEtcd() && servers.LacksEndpointName(ctx) {
+		if s.common().embeddedEtcd && servers.LacksEndpointName(ctx) {
 			return refusal.New(controlplanev1.EndpointNotInCertificatesReason, "%s", k3s.EndpointOf(s.cluster).MissingNameMessage())
 		}
 		return nil
@@ -180,7 +179,7 @@ func (s *clusterScope) verifyNotRotating(ctx context.Context) error {
 	// The status can be missing after a move, or outdated while the cluster is paused. The Secret then shows the rotation.
 	state := "in progress"
 	switch phase := s.rotationPhase(); {
-	case blocksJoins(phase):
+	case operation.RotationStage(phase) == operation.Critical:
 		state = "in the phase " + string(phase)
 	case secret.Next == nil || secret.UserSupplied():
 		return nil

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -13,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation"
 )
 
 // clockTolerance is how far a requested time may be ahead of the management cluster's clock and still count as a request to rotate
@@ -126,22 +128,22 @@ func (c *command) runRotation(ctx context.Context, cmd *cobra.Command, f *rotate
 // rotationInProgress returns the request time of the rotation that is running, or that is due and not yet started. A request that
 // the operator has refused does not count.
 func (s *clusterScope) rotationInProgress() (request metav1.Time, found bool) {
-	tokens, request := s.controlPlane.Status.Token, s.controlPlane.Spec.Rollout.RotateTokensAfter
+	tokens, request := s.kThrees().Status.Token, s.kThrees().Spec.Rollout.RotateTokensAfter
 	if isRunning(tokens.Rotation.Phase) {
 		return tokens.Rotation.RequestedAt, true
 	}
 	// A rotation that is being canceled has not ended: it starts again if its request remains.
 	ended := request.Equal(&tokens.Rotation.RequestedAt) && tokens.Rotation.Phase != controlplanev1.TokenRotationCanceling
-	return request, !ended && !tokens.CreatedAt.IsZero() && isDue(request, tokens, s.client.clock.now().Add(clockTolerance))
+	return request, !ended && !tokens.CreatedAt.IsZero() && operation.RotationDue(request.Time, tokens.CreatedAt.Time, s.client.now().Add(clockTolerance))
 }
 
 // nextRotationRequest returns the value of spec.rollout.rotateTokensAfter for a new rotation, normally the management cluster's
 // time. The operator acts only on a time after the creation of the tokens, and retries a refused rotation only for a new time.
 func (s *clusterScope) nextRotationRequest() metav1.Time {
-	tokens := s.controlPlane.Status.Token
-	next := s.client.clock.now()
+	tokens := s.kThrees().Status.Token
+	next := s.client.now()
 	for _, last := range []metav1.Time{tokens.CreatedAt, tokens.Rotation.RequestedAt} {
-		next = latest(next, last.Add(time.Second))
+		next = slices.MaxFunc([]time.Time{next, last.Add(time.Second)}, time.Time.Compare)
 	}
 	return metav1.NewTime(next.UTC())
 }
@@ -172,9 +174,9 @@ func (s *clusterScope) requestRotation(ctx context.Context) (tracker *rotationTr
 //
 // A Cluster's topology has no such field. The topology controller leaves the field unchanged, unless the ClusterClass sets it.
 func (s *clusterScope) setRotationRequest(ctx context.Context, request metav1.Time) error {
-	before := s.controlPlane.DeepCopy()
-	s.controlPlane.Spec.Rollout.RotateTokensAfter = request
-	if err := s.client.Patch(ctx, s.controlPlane, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
+	before := s.kThrees().DeepCopy()
+	s.kThrees().Spec.Rollout.RotateTokensAfter = request
+	if err := s.client.Patch(ctx, s.kThrees(), client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
 		return fmt.Errorf("changing %s of %s %s: %w", rotateTokensField, controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(before), err)
 	}
 	return nil
@@ -182,5 +184,8 @@ func (s *clusterScope) setRotationRequest(ctx context.Context, request metav1.Ti
 
 // removeRequestCommand returns a shell command that removes spec.rollout.rotateTokensAfter.
 func (s *clusterScope) removeRequestCommand() string {
-	return s.client.kubectl("patch", s.reference().String(), "-n", s.controlPlane.Namespace, "--type=merge", "-p", `{"spec":{"rollout":{"rotateTokensAfter":null}}}`)
+	return s.client.kubectl("patch", s.Reference().String(), "-n", s.kThrees().Namespace, "--type=merge", "-p", `{"spec":{"rollout":{"rotateTokensAfter":null}}}`)
 }
+
+// whyNotHosted says why the command does not apply to a hosted cluster.
+const hostedRotation = `The tokens of hosted servers cannot be rotated. If the server token has leaked, create a new cluster and migrate the workloads; see "Limits" in docs/hosted.md`

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -26,8 +27,8 @@ import (
 
 // checkRotation adds the obstacles, delays and warnings to a plan. machines lists the cluster's servers and workers.
 func (s *clusterScope) checkRotation(ctx context.Context, p *rotationPlan, machines []clusterv1.Machine) error {
-	if !s.controlPlane.DeletionTimestamp.IsZero() {
-		p.Obstacles = append(p.Obstacles, fmt.Sprintf("%s %s is being deleted", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.controlPlane)))
+	if !s.kThrees().DeletionTimestamp.IsZero() {
+		p.Obstacles = append(p.Obstacles, fmt.Sprintf("%s %s is being deleted", controlplanev1.KThreesControlPlaneKind, client.ObjectKeyFromObject(s.kThrees())))
 	}
 	if why := s.whyPaused(); why != "" {
 		p.Obstacles = append(p.Obstacles, why)
@@ -36,16 +37,15 @@ func (s *clusterScope) checkRotation(ctx context.Context, p *rotationPlan, machi
 		return nil
 	}
 	s.checkRotationRequest(p)
-	p.Delays = append(p.Delays, rotationDelays(s.controlPlane, machines)...)
-	if stopped := s.stoppedRollout(); stopped != nil && conditions.IsTrue(s.controlPlane, controlplanev1.RollingOutCondition) {
+	p.Delays = append(p.Delays, rotationDelays(s.kThrees(), machines)...)
+	if stopped := s.stoppedRollout(); stopped != nil && conditions.IsTrue(s.kThrees(), controlplanev1.RollingOutCondition) {
 		p.Warnings = append(p.Warnings, "The rotation waits for a rollout that has stopped. "+describeCondition(stopped))
 	}
-	if last := s.controlPlane.Status.Token.Rotation; last.Phase == controlplanev1.TokenRotationRefused {
+	if last := s.kThrees().Status.Token.Rotation; last.Phase == controlplanev1.TokenRotationRefused {
 		p.Warnings = append(p.Warnings, "The operator refused the previous request: "+last.Message)
 	}
-	if ptr.Deref(s.controlPlane.Spec.Replicas, 1) > 1 && s.serverConfig().Effective("egress-selector-mode") == "pod" {
-		p.Obstacles = append(p.Obstacles, "The K3s setting egress-selector-mode is pod, so the operator cannot reach each server through the "+
-			"control plane endpoint. Rotate the tokens manually; see docs/token-rotation.md")
+	if !operation.ReachesEachServer(int(ptr.Deref(s.kThrees().Spec.Replicas, 1)), s.serverConfig()) {
+		p.Obstacles = append(p.Obstacles, operation.ServersUnreachable)
 	}
 	name := token.SecretName(s.cluster.Name)
 	switch secret, err := s.tokenSecret(ctx); {
@@ -56,17 +56,16 @@ func (s *clusterScope) checkRotation(ctx context.Context, p *rotationPlan, machi
 	case secret.Current == nil:
 		p.Obstacles = append(p.Obstacles, fmt.Sprintf("Secret %s is missing or invalid. For details, run: %s", name, s.command("status")))
 	case secret.UserSupplied():
-		p.Obstacles = append(p.Obstacles, fmt.Sprintf("The operator does not change Secret %s, which a user supplied. To hand the Secret over, "+
-			"stop any tool that writes it and add the label %s. The Secret is then deleted with the cluster", name, controlplanev1.ManagedLabel))
+		p.Obstacles = append(p.Obstacles, operation.UserSuppliedToken(name))
 	}
 	return nil
 }
 
 // checkRotationRequest checks that setting spec.rollout.rotateTokensAfter would start a rotation now, and overwrite no other intent.
 func (s *clusterScope) checkRotationRequest(p *rotationPlan) {
-	soon, scheduled := s.client.clock.now().Add(clockTolerance), s.controlPlane.Spec.Rollout.RotateTokensAfter
+	soon, scheduled := s.client.now().Add(clockTolerance), s.kThrees().Spec.Rollout.RotateTokensAfter
 	switch next := s.nextRotationRequest(); {
-	case s.controlPlane.Status.Token.CreatedAt.IsZero():
+	case s.kThrees().Status.Token.CreatedAt.IsZero():
 		p.Obstacles = append(p.Obstacles, "The operator has not reported status.token.createdAt. Either the control plane was just created, moved or "+
 			"restored, or the operator is too old to rotate tokens. To check, run: "+s.command("status"))
 	case next.After(soon):
@@ -92,7 +91,7 @@ func (s *clusterScope) checkRotationRequest(p *rotationPlan) {
 // reverts a change to the field.
 func (s *clusterScope) rotationRequestAppliers() []string {
 	var managers []string
-	for _, entry := range s.controlPlane.ManagedFields {
+	for _, entry := range s.kThrees().ManagedFields {
 		var fields struct {
 			Spec struct {
 				Rollout struct {
@@ -121,16 +120,22 @@ func rotationDelays(controlPlane *controlplanev1.KThreesControlPlane, machines [
 		{isNot(controlplanev1.AvailableCondition), "the control plane to become available"},
 		{isNot(controlplanev1.EtcdClusterHealthyCondition), "etcd to become healthy"},
 		{isNot(controlplanev1.TokenAvailableCondition), "the current tokens to become valid; see the TokenAvailable condition"},
-		{is(controlplanev1.RollingOutCondition), "the rollout to finish"},
-		{is(controlplanev1.ScalingUpCondition) || is(controlplanev1.ScalingDownCondition), "the control plane to finish scaling"},
-		{is(controlplanev1.RemediatingCondition), "the remediation to finish"},
-		{reason(controlplanev1.RestoredCondition) == controlplanev1.RestoringReason, "the snapshot restore to finish"},
-		{reason(controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason, "the CA rotation to finish"},
 		{controlPlane.Status.Token.Rotation.Phase == controlplanev1.TokenRotationCanceling, "the previous rotation to be canceled"},
 	} {
 		if check.applies {
 			delays = append(delays, "Waiting for "+check.awaited)
 		}
+	}
+	running := map[operation.Kind]bool{
+		operation.Scaling:     is(controlplanev1.ScalingUpCondition) || is(controlplanev1.ScalingDownCondition),
+		operation.Rollout:     is(controlplanev1.RollingOutCondition), // The condition includes in-place updates.
+		operation.Remediation: is(controlplanev1.RemediatingCondition),
+		operation.Restore:     reason(controlplanev1.RestoredCondition) == controlplanev1.RestoringReason,
+		operation.CARotation:  reason(controlplanev1.CertificatesAvailableCondition) == controlplanev1.CertificatesRotatingReason,
+	}
+	cluster := operation.Cluster{Progress: func(kind operation.Kind) operation.Progress { return operation.StageIf(running[kind], operation.Running) }}
+	for _, blocker := range cluster.Blockers(operation.TokenRotation) {
+		delays = append(delays, blocker.Message)
 	}
 	for i := range machines {
 		switch machine, deleting := &machines[i], !machines[i].DeletionTimestamp.IsZero(); {

@@ -16,6 +16,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -61,7 +62,7 @@ func (s *clusterScope) planRotation(ctx context.Context) (*rotationPlan, error) 
 		return p, err
 	}
 	slices.SortFunc(machines, func(a, b clusterv1.Machine) int { return cmp.Compare(a.Name, b.Name) })
-	spec, config := &s.controlPlane.Spec, s.serverConfig()
+	spec, config := &s.kThrees().Spec, s.serverConfig()
 	for i := range machines {
 		if machine := &machines[i]; util.IsControlPlaneMachine(machine) && machine.DeletionTimestamp.IsZero() {
 			image := nodetask.Image(spec.NodeTasks, config, cmp.Or(machine.Spec.Version, spec.Version))
@@ -76,26 +77,9 @@ func (s *clusterScope) planRotation(ctx context.Context) (*rotationPlan, error) 
 	return p, s.checkRotation(ctx, p, machines)
 }
 
-// serverConfig returns the K3s settings in the control plane's spec. It ignores drop-in files whose content comes from a Secret,
-// and returns no settings if the spec is invalid.
+// serverConfig returns the K3s settings in the control plane's spec. It ignores drop-in files whose content comes from a Secret.
 func (s *clusterScope) serverConfig() k3s.Config {
-	spec := &s.controlPlane.Spec.KThreesConfigSpec
-	config, err := k3s.ServerConfig(k3s.Server{Endpoint: k3s.EndpointOf(s.cluster)}, spec)
-	if err != nil {
-		return k3s.Config{}
-	}
-	return config.WithDropIns(spec)
-}
-
-// restartOutage describes the API outage that restarting one server at a time causes, or returns "" if there is none.
-func restartOutage(servers int, externalDatastore bool) string {
-	switch {
-	case servers == 1:
-		return "The Kubernetes API is unavailable while K3s restarts on the only server, usually for less than a minute"
-	case servers == 2 && !externalDatastore:
-		return "The Kubernetes API is unavailable during each restart, usually for less than a minute, because etcd needs both servers for its quorum"
-	}
-	return ""
+	return speccheck.DropIns{}.ServerSettings(s.cluster, &s.kThrees().Spec.KThreesConfigSpec)
 }
 
 // obstacleError returns an error that lists the obstacles, or nil if there are none.

@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/util/retry"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/operation"
 )
 
 // These are the results of "token rotate" that are not the final phase of a rotation.
@@ -84,9 +85,9 @@ type rotationTracker struct {
 // followingTracker returns a tracker for a rotation that was requested before the command ran.
 func followingTracker(s *clusterScope, request metav1.Time) *rotationTracker {
 	t := &rotationTracker{
-		clusterScope: s, request: request, createdAt: s.controlPlane.Status.Token.CreatedAt, printedStep: max(stepOf(s.rotationPhase()), 0) - 1,
+		clusterScope: s, request: request, createdAt: s.kThrees().Status.Token.CreatedAt, printedStep: max(stepOf(s.rotationPhase()), 0) - 1,
 		result: rotationResult{Result: rotationUnfinished, change: change{
-			Action: "rotate", Kind: controlplanev1.KThreesControlPlaneKind, Namespace: s.controlPlane.Namespace, Name: s.controlPlane.Name,
+			Action: "rotate", Kind: controlplanev1.KThreesControlPlaneKind, Namespace: s.kThrees().Namespace, Name: s.kThrees().Name,
 			Field: rotateTokensField, Note: "A token rotation is already in progress, so nothing was changed. Following its progress.",
 		}},
 	}
@@ -100,7 +101,7 @@ func followingTracker(s *clusterScope, request metav1.Time) *rotationTracker {
 func requestingTracker(s *clusterScope, request metav1.Time) *rotationTracker {
 	t := followingTracker(s, request)
 	t.requested, t.result.Note = true, "Requested the token rotation. The operator checks it before it changes any server."
-	if previous := s.controlPlane.Spec.Rollout.RotateTokensAfter; !previous.After(t.createdAt.Time) {
+	if previous := s.kThrees().Spec.Rollout.RotateTokensAfter; !previous.After(t.createdAt.Time) {
 		t.fallback = previous
 	}
 	return t
@@ -155,7 +156,7 @@ func (t *rotationTracker) unfinishedAdvice() string {
 func (t *rotationTracker) poll(ctx context.Context) {
 	switch err := t.refresh(ctx); {
 	case err != nil && ctx.Err() != nil:
-	case apierrors.IsNotFound(err), err == nil && !t.controlPlane.DeletionTimestamp.IsZero():
+	case apierrors.IsNotFound(err), err == nil && !t.kThrees().DeletionTimestamp.IsZero():
 		t.result.Result, t.result.Message = rotationSuperseded, "The control plane was deleted, or moved to a different management cluster"
 	case err != nil:
 		t.result.Message = "Waiting for the management cluster: " + err.Error()
@@ -165,7 +166,7 @@ func (t *rotationTracker) poll(ctx context.Context) {
 }
 
 func (t *rotationTracker) update() {
-	tokens, result := t.controlPlane.Status.Token, &t.result
+	tokens, result := t.kThrees().Status.Token, &t.result
 	// The status describes only one rotation. If the operator has already started the next one, the age of the tokens shows that
 	// this rotation was completed.
 	switch reported := tokens.Rotation.Phase != "" && tokens.Rotation.RequestedAt.Equal(&t.request); {
@@ -173,9 +174,9 @@ func (t *rotationTracker) update() {
 		result.Phase, result.Message = tokens.Rotation.Phase, tokens.Rotation.Message
 	case tokens.CreatedAt.After(t.createdAt.Time), result.Phase == controlplanev1.TokenRotationCleaningUp:
 		result.Phase = controlplanev1.TokenRotationCompleted
-	case t.controlPlane.Spec.Rollout.RotateTokensAfter.IsZero():
+	case t.kThrees().Spec.Rollout.RotateTokensAfter.IsZero():
 		result.Phase, result.Message = controlplanev1.TokenRotationCanceled, "A different user or tool removed "+rotateTokensField
-	case !t.controlPlane.Spec.Rollout.RotateTokensAfter.Equal(&t.request):
+	case !t.kThrees().Spec.Rollout.RotateTokensAfter.Equal(&t.request):
 		result.Result, result.Message = rotationSuperseded, "A different user or tool changed "+rotateTokensField
 		result.Advice = "To see whether the tokens are being rotated, run: " + t.command("status")
 		return
@@ -197,10 +198,10 @@ func (t *rotationTracker) update() {
 
 // whyNotStarted explains why the operator has not reported the requested rotation.
 func (t *rotationTracker) whyNotStarted() string {
-	switch status := &t.controlPlane.Status; {
-	case status.ObservedGeneration < t.controlPlane.Generation:
+	switch status := &t.kThrees().Status; {
+	case status.ObservedGeneration < t.kThrees().Generation:
 		return t.client.waitingForOperator()
-	case isRunning(t.rotationPhase()), t.rotationPhase() == controlplanev1.TokenRotationCanceling:
+	case operation.RotationStage(t.rotationPhase()) != operation.Idle:
 		return "Waiting for the previous rotation to end. " + status.Token.Rotation.Message
 	}
 	return fmt.Sprintf("Waiting for the operator's clock to reach %s. If there is no progress, check the time on the Node that runs the operator",
@@ -245,7 +246,7 @@ func (t *rotationTracker) withdraw(ctx context.Context) error {
 			return err
 		}
 		switch managers := t.rotationRequestAppliers(); {
-		case !t.controlPlane.Spec.Rollout.RotateTokensAfter.Equal(&t.request):
+		case !t.kThrees().Spec.Rollout.RotateTokensAfter.Equal(&t.request):
 			return nil
 		case len(managers) > 0:
 			t.result.Advice = fmt.Sprintf("The request remains, because %s manages %s. Remove the field from its manifest, or K3s may restart on the servers later.",
@@ -263,3 +264,6 @@ func (t *rotationTracker) withdraw(ctx context.Context) error {
 	}
 	return nil
 }
+
+// rotationPollInterval is the interval at which the progress of a token rotation is read. Tests shorten it.
+var rotationPollInterval = pollInterval

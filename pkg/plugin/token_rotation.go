@@ -3,9 +3,7 @@ package plugin
 import (
 	"context"
 	"slices"
-	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -14,9 +12,6 @@ import (
 
 // rotateTokensField is the field that requests a token rotation.
 const rotateTokensField = "spec.rollout.rotateTokensAfter"
-
-// rotationPollInterval is the interval at which the progress of a token rotation is read. Tests shorten it.
-var rotationPollInterval = pollInterval
 
 // rotationStep is a phase that every completed token rotation has passed through.
 type rotationStep struct {
@@ -48,25 +43,9 @@ func isCancelable(phase controlplanev1.TokenRotationPhase) bool {
 	return isRunning(phase) && stepOf(phase) < stepOf(controlplanev1.TokenRotationReencrypting)
 }
 
-// blocksJoins reports whether machines cannot join in this phase.
-func blocksJoins(phase controlplanev1.TokenRotationPhase) bool {
-	return phase == controlplanev1.TokenRotationCanceling ||
-		stepOf(phase) >= stepOf(controlplanev1.TokenRotationPreparing) && stepOf(phase) <= stepOf(controlplanev1.TokenRotationCommitting)
-}
-
-// isDue reports whether the operator starts a rotation for this value of spec.rollout.rotateTokensAfter.
-func isDue(request metav1.Time, tokens controlplanev1.TokenStatus, now time.Time) bool {
-	return request.After(tokens.CreatedAt.Time) && !request.After(now)
-}
-
-func timeText(t metav1.Time) string { return t.UTC().Format(time.RFC3339) }
-
 // rotationPhase returns the phase of the running or most recent token rotation, or "" if the status reports none.
 func (s *clusterScope) rotationPhase() controlplanev1.TokenRotationPhase {
-	if s.hosted != nil {
-		return ""
-	}
-	return s.controlPlane.Status.Token.Rotation.Phase
+	return s.common().token.Rotation.Phase
 }
 
 // tokenSecret reads the cluster's token Secret. Unlike the control plane's status, its next token survives a move and a backup.

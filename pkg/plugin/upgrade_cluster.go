@@ -33,6 +33,9 @@ type versionedObject struct {
 	// managed is true if the topology controller sets the object's version. The plugin then leaves the version unchanged.
 	managed bool
 
+	// runsPods is true if the object has Pods instead of Machines.
+	runsPods bool
+
 	// observedGeneration is the last generation that the object's controller has reconciled.
 	observedGeneration int64
 
@@ -70,7 +73,7 @@ func (v *versionedObject) waitsFor(version string) string {
 		return name + ": the change is not reconciled yet"
 	}
 	units := "machines"
-	if v.kind == kindHosted.name {
+	if v.runsPods {
 		units = "Pods"
 	}
 	for _, running := range v.running {
@@ -88,7 +91,7 @@ func (v *versionedObject) waitsFor(version string) string {
 func (s *clusterScope) upgradeSteps(ctx context.Context) ([][]*versionedObject, error) {
 	cp, managed := s.common(), s.cluster.Spec.Topology.IsDefined()
 	servers := &versionedObject{
-		object: cp.object, kind: cp.kind.name, version: cp.version, managed: managed,
+		object: cp.object, kind: cp.kind.name, version: cp.version, managed: managed, runsPods: cp.runsPods,
 		observedGeneration: cp.observedGeneration, running: cp.versions, desired: cp.replicas.Desired, ready: cp.replicas.Ready,
 	}
 	workers, err := s.workers(ctx, managed)
@@ -161,7 +164,7 @@ func (m *management) planClusterUpgrade(ctx context.Context, key client.ObjectKe
 		// Never count a cluster that is being deleted as a failed upgrade. It may have had the target version long before this
 		// command ran, so its deletion does not indicate a problem with that version.
 		// The same is true of a hosted cluster that is stopped or not reconciled.
-		plan.markRefused(refused, plan.State == upgradeRunning && s.cluster.DeletionTimestamp.IsZero() && !s.isDormant())
+		plan.markRefused(refused, plan.State == upgradeRunning && s.cluster.DeletionTimestamp.IsZero() && !s.common().dormant)
 	} else if err != nil {
 		plan.Message = err.Error() // The error may be transient, so the state does not change.
 	}
@@ -185,10 +188,10 @@ func (s *clusterScope) checkUpgrade(ctx context.Context, steps [][]*versionedObj
 		return refusal.New(upgradeRefused, "the Cluster is being deleted")
 	case annotations.IsPaused(s.cluster, s.common().object):
 		return refusal.New(upgradeRefused, "the Cluster or its control plane is paused")
-	case s.whyUnreconciled() != "":
-		return refusal.New(upgradeRefused, "%s", s.whyUnreconciled())
-	case s.whyPodsCannotRestart() != "":
-		return refusal.New(upgradeRefused, "%s", s.whyPodsCannotRestart())
+	case s.common().unreconciled != "":
+		return refusal.New(upgradeRefused, "%s", s.common().unreconciled)
+	case s.whyNotRestartable() != "":
+		return refusal.New(upgradeRefused, "%s", s.whyNotRestartable())
 	case started || *steps[0][0].version == version:
 		if stopped := s.stoppedUpdates(); stopped != nil {
 			return refusal.New(upgradeRefused, "%s", describeCondition(stopped))

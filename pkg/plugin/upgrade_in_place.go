@@ -12,17 +12,17 @@ import (
 // upgradesInPlace reports whether a new version would restart the servers. An air-gapped server takes K3s from its machine image, so
 // it must be replaced.
 func (s *clusterScope) upgradesInPlace() bool {
-	return s.updatesInPlace() && !ptr.Deref(s.controlPlane.Spec.KThreesConfigSpec.Install.AirGapped, false)
+	return s.updatesInPlace() && !s.common().airGapped
 }
 
 // upgradeNote describes the effect of an upgrade that restarts the servers. It returns "" if their Machines would be replaced.
 func (s *clusterScope) upgradeNote() string {
 	switch {
-	case s.hosted != nil:
-		return strings.TrimSuffix("The Pods are replaced one at a time."+s.outageNote(), ".")
+	case s.common().runsPods:
+		return strings.TrimSuffix("The Pods are replaced one at a time."+s.common().outageNote, ".")
 	case !s.upgradesInPlace():
 		return ""
-	case ptr.Deref(s.controlPlane.Spec.Replicas, 1) == 1:
+	case ptr.Deref(s.common().replicas.Desired, 1) == 1:
 		return "The server is updated in place. The Kubernetes API is unavailable while K3s restarts"
 	}
 	return "The servers are updated in place, one at a time"
@@ -31,7 +31,7 @@ func (s *clusterScope) upgradeNote() string {
 // checkInPlaceUpgrade returns a [*refusal.Error] if the operator would not act on a new version. A failed update is no obstacle,
 // because a new version clears it.
 func (s *clusterScope) checkInPlaceUpgrade() error {
-	if s.hosted == nil && !s.upgradesInPlace() && !s.controlPlane.Spec.Rollout.Strategy.ReplacesMachines() {
+	if cp := s.common(); !s.upgradesInPlace() && !cp.strategy.ReplacesMachines() {
 		return refusal.New(upgradeRefused, "servers with install.airGapped cannot be upgraded in place: %s", s.fallbackAdvice())
 	}
 	if c := s.stoppedUpdates(); c != nil && !isUpdateFailure(c.Reason) {

@@ -14,7 +14,7 @@ import (
 
 // checkEtcdUpgrade refuses an upgrade if one of its steps is unsafe for the embedded etcd.
 func (s *clusterScope) checkEtcdUpgrade(ctx context.Context, version string) error {
-	if !s.usesEtcd() {
+	if !s.common().embeddedEtcd {
 		return nil
 	}
 	class := &clusterv1.ClusterClass{}
@@ -28,10 +28,10 @@ func (s *clusterScope) checkEtcdUpgrade(ctx context.Context, version string) err
 		return nil // The runtime extension chooses the steps, and the operator checks each step.
 	}
 	var running []string
-	for _, v := range s.controlPlane.Status.Versions {
+	for _, v := range s.common().versions {
 		running = append(running, v.Version)
 	}
-	for i, step := range upgradePath(class.Spec.KubernetesVersions, s.controlPlane.Spec.Version, version) {
+	for i, step := range upgradePath(class.Spec.KubernetesVersions, *s.common().version, version) {
 		switch from, through := k3s.UpgradeThrough(running, step); {
 		case through == "":
 			running = []string{step}

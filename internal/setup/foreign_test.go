@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"context"
@@ -136,7 +136,7 @@ func inVersion(object *unstructured.Unstructured, version string) *unstructured.
 // runWayBack runs the commands that the documentation gives for returning to cluster-api-k3s' v1beta3.
 func runWayBack(t *testing.T, e *envtest.Env) {
 	t.Helper()
-	page, err := os.ReadFile("docs/coming-from-cluster-api-k3s.md")
+	page, err := os.ReadFile("../../docs/coming-from-cluster-api-k3s.md")
 	require.NoError(t, err)
 	commands := regexp.MustCompile("(?s)## Its API version v1beta3\n.*?```sh\n(.*?)```").FindSubmatch(page)
 	require.NotNil(t, commands)

@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"fmt"
@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/selection"
+	toolscache "k8s.io/client-go/tools/cache"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -19,6 +20,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
+	"github.com/capk3s/capk3s/internal/cachetrim"
 )
 
 // managementCacheOptions limits the management cluster cache to the objects and fields that the controllers read, to save memory.
@@ -85,4 +87,20 @@ func keepAppliedFields(object any) (any, error) {
 	}
 	accessor.SetManagedFields(applied)
 	return object, nil
+}
+
+// managementTransform returns the transform of the management cluster cache. A process that runs only the bootstrap provider
+// needs far fewer fields than one that runs the control plane provider.
+func managementTransform(o *options) toolscache.TransformFunc {
+	if !o.runs(controlPlaneControllers) {
+		return cachetrim.ForBootstrap
+	}
+	return func(object any) (any, error) {
+		trimmed, err := cachetrim.ForControlPlane(object)
+		// The managed fields that remain on a Secret show whether cluster-api-k3s wrote its data, so all entries are needed.
+		if _, isSecret := trimmed.(*corev1.Secret); isSecret || err != nil {
+			return trimmed, err
+		}
+		return keepAppliedFields(trimmed)
+	}
 }
