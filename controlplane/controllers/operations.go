@@ -26,7 +26,7 @@ func (p *plan) progress(s *scope, kind operation.Kind) operation.Progress {
 		if deleting := waitingForDeletion(s.Deleting()); deleting != nil {
 			return operation.Progress{Stage: operation.Running, Wait: deleting}
 		}
-		if len(s.Machines) != s.Replicas() || p.machineChange != (machineChange{}) && p.remediate == nil {
+		if len(s.Machines) != s.Replicas() {
 			return due("Waiting for the control plane to scale to %d replicas", s.Replicas())
 		}
 	case operation.Rollout:

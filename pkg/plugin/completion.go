@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 )
 
 // clusterctl does not pass completion requests on to plugins. The scripts that "completion" prints therefore send all requests for
@@ -30,14 +32,14 @@ var completionScripts = map[string]func(*cobra.Command, io.Writer) error{
 	"powershell": (*cobra.Command).GenPowerShellCompletionWithDesc,
 }
 
-func (c *command) completion() *cobra.Command {
-	p := c.program
+func completionCommand(c *cli.Env) *cobra.Command {
+	p := c.Program
 	return &cobra.Command{
 		Use: "completion SHELL", Short: "Print a completion script for bash, zsh, fish or powershell",
 		Long: `Print a script that completes commands, flags, contexts, namespaces and the names of objects, for "clusterctl k3s" and
 "clusterctl rollout". It also completes clusterctl's own commands. Load it instead of "clusterctl completion", or after it: clusterctl's
 script does not complete plugins. The powershell script has not been tested in PowerShell.`,
-		Example: p.examples(`  # bash (needs the package bash-completion), in ~/.bashrc
+		Example: p.Examples(`  # bash (needs the package bash-completion), in ~/.bashrc
   source <(PLUGIN completion bash)
 
   # zsh, in ~/.zshrc after compinit
@@ -54,8 +56,8 @@ script does not complete plugins. The powershell script has not been tested in P
 			if err := generate(&cobra.Command{Use: "clusterctl"}, script); err != nil {
 				return err
 			}
-			fmt.Fprintln(c.out, completionRequest.ReplaceAllLiteralString(script.String(), p.binary()+" "+completeClusterctl))
-			return generate(cmd.Root(), c.out)
+			fmt.Fprintln(c.Out, completionRequest.ReplaceAllLiteralString(script.String(), p.Binary()+" "+completeClusterctl))
+			return generate(cmd.Root(), c.Out)
 		},
 	}
 }
@@ -64,13 +66,13 @@ script does not complete plugins. The powershell script has not been tested in P
 // so far, and the last word is the one to complete. Requests for a plugin's commands go to that plugin, and all other requests go
 // to clusterctl.
 func routeCompletion(ctx context.Context, words []string, out, errOut io.Writer) int {
-	for _, p := range []program{k3sProgram, rolloutProgram} {
+	for _, p := range []cli.Program{cli.K3sProgram, cli.RolloutProgram} {
 		switch {
 		case len(words) > 1 && words[0] == string(p):
-			return p.run(ctx, slices.Concat([]string{cobra.ShellCompRequestCmd}, words[1:]), out, errOut)
+			return run(ctx, p, slices.Concat([]string{cobra.ShellCompRequestCmd}, words[1:]), out, errOut)
 		case len(words) == 1 && strings.HasPrefix(string(p), words[0]):
-			if _, err := exec.LookPath(p.binary()); err == nil {
-				fmt.Fprintln(out, cobra.CompletionWithDesc(string(p), p.root(io.Discard).Short))
+			if _, err := exec.LookPath(p.Binary()); err == nil {
+				fmt.Fprintln(out, cobra.CompletionWithDesc(string(p), newRoot(p, io.Discard).Short))
 			}
 		}
 	}

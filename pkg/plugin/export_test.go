@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 )
 
 // LeafCommands returns the words that select each command of "clusterctl k3s" that has no subcommands.
@@ -19,6 +21,6 @@ func LeafCommands() []string {
 			visit(child)
 		}
 	}
-	visit(k3sProgram.root(io.Discard))
+	visit(newRoot(cli.K3sProgram, io.Discard))
 	return paths
 }

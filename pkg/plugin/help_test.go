@@ -10,19 +10,21 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 )
 
 // printed runs a program, which must succeed, and returns its standard output.
-func (p program) printed(t *testing.T, args ...string) string {
+func printed(t *testing.T, p cli.Program, args ...string) string {
 	t.Helper()
 	var out, errOut strings.Builder
-	require.Zero(t, p.run(t.Context(), args, &out, &errOut), errOut.String())
+	require.Zero(t, run(t.Context(), p, args, &out, &errOut), errOut.String())
 	return out.String()
 }
 
 // forEachCommand runs a subtest for every command of both programs, with the words that select it.
-func forEachCommand(t *testing.T, test func(t *testing.T, p program, cmd *cobra.Command, path []string)) {
-	for _, p := range []program{k3sProgram, rolloutProgram} {
+func forEachCommand(t *testing.T, test func(t *testing.T, p cli.Program, cmd *cobra.Command, path []string)) {
+	for _, p := range []cli.Program{cli.K3sProgram, cli.RolloutProgram} {
 		var visit func(cmd *cobra.Command, path []string)
 		visit = func(cmd *cobra.Command, path []string) {
 			t.Run(cmd.CommandPath(), func(t *testing.T) { test(t, p, cmd, path) })
@@ -30,22 +32,22 @@ func forEachCommand(t *testing.T, test func(t *testing.T, p program, cmd *cobra.
 				visit(child, slices.Concat(path, []string{child.Name()}))
 			}
 		}
-		visit(p.root(io.Discard), nil)
+		visit(newRoot(p, io.Discard), nil)
 	}
 }
 
 func TestHelp_HasAnExampleForEveryCommand(t *testing.T) {
 	t.Parallel()
-	forEachCommand(t, func(t *testing.T, p program, cmd *cobra.Command, path []string) {
+	forEachCommand(t, func(t *testing.T, p cli.Program, cmd *cobra.Command, path []string) {
 		assert.Contains(t, cmd.Example, cmd.CommandPath())
-		assert.Contains(t, p.printed(t, append(path, "--help")...), "Examples:\n  ")
+		assert.Contains(t, printed(t, p, append(path, "--help")...), "Examples:\n  ")
 	})
 }
 
 func TestHelp_FitsTheLineWidthForEveryCommand(t *testing.T) {
 	t.Parallel()
-	forEachCommand(t, func(t *testing.T, p program, _ *cobra.Command, path []string) {
-		help := p.printed(t, append(path, "--help")...)
+	forEachCommand(t, func(t *testing.T, p cli.Program, _ *cobra.Command, path []string) {
+		help := printed(t, p, append(path, "--help")...)
 		// Examples and summaries are not wrapped, and may exceed helpWidth.
 		for line := range strings.SplitSeq(help, "\n") {
 			assert.LessOrEqual(t, len(line), 100, line)
@@ -56,18 +58,18 @@ func TestHelp_FitsTheLineWidthForEveryCommand(t *testing.T) {
 
 func TestHelpAndVersion_MayBeFollowedByOtherFlags(t *testing.T) {
 	t.Parallel()
-	forEachCommand(t, func(t *testing.T, p program, cmd *cobra.Command, path []string) {
-		assert.Contains(t, p.printed(t, append(path, "--help", "-n", "x")...), "Usage:\n  "+cmd.CommandPath()+" ")
+	forEachCommand(t, func(t *testing.T, p cli.Program, cmd *cobra.Command, path []string) {
+		assert.Contains(t, printed(t, p, append(path, "--help", "-n", "x")...), "Usage:\n  "+cmd.CommandPath()+" ")
 	})
-	assert.Contains(t, k3sProgram.printed(t, "--help", "status"), "Usage:\n  clusterctl k3s status ")
-	assert.Equal(t, "clusterctl k3s version devel\n", k3sProgram.printed(t, "--version", "-n", "x"))
-	assert.Equal(t, "clusterctl rollout version devel\n", rolloutProgram.printed(t, "--version"))
+	assert.Contains(t, printed(t, cli.K3sProgram, "--help", "status"), "Usage:\n  clusterctl k3s status ")
+	assert.Equal(t, "clusterctl k3s version devel\n", printed(t, cli.K3sProgram, "--version", "-n", "x"))
+	assert.Equal(t, "clusterctl rollout version devel\n", printed(t, cli.RolloutProgram, "--version"))
 }
 
 func TestCompletion_ScriptsSendTheRequestsForClusterctlToThePlugin(t *testing.T) {
 	t.Parallel()
 	for shell := range completionScripts {
-		script := rolloutProgram.printed(t, "completion", shell)
+		script := printed(t, cli.RolloutProgram, "completion", shell)
 		assert.Equal(t, 1, strings.Count(script, "clusterctl-rollout "+completeClusterctl+" "), shell)
 		assert.Len(t, completionRequest.FindAllString(script, -1), 1, "%s: the request for the binary's own name", shell)
 	}

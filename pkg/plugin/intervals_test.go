@@ -1,6 +1,10 @@
 package plugin
 
-import "time"
+import (
+	"time"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/tokens"
+)
 
 // Each test of "token rotate" needs several polls, so a short interval saves most of their time.
-func init() { rotationPollInterval = 20 * time.Millisecond }
+func init() { tokens.RotationPollInterval = 20 * time.Millisecond }

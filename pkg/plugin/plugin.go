@@ -18,6 +18,20 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/backup"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/certificates"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/diff"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/restore"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/rollout"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/snapshots"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/status"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/takeover"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/tokens"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/upgrade"
 )
 
 // The exit codes follow diff(1), so that a script can distinguish a negative result from a failure.
@@ -29,20 +43,20 @@ const (
 
 // Run runs "clusterctl k3s" and returns its exit code: 0 for success, 1 for a negative result such as a rejected token, and 2 for an error.
 func Run(ctx context.Context, args []string, out, errOut io.Writer) int {
-	return k3sProgram.run(ctx, args, out, errOut)
+	return run(ctx, cli.K3sProgram, args, out, errOut)
 }
 
 // RunRollout runs "clusterctl rollout" and returns the same exit codes as [Run].
 func RunRollout(ctx context.Context, args []string, out, errOut io.Writer) int {
-	return rolloutProgram.run(ctx, args, out, errOut)
+	return run(ctx, cli.RolloutProgram, args, out, errOut)
 }
 
-func (p program) run(ctx context.Context, args []string, out, errOut io.Writer) int {
+func run(ctx context.Context, p cli.Program, args []string, out, errOut io.Writer) int {
 	log.SetLogger(logr.Discard())
 	if len(args) > 0 && args[0] == completeClusterctl {
 		return routeCompletion(ctx, args[1:], out, errOut)
 	}
-	root := p.root(out)
+	root := newRoot(p, out)
 	root.SetArgs(args)
 	root.SetOut(out)
 	root.SetErr(errOut)
@@ -50,38 +64,38 @@ func (p program) run(ctx context.Context, args []string, out, errOut io.Writer) 
 	switch {
 	case err == nil:
 		return exitOK
-	case errors.Is(err, errNegativeResult):
+	case errors.Is(err, cli.ErrNegativeResult):
 		return exitNegative
 	}
 	fmt.Fprintln(errOut, "Error:", err)
-	if errors.As(err, new(*timeoutError)) {
+	if errors.As(err, new(*cli.TimeoutError)) {
 		return exitNegative
 	}
 	return exitFailed
 }
 
-func (p program) root(out io.Writer) *cobra.Command {
-	c := &command{program: p, access: access{rollout: p.rollout()}, out: out, now: time.Now}
-	root := c.rolloutGroup()
-	if p == k3sProgram {
-		root = c.k3sGroup(root)
+func newRoot(p cli.Program, out io.Writer) *cobra.Command {
+	c := &cli.Env{Program: p, Access: target.Access{Rollout: p.Rollout()}, Out: out, Now: time.Now}
+	root := rollout.Command(c)
+	if p == cli.K3sProgram {
+		root = k3sGroup(c, root)
 	}
-	root.Use, root.Version = p.binary(), pluginVersion()
+	root.Use, root.Version = p.Binary(), pluginVersion()
 	root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "clusterctl " + string(p)}
 	root.SilenceErrors, root.SilenceUsage, root.CompletionOptions.DisableDefaultCmd = true, true, true
-	root.PersistentPreRunE = func(*cobra.Command, []string) error { return c.checkOutput() }
-	root.AddCommand(c.completion())
-	c.addGlobalFlags(root)
+	root.PersistentPreRunE = func(*cobra.Command, []string) error { return c.CheckOutput() }
+	root.AddCommand(completionCommand(c))
+	addGlobalFlags(c, root)
 	formatHelp(root)
 	return root
 }
 
-func (c *command) k3sGroup(rollout *cobra.Command) *cobra.Command {
-	cmd := group("k3s", "Manage K3s control planes",
-		rollout, c.upgrade(), c.diff(), c.status(), c.snapshots(), c.restore(), c.backup(),
-		group("certificates", "Rotate the certificate authorities", c.rotateCertificates()),
-		group("token", "Verify or rotate the join tokens", c.verify(), c.rotateTokens()),
-		group("takeover", "Plan the migration from cluster-api-k3s to this operator", c.takeoverPlan()), c.version())
+func k3sGroup(c *cli.Env, rollout *cobra.Command) *cobra.Command {
+	cmd := cli.Group("k3s", "Manage K3s control planes",
+		rollout, upgrade.Command(c), diff.Command(c), status.Command(c), snapshots.Command(c), restore.Command(c), backup.Command(c),
+		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c)),
+		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c)),
+		cli.Group("takeover", "Plan the migration from cluster-api-k3s to this operator", takeover.PlanCommand(c)), versionCommand(c))
 	cmd.Long = `Manage K3s control planes through the management cluster.
 
 Name a control plane directly or by its Cluster:
@@ -99,13 +113,13 @@ These commands do not apply to a hosted control plane, and exit with 2: diff, sn
 	return cmd
 }
 
-func (c *command) addGlobalFlags(root *cobra.Command) {
+func addGlobalFlags(c *cli.Env, root *cobra.Command) {
 	flags := root.PersistentFlags()
-	flags.StringVar(&c.access.kubeconfig, "kubeconfig", "", "Path to the kubeconfig of the management cluster. Defaults to the kubeconfig that kubectl uses.")
-	flags.StringVar(&c.access.context, "kubeconfig-context", "", "The kubeconfig context to use. Defaults to the current context. Alias: --context.")
-	flags.StringVar(&c.access.context, "context", "", "Alias of --kubeconfig-context.")
-	flags.StringVarP(&c.access.namespace, "namespace", "n", "", "The namespace of the Cluster. Defaults to the namespace of the kubeconfig context.")
-	flags.StringVarP(&c.output, "output", "o", "", "Set to json to print the result as JSON instead of text.")
+	flags.StringVar(&c.Access.Kubeconfig, "kubeconfig", "", "Path to the kubeconfig of the management cluster. Defaults to the kubeconfig that kubectl uses.")
+	flags.StringVar(&c.Access.Context, "kubeconfig-context", "", "The kubeconfig context to use. Defaults to the current context. Alias: --context.")
+	flags.StringVar(&c.Access.Context, "context", "", "Alias of --kubeconfig-context.")
+	flags.StringVarP(&c.Access.Namespace, "namespace", "n", "", "The namespace of the Cluster. Defaults to the namespace of the kubeconfig context.")
+	flags.StringVarP(&c.Output, "output", "o", "", "Set to json to print the result as JSON instead of text.")
 	// Define --help explicitly. Cobra adds it only after selecting the command, and until then parses the next argument as its value.
 	flags.BoolP("help", "h", false, "Show help for a command.")
 	// Accept and ignore the global flags of clusterctl, which clusterctl passes on to plugins.
@@ -114,8 +128,8 @@ func (c *command) addGlobalFlags(root *cobra.Command) {
 	for _, name := range []string{"context", "config", "v"} {
 		flags.Lookup(name).Hidden = true
 	}
-	completeFlag(root, "kubeconfig-context", c.completeContexts)
-	completeFlag(root, "context", c.completeContexts)
-	completeFlag(root, "namespace", c.completeNamespaces)
-	completeFlag(root, "output", cobra.FixedCompletions([]string{outputJSON}, cobra.ShellCompDirectiveNoFileComp))
+	cli.CompleteFlag(root, "kubeconfig-context", c.CompleteContexts)
+	cli.CompleteFlag(root, "context", c.CompleteContexts)
+	cli.CompleteFlag(root, "namespace", c.CompleteNamespaces)
+	cli.CompleteFlag(root, "output", cobra.FixedCompletions([]string{cli.JSON}, cobra.ShellCompDirectiveNoFileComp))
 }

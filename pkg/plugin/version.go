@@ -12,6 +12,10 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 )
 
 // release is the plugin's version. Release builds set it through the linker; in other builds it is empty.
@@ -44,19 +48,19 @@ type provider struct {
 	Image     string `json:"image"`
 }
 
-func (v *versions) text(w io.Writer) error {
+func (v *versions) Text(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(table, "Plugin: %s\n", v.Plugin)
 	if len(v.Providers) > 0 {
 		fmt.Fprint(table, "\nPROVIDER\tNAMESPACE\tIMAGE\n")
 	}
 	for _, p := range v.Providers {
-		row(table, p.Name, p.Namespace, p.Image)
+		output.Row(table, p.Name, p.Namespace, p.Image)
 	}
 	return table.Flush()
 }
 
-func (c *command) version() *cobra.Command {
+func versionCommand(c *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "version", Short: "Show the versions of the plugin, Cluster API and its providers",
 		Long: "Show the version of the plugin, and the images of Cluster API and its providers in the management cluster.",
@@ -68,9 +72,9 @@ func (c *command) version() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			result := &versions{Plugin: pluginVersion()}
 			var err error
-			result.Providers, err = c.providers(cmd.Context())
+			result.Providers, err = providers(cmd.Context(), c)
 			// Print the plugin's version even if the management cluster is unreachable.
-			if err := c.print(result); err != nil {
+			if err := c.Print(result); err != nil {
 				return err
 			}
 			return err
@@ -79,9 +83,9 @@ func (c *command) version() *cobra.Command {
 }
 
 // providers lists the installed providers. It reads their Deployments, so it also finds providers that clusterctl did not install.
-func (c *command) providers(ctx context.Context) ([]provider, error) {
+func providers(ctx context.Context, c *cli.Env) ([]provider, error) {
 	found := []provider{}
-	m, err := c.access.connect()
+	m, err := c.Access.Connect()
 	if err != nil {
 		return found, err
 	}

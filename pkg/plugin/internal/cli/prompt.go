@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+// Confirm prompts the user to continue, and returns an error unless the user enters y or yes.
+func Confirm(ctx context.Context, cmd *cobra.Command) error {
+	fmt.Fprint(cmd.ErrOrStderr(), "Continue? [y/N] ")
+	answer, err := ReadInput(ctx, func() (string, error) { return bufio.NewReader(cmd.InOrStdin()).ReadString('\n') })
+	if err != nil && !errors.Is(err, io.EOF) {
+		return fmt.Errorf("reading the confirmation: %w", err)
+	}
+	if answer == "" {
+		return errors.New("nothing was changed, because the confirmation prompt received no input. To run without a prompt, see the --yes flag in " + cmd.CommandPath() + " --help")
+	}
+	if answer = strings.ToLower(strings.TrimSpace(answer)); answer != "y" && answer != "yes" {
+		return errors.New("nothing was changed, because you did not confirm with y")
+	}
+	return nil
+}
+
+// ReadInput returns the result of read, or an error if ctx is cancelled first. A terminal read cannot be interrupted, so its goroutine then
+// runs until the process exits.
+func ReadInput(ctx context.Context, read func() (string, error)) (string, error) {
+	var answer string
+	done := make(chan error, 1)
+	go func() {
+		text, err := read()
+		answer = text
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return answer, err
+	case <-ctx.Done():
+		return "", errors.New("interrupted: nothing was changed")
+	}
+}

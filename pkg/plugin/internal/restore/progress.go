@@ -1,0 +1,126 @@
+package restore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
+)
+
+// restoreSuperseded is the result reported when spec.restore is changed, or the control plane is deleted, before a restore
+// finishes.
+const restoreSuperseded = "Superseded"
+
+// restoreResult is a restore request and its outcome.
+type restoreResult struct {
+	output.Change
+
+	// Result is "Restoring" while the restore is in progress. Afterwards it is the reason of the Restored condition, or
+	// "Superseded" if spec.restore was changed or the control plane was deleted.
+	Result string `json:"result"`
+
+	// Message is the most recent progress message for the restore.
+	Message string `json:"message"`
+}
+
+// restoreTracker follows the progress of one requested restore.
+type restoreTracker struct {
+	*target.Scope
+	request controlplanev1.RestoreSpec
+
+	result   restoreResult
+	restored bool
+}
+
+// newRestoreTracker returns a tracker for the restore that is currently requested in the control plane's spec.restore.
+func newRestoreTracker(s *target.Scope) *restoreTracker {
+	request := s.KThrees().Spec.Restore
+	return &restoreTracker{Scope: s, request: *request.DeepCopy(), result: restoreResult{
+		Result: controlplanev1.RestoringReason,
+		Change: output.Change{
+			Action: "restore", Kind: controlplanev1.KThreesControlPlaneKind, Namespace: s.KThrees().Namespace, Name: s.KThrees().Name,
+			Field: "spec.restore.snapshot", Value: request.Snapshot, Note: "Requested the restore. The operator checks it before it replaces any server.",
+		},
+	}}
+}
+
+// followRestores prints each change in the progress of the restores, until all restores have ended.
+func followRestores(ctx context.Context, out io.Writer, restores []*restoreTracker) error {
+	left := slices.Clone(restores)
+	err := wait.PollUntilContextCancel(ctx, cli.PollInterval, false, func(ctx context.Context) (bool, error) {
+		before := len(left)
+		left = slices.DeleteFunc(left, func(r *restoreTracker) bool {
+			last := r.result.Message
+			r.poll(ctx)
+			if r.result.Message != last {
+				fmt.Fprintf(out, "%s: %s\n", client.ObjectKeyFromObject(r.Cluster), output.OneLine(r.result.Message))
+				if retry := r.retryCommand(); retry != "" && !r.restored {
+					fmt.Fprintln(out, "  To retry the restore with the required fields set, run:", retry)
+				}
+			}
+			return r.result.Result != controlplanev1.RestoringReason
+		})
+		if len(left) < before && len(restores) > 1 {
+			fmt.Fprintf(out, "%d of %d restores have ended.\n", len(restores)-len(left), len(restores))
+		}
+		return len(left) == 0, nil
+	})
+	if err != nil {
+		return errors.New("interrupted, but the restore continues in the background. While it is in progress, you can run the same command again to follow it")
+	}
+	if slices.ContainsFunc(restores, func(r *restoreTracker) bool { return !r.restored }) {
+		return cli.ErrNegativeResult
+	}
+	return nil
+}
+
+// poll updates the restore's result from the Restored condition. A failed read is shown as a progress message and does not end
+// the wait, because the restore continues regardless.
+func (r *restoreTracker) poll(ctx context.Context) {
+	err := r.Client.Get(ctx, client.ObjectKeyFromObject(r.KThrees()), r.KThrees())
+	c, result := conditions.Get(r.KThrees(), controlplanev1.RestoredCondition), &r.result
+	switch {
+	case apierrors.IsNotFound(err):
+		result.Message, result.Result = "The control plane was deleted", restoreSuperseded
+	case err != nil:
+		result.Message = err.Error()
+	case !r.KThrees().Spec.Restore.RequestedAt.Equal(&r.request.RequestedAt):
+		result.Message, result.Result = "The restore was superseded, because a different user or tool changed spec.restore", restoreSuperseded
+	case c != nil && c.ObservedGeneration >= r.KThrees().Generation:
+		result.Message, result.Result, r.restored = c.Message, c.Reason, c.Status == metav1.ConditionTrue
+	case result.Message == "":
+		result.Message = r.Client.WaitingForOperator()
+	}
+}
+
+// retryCommand returns a command line that retries a rejected restore. The operator's message names the spec.restore fields that
+// must be set, and the command includes the matching flags. It returns "" if the message names no such field.
+func (r *restoreTracker) retryCommand() string {
+	names := func(field string) bool { return strings.Contains(r.result.Message, "spec.restore."+field) }
+	if !names("requestedAt") && !names("discardCurrentData") && !names("ignoreTokenHash") {
+		return ""
+	}
+	flags := []string{"--from", r.request.Snapshot}
+	if names("discardCurrentData") || ptr.Deref(r.request.DiscardCurrentData, false) {
+		flags = append(flags, "--discard-current-data")
+	}
+	if names("ignoreTokenHash") || ptr.Deref(r.request.IgnoreTokenHash, false) {
+		flags = append(flags, "--ignore-token-hash")
+	}
+	return r.Command("restore", flags...)
+}

@@ -1,0 +1,161 @@
+// Package rollout implements the commands that restart, pause, resume and follow rollouts.
+package rollout
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
+
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
+)
+
+// rollable is a control plane or a MachineDeployment.
+type rollable interface {
+	Reference() target.Reference
+	restart(ctx context.Context, now time.Time) (*output.Change, error)
+	pause(ctx context.Context) (*output.Change, error)
+	resume(ctx context.Context) (*output.Change, error)
+
+	// readRollout returns the current state of the rollout. It reads the object before its Machines or Pods, so that those are at
+	// least as new as the object's status. In the opposite order, a rollout that has just started could look complete.
+	readRollout(ctx context.Context) (*rolloutState, error)
+}
+
+const (
+	rolloutShort = "Restart, pause, resume or wait for a rollout"
+	rolloutLong  = `Manage the rollout of K3s control planes and MachineDeployments. There is no undo or history: to roll back,
+apply the previous spec. For a KubeadmControlPlane, use "clusterctl alpha rollout".
+
+Name one or more objects as in kubectl:
+
+  kthreescontrolplane/NAME         or k3cp/NAME
+  kthreeshostedcontrolplane/NAME   or k3hcp/NAME
+  machinedeployment/NAME           or md/NAME
+  KIND NAME...
+  KIND --selector LABELS
+  NAME                             the control plane of this Cluster
+
+A kind can be singular, plural or short, in any case, with or without its API group. Unlike in kubectl, a kind alone does not select all
+objects, and nothing is changed if a named object does not exist. With -o json, one document is printed per object.`
+	rolloutExample = `  # Replace every server of a control plane, and wait until that is done
+  ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
+  ROLLOUT status kthreescontrolplane/my-cluster-control-plane`
+)
+
+// Command returns the parent of the restart, status, pause and resume commands. It is used both as "clusterctl k3s rollout"
+// and as the root command of "clusterctl rollout".
+func Command(c *cli.Env) *cobra.Command {
+	cmd := cli.Group("rollout", rolloutShort, restartCommand(c), statusCommand(c), pauseCommand(c), resumeCommand(c))
+	cmd.Long, cmd.Example = rolloutLong, c.Program.Examples(rolloutExample)
+	return cmd
+}
+
+func restartCommand(c *cli.Env) *cobra.Command {
+	return changeRollouts(c, &cobra.Command{
+		Use: "restart", Short: "Replace every Machine in a rolling update",
+		Long: `Replace every Machine of a control plane or a MachineDeployment in a rolling update, by setting spec.rollout.after to the
+current time. Servers are replaced one at a time, and workers according to their rollout strategy. The join token and the
+certificate authorities do not change. The command fails if the object is paused, is being deleted, or has a rollout.after in
+the future. It also fails for a control plane with the rollout strategy InPlace, unless the fallback is Replace.
+
+For a hosted control plane, the Pods are replaced one at a time. With a single server, the Kubernetes API is unavailable in
+the meantime. The command fails if spec.replicas is 0, or if the claim with the cluster's data is being deleted.
+
+If the Cluster uses a ClusterClass, rollout.after is set where the topology controller will not revert it:
+
+  - Control plane: in the Cluster's spec.topology.controlPlane. If the
+    ClusterClass uses the v1beta1 or v1beta2 control plane API, it is set on the
+    control plane itself.
+  - MachineDeployment: on the MachineDeployment itself, which preserves the
+    ClusterClass's rollout strategy. If the Cluster's topology already sets
+    rollout.after for the MachineDeployment, it is updated there instead.`,
+		Example: `  # Replace the servers
+  ROLLOUT restart kthreescontrolplane/my-cluster-control-plane
+
+  # Replace the workers of two MachineDeployments
+  ROLLOUT restart machinedeployment my-cluster-md-0 my-cluster-md-1
+
+  # Replace the workers of all MachineDeployments of a cluster
+  ROLLOUT restart md -l cluster.x-k8s.io/cluster-name=my-cluster`,
+	}, func(ctx context.Context, r rollable) (*output.Change, error) { return r.restart(ctx, c.Now()) })
+}
+
+func pauseCommand(c *cli.Env) *cobra.Command {
+	return changeRollouts(c, &cobra.Command{
+		Use: "pause", Short: "Pause a control plane or a MachineDeployment",
+		Long: `Pause a control plane by adding the cluster.x-k8s.io/paused annotation. The servers keep running, but the operator
+will not replace, update or scale them, or restore deleted Secrets, until you resume the control plane. A host that has begun
+to restart K3s for an in-place update finishes or rolls back that update.
+
+Pause a MachineDeployment by setting spec.paused. A paused MachineDeployment still scales, but does not roll out changes.`,
+		Example: `  ROLLOUT pause kthreescontrolplane/my-cluster-control-plane
+  ROLLOUT pause machinedeployment/my-cluster-md-0`,
+	}, func(ctx context.Context, r rollable) (*output.Change, error) { return r.pause(ctx) })
+}
+
+func resumeCommand(c *cli.Env) *cobra.Command {
+	return changeRollouts(c, &cobra.Command{
+		Use: "resume", Short: "Resume a paused control plane or MachineDeployment",
+		Long: `Resume a control plane by removing the cluster.x-k8s.io/paused annotation. Resume a MachineDeployment by setting
+spec.paused to false and removing that annotation if it is present.`,
+		Example: `  ROLLOUT resume kthreescontrolplane/my-cluster-control-plane
+  ROLLOUT resume machinedeployment/my-cluster-md-0`,
+	}, func(ctx context.Context, r rollable) (*output.Change, error) { return r.resume(ctx) })
+}
+
+// changeRollouts configures cmd to call the apply function for each object selected on the command line. Nothing is changed
+// unless all objects exist. If apply fails for one object, the remaining objects are still processed.
+func changeRollouts(c *cli.Env, cmd *cobra.Command, apply func(context.Context, rollable) (*output.Change, error)) *cobra.Command {
+	return withRolloutArgs(c, cmd, func(ctx context.Context, m *target.Management, references []target.Reference) error {
+		// Find all objects before changing any, in case the user mistyped the kind. In "pause mdd a", both "mdd" and "a" are
+		// parsed as Cluster names. The lookup of Cluster mdd fails, so Cluster a is not paused by mistake.
+		var objects []rollable
+		for _, r := range references {
+			object, err := findRollable(ctx, m, r)
+			if err != nil {
+				return err
+			}
+			if !slices.ContainsFunc(objects, func(other rollable) bool { return other.Reference() == object.Reference() }) {
+				objects = append(objects, object)
+			}
+		}
+		var failed error
+		for _, object := range objects {
+			failed = errors.Join(failed, c.Report(apply(ctx, object)))
+		}
+		return failed
+	})
+}
+
+// withRolloutArgs adds the arguments and flags that select objects to a rollout command.
+func withRolloutArgs(c *cli.Env, cmd *cobra.Command, run func(context.Context, *target.Management, []target.Reference) error) *cobra.Command {
+	selector := ""
+	cmd.Flags().StringVarP(&selector, "selector", "l", "", "Select the objects of KIND by their labels, as in kubectl.")
+	cmd.Use += " (KIND/NAME... | KIND NAME... | CLUSTER...)"
+	cmd.Example = c.Program.Examples(cmd.Example)
+	cmd.ValidArgsFunction = c.CompleteReferences(target.KindControlPlane, target.KindHosted, target.KindMachineDeployment)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		c.Access.Timeout = cli.RequestTimeout
+		m, references, err := c.Access.SelectObjects(cmd.Context(), args, selector)
+		if err != nil {
+			return err
+		}
+		return run(cmd.Context(), m, references)
+	}
+	return cmd
+}
+
+// findRollable reads the referenced object and its Cluster. A reference to a Cluster selects its control plane.
+func findRollable(ctx context.Context, m *target.Management, r target.Reference) (rollable, error) {
+	if r.Kind == target.KindMachineDeployment {
+		return findWorkerGroup(ctx, m, r.Name)
+	}
+	s, err := m.Find(ctx, r)
+	return serverGroup{s}, err
+}

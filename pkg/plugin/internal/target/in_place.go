@@ -1,0 +1,102 @@
+package target
+
+import (
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
+)
+
+// AllowReplacement tells the user how to let an InPlace rollout replace Machines.
+const AllowReplacement = "set spec.rollout.strategy.inPlace.fallback to Replace"
+
+// UpdatesInPlace reports whether the rollout strategy is InPlace.
+func (s *Scope) UpdatesInPlace() bool {
+	return s.Fields().Strategy.Type == controlplanev1.InPlace
+}
+
+// UpdateCondition returns the UpdatingInPlace condition. It returns nil if the condition is missing, or describes a previous spec
+// or topology. A hosted control plane never has the condition.
+func (s *Scope) UpdateCondition() *metav1.Condition {
+	if s.Cluster.Spec.Topology.IsDefined() {
+		if c := conditions.Get(s.Cluster, clusterv1.ClusterTopologyReconciledCondition); c == nil || c.ObservedGeneration < s.Cluster.Generation {
+			return nil
+		}
+	}
+	c := conditions.Get(s.Fields().Object, controlplanev1.UpdatingInPlaceCondition)
+	if c == nil || c.ObservedGeneration < s.Fields().Meta.Generation || IsUpdateFailure(c.Reason) && !s.failureApplies() {
+		return nil
+	}
+	return c
+}
+
+// IsUpdateFailure reports whether a reason describes a failed attempt, which a new spec or the retry annotation clears.
+func IsUpdateFailure(reason string) bool {
+	return reason == controlplanev1.RolledBackReason || reason == controlplanev1.UpdateFailedReason
+}
+
+// failureApplies reports whether the operator's record holds a failure for the current version, and no retry is requested. The
+// condition is not enough: it lags behind a retry, which does not change the generation, and it keeps the failure of a previous
+// version until the host is cleaned up.
+func (s *Scope) failureApplies() bool {
+	cp := s.Fields()
+	record := inplace.Parse(cp.Meta.Annotations[controlplanev1.InPlaceUpdateAnnotation])
+	return record.Failure != inplace.Status{} && record.Version == *cp.Version && cp.Meta.Annotations[controlplanev1.RetryInPlaceUpdateAnnotation] != "true"
+}
+
+// StoppedRollout returns the UpdatingInPlace condition if the rollout needs the user's attention, or nil. A refused update does not
+// count, because the operator retries it.
+func (s *Scope) StoppedRollout() *metav1.Condition {
+	c := s.UpdateCondition()
+	if c == nil {
+		return nil
+	}
+	switch c.Reason {
+	case controlplanev1.RolledBackReason, controlplanev1.UpdateFailedReason, controlplanev1.UpdateOverdueReason,
+		controlplanev1.ReplacementRequiredReason, controlplanev1.InPlaceUpdatesDisabledReason:
+		return c
+	}
+	return nil
+}
+
+// StoppedUpdates is like [Scope.StoppedRollout], but ignores a CA rotation that waits for the fallback. That is the only
+// cause of ReplacementRequired while all servers are up to date, and it does not block their updates.
+func (s *Scope) StoppedUpdates() *metav1.Condition {
+	c := s.StoppedRollout()
+	if c != nil && c.Reason == controlplanev1.ReplacementRequiredReason && !conditions.IsTrue(s.Fields().Object, controlplanev1.RollingOutCondition) {
+		return nil
+	}
+	return c
+}
+
+// DescribeCondition returns a condition's reason and message, or "" for nil.
+func DescribeCondition(c *metav1.Condition) string {
+	if c == nil {
+		return ""
+	}
+	return fmt.Sprintf("%s: %s", c.Reason, output.OneLine(c.Message))
+}
+
+// FallbackAdvice tells the user how to allow replacements, in the object that defines the control plane's strategy.
+func (s *Scope) FallbackAdvice() string {
+	if s.Cluster.Spec.Topology.IsDefined() {
+		return AllowReplacement + " through ClusterClass " + s.Cluster.Spec.Topology.ClassRef.Name
+	}
+	return AllowReplacement
+}
+
+// RestartOutage describes the API outage that restarting one server at a time causes, or returns "" if there is none.
+func RestartOutage(servers int, externalDatastore bool) string {
+	switch {
+	case servers == 1:
+		return "The Kubernetes API is unavailable while K3s restarts on the only server, usually for less than a minute"
+	case servers == 2 && !externalDatastore:
+		return "The Kubernetes API is unavailable during each restart, usually for less than a minute, because etcd needs both servers for its quorum"
+	}
+	return ""
+}

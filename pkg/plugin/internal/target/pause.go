@@ -1,0 +1,48 @@
+package target
+
+import (
+	"fmt"
+
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+)
+
+// TopologyManager is the field manager of Cluster API's topology controller.
+const TopologyManager = "capi-topology"
+
+// CheckServersReplaceable returns an error if the control plane is paused or being deleted, if its strategy forbids replacements,
+// or if its Pods cannot be restarted.
+func (s *Scope) CheckServersReplaceable() error {
+	switch cp := s.Fields(); {
+	case !cp.Meta.DeletionTimestamp.IsZero():
+		return fmt.Errorf("%s is being deleted, so its servers cannot be replaced", cp)
+	case s.WhyPaused() != "":
+		return fmt.Errorf("nothing would be replaced, because %s", s.WhyPaused())
+	case s.WhyNotRestartable() != "":
+		return fmt.Errorf("nothing was changed in %s: %s", cp, s.WhyNotRestartable())
+	case !cp.Strategy.ReplacesMachines():
+		return fmt.Errorf("nothing was changed. This command replaces all servers, which the rollout strategy InPlace of %s forbids. To allow it, %s",
+			cp, s.FallbackAdvice())
+	}
+	return nil
+}
+
+// WhyPaused returns a message that names the paused object and how to resume it, or "" if nothing is paused.
+func (s *Scope) WhyPaused() string {
+	switch cp := s.Fields(); {
+	case s.ClusterPaused():
+		return ClusterPausedMessage(s.Cluster)
+	case annotations.HasPaused(cp.Object):
+		return fmt.Sprintf("%s is paused: run %s", cp, s.RolloutCommand("resume"))
+	}
+	return ""
+}
+
+// ClusterPaused reports whether the Cluster has spec.paused.
+func (s *Scope) ClusterPaused() bool { return ptr.Deref(s.Cluster.Spec.Paused, false) }
+
+// ClusterPausedMessage says how to resume a Cluster.
+func ClusterPausedMessage(cluster *clusterv1.Cluster) string {
+	return fmt.Sprintf("Cluster %s is paused: set its spec.paused to false", cluster.Name)
+}
