@@ -15,7 +15,7 @@ linters:
     - staticcheck
     - unused
   settings:
-    # The import direction: main, controllers, their internal packages, pkg, the top-level internal packages, the API.
+    # The import direction: main, internal/setup, controllers, their internal packages, pkg, the top-level internal packages, the API.
     depguard:
       rules:
         # API packages import only each other.
@@ -30,22 +30,25 @@ linters:
             - pkg: github.com/capk3s/capk3s/controlplane/
             - pkg: github.com/capk3s/capk3s/internal/
             - pkg: github.com/capk3s/capk3s/pkg/
-        # Only main imports a controller.
+        # Only internal/setup imports a controller.
         below-controllers:
           list-mode: lax
-          files: ["${base-path}/bootstrap/**", "${base-path}/controlplane/**", "${base-path}/internal/**", "${base-path}/pkg/**", "!$test"]
+          files: ["${base-path}/main.go", "${base-path}/bootstrap/**", "${base-path}/controlplane/**", "${base-path}/internal/**", "${base-path}/pkg/**", "!${base-path}/internal/setup/**", "!$test"]
           deny:
             - pkg: github.com/capk3s/capk3s/bootstrap/controllers
             - pkg: github.com/capk3s/capk3s/controlplane/controllers
             - pkg: github.com/capk3s/capk3s/test/
-        # pkg imports these packages, so they may use only pkg/k3s. speccheck is above bootstrap/rendered.
+        # pkg imports these packages, so they may use only pkg/k3s and pkg/refusal. inplace and speccheck are above bootstrap/rendered.
         shared-internal:
           list-mode: lax
-          files: ["${base-path}/internal/**", "!${base-path}/internal/speccheck/**", "!$test"]
+          files: ["${base-path}/internal/**", "!${base-path}/internal/{inplace,setup,speccheck}/**", "!$test"]
           allow:
             - github.com/capk3s/capk3s/pkg/k3s
+            - github.com/capk3s/capk3s/pkg/refusal
           deny:
             - pkg: github.com/capk3s/capk3s/bootstrap/rendered
+            - pkg: github.com/capk3s/capk3s/internal/inplace
+            - pkg: github.com/capk3s/capk3s/internal/setup
             - pkg: github.com/capk3s/capk3s/internal/speccheck
             - pkg: github.com/capk3s/capk3s/pkg/
         # The token and CA packages are below the code that renders bootstrap data.
@@ -60,17 +63,25 @@ linters:
         # These packages serve control planes with and without Machines.
         any-owner:
           list-mode: lax
-          files: ["${base-path}/controlplane/internal/credentials/**", "${base-path}/controlplane/internal/records/**", "${base-path}/controlplane/internal/rotation/**", "${base-path}/controlplane/internal/workload/**", "!$test"]
+          files: ["${base-path}/controlplane/internal/credentials/**", "${base-path}/controlplane/internal/lifecycle/**", "${base-path}/controlplane/internal/records/**", "${base-path}/controlplane/internal/rotation/**", "${base-path}/controlplane/internal/workload/**", "!$test"]
           deny:
             - pkg: github.com/capk3s/capk3s/controlplane/internal/machines
             - pkg: github.com/capk3s/capk3s/controlplane/internal/snapshots
             - pkg: sigs.k8s.io/cluster-api/util/collections
+        # The plugin's commands do not import each other.
+        plugin-commands:
+          list-mode: lax
+          files: ["${base-path}/pkg/plugin/internal/**"]
+          allow:
+            - github.com/capk3s/capk3s/pkg/plugin/internal/cli
+            - github.com/capk3s/capk3s/pkg/plugin/internal/output
+            - github.com/capk3s/capk3s/pkg/plugin/internal/target
+          deny:
+            - pkg: github.com/capk3s/capk3s/pkg/plugin/internal/
         # etcd performs no I/O.
         etcd:
           list-mode: lax
           files: ["${base-path}/controlplane/internal/etcd/**", "!$test"]
-          allow:
-            - github.com/capk3s/capk3s/internal/text
           deny:
             - pkg: github.com/capk3s/capk3s/controlplane/internal/
             - pkg: k8s.io/client-go

@@ -6,8 +6,8 @@ NESTED_MODULES := test/k3s test/velero test/capispecs test/monitoring test/fleet
 NESTED_TAGS := conformance,e2e
 # The build tags of the end-to-end tests, including the fleet test, which must run alone.
 FLEET_TAGS := e2e,fleet
-# Test two packages at a time, because many start a kube-apiserver. go vet is off, because the lint target runs it.
-GO_TEST := go test -vet=off -p 2 -timeout 60m $(GO_TEST_FLAGS)
+# Four packages run at a time, because each waits for its kube-apiserver for a while. go vet is off, because the lint target runs it.
+GO_TEST := go test -vet=off -p 4 -timeout 60m $(GO_TEST_FLAGS)
 
 # $(call each_module,COMMAND): runs the command in every nested module, stops at the first failure.
 each_module = @for module in $(NESTED_MODULES); do \
@@ -23,7 +23,7 @@ lint-root: $(GOLANGCI_LINT) $(ACTIONLINT) ## Lint the root module and the workfl
 lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
-SUITES := test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
+SUITES := test-quick test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
 	test-smoke-oldest test-upgrade test-docker test-real release-fixtures test-capi-specs chaos conformance
 
 # Set KUBEBUILDER_ASSETS only for these targets, because binaries.mk uses its original value to decide what to build.
@@ -48,10 +48,14 @@ THIRD_PARTY_BINARIES = $(foreach name,etcd kube-apiserver kube-controller-manage
 ENVIRONMENT_INPUTS = $(BIN) $(KUBEBUILDER_ASSETS) $(CAPK3S_CACHE)/manifests config docs/samples test/sandbox/config metadata.yaml $(K3S_BINARY)
 
 # The packages that test the test environment and the release tool. "make test" runs the root module's other packages.
-HARNESS_PACKAGES := ./test/environment/... ./test/sandbox/... ./hack/release/...
+HARNESS_PACKAGES := ./test/environment/... ./test/envtest/... ./test/binaries ./test/sandbox/... ./hack/release/...
 # go test starts packages in this order. The slowest come first, so that none of them runs alone at the end.
-PRODUCT_PACKAGES = ./pkg/plugin ./test/manifests ./controlplane/controllers ./bootstrap/controllers \
+PRODUCT_PACKAGES = ./pkg/plugin ./test/manifests ./controlplane/controllers ./bootstrap/controllers ./internal/setup \
 	$(filter-out $(shell go list -e $(HARNESS_PACKAGES) ./test/integration),$(shell go list -e ./...))
+
+.PHONY: test-quick
+test-quick: test-deps demo-binaries ## Run every test of the product that needs no API server
+	@$(call depending_on,config) $(GO_TEST) -short $(PRODUCT_PACKAGES)
 
 .PHONY: test-unit test-product test-integration test-harness
 test-unit: test-product test-integration test-harness ## Run the tests of all packages, including the envtest suites

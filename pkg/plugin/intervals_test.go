@@ -3,8 +3,8 @@ package plugin
 import (
 	"time"
 
-	"github.com/capk3s/capk3s/pkg/plugin/internal/tokens"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 )
 
-// Each test of "token rotate" needs several polls, so a short interval saves most of their time.
-func init() { tokens.RotationPollInterval = 20 * time.Millisecond }
+// Each test of a command that waits needs several polls, so a short interval saves most of their time.
+func init() { cli.PollInterval = 20 * time.Millisecond }

@@ -152,10 +152,13 @@ func newEnv(opts []Option) *Env {
 	return e
 }
 
-// Require starts the API server unless it is running. Without the binaries it skips or fails the test; see
-// [programs.Skip].
+// Require starts the API server unless it is running. With -short, it skips the test. Without the binaries it skips
+// or fails the test; see [programs.Skip].
 func (e *Env) Require(t testing.TB) {
 	t.Helper()
+	if testing.Short() {
+		t.Skip(`needs an API server: "make test" runs it`)
+	}
 	programs.Require(t, "etcd")
 	programs.Require(t, "kube-apiserver")
 	require.NoError(t, e.ensureStarted(), "starting the test environment")

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// PollInterval is the interval at which the progress of restores and rollouts is read.
-const PollInterval = time.Second
+// PollInterval is the interval at which the progress of an operation is read. Tests shorten it.
+var PollInterval = time.Second
 
 // RequestTimeout limits each request of a rollout command, so that "rollout status" retries on a connection that hangs.
 const RequestTimeout = 30 * time.Second

@@ -128,7 +128,7 @@ func (t *rotationTracker) follow(ctx context.Context, out io.Writer, f *rotateFl
 		limited, cancel = context.WithTimeout(ctx, f.timeout)
 		defer cancel()
 	}
-	err := wait.PollUntilContextCancel(limited, RotationPollInterval, !t.requested, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextCancel(limited, cli.PollInterval, !t.requested, func(ctx context.Context) (bool, error) {
 		if t.poll(ctx); ctx.Err() == nil {
 			t.printProgress(out)
 		}
@@ -269,6 +269,3 @@ func (t *rotationTracker) withdraw(ctx context.Context) error {
 	}
 	return nil
 }
-
-// RotationPollInterval is the interval at which the progress of a token rotation is read. Tests shorten it.
-var RotationPollInterval = cli.PollInterval

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,16 +16,12 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
-
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
-
-// upgradeBackoff slows down the polling of a cluster over time, because an upgrade takes minutes to hours.
-var upgradeBackoff = wait.Backoff{Duration: cli.PollInterval, Factor: 1.5, Steps: 10, Cap: 15 * time.Second}
 
 // versionedObject is an object with a version in its spec: a control plane, MachineDeployment, MachinePool or Cluster with a topology.
 type versionedObject struct {
@@ -264,7 +259,9 @@ func upgradeCluster(ctx context.Context, m *target.Management, c *clusterUpgrade
 	limited, cancel := context.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	upgraded := map[string]bool{}
-	err := upgradeBackoff.DelayFunc().Until(limited, true, true, func(ctx context.Context) (bool, error) {
+	// The polling slows down over time, because an upgrade takes minutes to hours.
+	backoff := wait.Backoff{Duration: cli.PollInterval, Factor: 1.5, Steps: 10, Cap: 15 * cli.PollInterval}
+	err := backoff.DelayFunc().Until(limited, true, true, func(ctx context.Context) (bool, error) {
 		var waitsFor string
 		s, steps, err := readUpgrade(ctx, m, key)
 		if err == nil {
