@@ -6,8 +6,8 @@ NESTED_MODULES := test/k3s test/velero test/capispecs test/monitoring test/fleet
 NESTED_TAGS := conformance,e2e
 # The build tags of the end-to-end tests, including the fleet test, which must run alone.
 FLEET_TAGS := e2e,fleet
-# Four packages run at a time, because each waits for its kube-apiserver for a while. go vet is off, because the lint target runs it.
-GO_TEST := go test -vet=off -p 4 -timeout 60m $(GO_TEST_FLAGS)
+# Test two packages at a time, because many start a kube-apiserver. go vet is off, because the lint target runs it.
+GO_TEST := go test -vet=off -p 2 -timeout 60m $(GO_TEST_FLAGS)
 
 # $(call each_module,COMMAND): runs the command in every nested module, stops at the first failure.
 each_module = @for module in $(NESTED_MODULES); do \

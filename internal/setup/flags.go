@@ -52,7 +52,6 @@ const (
 
 func (o *options) runs(controllers string) bool { return slices.Contains(o.controllers, controllers) }
 
-
 func parseFlags(args []string) (*options, error) {
 	o := &options{logs: logs.NewOptions()}
 	fs := pflag.NewFlagSet(managerName, pflag.ContinueOnError)

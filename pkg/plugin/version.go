@@ -48,6 +48,7 @@ type provider struct {
 	Image     string `json:"image"`
 }
 
+// Text implements [cli.TextPrinter].
 func (v *versions) Text(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(table, "Plugin: %s\n", v.Plugin)

@@ -19,16 +19,17 @@ import (
 	"github.com/capk3s/capk3s/test/totals"
 )
 
-// The default seed's operations are of eight kinds, and each program is killed. It has no upgrade, which takes long.
 var (
-	chaosOperations = flag.Int("chaos.operations", 10, "number of operations of the chaos run")
-	chaosSeed       = flag.Uint64("chaos.seed", 192, "seed of the chaos run; 0 for a random one")
+	chaosOperations = flag.Int("chaos.operations", 0, "number of operations of the chaos run; 0 skips it")
+	chaosSeed       = flag.Uint64("chaos.seed", 0, "seed of the chaos run; 0 for a random one")
 )
 
 // TestChaos_ClusterIsWhatItIsWantedToBeAfterEachOperation has random operations befall a cluster and its management
 // cluster. Each has to end in what the spec says, with all that can't be lost as it was.
 func TestChaos_ClusterIsWhatItIsWantedToBeAfterEachOperation(t *testing.T) {
-	parallel(t, 8)
+	if *chaosOperations == 0 {
+		t.Skip(`"make chaos" runs it`)
+	}
 	seed := *chaosSeed
 	if seed == 0 {
 		seed = rand.Uint64() //nolint:gosec // it is printed

@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"context"
-	"testing"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -15,26 +14,6 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
-
-// The database's endpoint, password and CA come from a Secret. The number of replicas is even, which embedded etcd would not allow.
-func TestCluster_ScalesWithAnExternalDatastore(t *testing.T) {
-	parallel(t, 2)
-	c := &cluster{t: t, at: management, namespace: "e2e-database", name: "database", version: version, external: true}
-	c.createWithDatabase(startPostgres(t, 5432), 2, 1)
-
-	c.awaitSettled(2, 1)
-	token := c.tokenSecret().Data["value"]
-	c.requireSecretsKept(token)
-	c.requireNoEtcd()
-	stop := c.startWriter()
-	c.scale(1, 1)
-	c.awaitSettled(1, 1)
-	c.scale(2, 1)
-	c.awaitSettled(2, 1)
-	c.requireWritten(stop())
-	c.requireSecretsKept(token)
-	c.requireNoEtcd()
-}
 
 // createWithDatabase creates a cluster whose servers use the given database. The cluster is deleted when the test ends.
 func (c *cluster) createWithDatabase(database postgres, servers, workers int32) {

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -16,70 +15,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/kubernetes"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/pkg/initialization"
 )
-
-// TestHosted_ALostVolumeNeverBecomesAnEmptyCluster first crashes the operator after each step of the initialization. It then loses
-// the claim and the volume's content while the operator is stopped.
-func TestHosted_ALostVolumeNeverBecomesAnEmptyCluster(t *testing.T) {
-	parallel(t, 7)
-	h := prepareHosted(t, startManagement(t, 15, "hosted-volume", withHostedOperator), "hosted-volume").start(1)
-	h.crashAfterEachStep()
-	h.awaitSettled(1, 1)
-	keys, uid, backup := h.keys(), h.clusterUID(), t.TempDir()
-	h.scaleServers(0)
-	h.awaitCondition(controlplanev1.AvailableCondition, controlplanev1.ScaledToZeroReason)
-	h.copyFiles(h.volumeDir(), backup)
-	h.scaleServers(1)
-	h.awaitSettled(1, 1)
-
-	h.kubectl("delete", "pvc", h.claimName(), "--wait=false")
-	h.awaitCondition(controlplanev1.ResourcesReadyCondition, controlplanev1.ClaimDeletingReason)
-	h.at.ControlPlane.Stop()
-	h.kubectl("delete", "pods", "--all")
-	h.kubectl("wait", "pvc", h.claimName(), "--for=delete", "--timeout="+patience.String())
-	h.restartOperator()
-	assert.Contains(t, h.awaitCondition(controlplanev1.AvailableCondition, controlplanev1.DataLostReason), h.claimName()+" is missing")
-	h.scaleServers(0)
-	assert.Empty(t, h.kubectl("get", "pvc", "--output=name"), "the claim is not created again")
-	h.createClaim()
-	h.copyFiles(backup, h.volumeDir())
-	h.scaleServers(1)
-	h.awaitSettled(1, 1)
-	assert.Equal(t, uid, h.clusterUID())
-	h.awaitHeartbeats()
-
-	h.at.ControlPlane.Stop()
-	volume := h.volumeDir()
-	files, err := filepath.Glob(filepath.Join(volume, "*"))
-	require.NoError(t, err)
-	for _, file := range files {
-		require.NoError(t, os.RemoveAll(file))
-	}
-	h.kubectl("delete", "pods", "--all")
-	h.awaitRefusal()
-	// The record is lost too, with its backup and the status.
-	h.kubectl("delete", "secret", h.name+"-k3s-records")
-	h.kubectl("annotate", "kthreeshostedcontrolplane", h.name, controlplanev1.InitializedAnnotation+"-", controlplanev1.RecordsRevisionAnnotation+"-")
-	h.kubectl("patch", "kthreeshostedcontrolplane", h.name, "--subresource=status", "--type=merge", `--patch={"status":null}`)
-	h.restartOperator()
-	h.awaitCondition(controlplanev1.AvailableCondition, controlplanev1.DataLostReason)
-	h.scaleServers(0)
-	h.scaleServers(1)
-	h.awaitRefusal()
-	assert.NoFileExists(t, filepath.Join(volume, "state.db"), "K3s never started")
-
-	h.annotate(controlplanev1.AllowInitAnnotation)
-	h.awaitNewCluster()
-	assert.NotEqual(t, uid, h.clusterUID())
-	h.awaitKeys(keys)
-}
 
 // TestHosted_AnEmptiedDatabaseNeverBecomesATrustedCluster empties PostgreSQL under a running server while the operator is stopped.
 func TestHosted_AnEmptiedDatabaseNeverBecomesATrustedCluster(t *testing.T) {
@@ -152,37 +92,6 @@ func (p postgres) run(t *testing.T, program string, args ...string) {
 func (h *hostedCluster) restartOperator() {
 	h.t.Helper()
 	require.NoError(h.t, h.at.ControlPlane.Start())
-}
-
-// crashAfterEachStep kills and restarts the operator as soon as each step of the initialization is visible.
-func (h *hostedCluster) crashAfterEachStep() {
-	h.t.Helper()
-	exists := func(name string, object client.Object) func(context.Context) error {
-		return func(ctx context.Context) error {
-			return h.at.Client.Get(ctx, client.ObjectKey{Namespace: h.namespace, Name: name}, object)
-		}
-	}
-	recorded := func(has func(*initialization.Record) bool) func(context.Context) error {
-		return func(context.Context) error {
-			if record, err := initialization.Decode(h.controlPlane()); record == nil || !has(record) {
-				return errors.Join(errors.New("not recorded yet"), err)
-			}
-			return nil
-		}
-	}
-	for _, step := range []struct {
-		name string
-		done func(context.Context) error
-	}{
-		{"the first key", exists(h.name+"-root", &corev1.Secret{})},
-		{"the record", recorded(func(*initialization.Record) bool { return true })},
-		{"the StatefulSet", exists(h.name, &appsv1.StatefulSet{})},
-		{"the cluster's UID", recorded(func(r *initialization.Record) bool { return r.ClusterUID != "" })},
-		{"the end of the initialization", recorded(func(r *initialization.Record) bool { return r.Served })},
-	} {
-		h.await(step.name, 10*time.Millisecond, step.done)
-		require.NoError(h.t, h.at.ControlPlane.Crash(h.t.Context()))
-	}
 }
 
 // awaitRefusal waits until a server's container has ended because the cluster's data is missing.

@@ -90,7 +90,7 @@ func (h *hostedCluster) runVelero(kind, name, fields string) {
 
 // TestHosted_AMoveIsBlockedAndThenKeepsTheVolume follows the procedure in docs/hosted.md.
 func TestHosted_AMoveIsBlockedAndThenKeepsTheVolume(t *testing.T) {
-	parallel(t, 10) // clusterctl waits more than six minutes for a blocked move.
+	parallel(t, 10)
 	source, target := startManagement(t, 20, "hosted-source", withHostedOperator), startManagement(t, 21, "hosted-target", withHostedOperator)
 	h := prepareHosted(t, source, "hosted-move").start(1, atAddress(2))
 	h.awaitSettled(1, 1)
@@ -98,8 +98,11 @@ func TestHosted_AMoveIsBlockedAndThenKeepsTheVolume(t *testing.T) {
 	keys, uid, volume, pods := h.keys(), h.clusterUID(), h.volumeDir(), h.podUIDs()
 	require.NoError(t, target.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}))
 
-	_, err := source.Clusterctl(t.Context(), "move", "--namespace="+h.namespace, "--to-kubeconfig="+target.Kubeconfig)
-	require.ErrorContains(t, err, "not ready to move")
+	// clusterctl waits more than six minutes for a blocked move.
+	turns.idle(func() {
+		_, err := source.Clusterctl(t.Context(), "move", "--namespace="+h.namespace, "--to-kubeconfig="+target.Kubeconfig)
+		require.ErrorContains(t, err, "not ready to move")
+	})
 	assert.Equal(t, pods, h.podUIDs())
 	assert.True(t, *get(h.cluster, &clusterv1.Cluster{}).Spec.Paused, "clusterctl leaves the Cluster paused")
 

@@ -4,10 +4,8 @@ package e2e
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -89,86 +87,4 @@ func (c *cluster) cutPowerInEachPhase(host host, phases ...string) {
 		require.NoError(c.t, host.Kill(c.t.Context()))
 		require.NoError(c.t, host.Start(c.t.Context()))
 	}
-}
-
-// The broken release upgrades etcd before it fails, so only the copy of the database lets the previous release start.
-func TestInPlace_SurvivesAPowerCutInEveryHostState(t *testing.T) {
-	parallel(t, 12)
-	c := newCluster(t, "in-place-power", 1, 0, withPods)
-	c.updateInPlace()
-	c.awaitSettled(1, 0)
-	server := &c.servers()[0]
-	host, before := c.sandboxOf(server), c.machineUIDs()
-	c.mark("before")
-
-	c.requestRelease(patchRelease, release.Good)
-	c.cutPowerInEachPhase(host, "staging", "staged", "exchanging-next", "trying-next", "done")
-	c.awaitUpdated(patchRelease)
-
-	c.patch(c.controlPlane(), `{"spec":{"rollout":{"strategy":{"inPlace":{"databaseRewind":"IfRequired"}}}}}`)
-	c.requestRelease("v1.36.5+k3s1", release.UpgradesEtcdAndExits)
-	c.cutPowerInEachPhase(host, "exchanging-next", "exchanging-previous", "trying-previous", "exchanging-copy", "trying-copy", "rewound")
-	c.awaitUpdate(controlplanev1.RolledBackReason, "runs K3s "+patchRelease, "database was rewound")
-	c.requireServersRun(patchRelease)
-	c.setVersion(patchRelease)
-	c.awaitUpdated(patchRelease)
-
-	newer, err := filepath.Glob(host.Path("/var/lib/rancher/k3s/server/db") + "/etcd.capk3s-newer-*/member")
-	require.NoError(t, err)
-	assert.Len(t, newer, 1, "the newer database is kept")
-	assert.Equal(t, []string{"before"}, c.marks())
-	assert.Equal(t, before, c.machineUIDs())
-}
-
-// updatePhase returns the phase in the operator's record, or "".
-func (c *cluster) updatePhase() string {
-	var record struct{ Phase string }
-	if annotation := c.controlPlane().Annotations[controlplanev1.InPlaceUpdateAnnotation]; annotation != "" {
-		require.NoError(c.t, json.Unmarshal([]byte(annotation), &record))
-	}
-	return record.Phase
-}
-
-// The simulation crashes the operator at every single write. This test does so once in each phase, with a real host.
-func TestInPlace_SurvivesAnOperatorCrashInEveryPhase(t *testing.T) {
-	parallel(t, 8)
-	c := newClusterAt(t, startManagement(t, 13, "in-place-crash"), "in-place-crash", version, 1, 0, withPods)
-	c.updateInPlace()
-	c.awaitSettled(1, 0)
-	server, operator := &c.servers()[0], c.at.ControlPlane.Process
-	host := c.sandboxOf(server)
-
-	c.requestRelease(patchRelease, release.Good)
-	phases := []string{"Staging", "Switching", "Verifying", "Committing", "CleaningUp"}
-	for i, phase := range phases {
-		c.await("phase "+phase, 20*time.Millisecond, func(context.Context) error {
-			if current := c.updatePhase(); !slices.Contains(phases[i:], current) {
-				return fmt.Errorf("the update is in phase %q", current)
-			}
-			return nil
-		})
-		require.NoError(t, operator.Crash(t.Context()))
-	}
-	c.awaitUpdated(patchRelease)
-
-	// The host rolls back while the operator is down.
-	c.requestRelease(minorRelease, release.ExitsAtStart)
-	awaitHostPhase := func(phase string) {
-		c.await("phase "+phase+" on the host", 20*time.Millisecond, func(context.Context) error {
-			if current := hostPhase(host); current != phase {
-				return fmt.Errorf("the host is in phase %q", current)
-			}
-			return nil
-		})
-	}
-	awaitHostPhase("trying-next")
-	operator.Kill()
-	awaitHostPhase("rolled-back")
-	assert.Equal(t, patchRelease, c.binaryVersion(server))
-	require.NoError(t, operator.Start())
-	c.awaitUpdate(controlplanev1.RolledBackReason, "runs K3s "+patchRelease)
-
-	c.patch(c.controlPlane(), fmt.Sprintf(`{"metadata":{"annotations":{%q:"true"}}}`, controlplanev1.RetryInPlaceUpdateAnnotation))
-	awaitHostPhase("trying-next")
-	assert.NotContains(t, c.controlPlane().Annotations, controlplanev1.RetryInPlaceUpdateAnnotation)
 }

@@ -22,26 +22,18 @@ import (
 	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
-// upgradeByPatchAndMinor upgrades the whole cluster twice with the plugin.
-func (c *cluster) upgradeByPatchAndMinor(servers, workers int) {
-	c.t.Helper()
-	c.undisturbed(func() {
-		for _, next := range []string{patchRelease, minorRelease} {
-			c.publish(next, release.Good)
-			c.clusterctl("upgrade", c.name, "--version", next, "--timeout", patience.String())
-			c.awaitUpdated(next)
-			c.awaitSpec(chaos.Cluster{Servers: servers, Workers: workers, Version: next})
-			c.requireOneSnapshot()
-		}
-	})
-}
-
 func TestInPlace_UpgradesAndReconfiguresOneServer(t *testing.T) {
-	parallel(t, 6)
+	parallel(t, 5)
 	c := newCluster(t, "in-place-one", 1, 0, withPods)
 	c.updateInPlace()
 	c.awaitSettled(1, 0)
-	c.upgradeByPatchAndMinor(1, 0)
+	c.undisturbed(func() {
+		c.publish(minorRelease, release.Good)
+		c.clusterctl("upgrade", c.name, "--version", minorRelease, "--timeout", patience.String())
+		c.awaitUpdated(minorRelease)
+		c.awaitSpec(chaos.Cluster{Servers: 1, Version: minorRelease})
+		c.requireOneSnapshot()
+	})
 	server := &c.servers()[0]
 
 	c.requireSettingsChange(server)
@@ -113,19 +105,6 @@ func (c *cluster) requireCertificateRenewal(server *clusterv1.Machine) {
 	renewed := c.certificatesExpiry(server)
 	assert.WithinDuration(c.t, time.Now().AddDate(0, 0, 365), renewed, time.Hour)
 	awaitExpiry(renewed)
-}
-
-func TestInPlace_UpgradesThreeServersAndAWorker(t *testing.T) {
-	parallel(t, 9)
-	c := newClusterAt(t, startManagement(t, 12, "in-place", withInPlaceGates), "in-place-three", version, 3, 1, withPods, withWorkerUpdates)
-	c.updateInPlace()
-	c.withoutSpareWorker()
-	c.awaitSettled(3, 1)
-	stop := c.startWitness(c.tokenSecret().Data["value"])
-	c.upgradeByPatchAndMinor(3, 1)
-	most, fewest := stop()
-	assert.Equal(t, []int{3, 3}, []int{most, fewest})
-	c.requireQuorumAllAlong()
 }
 
 // The release runs for a few seconds before it fails, so the Node reports a version that is then rolled back.

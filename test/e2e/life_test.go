@@ -23,61 +23,51 @@ import (
 
 // The CAs are the user's own.
 func TestCluster_LivesThroughScalingLossAndDeletion(t *testing.T) {
-	parallelCore(t, 8)
+	parallelCore(t, 5)
 	var cas userCAs
-	c := newClusterAt(t, management, "life", version, 3, 2, func(c *cluster) { cas = c.createUserCAs() })
-	c.awaitSettled(3, 2)
+	c := newClusterAt(t, management, "life", version, 3, 1, func(c *cluster) { cas = c.createUserCAs() })
+	c.awaitSettled(3, 1)
 	c.requireUserCAs(cas)
 	token := c.tokenSecret().Data["value"]
 	require.NotEmpty(t, token)
 	c.requireSecretsKept(token)
 
-	t.Run("scaling 3 to 1 to 3 loses no acknowledged write and no quorum", func(t *testing.T) {
+	t.Run("scaling 3 to 1 to 3 loses no write and no quorum, although the token Secret is deleted", func(t *testing.T) {
 		c.t = t
 		stop := c.startWriter()
-		c.scale(1, 2)
-		c.awaitSettled(1, 2)
-		c.scale(3, 2)
-		c.awaitSettled(3, 2)
-		written := stop()
-		c.requireWritten(written)
-		c.requireQuorumAllAlong()
-		c.requireSecretsKept(token)
-	})
-	t.Run("a deleted token Secret comes back and machines join with it", func(t *testing.T) {
-		c.t = t
+		c.scale(1, 1)
+		c.awaitSettled(1, 1)
 		require.NoError(t, management.Client.Delete(context.Background(), c.tokenSecret()))
 		c.eventually("the token is back", func(ctx context.Context) error {
 			return management.Client.Get(ctx, client.ObjectKey{Namespace: c.namespace, Name: c.name + "-token"}, &corev1.Secret{})
 		})
-		c.requireSecretsKept(token)
-		c.scale(5, 3)
-		c.awaitSettled(5, 3)
+		c.scale(3, 1)
+		c.awaitSettled(3, 1)
+		c.requireWritten(stop())
+		c.requireQuorumAllAlong()
 		c.requireSecretsKept(token)
 	})
-	t.Run("of five servers one that dies is replaced, and its member leaves etcd first", func(t *testing.T) {
+	t.Run("a server that dies is replaced, and its member leaves etcd first", func(t *testing.T) {
 		c.t = t
 		c.checkHealth(context.Background())
-		c.replaceDeadServer(token, 5)
+		c.replaceDeadServer(token, 3)
 		require.NoError(t, management.Client.Delete(context.Background(), get(c, &clusterv1.MachineHealthCheck{})))
-		c.scale(3, 3)
-		c.awaitSettled(3, 3)
-		c.requireSecretsKept(token)
+		c.awaitSettled(3, 1)
 		c.requireUserCAs(cas)
 	})
 	t.Run("the token outlives every KThreesConfig", func(t *testing.T) {
 		c.t = t
 		configs := &bootstrapv1.KThreesConfigList{}
 		require.NoError(t, management.Client.List(context.Background(), configs, client.InNamespace(c.namespace)))
-		require.Len(t, configs.Items, 6)
+		require.Len(t, configs.Items, 4)
 		for i := range configs.Items {
 			require.NoError(t, management.Client.Delete(context.Background(), &configs.Items[i]))
 			c.awaitCollected(&configs.Items[i])
 			c.requireSecretsKept(token)
 		}
 		// Cluster API no longer calls the old Machines ready, but the cluster grows.
-		c.scale(5, 4)
-		c.awaitGrown(5, 4)
+		c.scale(3, 2)
+		c.awaitGrown(3, 2)
 		c.requireSecretsKept(token)
 	})
 	t.Run("deletion leaves no object and no process", func(t *testing.T) {

@@ -31,7 +31,7 @@ import (
 // TestRestore_BringsALostClusterBackFromItsBucket destroys the servers with their disks while somebody writes. The bucket
 // has a private CA, and the worker goes on running. Then it destroys the new servers, and the management cluster, too.
 func TestRestore_BringsALostClusterBackFromItsBucket(t *testing.T) {
-	parallelCore(t, 6)
+	parallel(t, 6)
 	store, err := here.StartS3(t.Context(), 9000, true)
 	require.NoError(t, err)
 	t.Cleanup(store.Stop)

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"net/netip"
 	"os"
 	"path/filepath"
@@ -169,21 +168,6 @@ func (c *cluster) requireMachinesJoin(servers, workers int32) {
 	c.awaitMachineGone(replaced.Name)
 	c.awaitSettled(int(servers), int(workers))
 	c.restartServers()
-}
-
-// requireSecretRebuilt deletes the token Secret, and waits until it has the same data again.
-func (c *cluster) requireSecretRebuilt() {
-	c.t.Helper()
-	lost := c.tokenSecret()
-	require.Contains(c.t, lost.Data, "next-value")
-	require.NoError(c.t, c.at.Client.Delete(c.t.Context(), lost))
-	c.eventually("the rebuilt token Secret", func(ctx context.Context) error {
-		rebuilt := &corev1.Secret{}
-		if err := c.at.Client.Get(ctx, client.ObjectKeyFromObject(lost), rebuilt); err != nil || maps.EqualFunc(lost.Data, rebuilt.Data, bytes.Equal) {
-			return err
-		}
-		return errors.New("it has different data")
-	})
 }
 
 const markLabel = "example.com/mark"

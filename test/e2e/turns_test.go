@@ -54,6 +54,13 @@ func parallelCore(t *testing.T, minutes int) {
 	t.Cleanup(func() { turns.update(func() { turns.running-- }) })
 }
 
+// idle lets a different test start while this one only waits.
+func (q *queue) idle(wait func()) {
+	q.update(func() { q.running-- })
+	defer q.update(func() { q.running++ })
+	wait()
+}
+
 // take waits for a turn: until all tests have asked, there is room, and none is left that takes longer.
 func (q *queue) take(minutes int) {
 	q.update(func() {
@@ -63,7 +70,7 @@ func (q *queue) take(minutes int) {
 	})
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	for q.expected > 0 || q.running == atATime() || q.waiting[0] != minutes {
+	for q.expected > 0 || q.running >= atATime() || q.waiting[0] != minutes {
 		q.changed.Wait()
 	}
 	q.waiting = q.waiting[1:]

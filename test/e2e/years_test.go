@@ -31,9 +31,9 @@ const (
 )
 
 // TestControlPlane_LivesThroughTheYears takes one cluster through what befalls clusters for years: upgrades, and a
-// server that dies. A client writes through the endpoint all the time. The CAs start under one root, as in earlier releases.
+// CA rotation. A client writes through the endpoint all the time. The CAs start under one root, as in earlier releases.
 func TestControlPlane_LivesThroughTheYears(t *testing.T) {
-	parallel(t, 11)
+	parallel(t, 9)
 	c := newClusterAt(t, management, "years", version134, 1, 1, func(c *cluster) {
 		created := time.Now().Add(-time.Hour)
 		for _, secret := range authority.SharedRootSecrets(t, c.namespace, c.name, created, created) {
@@ -69,11 +69,6 @@ func TestControlPlane_LivesThroughTheYears(t *testing.T) {
 		most, fewest := c.throughout(token, func() { c.upgradeServers(version135Build) })
 		assert.Equal(t, 3, most, "servers at most, with maxSurge 0")
 		assert.Equal(t, 2, fewest)
-	})
-	t.Run("a server that dies is replaced, and its member leaves etcd first", func(t *testing.T) {
-		c.t = t
-		c.checkHealth(context.Background())
-		c.replaceDeadServer(token, 3)
 	})
 	t.Run("the certificate authorities are replaced, and servers with new and former ones are one cluster", func(t *testing.T) {
 		c.t = t

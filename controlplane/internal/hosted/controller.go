@@ -90,7 +90,7 @@ type Reconciler struct {
 type scope struct {
 	facts
 	now     time.Time
-	memory *lifecycle.Memory
+	memory  *lifecycle.Memory
 	records *records.Store
 
 	credentials credentials.Result
