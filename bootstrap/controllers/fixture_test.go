@@ -38,7 +38,7 @@ import (
 
 var env *envtest.Env
 
-func TestMain(m *testing.M) { envtest.Main(m, &env) }
+func TestMain(m *testing.M) { envtest.Main(m, &env, envtest.Shared()) }
 
 var ctx = context.Background()
 

@@ -35,8 +35,11 @@ func (p *plan) progress(s *scope, kind operation.Kind) operation.Progress {
 		}
 	case operation.Remediation:
 		if unhealthy := s.Unhealthy(); len(unhealthy) > 0 {
-			wait := refusal.New(serverNotReadyReason, "Waiting for %s to recover or be replaced", text.Machines(unhealthy))
-			return operation.Progress{Stage: max(operation.Due, operation.StageIf(p.remediating, operation.Critical).Stage), Wait: wait}
+			progress := operation.Progress{Stage: operation.Due, Wait: refusal.New(serverNotReadyReason, "Waiting for %s to recover or be replaced", text.Machines(unhealthy))}
+			if p.remediating {
+				progress.Stage = operation.Critical
+			}
+			return progress
 		}
 	case operation.Restore:
 		return operation.StageIf(p.restoring, operation.Critical)

@@ -61,7 +61,7 @@ test-quick: test-deps demo-binaries ## Run every test of the product that needs 
 test-unit: test-product test-integration test-harness ## Run the tests of all packages, including the envtest suites
 
 test-product: test-deps demo-binaries ## Run the unit and envtest suites of the product, the simulation, and the tests of the docs
-	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) $(GO_TEST) $(PRODUCT_PACKAGES)
+	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(PRODUCT_PACKAGES)
 	$(show_totals)
 
 test-integration: test-deps demo-binaries ## Run both providers against Cluster API's controllers and a fake K3s
@@ -101,7 +101,7 @@ test-e2e-core: test-deps demo-binaries ## Run the core end-to-end scenarios
 
 test-e2e: ENVIRONMENT_INPUTS += $(PODS_DIR)
 test-e2e: deps test-binaries pod-binaries ## Run all end-to-end tests (K3S_BINARY=/path/to/k3s uses a real K3s)
-	$(GO_TEST_E2E) ./internal/updatetask
+	$(GO_TEST_E2E) $(GO_TEST_FLAGS) ./internal/updatetask
 	$(call e2e)
 	$(show_totals)
 

@@ -1,7 +1,8 @@
 # The test tiers; docs/testing.md has their time budgets. Stages run one at a time, because each keeps two cores busy.
+# The smoke test mostly waits, so it shares a stage.
 # Within a tier, the fastest stages to fail come first.
 
-QUICK_STAGES := test-deps generate-check demo-binaries lint-root test-product test-smoke
+TEST_STAGES := test-deps generate-check demo-binaries lint-root test-product+test-smoke
 EXTENDED_STAGES := lint-modules test-integration test-e2e-core
 # The other end-to-end stages are subsets of test-e2e.
 ALL_STAGES := deps generate-check test-binaries pod-binaries lint test-product test-plain test-integration test-harness \
@@ -11,8 +12,8 @@ ALL_STAGES := deps generate-check test-binaries pod-binaries lint test-product t
 stages = @MAKE='$(MAKE)' hack/make/stages.sh $(1)
 
 .PHONY: test test-extended test-all
-test: ## Run the quick tier: generated files, lint, unit and envtest suites, the simulation, one end-to-end test
-	+$(call stages,$(QUICK_STAGES))
+test: ## Run the tier for every change: generated files, lint, unit and envtest suites, the simulation, one end-to-end test
+	+$(call stages,$(TEST_STAGES))
 	@echo 'Left out: lint of the other modules, the integration suite and the core end-to-end scenarios (.ci/run adds them);'
 	@echo 'the other end-to-end scenarios, Velero, conformance, fleet, release, Docker and the tests of the harness (make test-all).'
 

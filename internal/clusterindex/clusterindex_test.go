@@ -19,7 +19,7 @@ import (
 
 var env *envtest.Env
 
-func TestMain(m *testing.M) { envtest.Main(m, &env) }
+func TestMain(m *testing.M) { envtest.Main(m, &env, envtest.Shared()) }
 
 // spy records the field selector of the last List.
 type spy struct {

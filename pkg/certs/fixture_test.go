@@ -19,7 +19,7 @@ import (
 
 var env *envtest.Env
 
-func TestMain(m *testing.M) { envtest.Main(m, &env) }
+func TestMain(m *testing.M) { envtest.Main(m, &env, envtest.Shared()) }
 
 // fixture is a cluster named c, with fakes for the callbacks of Reconcile.
 type fixture struct {

@@ -18,7 +18,7 @@ import (
 
 var env *envtest.Env
 
-func TestMain(m *testing.M) { envtest.Main(m, &env) }
+func TestMain(m *testing.M) { envtest.Main(m, &env, envtest.Shared()) }
 
 func newKeeper(t *testing.T) *Keeper {
 	t.Helper()

@@ -16,9 +16,6 @@ import (
 	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
-// BusyBoxImage is an image with BusyBox that every node has. Its entrypoint sleeps.
-const BusyBoxImage = cri.PauseImage
-
 // The layers that all nodes and versions share. Each digest is computed once.
 var (
 	busyBoxLayer = sync.OnceValues(func() (*cri.Layer, error) {

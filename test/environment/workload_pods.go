@@ -1,11 +1,9 @@
 package environment
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/capk3s/capk3s/test/programs"
 )
@@ -25,13 +23,4 @@ func CheckPods() error {
 		}
 	}
 	return programs.Installed("jq")
-}
-
-// StartControllers runs the named controllers of kube-controller-manager for a workload cluster, because the K3s
-// emulator has none. The caller stops the process.
-func (m *Management) StartControllers(ctx context.Context, w *Workload, names ...string) (*Process, error) {
-	name := strings.TrimSuffix(filepath.Base(w.Kubeconfig), ".kubeconfig") + "-controller-manager"
-	return m.start(ctx, name, "kube-controller-manager", nil, []string{
-		"--kubeconfig=" + w.Kubeconfig, "--leader-elect=false", "--secure-port=0", "--controllers=" + strings.Join(names, ","),
-	}, func(context.Context) error { return nil })
 }

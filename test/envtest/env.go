@@ -79,8 +79,8 @@ type options struct {
 	capiDirs []string
 	crds     []*apiextensionsv1.CustomResourceDefinition
 
-	onlyStorageVersions       bool
-	apiServerFlags, etcdFlags [][2]string
+	onlyStorageVersions, shared bool
+	apiServerFlags, etcdFlags   [][2]string
 }
 
 // WithCRDDirectory also installs the CRDs in a directory, given relative to the top of the repository.
@@ -174,6 +174,9 @@ func (e *Env) ensureStarted() error {
 }
 
 func (e *Env) start() error {
+	if socket := sharedSocket(); e.options.shared && socket != "" {
+		return e.connect(socket)
+	}
 	etcd, err := programs.Find("etcd")
 	if err != nil {
 		return err

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestTiers_QuickTierNeedsNoVeleroPostgreSQLOrDocker(t *testing.T) {
+func TestTiers_MakeTestNeedsNoVeleroPostgreSQLOrDocker(t *testing.T) {
 	t.Parallel()
 	quick, all := dryRun(t, "test", "IS_ROOT=yes"), dryRun(t, "test-all", "IS_ROOT=yes")
 	for _, heavy := range []string{
@@ -79,7 +79,7 @@ func TestStages_ReportsEachStageAndStopsAtAFailure(t *testing.T) {
 	assert.Regexp(t, `(?m)^  good +0 min \d\d s  ok\n  bad +0 min \d\d s  FAILED\n  late .* not run\n  total +0 min`, out)
 	assert.NoFileExists(t, filepath.Join(dir, "late.ran"))
 
-	out, err = run("good", "late")
+	out, err = run("good+late")
 	require.NoError(t, err, out)
 	assert.FileExists(t, filepath.Join(dir, "late.ran"))
 }

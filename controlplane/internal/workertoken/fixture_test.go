@@ -24,7 +24,7 @@ import (
 
 var env *envtest.Env
 
-func TestMain(m *testing.M) { envtest.Main(m, &env) }
+func TestMain(m *testing.M) { envtest.Main(m, &env, envtest.Shared()) }
 
 var start = time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
 

@@ -36,8 +36,6 @@ const (
 	NotExecutable Defect = "not-executable"
 	// ExitsAtStart exits with code 1 before it reads its configuration or data.
 	ExitsAtStart Defect = "exits-at-start"
-	// NeverReady runs until it is stopped, but starts no component and never notifies systemd.
-	NeverReady Defect = "never-ready"
 	// KubeletExits starts normally until the kubelet fails, which ends K3s. On a server, the API is ready before that.
 	KubeletExits Defect = "kubelet-exits"
 	// UpgradesEtcdAndExits has an etcd that is one minor version newer than that of the good release. It exits with code 1 once

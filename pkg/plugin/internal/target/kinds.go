@@ -18,7 +18,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// ControlPlane is a control plane of either kind. Everything in which the kinds differ for more than one command is behind it.
+// ControlPlane is a control plane of either kind. Commands use it instead of the API types, unless they apply to only one kind.
 type ControlPlane interface {
 	// Fields returns the control plane as it was last read.
 	Fields() Fields

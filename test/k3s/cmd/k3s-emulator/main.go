@@ -59,13 +59,8 @@ func run(ctx context.Context, args []string) error {
 	default:
 		return fmt.Errorf("No help topic for '%s'", args[0]) //nolint:staticcheck // K3s' text
 	}
-	switch defect := version.Defect(); {
-	case defect == release.ExitsAtStart, defect == release.UpgradesEtcdAndExits && args[0] != config.CommandServer:
+	if defect := version.Defect(); defect == release.ExitsAtStart || defect == release.UpgradesEtcdAndExits && args[0] != config.CommandServer {
 		return errors.New("this release is broken")
-	case defect == release.NeverReady:
-		logrus.Infof("Starting k3s %s, which never becomes ready", version.Current())
-		<-ctx.Done()
-		return nil
 	}
 	cfg, err := config.Load(args[0], args[1:])
 	if err != nil {

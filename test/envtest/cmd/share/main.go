@@ -1,0 +1,23 @@
+// Share runs its arguments as a command whose test packages share one API server.
+package main
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+
+	"github.com/capk3s/capk3s/test/envtest"
+)
+
+func main() {
+	if len(os.Args) < 2 {
+		fmt.Fprintln(os.Stderr, "usage: share COMMAND [ARGUMENT...]")
+		os.Exit(2)
+	}
+	cmd := exec.Command(os.Args[1], os.Args[2:]...)
+	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	if err := envtest.Share(cmd); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
