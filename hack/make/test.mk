@@ -55,7 +55,7 @@ PRODUCT_PACKAGES = ./pkg/plugin ./test/manifests ./controlplane/controllers ./bo
 
 .PHONY: test-quick
 test-quick: test-deps demo-binaries ## Run every test of the product that needs no API server
-	@$(call depending_on,config) $(GO_TEST) -short $(PRODUCT_PACKAGES)
+	@$(call depending_on,config) $(GO_TEST) -p 4 -short $(PRODUCT_PACKAGES)
 
 .PHONY: test-unit test-product test-integration test-harness
 test-unit: test-product test-integration test-harness ## Run the tests of all packages, including the envtest suites

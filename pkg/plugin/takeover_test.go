@@ -22,8 +22,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin"
 	"github.com/capk3s/capk3s/test/clusterapik3s"
 	"github.com/capk3s/capk3s/test/envtest"
-
-	"github.com/capk3s/capk3s/test/programs"
 )
 
 // takeover holds the fields of the JSON plan that the tests read.
@@ -150,8 +148,7 @@ func TestTakeoverPlan_ReportsTheOperatorsActions(t *testing.T) {
 // startOlder starts an API server with the API of cluster-api-k3s alone.
 func startOlder(t *testing.T) *envtest.Env {
 	t.Helper()
-	programs.Require(t, "etcd")
-	programs.Require(t, "kube-apiserver")
+	env.Require(t)
 	crds, err := clusterapik3s.CRDs("*")
 	require.NoError(t, err)
 	older, err := envtest.Start(envtest.WithCRDs(append(crds, builder.GenericInfrastructureMachineCRD.DeepCopy())...))

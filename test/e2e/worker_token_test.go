@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"slices"
 	"strings"
@@ -31,6 +32,7 @@ import (
 const (
 	agentLogPath           = "/var/log/k3s-agent.log"
 	kubeletCertificatePath = "/var/lib/rancher/k3s/agent/client-kubelet.crt"
+	unlockScriptPath       = "/etc/cluster-api/k3s/unlock.sh"
 
 	// fallbackFailed ends the error of an agent that has a certificate but no Node.
 	fallbackFailed = "with Body length 0"
@@ -55,6 +57,13 @@ func TestWorkerToken_IsUselessAfterTheJoinUntilReopened(t *testing.T) {
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: host.Name()}}
 	c.awaitJoinToken(worker, bootstrapv1.JoinTokenRevokedReason)
 	c.awaitBootstrapTokenRejected(worker)
+	c.eventually("the resumed bootstrap to remove the script that deletes the certificate", func(context.Context) error {
+		_, err := os.Stat(host.Path(unlockScriptPath))
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil
+		}
+		return errors.Join(errors.New("the script is not known to be removed"), err)
+	})
 
 	// A different machine cannot join with the worker's user data. It keeps retrying, so stop it before the token is reopened.
 	copied := c.boot("worker-token-copy", c.workerData())

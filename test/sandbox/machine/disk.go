@@ -25,7 +25,7 @@ disable_root: false
 network: {config: disabled}
 cloud_init_modules: [bootcmd, write-files]
 cloud_config_modules: [runcmd]
-cloud_final_modules: [write-files-deferred, scripts-user]
+cloud_final_modules: [write-files-deferred, scripts-per-boot, scripts-user]
 system_info:
   distro: debian
   paths: {cloud_dir: /var/lib/cloud, run_dir: /run/cloud-init}
