@@ -198,11 +198,11 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 	if err := s.read(ctx, r.Client, r.APIReader); err != nil {
 		return 0, err
 	}
-	if err := r.disown(ctx, s); err != nil {
-		return 0, err
-	}
 	if !s.controlPlane.DeletionTimestamp.IsZero() {
 		return poll, r.reconcileDelete(ctx, s)
+	}
+	if err := r.disown(ctx, s); err != nil {
+		return 0, err
 	}
 	if conflict := refusal.In(r.owner(s).CheckControlPlaneRef(s.cluster)); conflict != nil {
 		r.setConditions(s, warning(controlplanev1.AvailableCondition, conflict))

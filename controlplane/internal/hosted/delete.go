@@ -27,6 +27,12 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
 	}
 	referenced := refusal.In(r.owner(s).CheckControlPlaneRef(live.cluster)) == nil
 	withCluster := referenced && !live.cluster.DeletionTimestamp.IsZero()
+	// If the Cluster is deleted too, the copies may already have the owner that ownCopies sets, and must keep it.
+	if !withCluster {
+		if err := r.disown(ctx, s); err != nil {
+			return err
+		}
+	}
 	if withCluster && !live.usesSQLite() && live.record.Served && !conditions.IsTrue(s.controlPlane, controlplanev1.DeletingCondition) {
 		r.Recorder.Eventf(s.controlPlane, nil, corev1.EventTypeWarning, "DeletingToken", "Delete", "The external datastore is kept, but cannot be used "+
 			"without the token and the CAs, which are deleted with the Cluster. To keep them, back up the Secrets with the label %s=%s now",
