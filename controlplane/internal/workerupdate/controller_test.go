@@ -26,7 +26,7 @@ func (f *fixture) reason() string {
 	return conditions.GetReason(f.machine, controlplanev1.UpdatingInPlaceCondition)
 }
 
-func TestReconcile_UpdatesAWorkerAndLeavesNoTrace(t *testing.T) {
+func TestReconcile_UpdatesAWorkerAndCleansUp(t *testing.T) {
 	f := newFixture(t)
 	f.update(f.config, func() { f.config.Spec.AgentConfig.DataDir = "/data/agent" })
 	f.update(f.controlPlane, func() {
@@ -45,7 +45,7 @@ func TestReconcile_UpdatesAWorkerAndLeavesNoTrace(t *testing.T) {
 
 	f.complete()
 	assert.Zero(t, f.reconcile())
-	assert.Empty(t, f.machine.Annotations)
+	assert.Equal(t, map[string]string{updatedAnnotation: ""}, f.machine.Annotations)
 	assert.Empty(t, f.machine.Status.Conditions)
 
 	f.restart()
@@ -152,7 +152,7 @@ func TestReconcile_KeepsTheUsersSkipRemediationAnnotation(t *testing.T) {
 	f.complete()
 	f.reconcile()
 
-	assert.Equal(t, map[string]string{clusterv1.MachineSkipRemediationAnnotation: ""}, f.machine.Annotations)
+	assert.Equal(t, map[string]string{clusterv1.MachineSkipRemediationAnnotation: "", updatedAnnotation: ""}, f.machine.Annotations)
 }
 
 func TestReconcile_LeavesOtherMachinesAlone(t *testing.T) {

@@ -18,6 +18,11 @@ import (
 // maxMessageLength keeps a message from a host within the 1024 bytes of an event, together with the advice that follows it.
 const maxMessageLength = 800
 
+// updatedAnnotation stays on a Machine after its update, so that the Machine always has an annotation. Otherwise Cluster API 1.14 ends
+// an update with the patch "annotations: null". If that arrives after the next update has begun, it removes the annotations that
+// request that update, and the MachineSet deletes the Machine.
+const updatedAnnotation = "controlplane.cluster.x-k8s.io/k3s-updated-in-place"
+
 // save writes the next record to the Machine, or keeps the current one if next is nil. The same write excludes the Machine from
 // remediation, so no switch starts without that.
 func (r *Reconciler) save(ctx context.Context, s *scope, next *inplace.Record) error {
@@ -31,6 +36,7 @@ func (r *Reconciler) save(ctx context.Context, s *scope, next *inplace.Record) e
 	}
 	metav1.SetMetaDataAnnotation(&s.machine.ObjectMeta, controlplanev1.InPlaceUpdateAnnotation, encoded)
 	annotations := s.machine.Annotations
+	annotations[updatedAnnotation] = ""
 	if encoded == "" {
 		delete(annotations, controlplanev1.InPlaceUpdateAnnotation)
 	}
