@@ -395,7 +395,8 @@ func (c *cluster) dump() {
 	out, err := c.at.Kubectl(context.Background(), "get", "-n", c.namespace, "cluster,kthreescontrolplane,machine,kthreesconfig,events,"+c.infrastructureKinds(), "-o", "wide")
 	c.t.Logf("%s\n%v", out, err)
 	for _, m := range c.machines() {
-		if machine, err := c.at.Host.Open(c.namespace, m.Spec.InfrastructureRef.Name); err == nil && !m.Status.NodeRef.IsDefined() {
+		// A real kubelet's log shows why a Pod does not start.
+		if machine, err := c.at.Host.Open(c.namespace, m.Spec.InfrastructureRef.Name); err == nil && (c.pods || !m.Status.NodeRef.IsDefined()) {
 			console, err := os.ReadFile(machine.ConsoleLog())
 			c.t.Logf("end of the console of %s:\n%s\n%v", machine, console[max(0, len(console)-2000):], err)
 		}

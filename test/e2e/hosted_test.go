@@ -37,7 +37,7 @@ func TestHosted_KeepsItsKeysAndDataThroughDayTwo(t *testing.T) {
 
 	// A worker with its own token joins. Cluster API deletes the Node of a removed worker, although no server has a Node.
 	h.patch(get(h.cluster, &bootstrapv1.KThreesConfigTemplate{}), `{"spec":{"template":{"spec":{"joinToken":"PerMachine"}}}}`)
-	h.patch(get(h.cluster, &clusterv1.MachineDeployment{}), `{"spec":{"deletion":{"order":"Oldest"}}}`)
+	h.patch(&h.machines()[0], `{"metadata":{"annotations":{"`+clusterv1.DeleteMachineAnnotation+`":""}}}`)
 	h.scaleWorkers(2)
 	h.awaitSettled(1, 2)
 	h.scaleWorkers(1)
