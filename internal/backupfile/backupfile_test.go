@@ -135,3 +135,11 @@ func TestUnlockWithPassphrase_RefusesAWorkFactorAboveTheMemoryLimit(t *testing.T
 	defer f.Close()
 	assert.ErrorContains(t, f.UnlockWithPassphrase(secret), "memory limit of 512 MiB")
 }
+
+func TestPassphrases_IncludeBothFormsOfAccents(t *testing.T) {
+	forms := []string{"cl\u00e9", "cle\u0301"}
+	for _, typed := range forms {
+		assert.Equal(t, typed, backupfile.Passphrase([]byte(typed)), "the age CLI needs the same bytes")
+		assert.ElementsMatch(t, forms, backupfile.Passphrases([]byte(typed))[:2])
+	}
+}

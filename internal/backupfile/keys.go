@@ -10,6 +10,7 @@ import (
 
 	"filippo.io/age"
 	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/capk3s/capk3s/internal/input"
 )
@@ -59,12 +60,13 @@ func legacyPassphrase(content []byte) string { return strings.TrimRight(string(c
 
 // Passphrases takes the content of a passphrase file and returns the passphrases to try on a backup, most likely first.
 //
-// There are several because releases up to v0.6.0 used the file's raw bytes as the passphrase. An old backup may therefore need
-// the same text in a different encoding, such as UTF-16 or UTF-8 with a byte order mark.
+// There are several because systems write accents in composed or decomposed form, and because releases up to v0.6.0 used the file's
+// raw bytes as the passphrase. An old backup may therefore need a different encoding, such as UTF-16 or UTF-8 with a byte order mark.
 func Passphrases(content []byte) []string {
 	plain := Passphrase(content)
 	all := []string{plain, legacyPassphrase(content)}
 	if plain != "" && utf8.ValidString(plain) {
+		all = append(all, norm.NFC.String(plain), norm.NFD.String(plain))
 		all = append(all, input.BOM+plain, plain+" ") // "echo text > file" in cmd.exe adds the space.
 		for _, order := range []unicode.Endianness{unicode.LittleEndian, unicode.BigEndian} {
 			for _, end := range []string{"\r\n", "\n", ""} {

@@ -157,7 +157,7 @@ func (k *backupKey) unlockWithPassphrase(ctx context.Context, file *backupfile.F
 	}
 	for i, passphrase := range backupfile.Passphrases(source) {
 		if i == 1 {
-			fmt.Fprintln(notes, "The passphrase did not decrypt the backup. Retrying with other text encodings, because backups from earlier releases depend on the passphrase file's encoding.")
+			fmt.Fprintln(notes, "The passphrase did not decrypt the backup. Retrying with other text encodings and other forms of its accents.")
 		}
 		if err := ctx.Err(); err != nil {
 			return err
