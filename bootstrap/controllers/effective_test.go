@@ -49,3 +49,35 @@ func TestReconcile_WarnsAboutAWorkersSettingsAndRendersThem(t *testing.T) {
 	require.Contains(t, events, "spec.agentConfig.nodeLabels[0] contains braces that are not a valid instance data expression")
 	require.NotContains(t, events, "hunter2")
 }
+
+func TestReconcile_WritesShortKeysAndUninstallsAsADropInRequires(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).complete().initialize()
+	server := f.machine("server", bootstrapv1.RoleJoin, withSpec(func(spec *bootstrapv1.KThreesConfigSpec) {
+		spec.Files = []bootstrapv1.File{{Path: k3s.DropInDir + "/20-mine.yaml", Content: "d: /data\ndisable: traefik"}}
+	}))
+	f.mustReconcile(server)
+
+	data := f.requireData(server)
+	require.NotContains(t, data.config, "data-dir", "K3s refuses two forms of a key")
+	require.Equal(t, "/data", data.config["d"])
+	require.Regexp(t, "traefik.yaml.*/data/server/manifests", data.all())
+}
+
+func TestReconcile_ComparesAWorkerWithTheServersAndItsVersion(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).complete().initialize()
+	warnings := func(name string) string {
+		f.mustReconcile(f.machine(name, "worker", withSpec(func(spec *bootstrapv1.KThreesConfigSpec) {
+			spec.AgentConfig.NodeIPs, spec.AgentConfig.KubeletArgs = []string{"10.1.0.5"}, []string{"container-runtime=remote"}
+		})))
+		return strings.Join(f.events(), "\n")
+	}
+	f.update(f.cluster, func() { f.cluster.Spec.ClusterNetwork.Pods.CIDRBlocks = []string{"10.1.0.0/16"} })
+	require.Regexp(t, "(?s)SettingsIgnored.*the flag container-runtime.*10.1.0.0/16", warnings("before"))
+
+	f.machine("server", bootstrapv1.RoleJoin, func(_ *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
+		config.Annotations[bootstrapv1.ClusterNetworkAnnotation] = `{"clusterCidr":["fd00:1::/56"]}`
+	})
+	require.Contains(t, warnings("after"), "spec.agentConfig.nodeIPs has no IPv6 address")
+}

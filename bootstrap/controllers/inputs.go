@@ -28,9 +28,11 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 	node := &nodeconfig.Node{Role: role, Version: s.owner.version, Endpoint: k3s.EndpointOf(s.cluster), WorkerTaints: speccheck.WorkerTaints()}
 	key := client.ObjectKeyFromObject(s.cluster)
 	var err error
-	if node.Certs, err = certs.Lookup(ctx, r.inputs(s), key); err != nil {
-		return nil, setUnavailable(s.config, err, bootstrapv1.CertificatesAvailableCondition, bootstrapv1.WaitingForCertificatesReason,
-			"Waiting for the certificate authorities of Cluster "+s.cluster.Name)
+	if !s.isForeignWorker() {
+		if node.Certs, err = certs.Lookup(ctx, r.inputs(s), key); err != nil {
+			return nil, setUnavailable(s.config, err, bootstrapv1.CertificatesAvailableCondition, bootstrapv1.WaitingForCertificatesReason,
+				"Waiting for the certificate authorities of Cluster "+s.cluster.Name)
+		}
 	}
 	setAvailableCondition(s.config, bootstrapv1.CertificatesAvailableCondition)
 	if err := r.readToken(ctx, s, node); err != nil {

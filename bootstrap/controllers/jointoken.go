@@ -41,8 +41,11 @@ func joinTokenIsSupported(s *scope) *refusal.Error {
 }
 
 // readToken reads the token that the node joins with: the Machine's own token if spec.joinToken is PerMachine, and otherwise the
-// cluster's token. node.Certs must be set.
+// cluster's token. node.Certs must be set, unless a different provider runs the control plane.
 func (r *Reconciler) readToken(ctx context.Context, s *scope, node *nodeconfig.Node) (err error) {
+	if s.isForeignWorker() {
+		return r.readForeignToken(ctx, s, node)
+	}
 	if s.config.Spec.JoinToken != bootstrapv1.PerMachineJoinToken {
 		serverCA, _ := node.Certs.Pair(certs.ServerCA)
 		lookup, reader := token.Lookup, r.inputs(s)

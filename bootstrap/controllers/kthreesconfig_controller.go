@@ -198,7 +198,7 @@ func (r *Reconciler) generateData(ctx context.Context, s *scope) error {
 		return err
 	}
 	setDataSecret(s.config, s.config.Name)
-	r.warnAboutSettings(s, node)
+	r.warnAboutSettings(ctx, s, node)
 	size := len(content[valueKey])
 	if warning := sizeWarning(size); warning != "" && !s.owner.onDocker() {
 		r.event(s.config, corev1.EventTypeWarning, "LargeBootstrapData", "%s", warning)

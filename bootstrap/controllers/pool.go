@@ -72,9 +72,13 @@ func annotatePoolData(s *scope, node *nodeconfig.Node, secret *corev1.Secret) {
 // would be regenerated.
 func poolDigest(s *scope, node *nodeconfig.Node, data map[string][]byte) string {
 	// Use an HMAC, so that the digest cannot be used to brute-force secret inputs. The cluster's service account key is a
-	// suitable HMAC key, because it is never rotated.
-	key, _ := node.Certs.Pair(certs.ServiceAccount)
-	mac := hmac.New(sha256.New, key.Key)
+	// suitable HMAC key, because it is never rotated. A different provider's control plane supplies only the token.
+	key, caHash := []byte(s.joinToken), ""
+	if node.Certs != nil {
+		pair, _ := node.Certs.Pair(certs.ServiceAccount)
+		key, caHash = pair.Key, node.Certs.CAHash()
+	}
+	mac := hmac.New(sha256.New, key)
 	// Empty inputs are left out of the digest, so adding a new optional input does not invalidate the stored digests.
 	add := func(name string, value []byte) {
 		if len(value) > 0 {
@@ -87,7 +91,7 @@ func poolDigest(s *scope, node *nodeconfig.Node, data map[string][]byte) string 
 	add("version", []byte(s.owner.version))
 	add("infrastructure", []byte(s.owner.infrastructure))
 	add("endpoint", []byte(k3s.EndpointOf(s.cluster).URL()))
-	add("ca-hash", []byte(node.Certs.CAHash()))
+	add("ca-hash", []byte(caHash))
 	add("token", []byte(node.Token.Of(k3s.NodeUser)))
 	add("registries", node.Content.Registries)
 	for _, file := range node.Content.Files {

@@ -21,7 +21,7 @@ type scope struct {
 	// inputVersions maps the name of each Secret that was read for rendering to its resourceVersion.
 	inputVersions map[string]string
 
-	// joinToken is the full form of the Machine's own token. It is empty unless spec.joinToken is PerMachine.
+	// joinToken is the full form of the Machine's own token, or the token of a different control plane provider. Otherwise it is empty.
 	joinToken string
 
 	// tokenWasRotated is true if the cluster's token history holds more than one server token. It is always false for a worker.

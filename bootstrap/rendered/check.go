@@ -15,7 +15,16 @@ import (
 // Check returns an error if the spec cannot be rendered into bootstrap data for a server with the given K3s version. For a valid
 // spec, it returns warnings about settings that K3s would ignore and about fields that are unlikely to work (see [Notices]).
 func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
-	m, err := joiningServer(spec, version)
+	return check(bootdata.JoiningServer, spec, version)
+}
+
+// CheckWorker is like [Check], but for a worker.
+func CheckWorker(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
+	return check(bootdata.Worker, spec, version)
+}
+
+func check(role bootdata.Role, spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
+	m, err := assemble(role, spec, version)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
 	"github.com/capk3s/capk3s/bootstrap/internal/reconfigure"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -82,8 +83,8 @@ func changedFields(current, desired *bootstrapv1.KThreesConfigSpec, version stri
 func (d *Difference) compareSettings(current, desired *bootstrapv1.KThreesConfigSpec, version string) {
 	from, fromErr := render(current, version)
 	to, toErr := render(desired, version)
-	before, beforeErr := joiningServer(current, version)
-	after, afterErr := joiningServer(desired, version)
+	before, beforeErr := assemble(bootdata.JoiningServer, current, version)
+	after, afterErr := assemble(bootdata.JoiningServer, desired, version)
 	if cmp.Or(fromErr, toErr, beforeErr, afterErr) != nil {
 		return
 	}

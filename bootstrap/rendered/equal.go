@@ -66,18 +66,18 @@ type server struct {
 	compression bootstrapv1.Compression
 }
 
-// joiningServer builds a joining server's configuration from the spec alone, without reading the Cluster or any Secrets.
-func joiningServer(spec *bootstrapv1.KThreesConfigSpec, version string) (bootdata.Machine, error) {
+// assemble builds a node's configuration from the spec alone, without reading the Cluster or any Secrets.
+func assemble(role bootdata.Role, spec *bootstrapv1.KThreesConfigSpec, version string) (bootdata.Machine, error) {
 	content, err := nodeconfig.InlineContent(spec)
 	if err != nil {
 		return bootdata.Machine{}, err
 	}
-	node := nodeconfig.Node{Role: bootdata.JoiningServer, Version: version, Content: content}
+	node := nodeconfig.Node{Role: role, Version: version, Content: content}
 	return node.Assemble()
 }
 
 func render(spec *bootstrapv1.KThreesConfigSpec, version string) (*server, error) {
-	m, err := joiningServer(spec, version)
+	m, err := assemble(bootdata.JoiningServer, spec, version)
 	if err != nil {
 		return nil, err
 	}
@@ -131,6 +131,8 @@ func dropDefaults(m *bootdata.Machine) {
 	// Ignore spec.compatibility. Release v0.6.0 converted cluster-api-k3s objects without setting the field. Reapplying an
 	// unchanged manifest now sets it, which must not trigger a rollout.
 	m.ClusterAPIK3s = false
+	// The disabled components are compared as a setting.
+	m.Disabled = nil
 	dropDefault(&m.Install.ScriptURL, "https://get.k3s.io")
 	dropDefault(&m.Install.ArtifactURL, "https://github.com/k3s-io/k3s/releases/download")
 	if string(m.Kubelet) == "{}" {

@@ -17,7 +17,6 @@ import (
 	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
@@ -69,7 +68,7 @@ func specValidCondition(s *scope, rejected error) metav1.Condition {
 	add(controlplanev1.SpecInvalidReason, result.Errors...)
 	add(controlplanev1.ReplicasInvalidReason, replicasProblem(s)...)
 	add(controlplanev1.SettingsIgnoredReason, result.Warnings...)
-	add(controlplanev1.SettingsIgnoredReason, expiryDaysProblem(s)...)
+	add(controlplanev1.SettingsIgnoredReason, speccheck.ExpiryDays(&s.ControlPlane.Spec)...)
 	if len(problems) > maxSpecProblems {
 		problems = append(problems[:maxSpecProblems], fmt.Sprintf("%d more problems are not shown", len(problems)-maxSpecProblems))
 	}
@@ -118,20 +117,6 @@ func replicasProblem(s *scope) []string {
 			"run clusterctl move, or restore the objects from a backup", replicas)}
 	}
 	return nil
-}
-
-// expiryDaysProblem reports a certificatesExpiryDays value that is too large to be used.
-func expiryDaysProblem(s *scope) []string {
-	wanted, used := s.ControlPlane.Spec.Rollout.Before.CertificatesExpiryDays, outdated.ExpiryDays(&s.ControlPlane.Spec)
-	if wanted == used {
-		return nil
-	}
-	if s.ControlPlane.Spec.Rollout.Strategy.Type == controlplanev1.InPlace {
-		return []string{fmt.Sprintf("spec.rollout.before.certificatesExpiryDays is %d, but a restart does not renew certificates that early, "+
-			"so %d is used. Set it to at most %[2]d", wanted, used)}
-	}
-	return []string{fmt.Sprintf("spec.rollout.before.certificatesExpiryDays is %d, which would replace every new server at once, "+
-		"so %d is used. Set it to at most %d", wanted, used, controlplanev1.MaxCertificatesExpiryDays)}
 }
 
 // specValid fails if no server can be created from the spec, or if such a server could not join the cluster.

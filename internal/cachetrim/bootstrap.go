@@ -52,6 +52,7 @@ func bootstrapCluster(cluster *clusterv1.Cluster) *clusterv1.Cluster {
 		TypeMeta: cluster.TypeMeta, ObjectMeta: identity(&cluster.ObjectMeta),
 		Spec: clusterv1.ClusterSpec{
 			Paused: cluster.Spec.Paused, ControlPlaneEndpoint: cluster.Spec.ControlPlaneEndpoint, ControlPlaneRef: cluster.Spec.ControlPlaneRef,
+			ClusterNetwork: cluster.Spec.ClusterNetwork,
 		},
 		Status: clusterv1.ClusterStatus{Initialization: cluster.Status.Initialization},
 	}

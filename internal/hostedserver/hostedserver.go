@@ -24,3 +24,17 @@ const (
 	// DatastoreAdvice completes a message that begins with the field of an endpoint that does not match DatastorePattern.
 	DatastoreAdvice = "must begin with postgres://, mysql://, or https:// for etcd; to use SQLite, remove serverConfig.datastore"
 )
+
+// These are paths in the servers' Pods.
+const (
+	// ConfigDir is where the config Secret is mounted. spec.files appears in FilesDir.
+	ConfigDir = "/config"
+	FilesDir  = ConfigDir + "/files"
+
+	// DataDir is K3s' data directory, and VolumeDir is where the claim with the SQLite database is mounted.
+	DataDir   = "/var/lib/rancher/k3s"
+	VolumeDir = "/data"
+)
+
+// ScratchDirs returns the directories that are empty and writable in a new Pod. The root file system is read-only.
+func ScratchDirs() []string { return []string{DataDir, "/etc/rancher", "/tmp"} }

@@ -1,8 +1,9 @@
-// Package speccheck validates the effective configuration of a control plane's servers. The controller reports the result in the SpecValid
-// condition, and the plugin's diff command reports it before a change is applied.
+// Package speccheck validates the effective configuration of servers and workers. The controllers report the result in the SpecValid
+// condition and in events, and the plugin reports it before a change is applied.
 package speccheck
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -38,6 +39,9 @@ type Server struct {
 	// Machine is the name of the server's Machine.
 	Machine string
 	Config  *bootstrapv1.KThreesConfig
+
+	// Version is the K3s version that the server runs. Empty means the version of the spec.
+	Version string
 }
 
 // JoinedServers returns the servers that have joined the cluster, oldest first. configs is keyed by Machine name.
@@ -52,19 +56,15 @@ func JoinedServers(machines collections.Machines, configs map[string]*bootstrapv
 	var servers []Server
 	for _, machine := range joined.SortedByCreationTimestamp() {
 		if config := configs[machine.Name]; config != nil {
-			servers = append(servers, Server{Machine: machine.Name, Config: config})
+			server := Server{Machine: machine.Name, Config: config, Version: machine.Spec.Version}
+			// In an in-place update, either version can be ahead of the other, and the newer one is not known to work yet.
+			if info := machine.Status.NodeInfo; info != nil && info.KubeletVersion != "" && Downgrades(server.Version, info.KubeletVersion) {
+				server.Version = info.KubeletVersion
+			}
+			servers = append(servers, server)
 		}
 	}
 	return servers
-}
-
-// Result holds the validation messages for the user.
-type Result struct {
-	// Errors lists the problems that prevent new servers from being created.
-	Errors []string
-
-	// Warnings lists the problems that do not block any operation, such as a setting that K3s ignores.
-	Warnings []string
 }
 
 // Check validates the servers' spec. If a running server already has the same invalid K3s setting, Check reports a warning
@@ -78,12 +78,8 @@ func Check(in Input) Result {
 	}
 	spec := in.effectiveSpec()
 	for _, problem := range k3s.CheckServer(spec, k3s.EndpointOf(in.Cluster), in.Version) {
-		message := problem.Message + in.inheritedHint(problem.Message, spec)
-		if problem.Fatal && !slices.ContainsFunc(in.Servers, func(server Server) bool { return in.serverHasProblem(server, problem) }) {
-			result.Errors = append(result.Errors, message)
-		} else {
-			result.Warnings = append(result.Warnings, message)
-		}
+		fatal := problem.Fatal && !slices.ContainsFunc(in.Servers, func(server Server) bool { return in.serverHasProblem(server, problem) })
+		result.add(problem.Message+in.inheritedHint(problem.Message, spec), fatal)
 	}
 	result.Warnings = append(result.Warnings, clusternetwork.Differences(clusternetwork.OfCluster(in.Cluster), spec)...)
 	if DatastoreChanged(in) {
@@ -155,18 +151,9 @@ func (in Input) specOf(server Server) *bootstrapv1.KThreesConfigSpec {
 }
 
 // serverHasProblem reports whether an existing server already runs with a validation problem that was found in the desired spec.
-// It validates the server's own KThreesConfig and looks for the same message.
+// It validates the server's own KThreesConfig in the server's own version, and looks for the same message.
 func (in Input) serverHasProblem(server Server, problem k3s.Problem) bool {
-	// Ignore the index in files[N], because the file may have a different position in the server's spec.
-	withoutIndex := func(message string) string {
-		if _, rest, found := strings.Cut(message, "]: "); found && strings.HasPrefix(message, "files[") {
-			return rest
-		}
-		return message
-	}
-	return slices.ContainsFunc(k3s.CheckServer(in.specOf(server), k3s.EndpointOf(in.Cluster), in.Version), func(other k3s.Problem) bool {
-		return withoutIndex(other.Message) == withoutIndex(problem.Message)
-	})
+	return hasProblem(k3s.CheckServer(in.specOf(server), k3s.EndpointOf(in.Cluster), cmp.Or(server.Version, in.Version)), problem)
 }
 
 // inheritedHint returns a suffix for a validation message about clusterCidr or serviceCidr. The suffix tells the user that the

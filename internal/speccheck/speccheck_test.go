@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/yaml"
 
@@ -97,5 +98,23 @@ func TestCheck(t *testing.T) {
 			}
 			assert.Equal(t, specOf(t, tc.spec), in.Spec, "the caller's spec gets no Secret's content")
 		})
+	}
+}
+
+func TestCheck_RefusesARemovedFlagUnlessAServerRunsThatVersionWithIt(t *testing.T) {
+	const before, after = "v1.34.5+k3s1", "v1.35.3+k3s1"
+	spec := specOf(t, "agentConfig: {kubeletArgs: [pod-infra-container-image=a]}")
+	for _, tc := range []struct {
+		machine, node string
+		errors        int
+	}{{before, before, 1}, {after, before, 1}, {before, after, 1}, {after, after, 0}} {
+		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "m"}, Spec: clusterv1.MachineSpec{Version: tc.machine, ProviderID: "a"}}
+		machine.Status.NodeInfo = &corev1.NodeSystemInfo{KubeletVersion: tc.node}
+		servers := JoinedServers(collections.FromMachines(machine), map[string]*bootstrapv1.KThreesConfig{"m": {Spec: *spec}})
+
+		result := Check(Input{Spec: spec, Version: after, Cluster: &clusterv1.Cluster{}, Servers: servers})
+
+		assert.Len(t, result.Errors, tc.errors, tc)
+		assert.Len(t, result.All(), 1, tc)
 	}
 }

@@ -8,14 +8,32 @@ import (
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// Worker validates a worker's spec and returns a warning for each problem. It checks the effective K3s configuration, and the
-// Jinja expressions and placeholders in the spec.
-func Worker(spec *bootstrapv1.KThreesConfigSpec, version string) []string {
-	var warnings []string
-	for _, problem := range k3s.CheckAgent(k3s.Agent{Taints: WorkerTaints()}, spec, version) {
-		warnings = append(warnings, problem.Message)
+// Worker validates a worker's spec: whether it can be rendered, its effective K3s configuration, and its Jinja expressions and
+// placeholders. servers is the servers' spec with the inherited network, or nil if it is unknown.
+func Worker(spec *bootstrapv1.KThreesConfigSpec, dropIns DropIns, version string, servers *bootstrapv1.KThreesConfigSpec) (result Result) {
+	notices, err := rendered.CheckWorker(spec, version)
+	if err != nil {
+		return Result{Errors: []string{err.Error()}}
 	}
-	return append(warnings, rendered.Notices(spec)...)
+	worker := *dropIns.Resolve(spec)
+	worker.ServerConfig = sharedSettings(servers)
+	for _, problem := range k3s.CheckAgent(k3s.Agent{Taints: WorkerTaints()}, &worker, version) {
+		result.add(problem.Message, problem.Fatal)
+	}
+	result.Warnings = append(result.Warnings, notices...)
+	return result
+}
+
+// sharedSettings returns the settings that workers receive from the servers, or the zero value if they are unknown.
+func sharedSettings(servers *bootstrapv1.KThreesConfigSpec) bootstrapv1.ServerConfig {
+	if servers == nil || k3s.MaySetElsewhere(servers, "cluster-cidr") || k3s.MaySetElsewhere(servers, "disable-kube-proxy") {
+		return bootstrapv1.ServerConfig{}
+	}
+	settings := DropIns{}.ServerSettings(&clusterv1.Cluster{}, servers)
+	return bootstrapv1.ServerConfig{
+		ClusterCidr: settings.Strings("cluster-cidr"), ServiceCidr: settings.Strings("service-cidr"),
+		DisableKubeProxy: new(settings["disable-kube-proxy"] == true),
+	}
 }
 
 // WorkerTaints returns the taints with which every worker registers.

@@ -38,6 +38,15 @@ func (c Config) argValues(setting, flag string) []string {
 	return values
 }
 
+// lastArg returns the last value of a flag in a list of flags, or "".
+func (c Config) lastArg(setting, flag string) string {
+	values := c.argValues(setting, flag)
+	if len(values) == 0 {
+		return ""
+	}
+	return values[len(values)-1]
+}
+
 // splitEntries splits each entry at commas, and drops empty parts. It ignores commas inside template expressions.
 func splitEntries(entries []string) []string {
 	var parts []string

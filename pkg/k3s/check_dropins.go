@@ -27,10 +27,22 @@ func (c *checker) checkDropIns() {
 			c.fail("%s %v, so K3s will not start. Correct the file", file.field(), file.err)
 		}
 		for _, setting := range file.settings {
+			c.checkShortKey(file, setting)
 			if c.checkKey(file, setting) && !setting.appends {
 				c.checkReplaced(file, setting.name)
 			}
 		}
+	}
+}
+
+// checkShortKey reports a one-letter key whose long form is also used. [Config.WithKeysOfDropIns] resolves the other cases.
+func (c *checker) checkShortKey(file *dropIn, setting dropInSetting) {
+	key, _ := lookupKey(setting.name)
+	hasLong := func(other dropIn) bool {
+		return slices.ContainsFunc(other.settings, func(s dropInSetting) bool { return s.name == key.Name && !s.short })
+	}
+	if setting.short && (key.Name == "token" || key.OperatorOwned() && c.config[key.Name] != nil || slices.ContainsFunc(c.files, hasLong)) {
+		c.fail("%s has the key %s, and %s is also set. K3s does not start with both forms of a setting. Write %[3]s", file.field(), key.Short, key.Name)
 	}
 }
 

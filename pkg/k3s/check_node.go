@@ -10,8 +10,12 @@ import (
 
 func (c *checker) checkNode() {
 	c.checkArgs()
+	c.checkFlags()
 	c.checkLabels()
 	c.checkTaints()
+	c.checkReplacedTaints()
+	c.checkBindAddress()
+	c.checkFiles()
 }
 
 func (c *checker) checkArgs() {
@@ -48,14 +52,28 @@ var (
 
 func (c *checker) checkLabels() {
 	for _, label := range literals(c.effective.Strings("node-label")) {
-		switch name, _, found := strings.Cut(label, "="); {
-		case !found || strings.Contains(label, ",") || len(validation.IsQualifiedName(name)) > 0:
+		if name, _, found := strings.Cut(label, "="); !found || strings.Contains(label, ",") || len(validation.IsQualifiedName(name)) > 0 {
 			c.fail("%s has an entry that is not a single key=value, so the Node will not become ready. Write each label as its own entry",
 				c.source("node-label"))
-		case kubernetesLabel.MatchString(name) && !kubeletLabel.MatchString(name):
-			c.fail("%s has a restricted kubernetes.io or k8s.io label, so the kubelet will not start. "+
-				"Set the label in the machine template's metadata instead", c.source("node-label"))
+		} else {
+			c.checkLabelName(c.source("node-label"), name)
 		}
+	}
+	for _, arg := range c.usedArgs("kubelet-arg") {
+		if flag, value := parseArg(arg); strings.TrimRight(flag, "+-") == "node-labels" {
+			for _, label := range splitEntries([]string{value}) {
+				if name, _, _ := strings.Cut(label, "="); !isComputed(name) {
+					c.checkLabelName(c.sourceOfEntry("kubelet-arg", arg), strings.TrimSpace(name))
+				}
+			}
+		}
+	}
+}
+
+func (c *checker) checkLabelName(source, name string) {
+	if kubernetesLabel.MatchString(name) && !kubeletLabel.MatchString(name) {
+		c.fail("%s has a restricted kubernetes.io or k8s.io label, so the kubelet will not start. "+
+			"Set the label in the machine template's metadata instead", source)
 	}
 }
 
@@ -75,6 +93,36 @@ func (c *checker) checkTaints() {
 			c.fail("%s has two taints with the same key and effect, so K3s will not start. Remove one of them", c.source("node-taint"))
 		}
 		seen = append(seen, identity)
+	}
+}
+
+// checkReplacedTaints warns if the kubelet gets its own list of taints, which replaces the list that K3s builds from node-taint.
+func (c *checker) checkReplacedTaints() {
+	var source string
+	var kept, lost []string
+	for _, taint := range c.kubeletConfiguration().RegisterWithTaints {
+		source, kept = "agentConfig.kubeletConfiguration.registerWithTaints", append(kept, taint.Key+":"+taint.Effect)
+	}
+	for _, arg := range c.usedArgs("kubelet-arg") {
+		if flag, value := parseArg(arg); strings.TrimRight(flag, "+-") == "register-with-taints" {
+			source, kept = c.sourceOfEntry("kubelet-arg", arg)+": register-with-taints", nil
+			for _, taint := range splitEntries([]string{value}) {
+				kept = append(kept, taintForm.ReplaceAllString(taint, "$1:$2"))
+			}
+		}
+	}
+	for _, taint := range c.effective.Strings("node-taint") {
+		switch identity := taintForm.ReplaceAllString(taint, "$1:$2"); {
+		case source == "" || slices.Contains(kept, identity):
+		case c.secret["node-taint"] || !taintForm.MatchString(taint):
+			lost = append(lost, "a taint of "+c.sourceOfEntry("node-taint", taint))
+		default:
+			lost = append(lost, identity)
+		}
+	}
+	if len(lost) > 0 {
+		c.warn("%s replaces the Node's other taints, so the Node registers without %s. Move all taints to agentConfig.nodeTaints",
+			source, strings.Join(withoutDuplicates(lost), ", "))
 	}
 }
 

@@ -72,7 +72,7 @@ func TestCheckServer_ReportsProblemsOfTheEffectiveConfiguration(t *testing.T) {
 func TestCheckServer_AcceptsValidConfigurations(t *testing.T) {
 	for name, spec := range map[string]*bootstrapv1.KThreesConfigSpec{
 		"profile":            specWith(t, "profile: cis", "secrets-encryption: false"),
-		"appended flags":     specWith(t, "agentConfig: {providerID: a}", "kubelet-arg+: [max-pods=200, 'feature-gates+=A=true']"),
+		"appended flags":     specWith(t, "agentConfig: {providerID: a}", "kubelet-arg+: [max-pods=200, 'feature-gates+=AllBeta=true']"),
 		"repeated entries":   specWith(t, "agentConfig: {providerID: a}", "kubelet-arg: [--provider-id=a]\ntls-san: a,"+testEndpoint.Host),
 		"cloud controller":   specWith(t, "", "disable-cloud-controller: false\ndisable-etcd: false"),
 		"computed values":    specWith(t, "", "https-listen-port: {{ ds.port }}", "node-label: [{{ ds.label }}, ZONE_LABEL]\ncluster-cidr: ${PODS}"),

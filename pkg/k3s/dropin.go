@@ -57,6 +57,9 @@ type dropInSetting struct {
 	name    string
 	value   any
 	appends bool
+
+	// short is true if the file has the one-letter form of name.
+	short bool
 }
 
 // field returns the prefix for messages about the file, in the form "files[index]: path".
@@ -137,7 +140,8 @@ func parseDropIn(content string) ([]dropInSetting, error) {
 	var settings []dropInSetting
 	for _, item := range document {
 		name, appends := strings.CutSuffix(unmask(yamlText(item.Key)), "+")
-		if long, isShort := longName(name); isShort {
+		long, short := longName(name)
+		if short {
 			name = long
 		}
 		elements, isList := item.Value.([]any)
@@ -154,7 +158,7 @@ func parseDropIn(content string) ([]dropInSetting, error) {
 		if err != nil {
 			return nil, fmt.Errorf("has an invalid value: %s %w", name, err)
 		}
-		settings = append(settings, dropInSetting{name: name, value: value, appends: appends})
+		settings = append(settings, dropInSetting{name: name, value: value, appends: appends, short: short})
 	}
 	return settings, nil
 }

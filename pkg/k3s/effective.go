@@ -34,6 +34,21 @@ func (c Config) WithLeadingDropIns(spec *bootstrapv1.KThreesConfigSpec) (merged 
 	return c.merge(files), paths
 }
 
+// WithKeysOfDropIns returns the config as it must be written beside the given files. A key has its one-letter form if a drop-in file
+// uses that form, because K3s does not start with both. Keys that the operator manages keep their names.
+func (c Config) WithKeysOfDropIns(files []bootstrapv1.File) Config {
+	renamed := maps.Clone(c)
+	for _, file := range dropInsOf(&bootstrapv1.KThreesConfigSpec{Files: files}) {
+		for _, setting := range file.settings {
+			if key, _ := lookupKey(setting.name); setting.short && c[key.Name] != nil && !key.OperatorOwned() {
+				renamed[key.Short] = c[key.Name]
+				delete(renamed, key.Name)
+			}
+		}
+	}
+	return renamed
+}
+
 // merge returns the config with the drop-in files applied, following K3s' rules. A later value replaces an earlier one, unless
 // its key ends with a plus sign, in which case it is appended.
 func (c Config) merge(files []dropIn) Config {

@@ -4,13 +4,9 @@ import (
 	"cmp"
 	"maps"
 	"strings"
-)
 
-// components lists the packaged K3s components that the disable setting accepts. That setting also accepts the name of any other
-// manifest on the server.
-var components = []string{
-	"ccm", "coredns", "gateway-api-crd", "local-storage", "metrics-server", "rolebindings", "runtimes", "servicelb", "traefik",
-}
+	"github.com/capk3s/capk3s/internal/addons"
+)
 
 // WithoutIgnored returns a copy of the server config without the settings that the given K3s version would ignore, and a warning
 // for each of them. K3s ignores settings that are misspelled or were added in a later version.
@@ -29,10 +25,10 @@ func (c Config) WithoutIgnored(version string) (kept Config, ignored []string) {
 		delete(kept, name)
 	}
 	delete(kept, "disable")
-	// K3s also accepts several comma-separated names in one entry.
+	// K3s also accepts several comma-separated names in one entry, and the name of any other manifest on the server.
 	for name := range strings.SplitSeq(strings.Join(c.Strings("disable"), ","), ",") {
 		name = strings.TrimSpace(name)
-		if meant := nearest(name, components); meant != "" && meant != name {
+		if meant := nearest(name, addons.Names()); meant != "" && meant != name {
 			ignored = append(ignored, "disableComponents: K3s has no component "+name+didYouMean(meant))
 		} else if name != "" {
 			kept["disable"] = append(kept.Strings("disable"), name)

@@ -55,7 +55,7 @@ var keys = []Key{
 	{Name: "etcd-s3", Type: Bool, Server: true, Owner: "serverConfig.etcdSnapshots.s3", InExtra: true},
 	{Name: "etcd-s3-access-key", Type: String, Server: true, Owner: "serverConfig.etcdSnapshots.s3.secret", InExtra: true},
 	{Name: "etcd-s3-bucket", Type: String, Server: true, Owner: "serverConfig.etcdSnapshots.s3.bucket", InExtra: true},
-	{Name: "etcd-s3-bucket-lookup-type", Type: String, Default: "auto", Server: true, Owner: "serverConfig.etcdSnapshots.s3.bucketLookupType", InExtra: true},
+	{Name: "etcd-s3-bucket-lookup-type", Type: String, Default: "auto", Server: true, Owner: "serverConfig.etcdSnapshots.s3.bucketLookupType", InExtra: true, Since: []string{"v1.33.1+k3s1"}},
 	{Name: "etcd-s3-config-secret", Type: String, Server: true},
 	{Name: "etcd-s3-endpoint", Type: String, Default: "s3.amazonaws.com", Server: true, Owner: "serverConfig.etcdSnapshots.s3.endpoint", InExtra: true},
 	{Name: "etcd-s3-endpoint-ca", Type: String, Server: true, Owner: "serverConfig.etcdSnapshots.s3.secret", InExtra: true},

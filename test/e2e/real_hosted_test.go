@@ -32,6 +32,12 @@ func (s *dockerSuite) testHosted(t *testing.T) {
 		c.runPod(pod)
 		c.requireLogsAndExec(pod)
 	})
+	c.scenario(t, "disabled component", func() {
+		c.awaitMetricsServer(true)
+		c.patch(h.controlPlane(), `{"spec":{`+withoutMetricsServer+`}}`)
+		c.awaitMetricsServer(false)
+		h.awaitSettled(1, 1)
+	})
 	s.upgradeScenario(t, c, "upgrade", func() {
 		require.NoError(c.t, h.hosting.Publish(s.current))
 		c.clusterctl("upgrade", c.name, "--version", s.current, "--timeout", patience.String())

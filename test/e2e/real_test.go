@@ -34,6 +34,7 @@ func TestReal(t *testing.T) {
 	t.Run("failures", s.testServerFailures)
 	t.Run("in-place", s.testOneServerInPlace)
 	t.Run("own-host", s.testOwnHost)
+	t.Run("settings", s.testSettings)
 	t.Run("datastore", s.testDatastore)
 	t.Run("takeover", s.testTakeover)
 	t.Run("hosted", s.testHosted)

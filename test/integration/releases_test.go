@@ -45,6 +45,21 @@ func TestOperator_ContinuesWithTheStateOfEveryRelease(t *testing.T) {
 			t.Run(release.Version+"/hosted", func(t *testing.T) { requireHostedContinues(t, release) })
 		}
 	}
+	t.Run("settings that new clusters may not have", func(t *testing.T) {
+		c := newReleasedCluster(t, releases.Latest(), env.Namespace(t))
+		for kind, path := range map[string][]string{"KThreesControlPlane": {"spec", "kthreesConfigSpec"}, "KThreesConfig": {"spec"}} {
+			for _, object := range c.stored.OfKind(kind) {
+				for field, value := range map[string]string{"kubeAPIServerArg": "cloud-provider=external", "disableComponents": "metrics-server"} {
+					require.NoError(t, unstructured.SetNestedStringSlice(object.Object, []string{value}, append(path, "serverConfig", field)...))
+				}
+			}
+		}
+		c.load()
+		c.requireContinues()
+		valid := conditions.Get(c.releasedControlPlane(), controlplanev1.SpecValidCondition)
+		require.Equal(t, controlplanev1.SettingsIgnoredReason, valid.Reason)
+		require.Contains(t, valid.Message, "cloud-provider")
+	})
 }
 
 // load creates the objects, and resumes the Cluster.

@@ -75,6 +75,9 @@ type Machine struct {
 	// Config holds the settings for the K3s config.yaml file.
 	Config k3s.Config
 
+	// Disabled lists the entries of the setting "disable", including those in drop-in files.
+	Disabled []string
+
 	// Registries is the content of the K3s registries.yaml file, or empty if there is none.
 	Registries []byte
 
@@ -189,11 +192,12 @@ func (m Machine) command() string {
 // ConfigYAML renders the K3s config.yaml. Each string value is passed through the text function first, so that the caller can
 // escape it.
 func (m Machine) ConfigYAML(text func(string) string) ([]byte, error) {
+	config := m.Config.WithKeysOfDropIns(m.specFiles)
 	if m.ClusterAPIK3s {
 		// Use the same config.yaml layout as cluster-api-k3s, because the user's commands may edit the file with sed.
-		return m.Config.CompactYAMLFunc(text)
+		return config.CompactYAMLFunc(text)
 	}
-	return m.Config.YAMLFunc(text)
+	return config.YAMLFunc(text)
 }
 
 // generatedFiles returns the files that the operator generates, as opposed to the entries of spec.files.
@@ -243,6 +247,7 @@ func (m Machine) generatedFiles() ([]File, error) {
 	files = append(files, m.shellFiles()...)
 	files = append(files, m.commandFiles(Dir+"/preK3sCommands", m.PreCommands)...)
 	files = append(files, m.snapshotDirFiles()...)
+	files = append(files, m.uninstallFiles()...)
 	files = append(files, m.commandFiles(Dir+"/postK3sCommands", m.PostCommands)...)
 	return append(files, SecretFile(scriptPath, script)), nil
 }

@@ -55,7 +55,10 @@ fi
 
 # K3s exits with 0 even if it is interrupted, so only this line proves success. The empty flags override config.yaml.
 restore() {
-	k3s server --server= --log= --etcd-snapshot-dir= --cluster-reset --cluster-reset-restore-path="$@" 2>&1 | tee "$log"
+	# K3s refuses a flag if the configuration has its other form.
+	no_log=--log=
+	! grep -Eqs "^[\"']?l[\"']? *:" /etc/rancher/k3s/config.yaml.d/*.y*ml || no_log=-l=
+	k3s server --server= $no_log --etcd-snapshot-dir= --cluster-reset --cluster-reset-restore-path="$@" 2>&1 | tee "$log"
 	grep -q 'cluster membership has been reset' "$log"
 }
 

@@ -193,3 +193,16 @@ func TestSystemdQuoted(t *testing.T) {
 	require.True(t, k3s.Config{"etcd-s3": true, "etcd-s3-bucket": "b"}.HasSnapshotBucket())
 	require.False(t, k3s.Config{"etcd-s3": true, "etcd-s3-config-secret": "s"}.HasSnapshotBucket())
 }
+
+func TestRestore_UsesTheFormOfTheLogKeyInADropIn(t *testing.T) {
+	t.Parallel()
+	c, m := computer.New(t), testMachine(RestoredServer)
+	m.Snapshot, m.Files = "s", []File{{Path: "/etc/rancher/k3s/config.yaml.d/log.yml", Content: []byte("l: /var/log/k3s\n")}}
+	write(t, c, m)
+	c.Command("k3s", resets)
+
+	out, err := restore(c, m)
+
+	require.NoError(t, err, out)
+	require.Contains(t, c.Read("/root/calls"), "--server= -l= --etcd")
+}

@@ -23,7 +23,7 @@ type Node struct {
 	Content  *Content
 	Endpoint k3s.Endpoint
 
-	// Token and Certs are both set or both nil. If they are nil, the node gets no credentials.
+	// The node gets credentials only if both Token and Certs are set.
 	Token *token.Token
 	Certs *certs.Set
 
@@ -64,6 +64,7 @@ func (n *Node) Assemble() (bootdata.Machine, error) {
 	if err != nil {
 		return m, invalid("%v", err)
 	}
+	m.Disabled = m.Config.WithDropIns(spec).Canonical().Strings("disable")
 	if n.Certs != nil && (n.Role == bootdata.FirstServer || n.Role == bootdata.RestoredServer) {
 		for _, file := range n.Certs.SeedFiles() {
 			m.CAFiles = append(m.CAFiles, bootdata.File{
@@ -81,7 +82,7 @@ func (n *Node) tokens() (join, agent string, err error) {
 	if n.Token == nil {
 		return "", "", nil
 	}
-	if err := checkTokenNotExposed(&n.Content.spec.AgentConfig, n.Token); err != nil {
+	if err := checkTokenNotExposed(&n.Content.spec.AgentConfig, n.Token); err != nil || n.Certs == nil {
 		return "", "", err
 	}
 	user := k3s.ServerUser

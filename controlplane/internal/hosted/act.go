@@ -39,7 +39,7 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 		// An invalid spec must not keep a new restriction from the Pods that already run.
 		errs = append(errs, apply(ctx, r.Client, s.policy, s.desiredPolicy(&r.PodOptions), networkingv1ac.ExtractNetworkPolicy))
 	}
-	if s.foreign == nil && len(s.config.problems) == 0 {
+	if s.foreign == nil && s.config.allowsServices() {
 		errs = append(errs, r.applyServices(ctx, s))
 	}
 	if err := errors.Join(errs...); err != nil || p.servers == nil {

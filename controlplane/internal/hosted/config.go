@@ -5,11 +5,10 @@ import (
 	"fmt"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/yaml"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
@@ -20,19 +19,8 @@ import (
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-const (
-	// configDir is where the Pods mount the config Secret. spec.files appears in filesDir.
-	configDir = "/config"
-	filesDir  = configDir + "/files"
-
-	// filePrefix is prepended to the name of an entry of spec.files to form its key in the config Secret.
-	filePrefix = "file."
-
-	// maxFilesSize leaves room for config.yaml in the config Secret.
-	maxFilesSize = corev1.MaxSecretSize - 128<<10
-)
-
-var datastorePattern = regexp.MustCompile(hostedserver.DatastorePattern)
+// filePrefix is prepended to the name of an entry of spec.files to form its key in the config Secret.
+const filePrefix = "file."
 
 // serverConfig is the K3s configuration that the spec asks for. It contains credentials, so never log it.
 type serverConfig struct {
@@ -49,8 +37,9 @@ type serverConfig struct {
 	problems, warnings []string
 }
 
-// readConfig reads the Secrets that the spec references, and checks everything that the CRD cannot.
-func (r *Reconciler) readConfig(ctx context.Context, s *scope) error {
+// readConfig reads the Secrets that the spec references, and checks everything that the CRD cannot. stored is the data of the
+// config Secret, or nil.
+func (r *Reconciler) readConfig(ctx context.Context, s *scope, stored map[string][]byte) error {
 	spec, endpoint := s.k3sSpec(), k3s.EndpointOf(s.withEndpoint())
 	server, problem, err := rendered.ReadServer(ctx, s.cluster.Namespace, spec, endpoint, r.Client, r.APIReader)
 	if err != nil {
@@ -60,33 +49,50 @@ func (r *Reconciler) readConfig(ctx context.Context, s *scope) error {
 	if problem != nil {
 		c.problems = append(c.problems, problem.Error())
 	} else {
-		c.problems = append(c.problems, s.checkContent(server)...)
-		_, c.warnings = server.Config.WithoutIgnored(s.spec().Version)
+		c.problems = append(c.problems, speccheck.HostedContent(server)...)
 	}
-	for _, problem := range k3s.CheckServer(spec, endpoint, s.spec().Version) {
-		if problem.Fatal {
-			c.problems = append(c.problems, problem.Message)
-		} else if !strings.HasPrefix(problem.Message, "agentConfig.") {
-			c.warnings = append(c.warnings, problem.Message)
-		}
-	}
-	c.warnings = append(c.warnings, clusternetwork.Differences(clusternetwork.OfCluster(s.cluster), spec)...)
+	addresses, _ := s.addresses() // The plan reports a missing address.
+	result := speccheck.Hosted{Spec: spec, Version: s.spec().Version, Endpoint: endpoint, Addresses: addresses}.Check(s.runningServers(stored))
+	c.problems = slices.Compact(append(c.problems, result.Errors...))
+	c.warnings = append(result.Warnings, clusternetwork.Differences(clusternetwork.OfCluster(s.cluster), spec)...)
 	s.config = c
 	return nil
 }
 
-// k3sSpec returns the servers' settings in the form in which servers on Machines have them.
 func (f *facts) k3sSpec() *bootstrapv1.KThreesConfigSpec {
-	spec := &bootstrapv1.KThreesConfigSpec{ServerConfig: f.spec().ServerConfig}
-	spec.ServerConfig.EgressSelectorMode = "cluster"
-	for _, file := range f.spec().Files {
-		spec.Files = append(spec.Files, bootstrapv1.File{Path: path.Join(filesDir, file.Name), Content: file.Content, ContentFrom: file.ContentFrom})
+	return speccheck.HostedSpec(f.spec(), f.network())
+}
+
+// runningServers returns the flags, ranges and files in the config Secret, with the version of a ready server. It returns nil if no
+// server is ready.
+func (f *facts) runningServers(stored map[string][]byte) *speccheck.Hosted {
+	var config struct {
+		APIServer         []string `json:"kube-apiserver-arg"`
+		ControllerManager []string `json:"kube-controller-manager-arg"`
+		Scheduler         []string `json:"kube-scheduler-arg"`
+		Pods              []string `json:"cluster-cidr"`
+		Services          []string `json:"service-cidr"`
 	}
-	// Write out K3s' default networks, which would otherwise follow the IP family of the management cluster.
-	defaults := clusternetwork.Network{
-		ClusterCidr: []string{k3s.Config{}.Effective("cluster-cidr")}, ServiceCidr: []string{k3s.Config{}.Effective("service-cidr")},
+	i := slices.IndexFunc(f.pods, server.ready)
+	if i < 0 || yaml.Unmarshal(stored["config.yaml"], &config) != nil {
+		return nil
 	}
-	return clusternetwork.Apply(defaults, clusternetwork.Apply(f.network(), spec))
+	spec := &bootstrapv1.KThreesConfigSpec{ServerConfig: bootstrapv1.ServerConfig{
+		KubeAPIServerArg: config.APIServer, KubeControllerManagerArgs: config.ControllerManager, KubeSchedulerArgs: config.Scheduler,
+		ClusterCidr: config.Pods, ServiceCidr: config.Services, Datastore: f.spec().ServerConfig.Datastore,
+	}}
+	for key := range stored {
+		if name, isFile := strings.CutPrefix(key, filePrefix); isFile {
+			spec.Files = append(spec.Files, bootstrapv1.File{Path: path.Join(hostedserver.FilesDir, name)})
+		}
+	}
+	return &speccheck.Hosted{Spec: spec, Version: f.pods[i].version(), Addresses: []string{f.pods[i].address()}}
+}
+
+// allowsServices reports whether the Services may be changed. A wrong address does not prevent that, because a change of the
+// Services may correct it.
+func (c *serverConfig) allowsServices() bool {
+	return !slices.ContainsFunc(c.problems, func(problem string) bool { return !strings.HasPrefix(problem, speccheck.HostedAddress) })
 }
 
 // checkSpec compares the spec with the Cluster, the running servers and the annotations that the administrator allows.
@@ -113,39 +119,24 @@ func (f *facts) checkSpec(allowedAnnotations []string) (problems []string) {
 	return problems
 }
 
-// checkContent checks the values that may come from Secrets.
-func (f *facts) checkContent(server *rendered.Server) (problems []string) {
-	if !f.usesSQLite() && !datastorePattern.MatchString(server.Config.Effective("datastore-endpoint")) {
-		problems = append(problems, "serverConfig.datastore: the endpoint "+hostedserver.DatastoreAdvice)
-	}
-	size := 0
-	for _, content := range server.Files {
-		size += len(content)
-	}
-	if size > maxFilesSize {
-		problems = append(problems, fmt.Sprintf("files: %d bytes do not fit into the servers' Secret. Use at most %d bytes", size, maxFilesSize))
-	}
-	return problems
-}
-
 // secretData returns the data of the config Secret. port is the port at which workers reach the advertised addresses.
 func (c *serverConfig) secretData(port int32) (map[string][]byte, error) {
 	data, config := c.token.Copy(), maps.Clone(c.Config)
 	for at, content := range c.Files {
 		key := path.Base(at)
-		if path.Dir(at) == filesDir {
+		if path.Dir(at) == hostedserver.FilesDir {
 			key = filePrefix + key
 		}
 		data[key] = content
 	}
 	for _, setting := range []string{"datastore-cafile", "datastore-certfile", "datastore-keyfile"} {
 		if at := config.Effective(setting); at != "" {
-			config[setting] = path.Join(configDir, path.Base(at))
+			config[setting] = path.Join(hostedserver.ConfigDir, path.Base(at))
 		}
 	}
 	// The token has no CA hash, because the servers join no other server, and the hash would change in a CA rotation.
 	maps.Copy(config, k3s.Config{
-		"token": c.token.Server, "disable-agent": true, "data-dir": dataDir, "write-kubeconfig": kubeconfigPath, "advertise-port": int64(port),
+		"token": c.token.Server, "disable-agent": true, "data-dir": hostedserver.DataDir, "write-kubeconfig": kubeconfigPath, "advertise-port": int64(port),
 	})
 	if c.token.Agent != "" {
 		config["agent-token"] = c.token.Agent

@@ -218,7 +218,7 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 	if err != nil {
 		return 0, err
 	}
-	if err := r.readConfig(ctx, s); err != nil {
+	if err := r.readConfig(ctx, s, stored); err != nil {
 		return 0, err
 	}
 	s.restrict(&r.PodOptions, stored)

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/collections"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -58,7 +59,7 @@ func (s *scope) provideAddresses() {
 // replan applies the StatefulSet that the scope calls for, and returns the plan that follows it.
 func (s *scope) replan(t *testing.T) plan {
 	t.Helper()
-	require.NoError(t, (&Reconciler{}).readConfig(t.Context(), s))
+	require.NoError(t, (&Reconciler{}).readConfig(t.Context(), s, nil))
 	s.config.token = &token.Token{Server: "server", Agent: "agent"}
 	if p := decide(s); p.servers != nil {
 		encoded, err := json.Marshal(s.desiredStatefulSet(p.servers, &PodOptions{}))
@@ -123,7 +124,7 @@ func TestDecide_RestartsOneServerAtATime(t *testing.T) {
 			s.claim.DeletionTimestamp = &created
 		}, "", 1, controlplanev1.ClaimDeletingReason},
 		"oversized files": {1, func(s *scope) {
-			s.spec().Files = []controlplanev1.HostedFile{{Name: "f", Content: strings.Repeat("x", maxFilesSize+1)}}
+			s.spec().Files = []controlplanev1.HostedFile{{Name: "f", Content: strings.Repeat("x", speccheck.MaxHostedFiles+1)}}
 		}, "", 1, controlplanev1.SpecInvalidReason},
 		"a downgrade":            {1, func(s *scope) { s.spec().Version = "v1.36.2+k3s1" }, "", 1, controlplanev1.SpecInvalidReason},
 		"a skipped minor":        {1, func(s *scope) { s.spec().Version = "v1.38.0+k3s1" }, "", 1, controlplanev1.SpecInvalidReason},

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/internal/hostedserver"
 	"github.com/capk3s/capk3s/test/programs"
 )
 
@@ -23,7 +24,7 @@ func newContainer(t *testing.T) container {
 	t.Helper()
 	c := container(t.TempDir())
 	c.write(t, "/bin/k3s", "#!/bin/sh\necho \"$@\"; find -L server -type f\n")
-	for _, file := range []string{"/dev/termination-log", dataDir + "/server/tls/previous.key", kubeconfigPath} {
+	for _, file := range []string{"/dev/termination-log", hostedserver.DataDir + "/server/tls/previous.key", kubeconfigPath} {
 		c.write(t, file, "")
 	}
 	return c
@@ -39,7 +40,7 @@ func (c container) write(t *testing.T, path, content string) {
 func (c container) run(t *testing.T, script string, env ...string) (out, message string, ok bool) {
 	t.Helper()
 	var moves []string
-	for _, path := range []string{dataDir, "/data", "/seed", "/bin/k3s", "/dev/termination-log", kubeconfigPath} {
+	for _, path := range []string{hostedserver.DataDir, "/data", "/seed", "/bin/k3s", "/dev/termination-log", kubeconfigPath} {
 		moves = append(moves, path, string(c)+path)
 	}
 	cmd := exec.CommandContext(t.Context(), "sh", "-c", strings.NewReplacer(moves...).Replace(script))
@@ -132,4 +133,17 @@ func TestScripts_SurviveTheKubeletsExpansion(t *testing.T) {
 	for _, script := range []string{startScript, readyScript, liveScript} {
 		assert.NotRegexp(t, `\$\$|\$\([A-Z_]+\)`, script)
 	}
+}
+
+func TestStartScript_WritesTheManifestsOfDisabledComponents(t *testing.T) {
+	s := running(t, 1)
+	s.spec().ServerConfig.DisableComponents = []string{"traefik,metrics-server", "$(own)"}
+	s.replan(t)
+
+	out, _, ok := newContainer(t).run(t, startScript, "SEED=false", "POD_NAME=a-0", "ADDRESSES=10.0.0.1",
+		"UNINSTALL="+env(&s.statefulSet.Spec.Template.Spec, uninstallVariable))
+
+	require.True(t, ok, out)
+	assert.Subset(t, strings.Split(out, "\n"), []string{"server/manifests/traefik.yaml", "server/manifests/metrics-server/metrics-apiservice.yaml"})
+	assert.NotContains(t, out, "own")
 }

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	netutils "k8s.io/utils/net"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -83,7 +85,8 @@ func (f *facts) desiredService(name string, options *PodOptions) *corev1ac.Servi
 		WithOwnerReferences(f.ownerReference()).WithSpec(spec)
 }
 
-// addressOf returns the IP address and the host name of a Service. Either may be empty.
+// addressOf returns the IP address and the host name of a Service. Either may be empty. Of a dual-stack load balancer's
+// addresses, it prefers one in the family of the first Service range, because kube-apiserver can advertise no other.
 func (f *facts) addressOf(name string) (ip, hostname string) {
 	service := f.services[name]
 	if service == nil || service.Spec.Type != f.serviceType() {
@@ -92,10 +95,15 @@ func (f *facts) addressOf(name string) (ip, hostname string) {
 	if service.Spec.Type == corev1.ServiceTypeClusterIP {
 		return service.Spec.ClusterIP, ""
 	}
+	firstRange, _, _ := strings.Cut(f.k3sSpec().ServerConfig.ServiceCidr[0], ",")
+	preferred := ""
 	for _, ingress := range service.Status.LoadBalancer.Ingress {
+		if netutils.IsIPv6String(ingress.IP) == netutils.IsIPv6CIDRString(firstRange) {
+			preferred = cmp.Or(preferred, ingress.IP)
+		}
 		ip, hostname = cmp.Or(ip, ingress.IP), cmp.Or(hostname, ingress.Hostname)
 	}
-	return ip, hostname
+	return cmp.Or(preferred, ip), hostname
 }
 
 // addresses returns the IP address that each server advertises, or why an address is not known.

@@ -14,6 +14,12 @@ elif [ -d /data ] && [ ! -s /data/state.db ]; then
 	echo DataLost >/dev/termination-log
 	exit 1
 fi
+# K3s uninstalls a disabled component only if it finds the component's manifests.
+for file in ${UNINSTALL:-}; do
+	file=server/manifests/$file
+	mkdir -p "${file%/*}"
+	: >"$file"
+done
 # shellcheck disable=SC2086 # ADDRESSES lists one IP address for each Pod.
 set -- $ADDRESSES
 shift "${POD_NAME##*-}"

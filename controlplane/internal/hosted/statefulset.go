@@ -18,7 +18,9 @@ import (
 	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/addons"
 	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 // DefaultImageRepository is the default of [PodOptions.ImageRepository].
@@ -56,12 +58,12 @@ type PodOptions struct {
 // The scripts in this package use these paths and variables.
 const (
 	containerName  = "k3s"
-	dataDir        = "/var/lib/rancher/k3s"
 	kubeconfigPath = "/tmp/kubeconfig"
 
 	seedVariable       = "SEED"
 	clusterUIDVariable = "CLUSTER_UID"
 	addressesVariable  = "ADDRESSES"
+	uninstallVariable  = "UNINSTALL"
 
 	// versionVariable records spec.version, because an admission webhook may rewrite the image.
 	versionVariable = "SERVER_VERSION"
@@ -107,12 +109,12 @@ func (f *facts) desiredStatefulSet(want *servers, options *PodOptions) *appsv1ac
 	}
 	// The scratch volumes hold keys, so Velero must not back them up.
 	scratch := []string{"k3s", "etc", "tmp"}
-	for i, at := range []string{dataDir, "/etc/rancher", path.Dir(kubeconfigPath)} {
+	for i, at := range hostedserver.ScratchDirs() {
 		mount(at, corev1ac.Volume().WithName(scratch[i]).WithEmptyDir(corev1ac.EmptyDirVolumeSource().WithSizeLimit(scratchSize)))
 	}
-	mount(configDir, corev1ac.Volume().WithName("config").WithProjected(f.configVolume()))
+	mount(hostedserver.ConfigDir, corev1ac.Volume().WithName("config").WithProjected(f.configVolume()))
 	if f.usesSQLite() {
-		mount("/data", corev1ac.Volume().WithName("data").WithPersistentVolumeClaim(
+		mount(hostedserver.VolumeDir, corev1ac.Volume().WithName("data").WithPersistentVolumeClaim(
 			corev1ac.PersistentVolumeClaimVolumeSource().WithClaimName(hostedserver.ClaimName(f.name()))))
 	}
 	labels := f.labels()
@@ -169,9 +171,11 @@ func (f *facts) container(want *servers, options *PodOptions) *corev1ac.Containe
 		WithLivenessProbe(probe(10, 1, "sh", "-c", liveScript).WithTerminationGracePeriodSeconds(1).WithTimeoutSeconds(60)).
 		WithEnv(corev1ac.EnvVar().WithName("POD_NAME").WithValueFrom(
 			corev1ac.EnvVarSource().WithFieldRef(corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.name"))))
+	disabled := k3s.Config{"disable": f.spec().ServerConfig.DisableComponents}.Canonical().Strings("disable")
 	variables := map[string]string{
 		"HOME": path.Dir(kubeconfigPath), versionVariable: f.spec().Version, addressesVariable: strings.Join(want.addresses, " "),
 		seedVariable: strconv.FormatBool(want.seed != nil), clusterUIDVariable: string(want.clusterUID),
+		uninstallVariable: strings.Join(addons.Manifests(disabled), " "),
 	}
 	for _, name := range slices.Sorted(maps.Keys(variables)) {
 		variable := corev1ac.EnvVar().WithName(name)
@@ -201,7 +205,7 @@ func (f *facts) configVolume() *corev1ac.ProjectedVolumeSourceApplyConfiguration
 		WithSources(corev1ac.VolumeProjection().WithSecret(corev1ac.SecretProjection().WithName(name)))
 	for _, file := range f.spec().Files {
 		volume.WithSources(corev1ac.VolumeProjection().WithSecret(corev1ac.SecretProjection().WithName(name).WithOptional(true).
-			WithItems(corev1ac.KeyToPath().WithKey(filePrefix + file.Name).WithPath(path.Join(path.Base(filesDir), file.Name)))))
+			WithItems(corev1ac.KeyToPath().WithKey(filePrefix + file.Name).WithPath(path.Join(path.Base(hostedserver.FilesDir), file.Name)))))
 	}
 	return volume
 }

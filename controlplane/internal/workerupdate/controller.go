@@ -232,7 +232,7 @@ func (r *Reconciler) readSettings(ctx context.Context, s *scope) error {
 	if err != nil {
 		return err
 	}
-	agentSpec = dropIns.Resolve(agentSpec)
+	s.dropIns, agentSpec = dropIns, dropIns.Resolve(agentSpec)
 	// An invalid spec yields the defaults. The host refuses the update if the data directory is then wrong.
 	agent, err := k3s.AgentConfig(k3s.Agent{Endpoint: k3s.EndpointOf(s.cluster)}, agentSpec)
 	if err != nil {

@@ -35,6 +35,9 @@ type scope struct {
 	controlPlane *controlplanev1.KThreesControlPlane
 	config       *bootstrapv1.KThreesConfig
 
+	// dropIns holds the drop-in files that come from Secrets.
+	dropIns speccheck.DropIns
+
 	// serverConfig is the servers' configuration, from which an agent gets its registry settings. dataDir is the worker's.
 	serverConfig k3s.Config
 	dataDir      string
@@ -135,7 +138,7 @@ func (s *scope) describe() inplace.Input {
 
 // mayRestart returns an error if K3s must not be restarted with the Machine's version now. The Node must have been read.
 func (s *scope) mayRestart() *refusal.Error {
-	if blocked := cmp.Or(s.inPlacePossible(), s.serversUpgraded(), s.noOtherOperation(), s.nodeReady()); blocked != nil {
+	if blocked := cmp.Or(s.inPlacePossible(), s.settingsFitVersion(), s.serversUpgraded(), s.noOtherOperation(), s.nodeReady()); blocked != nil {
 		return blocked
 	}
 	if collections.IsUnhealthyAndOwnerRemediated(s.machine) {
@@ -160,6 +163,18 @@ func (s *scope) inPlacePossible() *refusal.Error {
 	}
 	return refusal.New(controlplanev1.ReplacementRequiredReason, "Machine %s cannot be updated in place, and still runs K3s %s: %s. Change "+
 		"the MachineDeployment's version, or delete the Machine so that it is replaced", s.machine.Name, s.runningVersion(), cause)
+}
+
+// settingsFitVersion returns an error if the new version would not start with the worker's settings.
+func (s *scope) settingsFitVersion() *refusal.Error {
+	result := speccheck.Upgrade(s.runningVersion(), s.machine.Spec.Version, func(version string) speccheck.Result {
+		return speccheck.Worker(&s.config.Spec, s.dropIns, version, &s.controlPlane.Spec.KThreesConfigSpec)
+	})
+	if len(result.Errors) == 0 {
+		return nil
+	}
+	return refusal.New(controlplanev1.ReplacementRequiredReason, "Machine %s cannot be updated in place, and still runs K3s %s: %s. "+
+		"Give the MachineDeployment a corrected KThreesConfigTemplate, which replaces the Machine", s.machine.Name, s.runningVersion(), result.Errors[0])
 }
 
 // serversUpgraded returns an error if the worker would be newer than a server. status.version is the lowest version of the servers,

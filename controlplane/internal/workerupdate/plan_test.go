@@ -152,3 +152,14 @@ func TestPlan_BeginsWithTheEmbeddedRegistryOnlyWithADigest(t *testing.T) {
 	s.controlPlane.Spec.NodeTasks.ImageDigests = &[]controlplanev1.ImageDigest{{Version: newVersion, Digest: "sha256:ab"}}
 	assert.Equal(t, inplace.Stage, plan(s).Action)
 }
+
+func TestPlan_DoesNotBeginIfTheVersionRemovesAFlag(t *testing.T) {
+	s := requested()
+	s.node.Status.NodeInfo.KubeletVersion = "v1.34.5+k3s1"
+	s.config.Spec.AgentConfig.KubeletArgs = []string{"pod-infra-container-image=a"}
+
+	p := plan(s)
+
+	assert.Nil(t, p.Record)
+	assert.Contains(t, p.Status.Message, "pod-infra-container-image")
+}

@@ -5,21 +5,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 
-	"github.com/capk3s/capk3s/internal/input"
 	"github.com/capk3s/capk3s/internal/manifest"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
 // Command returns the command "diff".
 func Command(c *cli.Env) *cobra.Command {
-	var paths pathsFlag
-	var recursive bool
+	var files cli.Files
 	var manifests *manifest.Set
 	cmd := c.ControlPlaneCommand("diff", "Show which machines a change would replace or restart, and why",
 		`Show which machines of a cluster would be replaced or deleted if you applied the manifests. Nothing is changed. The API
@@ -56,7 +53,7 @@ for the fallback. It is also 2 if the effect cannot be determined:
 
 The command does not apply to a hosted control plane.`,
 		cli.UnlessHosted(hostedDiff, func(ctx context.Context, s *target.Scope) error {
-			result, err := compare(ctx, s, manifests, paths.displayNames(), c.Now())
+			result, err := compare(ctx, s, manifests, files.String(), c.Now())
 			if err != nil {
 				return err
 			}
@@ -82,39 +79,16 @@ The command does not apply to a hosted control plane.`,
 
   # Check the output of Kustomize
   kubectl kustomize overlays/prod | clusterctl k3s diff my-cluster -f -`
-	cmd.Flags().VarP(&paths, "filename", "f", "A file, a directory, or - for standard input. Can be repeated.")
-	cmd.Flags().BoolVarP(&recursive, "recursive", "R", false, "Also read the subdirectories of each directory.")
+	files.AddFlags(cmd)
 	// Read the manifests before connecting to the management cluster, so that invalid input is reported immediately.
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) (err error) {
-		if len(paths) == 0 {
+		if len(files.Paths) == 0 {
 			return errors.New("-f is missing: name the files or directories with the changed manifests, or - for standard input")
 		}
-		manifests, err = manifest.Read(paths, recursive, cmd.InOrStdin())
+		manifests, err = manifest.Read(files.Paths, files.Recursive, cmd.InOrStdin())
 		return err
 	}
 	return cmd
-}
-
-// pathsFlag is a string flag that can be repeated.
-type pathsFlag []string
-
-func (p *pathsFlag) String() string { return strings.Join(*p, ",") }
-
-// Type implements pflag.Value. It returns the type name that the help text shows.
-func (*pathsFlag) Type() string { return "string" }
-
-// Set implements pflag.Value. It appends a path.
-func (p *pathsFlag) Set(path string) error {
-	*p = append(*p, path)
-	return nil
-}
-
-func (p *pathsFlag) displayNames() string {
-	names := make([]string, len(*p))
-	for i, path := range *p {
-		names[i] = input.DisplayName(path)
-	}
-	return strings.Join(names, ", ")
 }
 
 // hostedDiff says why the command does not apply to a hosted cluster.

@@ -147,6 +147,9 @@ func (c *comparison) compareDeployment(ctx context.Context, source manifest.Obje
 		}
 		o.replace(&machines[i], reasons)
 	}
+	if o.Ignored, err = c.checkWorkers(ctx, &changed.Spec.Template.Spec); err != nil {
+		return err
+	}
 	o.MayUpdateInPlace = onlyVersion && len(o.Replaced) > 0 && c.mayUpdateWorkersInPlace(ctx, &changed)
 	return c.addWithTemplates(ctx, o, changed.Spec.Template.Spec.InfrastructureRef, changed.Spec.Template.Spec.Bootstrap.ConfigRef)
 }
@@ -161,8 +164,9 @@ func (c *comparison) skipNewDeployment(ctx context.Context, source manifest.Obje
 	if err != nil {
 		return err
 	}
-	c.skipNew(source, warnings...)
-	return nil
+	problems, err := c.checkWorkers(ctx, &deployment.Spec.Template.Spec)
+	c.skipNew(source, append(warnings, problems...)...)
+	return err
 }
 
 func (c *comparison) addWithTemplates(ctx context.Context, o objectDiff, templates ...clusterv1.ContractVersionedObjectReference) (err error) {

@@ -1,6 +1,7 @@
 package diff
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -12,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/util/retry"
 	clusterv1beta1 "sigs.k8s.io/cluster-api/api/core/v1beta1" //nolint:staticcheck // User manifests may still use the deprecated v1beta1.
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -21,7 +23,6 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/manifest"
 	"github.com/capk3s/capk3s/internal/speccheck"
-	"github.com/capk3s/capk3s/pkg/conversion"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 
@@ -162,12 +163,34 @@ func (c *comparison) workerWarnings(object *unstructured.Unstructured) []string 
 	if object.GetKind() != bootstrapv1.KThreesConfigKind+"Template" {
 		return nil
 	}
-	template := &bootstrapv1.KThreesConfigTemplate{}
-	converted, err := conversion.Convert(object, bootstrapv1.GroupVersion.Version)
-	if err != nil || runtime.DefaultUnstructuredConverter.FromUnstructured(converted.Object, template) != nil {
+	spec, err := target.SpecOf[bootstrapv1.KThreesConfigSpec](object)
+	if err != nil {
 		return nil
 	}
-	return speccheck.Worker(&template.Spec.Template.Spec, c.KThrees().Spec.Version)
+	versions := c.workerVersions[object.GetName()]
+	if len(versions) == 0 {
+		versions = []string{c.KThrees().Spec.Version}
+	}
+	warnings := sets.New[string]()
+	for _, version := range versions {
+		warnings.Insert(speccheck.Worker(spec, nil, version, c.ControlPlane.ServerSpec()).All()...)
+	}
+	return sets.List(warnings)
+}
+
+// checkWorkers returns the problems of a MachineDeployment's live bootstrap template in the MachineDeployment's version. For a
+// template in the input, it only records the version.
+func (c *comparison) checkWorkers(ctx context.Context, machine *clusterv1.MachineSpec) ([]string, error) {
+	ref, version := machine.Bootstrap.ConfigRef, cmp.Or(machine.Version, c.KThrees().Spec.Version)
+	if c.given.Has(refTo(ref)) {
+		c.workerVersions[ref.Name] = append(c.workerVersions[ref.Name], version)
+		return nil, nil
+	}
+	spec, err := c.BootstrapSpec(ctx, ref)
+	if spec == nil {
+		return nil, err
+	}
+	return speccheck.Worker(spec, nil, version, c.ControlPlane.ServerSpec()).All(), err
 }
 
 // compareUnpredictable compares an object whose own controller decides whether a change replaces Machines, such as a MachinePool.

@@ -55,6 +55,9 @@ type comparison struct {
 	// templates is the set of templates that the control plane and the MachineDeployments reference, either live or in the input.
 	templates sets.Set[objectRef]
 
+	// workerVersions maps the name of a bootstrap template in the input to the versions of the input's MachineDeployments that use it.
+	workerVersions map[string][]string
+
 	// poolParts is the set of bootstrap configs and infrastructure objects referenced by the cluster's MachinePools.
 	poolParts sets.Set[objectRef]
 
@@ -74,7 +77,7 @@ func compare(ctx context.Context, s *target.Scope, manifests *manifest.Set, inpu
 	}
 	c := &comparison{
 		Scope: s, now: now, given: sets.New[objectRef](), templates: sets.New[objectRef](), poolParts: sets.New[objectRef](),
-		claimed: map[objectRef]string{}, served: map[schema.GroupVersionKind]bool{},
+		claimed: map[objectRef]string{}, served: map[schema.GroupVersionKind]bool{}, workerVersions: map[string][]string{},
 		result: &specDiff{Namespace: s.Cluster.Namespace, Cluster: s.Cluster.Name, Skipped: []skippedObject{}},
 	}
 	if err := c.readLive(ctx); err != nil {

@@ -1,25 +1,35 @@
 package takeover
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/crdschema"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
+)
+
+var (
+	controlPlaneKind = controlplanev1.GroupVersion.WithKind(controlplanev1.KThreesControlPlaneKind)
+	configKind       = bootstrapv1.GroupVersion.WithKind(bootstrapv1.KThreesConfigKind)
 )
 
 // findInSpecs adds a finding for each server or worker setting that this operator's API rejects or interprets differently.
 func findInSpecs(ctx context.Context, s *target.Scope, result *clusterTakeover) error {
 	about := "KThreesControlPlane " + s.KThrees().Name
 	result.findNotices(about, "spec.kthreesConfigSpec.", &s.KThrees().Spec.KThreesConfigSpec)
-	if err := result.findInvalidFields(ctx, about, controlPlaneValidator, &controlplanev1.KThreesControlPlane{Spec: s.KThrees().Spec}); err != nil {
+	if err := result.findInvalidFields(ctx, about, controlPlaneKind, &controlplanev1.KThreesControlPlane{Spec: s.KThrees().Spec}); err != nil {
 		return err
 	}
 	if err := findInDeployments(ctx, s, result); err != nil {
@@ -46,7 +56,7 @@ func findInDeployments(ctx context.Context, s *target.Scope, result *clusterTake
 		}
 		about, spec := "KThreesConfigTemplate "+ref.Name, template.Spec.Template.Spec
 		result.findNotices(about, "spec.template.spec.", &spec)
-		if err := result.findInvalidFields(ctx, about, configValidator, &bootstrapv1.KThreesConfig{Spec: spec}); err != nil {
+		if err := result.findInvalidFields(ctx, about, configKind, &bootstrapv1.KThreesConfig{Spec: spec}); err != nil {
 			return err
 		}
 	}
@@ -72,7 +82,7 @@ func findInPools(ctx context.Context, s *target.Scope, result *clusterTakeover) 
 		}
 		about := "KThreesConfig " + ref.Name
 		result.findNotices(about, "spec.", &config.Spec)
-		if err := result.findInvalidFields(ctx, about, configValidator, &bootstrapv1.KThreesConfig{Spec: config.Spec}); err != nil {
+		if err := result.findInvalidFields(ctx, about, configKind, &bootstrapv1.KThreesConfig{Spec: config.Spec}); err != nil {
 			return err
 		}
 	}
@@ -87,14 +97,19 @@ func (t *clusterTakeover) findNotices(about, prefix string, spec *bootstrapv1.KT
 	}
 }
 
-func (t *clusterTakeover) findInvalidFields(ctx context.Context, about string, read func() (*crdValidator, error), object any) error {
-	validator, err := read()
+// findInvalidFields uses the embedded CRDs, because "takeover plan" runs before this operator's CRDs are installed.
+func (t *clusterTakeover) findInvalidFields(ctx context.Context, about string, kind schema.GroupVersionKind, object runtime.Object) error {
+	validator, err := crdschema.For(kind)
 	if err != nil {
 		return err
 	}
-	problems, err := validator.validate(ctx, object)
-	for _, problem := range problems {
-		t.addFinding(about, problem, "would keep the existing machines running. Correct the invalid field before you add machines or run clusterctl move")
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object)
+	if err != nil {
+		return fmt.Errorf("encoding %s: %w", about, err)
 	}
-	return err
+	for _, problem := range validator.Validate(ctx, &unstructured.Unstructured{Object: fields}) {
+		t.addFinding(about, problem.Field+": "+cmp.Or(problem.Detail, problem.Type.String()),
+			"would keep the existing machines running. Correct the invalid field before you add machines or run clusterctl move")
+	}
+	return nil
 }

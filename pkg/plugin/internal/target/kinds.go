@@ -12,8 +12,11 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -25,6 +28,9 @@ type ControlPlane interface {
 
 	// Record returns the initialization record, or nil if there is none.
 	Record() (*initialization.Record, error)
+
+	// ServerSpec returns the servers' settings, including the network that they inherited.
+	ServerSpec() *bootstrapv1.KThreesConfigSpec
 
 	// ExtraSecrets returns the names of the Secrets that a cluster has only with this kind.
 	ExtraSecrets(cluster string) []string
@@ -125,6 +131,11 @@ func (c WithMachines) Record() (*initialization.Record, error) {
 	return initialization.RecordOf(c.Object)
 }
 
+// ServerSpec implements [ControlPlane].
+func (c WithMachines) ServerSpec() *bootstrapv1.KThreesConfigSpec {
+	return clusternetwork.Apply(c.Object.Status.InheritedNetwork, &c.Object.Spec.KThreesConfigSpec)
+}
+
 // ExtraSecrets implements [ControlPlane].
 func (WithMachines) ExtraSecrets(string) []string { return nil }
 
@@ -165,6 +176,11 @@ func (c withPods) Fields() Fields {
 
 // Record implements [ControlPlane].
 func (c withPods) Record() (*initialization.Record, error) { return initialization.Decode(c.object) }
+
+// ServerSpec implements [ControlPlane].
+func (c withPods) ServerSpec() *bootstrapv1.KThreesConfigSpec {
+	return speccheck.HostedSpec(&c.object.Spec, c.object.Status.InheritedNetwork)
+}
 
 // ExtraSecrets implements [ControlPlane].
 func (withPods) ExtraSecrets(cluster string) []string { return hostedserver.SecretNames(cluster) }

@@ -54,6 +54,45 @@ func (s *Scope) GetConverted(ctx context.Context, ref clusterv1.ContractVersione
 	return runtime.DefaultUnstructuredConverter.FromUnstructured(converted.Object, into)
 }
 
+// BootstrapSpec returns the spec of a referenced KThreesConfig or KThreesConfigTemplate. It returns nil for other kinds, and if the
+// object is missing or the user may not read it.
+func (s *Scope) BootstrapSpec(ctx context.Context, ref clusterv1.ContractVersionedObjectReference) (*bootstrapv1.KThreesConfigSpec, error) {
+	if ref.APIGroup != bootstrapv1.GroupVersion.Group || !strings.HasPrefix(ref.Kind, bootstrapv1.KThreesConfigKind) {
+		return nil, nil
+	}
+	object, err := s.GetReferenced(ctx, ref)
+	if apierrors.IsNotFound(err) || LacksPermission(err) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return SpecOf[bootstrapv1.KThreesConfigSpec](object)
+}
+
+// SpecOf returns the spec of one of this project's objects, or of its template, in the current API version.
+func SpecOf[Spec bootstrapv1.KThreesConfigSpec | controlplanev1.KThreesControlPlaneSpec | controlplanev1.KThreesHostedControlPlaneSpec](
+	object *unstructured.Unstructured,
+) (*Spec, error) {
+	converted, err := conversion.Convert(object, controlplanev1.GroupVersion.Version)
+	if err != nil {
+		return nil, err
+	}
+	fields, _, err := unstructured.NestedMap(converted.Object, strings.Split(SpecPath(object.GetKind()), ".")...)
+	if err != nil {
+		return nil, err
+	}
+	spec := new(Spec)
+	return spec, runtime.DefaultUnstructuredConverter.FromUnstructured(fields, spec)
+}
+
+// SpecPath returns the path of the spec that [SpecOf] returns for a kind.
+func SpecPath(kind string) string {
+	if strings.HasSuffix(kind, clusterv1.TemplateSuffix) {
+		return "spec.template.spec"
+	}
+	return "spec"
+}
+
 // ReadServer reads the objects that a control plane Machine references. It omits those that do not exist.
 func (s *Scope) ReadServer(ctx context.Context, machine *clusterv1.Machine) (outdated.Server, error) {
 	server := outdated.Server{Machine: machine, Config: &bootstrapv1.KThreesConfig{}}

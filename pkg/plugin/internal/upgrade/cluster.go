@@ -29,6 +29,9 @@ type versionedObject struct {
 	kind    string
 	version *string
 
+	// bootstrap references the bootstrap config or template of a group of workers.
+	bootstrap clusterv1.ContractVersionedObjectReference
+
 	// managed is true if the topology controller sets the object's version. The plugin then leaves the version unchanged.
 	managed bool
 
@@ -120,14 +123,14 @@ func listWorkers(ctx context.Context, s *target.Scope, managed bool) ([]*version
 		d := &deployments.Items[i]
 		workers = append(workers, &versionedObject{
 			object: d, kind: "MachineDeployment", version: &d.Spec.Template.Spec.Version, managed: managed,
-			observedGeneration: d.Status.ObservedGeneration, running: d.Status.Versions,
+			observedGeneration: d.Status.ObservedGeneration, running: d.Status.Versions, bootstrap: d.Spec.Template.Spec.Bootstrap.ConfigRef,
 		})
 	}
 	for i := range pools.Items {
 		p := &pools.Items[i]
 		workers = append(workers, &versionedObject{
 			object: p, kind: "MachinePool", version: &p.Spec.Template.Spec.Version, managed: managed,
-			observedGeneration: p.Status.ObservedGeneration, running: p.Status.Versions,
+			observedGeneration: p.Status.ObservedGeneration, running: p.Status.Versions, bootstrap: p.Spec.Template.Spec.Bootstrap.ConfigRef,
 			desired: p.Spec.Replicas, ready: p.Status.ReadyReplicas,
 		})
 	}
@@ -157,7 +160,9 @@ func planClusterUpgrade(ctx context.Context, m *target.Management, key client.Ob
 		} else {
 			plan.Note = upgradeNote(s)
 		}
-		err = checkUpgrade(ctx, s, steps, version, false)
+		if err = checkUpgrade(ctx, s, steps, version, false); err == nil {
+			plan.Warnings, err = checkSettings(ctx, s, steps, version)
+		}
 	}
 	if refused := refusal.In(err); refused != nil {
 		// Never count a cluster that is being deleted as a failed upgrade. It may have had the target version long before this
@@ -312,6 +317,11 @@ func continueUpgrade(ctx context.Context, s *target.Scope, steps [][]*versionedO
 	// Check again, because the cluster may have changed since the upgrade was planned.
 	if err := checkUpgrade(ctx, s, steps, version, len(upgraded) > 0); err != nil {
 		return "", err
+	}
+	if len(upgraded) == 0 {
+		if _, err := checkSettings(ctx, s, steps, version); err != nil {
+			return "", err
+		}
 	}
 	for _, step := range steps {
 		waitsFor := ""

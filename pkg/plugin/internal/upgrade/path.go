@@ -18,12 +18,9 @@ func checkEtcdUpgrade(ctx context.Context, s *target.Scope, version string) erro
 	if !s.Fields().EmbeddedEtcd {
 		return nil
 	}
-	class := &clusterv1.ClusterClass{}
-	if s.Cluster.Spec.Topology.IsDefined() {
-		// If the ClusterClass is missing or the user may not read it, assume that the upgrade has no intermediate versions.
-		if err := s.Client.Get(ctx, s.Cluster.GetClassKey(), class); err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
-			return fmt.Errorf("reading ClusterClass %s: %w", s.Cluster.GetClassKey(), err)
-		}
+	class, err := readClass(ctx, s)
+	if err != nil {
+		return err
 	}
 	if class.Spec.Upgrade.External.GenerateUpgradePlanExtension != "" {
 		return nil // The runtime extension chooses the steps, and the operator checks each step.
@@ -44,6 +41,17 @@ func checkEtcdUpgrade(ctx context.Context, s *target.Scope, version string) erro
 		}
 	}
 	return nil
+}
+
+// readClass returns the Cluster's ClusterClass. The result is empty if there is none, or if the user may not read it.
+func readClass(ctx context.Context, s *target.Scope) (*clusterv1.ClusterClass, error) {
+	class := &clusterv1.ClusterClass{}
+	if s.Cluster.Spec.Topology.IsDefined() {
+		if err := s.Client.Get(ctx, s.Cluster.GetClassKey(), class); err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
+			return nil, fmt.Errorf("reading ClusterClass %s: %w", s.Cluster.GetClassKey(), err)
+		}
+	}
+	return class, nil
 }
 
 // upgradePath returns the versions that a control plane upgrade passes through, ending with the target version. Like Cluster API,

@@ -54,6 +54,9 @@ type clusterUpgrade struct {
 	// Note describes the effect of an upgrade that restarts the servers. It is empty if their Machines are replaced, or if
 	// they need no upgrade.
 	Note string `json:"note,omitempty"`
+
+	// Warnings lists the settings that may not work in the new version.
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // Text implements [cli.TextPrinter].
@@ -66,6 +69,11 @@ func (u *fleetUpgrade) Text(w io.Writer) error {
 			message = cmp.Or(message, c.Note)
 		}
 		output.Row(table, c.Namespace+"/"+c.Cluster, c.From, u.Version, c.State, message)
+	}
+	for _, c := range u.Clusters {
+		for _, warning := range c.Warnings {
+			output.Row(table, "Warning: "+c.Namespace+"/"+c.Cluster+": "+warning+".")
+		}
 	}
 	return table.Flush()
 }

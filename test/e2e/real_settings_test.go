@@ -1,0 +1,51 @@
+//go:build e2e && docker
+
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/capk3s/capk3s/test/chaos"
+)
+
+const withoutMetricsServer = `"serverConfig":{"disableComponents":["traefik","metrics-server"]}`
+
+// testSettings checks the settings that work only with the help of the bootstrap data.
+func (s *dockerSuite) testSettings(t *testing.T) {
+	c, want := s.prepare(t, "settings"), chaos.Cluster{Servers: 1, Workers: 1, Version: s.current}
+	const shortKey = `files: [{path: /etc/rancher/k3s/config.yaml.d/short.yaml, content: "d: /var/lib/rancher/k3s"}]`
+	c.applyTemplate("docker", want, edit{"KThreesControlPlane", "{kthreesConfigSpec: {" + shortKey + "}}"},
+		edit{"KThreesConfigTemplate", "{template: {spec: {" + shortKey + "}}}"})
+
+	c.scenario(t, "short key in a drop-in file", func() {
+		c.awaitSpec(want)
+		for _, machine := range c.machines() {
+			assert.Regexp(c.t, `(?m)^"?d"?: `, c.docker("exec", machine.Name, "grep", "-v", "token", "/etc/rancher/k3s/config.yaml"))
+		}
+	})
+	c.scenario(t, "disabled component", func() {
+		c.awaitMetricsServer(true)
+		c.patch(c.controlPlane(), `{"spec":{"kthreesConfigSpec":{`+withoutMetricsServer+`}}}`)
+		c.awaitMetricsServer(false)
+		c.awaitSpec(want)
+		c.awaitMetricsServer(false)
+	})
+}
+
+func (c *cluster) awaitMetricsServer(installed bool) {
+	c.t.Helper()
+	c.eventually(fmt.Sprint("metrics-server to be installed: ", installed), func(ctx context.Context) error {
+		err := c.workload.Client.Get(ctx, client.ObjectKey{Namespace: metav1.NamespaceSystem, Name: "metrics-server"}, &appsv1.Deployment{})
+		if (err == nil) != installed {
+			return fmt.Errorf("reading the Deployment returned %v", err)
+		}
+		return client.IgnoreNotFound(err)
+	})
+}
