@@ -43,6 +43,7 @@ func TestHosted_EveryCommandWorksOrSaysThatItDoesNotApply(t *testing.T) {
 		{command: "rollout resume", args: "kthreeshostedcontrolplane c-control-plane", works: "cluster.x-k8s.io/paused removed"},
 		{command: "rollout restart", args: "k3hcp -l " + clusterv1.ClusterNameLabel + "=c", works: "spec.rollout.after set to"},
 		{command: "certificates rotate", args: "c", works: "spec.rollout.rotateCAsAfter set to"},
+		{command: "validate", args: "-f " + manifest, works: "errors: 0"},
 		{command: "version", works: "Plugin:"},
 		{command: "completion", args: "bash", works: "clusterctl"},
 		{command: "diff", args: "c -f " + manifest, instead: "kubectl diff"},

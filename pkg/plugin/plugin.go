@@ -1,9 +1,9 @@
 // Package plugin implements two plugins of clusterctl.
 //
 // "clusterctl rollout" restarts, pauses, resumes and waits for the rollouts of control planes and MachineDeployments. "clusterctl k3s" has
-// the same commands. It also upgrades clusters, predicts what a change would replace, shows a cluster's servers and Secrets, lists, saves
-// and restores snapshots, backs up a cluster's objects, rotates its certificate authorities, verifies and rotates its tokens, and plans
-// the move from cluster-api-k3s.
+// the same commands. It also upgrades clusters, validates manifests, predicts what a change would replace, shows a cluster's servers and
+// Secrets, lists, saves and restores snapshots, backs up a cluster's objects, rotates its certificate authorities, verifies and rotates
+// its tokens, and plans the move from cluster-api-k3s.
 //
 // The plugins use the user's credentials for the management cluster. They read Secrets but never print their values.
 package plugin
@@ -19,10 +19,9 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
-
 	"github.com/capk3s/capk3s/pkg/plugin/internal/backup"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/certificates"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/diff"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/restore"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/rollout"
@@ -32,6 +31,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/tokens"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/upgrade"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/validate"
 )
 
 // The exit codes follow diff(1), so that a script can distinguish a negative result from a failure.
@@ -92,7 +92,7 @@ func newRoot(p cli.Program, out io.Writer) *cobra.Command {
 
 func k3sGroup(c *cli.Env, rollout *cobra.Command) *cobra.Command {
 	cmd := cli.Group("k3s", "Manage K3s control planes",
-		rollout, upgrade.Command(c), diff.Command(c), status.Command(c), snapshots.Command(c), restore.Command(c), backup.Command(c),
+		rollout, upgrade.Command(c), diff.Command(c), validate.Command(c), status.Command(c), snapshots.Command(c), restore.Command(c), backup.Command(c),
 		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c)),
 		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c)),
 		cli.Group("takeover", "Plan the migration from cluster-api-k3s to this operator", takeover.PlanCommand(c)), versionCommand(c))

@@ -1,0 +1,65 @@
+package validate
+
+import (
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+type severity string
+
+const (
+	invalid severity = "Error"
+	warning severity = "Warning"
+	skipped severity = "Skipped"
+)
+
+// result is the output of the command.
+type result struct {
+	// Valid is true if no finding is an error.
+	Valid bool `json:"valid"`
+
+	// Checked is the number of this provider's objects in the input.
+	Checked  int       `json:"checked"`
+	Findings []finding `json:"findings"`
+}
+
+// finding is a problem or a skipped check. Line is where the object begins.
+type finding struct {
+	Severity  severity `json:"severity"`
+	File      string   `json:"file"`
+	Line      int      `json:"line,omitempty"`
+	Kind      string   `json:"kind,omitempty"`
+	Namespace string   `json:"namespace,omitempty"`
+	Name      string   `json:"name,omitempty"`
+	Field     string   `json:"field,omitempty"`
+	Message   string   `json:"message"`
+}
+
+func (r *result) add(f finding) {
+	if r.Valid = r.Valid && f.Severity != invalid; !slices.Contains(r.Findings, f) {
+		r.Findings = append(r.Findings, f)
+	}
+}
+
+// Text implements [cli.TextPrinter].
+func (r *result) Text(w io.Writer) error {
+	count := map[severity]int{}
+	for _, f := range r.Findings {
+		count[f.Severity]++
+		parts := []string{f.File, string(f.Severity)}
+		if f.Kind != "" {
+			parts = []string{fmt.Sprintf("%s:%d", f.File, f.Line), string(f.Severity), f.Kind + " " + path.Join(f.Namespace, f.Name)}
+		}
+		if !strings.HasPrefix(f.Message, f.Field) {
+			parts = append(parts, f.Field)
+		}
+		// Names in a manifest must not add lines or terminal commands to the output.
+		fmt.Fprintln(w, strings.Join(strings.FieldsFunc(strings.Join(append(parts, f.Message), ": "), unicode.IsControl), " "))
+	}
+	_, err := fmt.Fprintf(w, "Objects: %d, errors: %d, warnings: %d, skipped checks: %d\n", r.Checked, count[invalid], count[warning], count[skipped])
+	return err
+}
