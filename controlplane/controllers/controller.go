@@ -16,10 +16,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -129,11 +129,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // reconcile reads the current state, plans the changes and carries them out. It updates controlPlane.Status only in memory; the
 // caller writes it to the API server.
 func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, controlPlane *controlplanev1.KThreesControlPlane) (ctrl.Result, error) {
-	ctx = k3s.WithKubeconfigProxy(ctx, r.Client, client.ObjectKeyFromObject(cluster))
+	proxy := credentials.ReadProxy(ctx, cluster.Namespace, controlPlane.Spec.ProxyURLFrom, r.Client, r.APIReader)
+	ctx = proxy.Into(ctx, r.Client, client.ObjectKeyFromObject(cluster))
 	s, err := r.readScope(ctx, cluster, controlPlane)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+	s.proxy = proxy
 	if !controlPlane.DeletionTimestamp.IsZero() {
 		return r.reconcileDelete(ctx, s)
 	}

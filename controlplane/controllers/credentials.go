@@ -33,6 +33,7 @@ func (r *Reconciler) credentialsInput(s *scope) credentials.Input {
 		Keeper:         r.keeper(s),
 		Memory:         &s.memory.Credentials,
 		Phase:          s.state().Phase,
+		Proxy:          s.proxy,
 		Record:         s.record,
 		Rotation:       s.rotation.record,
 		NeedsNewServer: s.needsNewServer(),

@@ -60,10 +60,13 @@ type scope struct {
 	savingSnapshot bool
 
 	credentials credentials.Result
-	workload    workload.Observation
-	restore     restoreFacts
-	rotation    rotationFacts
-	inPlace     inPlaceFacts
+
+	// proxy is the value of spec.proxyURLFrom.
+	proxy    credentials.Proxy
+	workload workload.Observation
+	restore  restoreFacts
+	rotation rotationFacts
+	inPlace  inPlaceFacts
 
 	// staleCAs lists the Machines that were created during a CA rotation but use the previous CAs. It is read only when the
 	// rotation has replaced all older Machines.

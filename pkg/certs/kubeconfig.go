@@ -2,9 +2,11 @@ package certs
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
+	"net/url"
 	"slices"
 	"time"
 
@@ -42,6 +44,13 @@ type KubeconfigInput struct {
 	// initialized cluster is recreated.
 	HasEndpointName func(ctx context.Context) (bool, error)
 
+	// Proxy becomes the kubeconfig's proxy-url. If it is nil, an earlier Proxy is removed, and a proxy-url that the user added is kept.
+	Proxy *url.URL
+
+	// ProxyErr is set if the cluster needs a proxy whose URL is unavailable. No kubeconfig is then created, an existing one keeps its
+	// proxy, and ReconcileKubeconfig returns this error.
+	ProxyErr error
+
 	// Cache avoids checking an unchanged kubeconfig again. It is optional.
 	Cache *Cache
 }
@@ -53,7 +62,7 @@ const endpointRetry = 30 * time.Second
 func KubeconfigSecretName(cluster string) string { return cluster + "-kubeconfig" }
 
 // ReconcileKubeconfig manages the Secret <cluster>-kubeconfig that the Cluster API contract requires. It creates the Secret once
-// the Cluster has an endpoint. It renews the kubeconfig after half a year, or when the endpoint or a CA changes.
+// the Cluster has an endpoint. It renews the kubeconfig after half a year, or when the endpoint, the proxy or a CA changes.
 //
 // A user-supplied kubeconfig is never changed. The metadata of a user-supplied Secret is updated only if the Secret's type is
 // cluster.x-k8s.io/secret.
@@ -77,7 +86,7 @@ func ReconcileKubeconfig(ctx context.Context, in KubeconfigInput) error {
 	keep, renew := k.Keeper.EnsureMetadata, clustersecret.IsMarked(secret)
 	if !clustersecret.Owned(secret) {
 		if !k.EffectiveOwner().Controls(secret) {
-			return checkKubeconfig(secret)
+			return cmp.Or(checkKubeconfig(secret), k.ProxyErr, k.checkSuppliedProxy(secret))
 		}
 		// The Secret is from cluster-api-k3s, which did not set the Cluster API type.
 		keep, renew = k.Keeper.Adopt, true
@@ -87,9 +96,9 @@ func ReconcileKubeconfig(ctx context.Context, in KubeconfigInput) error {
 		return err
 	}
 	if !renew {
-		return checkSuppliedKubeconfig(kept)
+		return cmp.Or(checkSuppliedKubeconfig(kept), k.ProxyErr, k.checkSuppliedProxy(kept))
 	}
-	return k.renew(ctx, kept)
+	return cmp.Or(k.renew(ctx, kept), k.ProxyErr)
 }
 
 type kubeconfig struct{ KubeconfigInput }
@@ -97,6 +106,9 @@ type kubeconfig struct{ KubeconfigInput }
 func (k *kubeconfig) name() string { return KubeconfigSecretName(k.Cluster.Name) }
 
 func (k *kubeconfig) create(ctx context.Context) error {
+	if k.ProxyErr != nil {
+		return k.ProxyErr
+	}
 	serverName := ""
 	if k.Keeper.Initialized {
 		// serverName probes the servers. If their certificates are not valid for the endpoint's host, the kubeconfig needs a
@@ -104,17 +116,19 @@ func (k *kubeconfig) create(ctx context.Context) error {
 		// kubeconfig. The probe is not repeated until the endpoint changes.
 		serverName, _ = k.serverName(ctx)
 	}
-	value, err := k.generate(serverName)
+	data, err := k.generate(nil, serverName, k.wantedProxy(proxy{}))
 	if err != nil {
 		return err
 	}
-	_, _, err = k.Keeper.Create(ctx, k.name(), map[string][]byte{kubeconfigKey: value})
+	_, _, err = k.Keeper.Create(ctx, k.name(), data)
 	return err
 }
 
 // renew regenerates the kubeconfig in the Secret if it is outdated.
 func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
-	input := digestOf(secret.Data[kubeconfigKey], []byte(k3s.EndpointOf(k.Cluster).URL()), k.Certificates.ServerCABundle(), k.Certificates.ClientCA().Cert)
+	current := proxy{managed: secret.Data[managedProxyKey] != nil}
+	input := digestOf(secret.Data[kubeconfigKey], []byte(k3s.EndpointOf(k.Cluster).URL()), k.Certificates.ServerCABundle(), k.Certificates.ClientCA().Cert,
+		fmt.Append(nil, current, k.wantedProxy(current)))
 	if k.Cache != nil && k.Cache.kubeconfig.covers(input, k.Now) {
 		return nil
 	}
@@ -122,9 +136,10 @@ func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
 	var renewal time.Time
 	if config, err := clientcmd.Load(secret.Data[kubeconfigKey]); err == nil {
 		why, renewal = k.outdated(config)
-		if current := config.Contexts[config.CurrentContext]; current != nil && config.Clusters[current.Cluster] != nil {
-			serverName = config.Clusters[current.Cluster].TLSServerName
-		}
+		serverName, current.url = currentCluster(config).TLSServerName, currentCluster(config).ProxyURL
+	}
+	if why == "" && k.wantedProxy(current) != current {
+		why = "the proxy changed"
 	}
 	if why == "" {
 		if k.Cache != nil {
@@ -139,13 +154,10 @@ func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
 			return err
 		}
 	}
-	value, err := k.generate(serverName)
+	data, err := k.generate(secret.Data, serverName, k.wantedProxy(current))
 	if err != nil {
 		return err
 	}
-	data := map[string][]byte{}
-	maps.Copy(data, secret.Data)
-	data[kubeconfigKey] = value
 	after, err := k.Keeper.Replace(ctx, secret, data)
 	if err != nil {
 		return err
@@ -209,7 +221,8 @@ func (k *kubeconfig) outdated(config *clientcmdapi.Config) (why string, renewal 
 	return "", renewal
 }
 
-func (k *kubeconfig) generate(serverName string) ([]byte, error) {
+// generate returns a copy of a Secret's data with a new kubeconfig.
+func (k *kubeconfig) generate(previous map[string][]byte, serverName string, via proxy) (map[string][]byte, error) {
 	pair, err := newClientPair(k.Certificates.ClientCA(), adminCommonName, []string{adminOrganization}, kubeconfigLifetime, k.Now)
 	if err != nil {
 		return nil, err
@@ -221,6 +234,7 @@ func (k *kubeconfig) generate(serverName string) ([]byte, error) {
 		Clusters: map[string]*clientcmdapi.Cluster{
 			cluster: {
 				Server: k3s.EndpointOf(k.Cluster).URL(), TLSServerName: serverName, CertificateAuthorityData: k.Certificates.ServerCABundle(),
+				ProxyURL: via.url,
 			},
 		},
 		AuthInfos: map[string]*clientcmdapi.AuthInfo{
@@ -232,5 +246,11 @@ func (k *kubeconfig) generate(serverName string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encoding the kubeconfig of cluster %s: %w", cluster, err)
 	}
-	return value, nil
+	data := map[string][]byte{}
+	maps.Copy(data, previous)
+	data[kubeconfigKey], data[managedProxyKey] = value, []byte("true")
+	if !via.managed {
+		delete(data, managedProxyKey)
+	}
+	return data, nil
 }

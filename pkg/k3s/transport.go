@@ -17,6 +17,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/capk3s/capk3s/internal/clusterproxy"
 	"github.com/capk3s/capk3s/internal/isolation"
 )
 
@@ -30,12 +31,10 @@ const idleTimeout = 2 * time.Second
 
 var proxyFromEnvironment = utilnet.NewProxierWithNoProxyCIDR(http.ProxyFromEnvironment)
 
-type proxyKey struct{}
-
 // WithKubeconfigProxy returns a context in which all requests to a supervisor use the proxy-url of the cluster's kubeconfig
 // Secret. The Secret is read at the first request. Without a proxy-url, HTTPS_PROXY and NO_PROXY apply, as in client-go.
 func WithKubeconfigProxy(ctx context.Context, reader client.Reader, cluster client.ObjectKey) context.Context {
-	return context.WithValue(ctx, proxyKey{}, sync.OnceValues(func() (*url.URL, error) { return kubeconfigProxy(ctx, reader, cluster) }))
+	return clusterproxy.With(ctx, sync.OnceValues(func() (*url.URL, error) { return kubeconfigProxy(ctx, reader, cluster) }))
 }
 
 // kubeconfigProxy returns the proxy-url in the cluster's kubeconfig Secret. It returns nil if there is no usable kubeconfig or no proxy.
@@ -65,10 +64,8 @@ func kubeconfigProxy(ctx context.Context, reader client.Reader, cluster client.O
 }
 
 func proxyFor(req *http.Request) (*url.URL, error) {
-	if fromKubeconfig, ok := req.Context().Value(proxyKey{}).(func() (*url.URL, error)); ok {
-		if proxy, err := fromKubeconfig(); proxy != nil || err != nil {
-			return proxy, err
-		}
+	if proxy, err := clusterproxy.From(req.Context()); proxy != nil || err != nil {
+		return proxy, err
 	}
 	return proxyFromEnvironment(req)
 }

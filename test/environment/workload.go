@@ -3,6 +3,7 @@ package environment
 import (
 	"context"
 	"fmt"
+	"net/url"
 	"os"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/capk3s/capk3s/internal/clusterproxy"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -73,6 +75,9 @@ func (m *Management) secret(ctx context.Context, namespace, name string) (map[st
 
 // Members lists the etcd members; an answer proves that etcd has its quorum.
 func (w *Workload) Members(ctx context.Context) ([]k3s.Member, error) {
+	if proxy := w.Config.Proxy; proxy != nil {
+		ctx = clusterproxy.With(ctx, func() (*url.URL, error) { return proxy(nil) })
+	}
 	return w.supervisor.Members(ctx)
 }
 

@@ -3028,6 +3028,25 @@ spec:
                         or digest, for example registry.example.com/rancher/k3s-upgrade
                       rule: self.matches('^([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$')
                 type: object
+              proxyURLFrom:
+                properties:
+                  secret:
+                    properties:
+                      key:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - key
+                    - name
+                    type: object
+                required:
+                - secret
+                type: object
               remediation:
                 properties:
                   maxRetry:
@@ -6175,6 +6194,33 @@ spec:
                     - message: imageRepository must be an image name without a tag
                         or digest, for example registry.example.com/rancher/k3s-upgrade
                       rule: self.matches('^([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$')
+                type: object
+              proxyURLFrom:
+                description: |-
+                  proxyURLFrom references the URL of the proxy through which the management cluster reaches the control plane endpoint, such as
+                  socks5://bastion.example.com:1080. It becomes the proxy-url of the kubeconfig. Machines never use it, and a change replaces none.
+                properties:
+                  secret:
+                    description: secret selects the Secret key that holds the content.
+                    properties:
+                      key:
+                        description: key is the key to read from the Secret's data.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: |-
+                          name is the name of the Secret. It must not be a Secret that holds a cluster's join token, CA keys, kubeconfig or bootstrap
+                          data.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - key
+                    - name
+                    type: object
+                required:
+                - secret
                 type: object
               remediation:
                 description: remediation controls how unhealthy Machines are replaced.

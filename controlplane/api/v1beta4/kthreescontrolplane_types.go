@@ -56,6 +56,11 @@ type KThreesControlPlaneSpec struct {
 	// +optional
 	NodeTasks NodeTasksSpec `json:"nodeTasks,omitempty,omitzero"`
 
+	// proxyURLFrom references the URL of the proxy through which the management cluster reaches the control plane endpoint, such as
+	// socks5://bastion.example.com:1080. It becomes the proxy-url of the kubeconfig. Machines never use it, and a change replaces none.
+	// +optional
+	ProxyURLFrom bootstrapv1.FileSource `json:"proxyURLFrom,omitempty,omitzero"`
+
 	// restore requests a one-time restore of the cluster's data from an etcd snapshot. All servers are replaced.
 	// +optional
 	Restore RestoreSpec `json:"restore,omitempty,omitzero"`

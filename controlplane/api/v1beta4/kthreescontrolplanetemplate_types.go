@@ -53,6 +53,11 @@ type KThreesControlPlaneTemplateResourceSpec struct {
 	// nodeTasks configures the Pods that change running servers, such as for a token rotation.
 	// +optional
 	NodeTasks NodeTasksSpec `json:"nodeTasks,omitempty,omitzero"`
+
+	// proxyURLFrom references the URL of the proxy through which the management cluster reaches the control plane endpoint, such as
+	// socks5://bastion.example.com:1080. It becomes the proxy-url of the kubeconfig. Machines never use it, and a change replaces none.
+	// +optional
+	ProxyURLFrom bootstrapv1.FileSource `json:"proxyURLFrom,omitempty,omitzero"`
 }
 
 // KThreesControlPlaneTemplateMachineTemplate describes the control plane Machines.

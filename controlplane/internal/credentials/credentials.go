@@ -48,6 +48,9 @@ type Input struct {
 	// SnapshotTokenHash is the token hash of the snapshot that is being restored, or empty if it is unknown.
 	SnapshotTokenHash string
 
+	// Proxy is the proxy for the kubeconfig.
+	Proxy Proxy
+
 	// Reachable returns an error if the cluster is known to be unreachable. It must not block.
 	Reachable func(ctx context.Context) error
 
@@ -134,7 +137,7 @@ func (in *Input) reconcileKubeconfig(ctx context.Context, set *certs.Set) error 
 		return nil
 	}
 	return certs.ReconcileKubeconfig(ctx, certs.KubeconfigInput{
-		Keeper: in.Keeper, Certificates: set, Cache: &in.Memory.parsed,
+		Keeper: in.Keeper, Certificates: set, Cache: &in.Memory.parsed, Proxy: in.Proxy.url, ProxyErr: in.Proxy.err,
 		HasEndpointName: func(ctx context.Context) (bool, error) {
 			supervisor, err := in.Memory.Supervisor(in.Cluster, set, in.Record, in.Now)
 			if err != nil {
