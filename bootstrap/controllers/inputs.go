@@ -13,6 +13,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/bootstrap/internal/existinghost"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
 	"github.com/capk3s/capk3s/internal/clusternetwork"
 	"github.com/capk3s/capk3s/internal/speccheck"
@@ -119,6 +120,9 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	// Disable file compression for the Docker provider, which cannot decompress files. On a cloud that limits the user data size,
 	// extend compression to files that contain text from the spec.
 	m.PlainFiles, m.PackInline = m.DockerProvider, s.owner.onLimitedCloud()
+	if s.owner.infrastructure == existinghost.Kind {
+		m.ExistingHost = &bootdata.Claim{Namespace: s.owner.GetNamespace(), Name: s.owner.GetName(), UID: string(s.owner.GetUID())}
+	}
 	if node.Role == bootdata.RestoredServer {
 		// The bootstrap data names the etcd snapshot that this server restores before K3s starts.
 		m.Snapshot, err = snapshotOf(s.config, m.Config)

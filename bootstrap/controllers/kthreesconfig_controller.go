@@ -200,7 +200,7 @@ func (r *Reconciler) generateData(ctx context.Context, s *scope) error {
 	setDataSecret(s.config, s.config.Name)
 	r.warnAboutSettings(ctx, s, node)
 	size := len(content[valueKey])
-	if warning := sizeWarning(size); warning != "" && !s.owner.onDocker() {
+	if warning := sizeWarning(size); warning != "" && s.owner.mayLimitSize() {
 		r.event(s.config, corev1.EventTypeWarning, "LargeBootstrapData", "%s", warning)
 	}
 	r.event(s.config, corev1.EventTypeNormal, reason, "%s Secret %s with the bootstrap data of a %s (%d bytes)", verb, s.config.Name, role, size)

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/existinghost"
 )
 
 const (
@@ -136,6 +137,11 @@ var dockerKinds = []string{"DockerMachine", "DockerMachinePool", "DevMachine", "
 // instead of running cloud-init. It cannot decompress files, and has no size limit.
 func (o *owner) onDocker() bool {
 	return slices.Contains(dockerKinds, o.infrastructure)
+}
+
+// mayLimitSize returns false if the infrastructure provider is known to accept bootstrap data of any size.
+func (o *owner) mayLimitSize() bool {
+	return !o.onDocker() && o.infrastructure != existinghost.Kind
 }
 
 // limitedClouds lists the prefixes of infrastructure kinds, such as AWS for AWSMachine, whose cloud limits the user data size.

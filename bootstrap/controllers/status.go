@@ -56,7 +56,7 @@ func setAvailable(s *scope) {
 	setAvailableCondition(s.config, bootstrapv1.CertificatesAvailableCondition)
 	setAvailableCondition(s.config, bootstrapv1.TokenAvailableCondition)
 	message := ""
-	if s.secret != nil && !s.owner.onDocker() {
+	if s.secret != nil && s.owner.mayLimitSize() {
 		message = sizeWarning(cachetrim.ValueSize(s.secret))
 	}
 	setCondition(s.config, bootstrapv1.DataSecretAvailableCondition, metav1.ConditionTrue, bootstrapv1.AvailableReason, message)

@@ -9,6 +9,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
+	"github.com/capk3s/capk3s/bootstrap/internal/existinghost"
 	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 )
 
@@ -21,6 +22,20 @@ func Check(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []strin
 // CheckWorker is like [Check], but for a worker.
 func CheckWorker(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
 	return check(bootdata.Worker, spec, version)
+}
+
+// CheckInfrastructure returns an error if a server's spec needs a feature that the provider of the given kind of infrastructure
+// template is known to lack.
+func CheckInfrastructure(spec *bootstrapv1.KThreesConfigSpec, version, templateKind string) error {
+	if templateKind != existinghost.Kind+"Template" {
+		return nil
+	}
+	m, err := assemble(bootdata.JoiningServer, spec, version)
+	if err != nil {
+		return err
+	}
+	m.ExistingHost = &bootdata.Claim{}
+	return checkEncoding(spec, m)
 }
 
 func check(role bootdata.Role, spec *bootstrapv1.KThreesConfigSpec, version string) (ignored []string, err error) {
@@ -51,7 +66,7 @@ func checkEncoding(spec *bootstrapv1.KThreesConfigSpec, m bootdata.Machine) erro
 	// The files and additionalConfig were validated above, so the only remaining error for a cloud-config is that it is too
 	// large. Skip rendering if the files are far below the Secret size limit. This saves time, because the check runs on every
 	// reconcile.
-	if spec.Format != bootstrapv1.Ignition && size < corev1.MaxSecretSize/2 {
+	if spec.Format != bootstrapv1.Ignition && m.ExistingHost == nil && size < corev1.MaxSecretSize/2 {
 		return nil
 	}
 	data, err := userdata.Render(spec, m)

@@ -98,6 +98,7 @@ func (r *Reconciler) readDropIns(ctx context.Context, s *scope) (err error) {
 func (s *scope) specInput(network clusternetwork.Network) speccheck.Input {
 	spec := &s.ControlPlane.Spec
 	in := speccheck.Input{Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: s.Cluster, Network: network, DropIns: s.dropIns}
+	in.TemplateKind = spec.MachineTemplate.Spec.InfrastructureRef.Kind
 	// The spec must be compatible with the existing servers, except while the first server is still starting. That server has no
 	// data yet and can simply be replaced.
 	if s.state().Phase != initialization.Starting {

@@ -23,6 +23,9 @@ type Input struct {
 	Version string
 	Cluster *clusterv1.Cluster
 
+	// TemplateKind is the kind of the servers' infrastructure template, or empty if it is unknown.
+	TemplateKind string
+
 	// Network holds the network settings that the servers inherited from the Cluster.
 	Network clusternetwork.Network
 
@@ -75,6 +78,9 @@ func Check(in Input) Result {
 	var err error
 	if result.Warnings, err = rendered.Check(in.Spec, in.Version); err != nil {
 		return Result{Errors: []string{err.Error()}}
+	}
+	if err := rendered.CheckInfrastructure(in.Spec, in.Version, in.TemplateKind); err != nil {
+		result.Errors = append(result.Errors, err.Error())
 	}
 	spec := in.effectiveSpec()
 	for _, problem := range k3s.CheckServer(spec, k3s.EndpointOf(in.Cluster), in.Version) {

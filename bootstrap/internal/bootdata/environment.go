@@ -55,6 +55,10 @@ func (m Machine) environment() string {
 		// the cluster-api-k3s provider.
 		set("", "boot_missing", "boot_say")
 	}
+	if m.ExistingHost != nil {
+		// The provider resumes an interrupted bootstrap, so the host's own cloud-init must not.
+		lines.WriteString("boot_again=\n")
+	}
 	return lines.String()
 }
 

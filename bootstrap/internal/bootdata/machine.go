@@ -144,7 +144,13 @@ type Machine struct {
 	// DockerProvider is true if the bootstrap data is interpreted by the Cluster API Docker provider rather than by cloud-init or
 	// Ignition.
 	DockerProvider bool
+
+	// ExistingHost is nil unless the bootstrap data runs over SSH, on a host that outlives its Machine.
+	ExistingHost *Claim
 }
+
+// Claim identifies the Machine that uses an existing host. The UID distinguishes it from an earlier Machine of the same name.
+type Claim struct{ Namespace, Name, UID string }
 
 // Plan lists the files to write and the command to run to turn a machine into a K3s node.
 type Plan struct {

@@ -18,6 +18,11 @@ type file struct {
 	text string
 }
 
+// isTemplate reports whether cloud-init must render the file.
+func (f file) isTemplate() bool {
+	return f.text != "" || f.Rendered && HasExpression(string(f.Content))
+}
+
 // content returns the values of the "content" and "encoding" keys for a file in write_files. An empty encoding means plain text.
 func (d document) content(f file) (content, encoding string, err error) {
 	if f.text != "" {

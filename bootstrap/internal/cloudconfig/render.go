@@ -71,7 +71,7 @@ func (d *document) renderOnMachine(m bootdata.Machine) error {
 			f.text = string(text)
 		}
 	}
-	d.templated = slices.ContainsFunc(d.files, func(f file) bool { return f.text != "" || f.Rendered && HasExpression(string(f.Content)) }) ||
+	d.templated = slices.ContainsFunc(d.files, file.isTemplate) ||
 		slices.ContainsFunc(nodes(d.additional), func(node *yaml.Node) bool { return HasExpression(node.Value) })
 	return nil
 }

@@ -105,7 +105,7 @@ func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.K
 	}
 	result := speccheck.Check(speccheck.Input{
 		Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: c.Cluster, Network: c.KThrees().Status.InheritedNetwork,
-		Servers: speccheck.JoinedServers(machines, configs), DropIns: dropIns,
+		Servers: speccheck.JoinedServers(machines, configs), DropIns: dropIns, TemplateKind: spec.MachineTemplate.Spec.InfrastructureRef.Kind,
 	})
 	if len(result.Errors) > 0 {
 		return nil, fmt.Errorf("the operator would reject the change to %s %s: %s", controlPlaneKind.Kind, c.KThrees().Name, strings.Join(result.Errors, "; "))

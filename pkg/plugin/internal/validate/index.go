@@ -20,6 +20,7 @@ type use struct {
 	cluster      clusterv1.Cluster
 	controlPlane *manifest.Object
 	version      string
+	templateKind string
 
 	// server is true for a control plane Machine, and patched is true for a ClusterClass with patches.
 	server, patched bool

@@ -31,7 +31,7 @@ func (o *object) checkControlPlane(ctx context.Context, u use) error {
 		result.Errors = []string{err.Error()}
 	}
 	o.reportSpec(result)
-	u.version = cmp.Or(spec.Version, u.version)
+	u.version, u.templateKind = cmp.Or(spec.Version, u.version), spec.MachineTemplate.Spec.InfrastructureRef.Kind
 	return o.checkServer(ctx, &spec.KThreesConfigSpec, u)
 }
 
@@ -41,7 +41,9 @@ func (o *object) checkServer(ctx context.Context, spec *bootstrapv1.KThreesConfi
 		return err
 	}
 	result := o.inVersion(u.version, func(version string) speccheck.Result {
-		return speccheck.Check(speccheck.Input{Spec: spec, Version: version, Cluster: &u.cluster, Network: clusternetwork.OfCluster(&u.cluster), DropIns: dropIns})
+		return speccheck.Check(speccheck.Input{
+			Spec: spec, Version: version, Cluster: &u.cluster, Network: clusternetwork.OfCluster(&u.cluster), DropIns: dropIns, TemplateKind: u.templateKind,
+		})
 	})
 	if !k3s.UsesDatastore(spec) {
 		result.Warnings = append(result.Warnings, k3s.CheckSnapshotSettings(spec)...)
