@@ -182,6 +182,7 @@ data:
           dnsPolicy: Default # CoreDNS cannot start until a Node is initialized.
           tolerations:
           - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists}
+          - {key: node.cluster.x-k8s.io/uninitialized, operator: Exists} # Cluster API removes it once the Node has a provider ID.
           containers:
           - name: manager
             image: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.30.1

@@ -51,7 +51,7 @@ func (p *provider) writeTo(directory string) error {
 	return nil
 }
 
-// files returns the three templates of a flavor, keyed by file name.
+// files returns the templates of a flavor, keyed by file name.
 func (p *provider) files() (map[string][]byte, error) {
 	plain := "cluster"
 	if p.IsHosted {
@@ -60,6 +60,9 @@ func (p *provider) files() (map[string][]byte, error) {
 	cluster, err := render(plain, p)
 	if err != nil {
 		return nil, err
+	}
+	if p.ExistingHosts {
+		return map[string][]byte{"cluster-template-" + p.Name + ".yaml": cluster}, nil
 	}
 	class, err := newClass(p, cluster)
 	if err != nil {

@@ -51,6 +51,8 @@ type provider struct {
 	// VirtualIP is true if the servers must announce the endpoint's address themselves, with kube-vip.
 	VirtualIP       bool             `yaml:"virtualIP"`
 	CloudController *cloudController `yaml:"cloudController"`
+	// ExistingHosts is true if the machines are a fixed set of hosts. The flavor then needs no spare host, and has no health checks and no class.
+	ExistingHosts bool `yaml:"existingHosts"`
 
 	// Hosted describes the provider's hosted flavor. It is nil if there is none.
 	Hosted *hosted `yaml:"hosted"`

@@ -24,6 +24,9 @@ import (
 
 func TestTemplates_ClustersOfTheClusterClassesAreAccepted(t *testing.T) {
 	for name := range flavours {
+		if flavours[name].existingHosts {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			namespace := env.Namespace(t)

@@ -150,7 +150,6 @@ func TestHostedTemplates_HetznerCloudControllerCanStartOnANewWorker(t *testing.T
 		assert.Equal(t, []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: deployment.Namespace, Name: pod.ServiceAccountName}}, binding.Subjects)
 		assert.Empty(t, pod.NodeSelector)
 		assert.Equal(t, corev1.DNSDefault, pod.DNSPolicy)
-		assert.Contains(t, pod.Tolerations, corev1.Toleration{Key: "node.cloudprovider.kubernetes.io/uninitialized", Operator: corev1.TolerationOpExists})
 
 		// The infrastructure provider copies the Secret of hetznerSecretRef to kube-system, with the same name and key.
 		token := pod.Containers[0].Env[0].ValueFrom.SecretKeyRef

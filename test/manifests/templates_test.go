@@ -42,6 +42,8 @@ type flavour struct {
 	endpoint bool
 	// chart is that of the cloud controller manager.
 	chart string
+	// existingHosts is true for a flavor without health checks and without a ClusterClass.
+	existingHosts bool
 }
 
 const external = "external"
@@ -87,6 +89,7 @@ var flavours = map[string]flavour{
 		infrastructure: "v1alpha2", cluster: "ProxmoxCluster", machine: "ProxmoxMachineTemplate",
 		providerID: "proxmox://{{ ds.meta_data.instance_id }}", endpoint: true,
 	},
+	"ssh": {infrastructure: "v1beta2", cluster: "RemoteCluster", machine: "RemoteMachineTemplate", endpoint: true, existingHosts: true},
 	"vsphere": {
 		infrastructure: "v1beta2", cluster: "VSphereCluster", machine: "VSphereMachineTemplate", cloudProvider: external,
 		chart: "vsphere-cpi", endpoint: true,
@@ -132,7 +135,10 @@ func TestTemplates_AreAllTested(t *testing.T) {
 	}
 	var names, files []string
 	for _, name := range all {
-		names = append(names, "cluster-template-"+name+".yaml", "cluster-template-"+name+"-topology.yaml", "clusterclass-k3s-"+name+".yaml")
+		names = append(names, "cluster-template-"+name+".yaml")
+		if !flavours[name].existingHosts {
+			names = append(names, "cluster-template-"+name+"-topology.yaml", "clusterclass-k3s-"+name+".yaml")
+		}
 		assert.Contains(t, string(doc), "\n| `"+name+"` |")
 	}
 	entries, err := os.ReadDir(templatesFolder)
@@ -158,7 +164,9 @@ func TestTemplates_MakeClustersThatAreAccepted(t *testing.T) {
 			workers := one(t, objs, "bootstrap.cluster.x-k8s.io/v1beta4", "KThreesConfigTemplate", "example-md-0")
 			for _, role := range []string{"control-plane", "md-0"} {
 				one(t, objs, infrastructure, want.machine, "example-"+role)
-				one(t, objs, "cluster.x-k8s.io/v1beta2", "MachineHealthCheck", "example-"+role)
+				if !want.existingHosts {
+					one(t, objs, "cluster.x-k8s.io/v1beta2", "MachineHealthCheck", "example-"+role)
+				}
 			}
 			server, worker := configAt(t, servers, "spec", "kthreesConfigSpec"), configAt(t, workers, "spec", "template", "spec")
 			for _, config := range []bootstrapv1.KThreesConfigSpec{server, worker} {
