@@ -20,9 +20,9 @@ updates:
     kubernetes: # These modules must be updated together.
       patterns: ["k8s.io/*", "sigs.k8s.io/*"]
 - package-ecosystem: gomod
-  directories: [/test/binaries/kubernetes-oldest]
+  directories: [/test/binaries/capi-oldest, /test/binaries/kubernetes-oldest]
   schedule: {interval: weekly}
-  open-pull-requests-limit: 0 # Update this module only when Cluster API drops its Kubernetes version.
+  open-pull-requests-limit: 0 # Update these modules only when their versions are no longer supported.
 - package-ecosystem: github-actions
   directory: /
   schedule: {interval: weekly}

@@ -50,6 +50,15 @@ patches:
   patch: |
     - {op: remove, path: /spec/versions/2/schema/openAPIV3Schema/properties/spec/properties/template/properties/spec/properties/commandShell/default}
 - target:
+    kind: ValidatingWebhookConfiguration
+  patch: |
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingWebhookConfiguration
+    metadata:
+      name: ignored
+      annotations:
+        cert-manager.io/inject-ca-from: capi-k3s-bootstrap-system/capi-k3s-bootstrap-serving-cert
+- target:
     kind: Certificate
     name: serving-cert
   patch: |

@@ -4,4 +4,7 @@
 # Do not add the provider's labels or name prefix: clusterctl upgrade would delete the objects, and would not create them again.
 resources:
 - ../rbac/hosted
-- binding.yaml
+
+labels:
+- pairs:
+    controlplane.cluster.x-k8s.io/k3s-aggregate-to-manager: "true"

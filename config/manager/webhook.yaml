@@ -31,7 +31,7 @@ spec:
   issuerRef:
     kind: Issuer
 ---
-# These empty configurations overwrite the admission webhooks of cluster-api-k3s, which only clusterctl would delete.
+# These configurations overwrite the admission webhooks of cluster-api-k3s, which only clusterctl would delete.
 # This operator does not serve those webhooks, so they would block every write to a KThreesControlPlane.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
@@ -43,4 +43,13 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   name: validating-webhook-configuration
-webhooks: []
+webhooks:
+# This webhook has no rules, so it is never called. Rancher Turtles issues a certificate only for the Service of an admission webhook.
+- name: certificate.k3s.cluster.x-k8s.io
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  failurePolicy: Ignore
+  clientConfig:
+    service:
+      name: webhook-service
+      namespace: system

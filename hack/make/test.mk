@@ -90,8 +90,9 @@ test-smoke: test-deps demo-binaries ## Run one end-to-end test: create a cluster
 
 # Only the management cluster runs the oldest Kubernetes. The workload cluster keeps the newer version.
 test-smoke-oldest: export CAPK3S_MANAGEMENT_KUBERNETES := $(OLDEST_KUBERNETES_DIR)
-test-smoke-oldest: ENVIRONMENT_INPUTS += $(OLDEST_KUBERNETES_DIR)
-test-smoke-oldest: test-deps demo-binaries oldest-kubernetes ## Run the smoke test on the oldest supported management cluster
+test-smoke-oldest: export CAPK3S_MANAGEMENT_CAPI := $(OLDEST_CAPI_DIR)
+test-smoke-oldest: ENVIRONMENT_INPUTS += $(OLDEST_KUBERNETES_DIR) $(OLDEST_CAPI_DIR)
+test-smoke-oldest: test-deps demo-binaries oldest-kubernetes oldest-capi ## Run the smoke test with the oldest supported Kubernetes and Cluster API
 	$(call e2e,-run '^TestSmoke_')
 	$(show_totals)
 

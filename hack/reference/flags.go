@@ -13,14 +13,14 @@ import (
 //go:embed flags.md.tmpl
 var flagsTemplate string
 
-// deployment is the manifest whose container arguments contain the clusterctl variables.
-const deployment = "config/manager/deployment.yaml"
+// manifests are the files whose container arguments contain the clusterctl variables.
+var manifests = []string{"config/manager/deployment.yaml", "config/controlplane/kustomization.yaml"}
 
 var (
-	argument = regexp.MustCompile(`(?m)^ *- "?(--[\w-]+)=(.*)$`)
+	argument = regexp.MustCompile(`(?m)^ *(?:-|value:) "?(--[\w-]+)=(.*)$`)
 
-	// variable matches ${NAME:=default}, and the feature gate that it sets, if any.
-	variable = regexp.MustCompile(`(?:(\w+)=)?\$\{(\w+):=([^}]*)\}`)
+	// variable matches ${NAME:=default}, and the feature gate that it sets, if any. A default that is a variable counts as empty.
+	variable = regexp.MustCompile(`(?:(\w+)=)?\$\{(\w+):=([^$}]*)`)
 
 	// valueList matches the description lines that list every feature gate and cipher suite. They are too long for a table cell.
 	valueList = regexp.MustCompile(` Options are:$|^\w+=true\|false .*|^(Preferred|Insecure) values: .*`)
@@ -50,9 +50,13 @@ func flagsPage(ctx context.Context) (string, error) {
 }
 
 func variableTable() (string, error) {
-	manifest, err := os.ReadFile(deployment)
-	if err != nil {
-		return "", err
+	var manifest []byte
+	for _, path := range manifests {
+		content, err := os.ReadFile(path)
+		if err != nil {
+			return "", err
+		}
+		manifest = append(manifest, content...)
 	}
 	rows := [][]string{{"Variable", "Default", "Sets"}}
 	for _, arg := range argument.FindAllStringSubmatch(string(manifest), -1) {
@@ -65,7 +69,7 @@ func variableTable() (string, error) {
 		}
 	}
 	if len(rows) == 1 {
-		return "", fmt.Errorf("found no clusterctl variables in %s", deployment)
+		return "", fmt.Errorf("found no clusterctl variables in %s", manifests)
 	}
 	return table(rows), nil
 }

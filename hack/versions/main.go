@@ -30,7 +30,7 @@ var places = []place{
 	{"docs/support.md", `\| K3s \| (.+?) \|`, func(v versions) string { return strings.Join(minors(v.K3s), ", ") }},
 	{"docs/support.md", `\| Cluster API \| (.+?) \|`, func(v versions) string { return strings.Join(v.ClusterAPI, ", ") }},
 	{"docs/support.md", `\| Kubernetes in the management cluster \| (.+?) \|`, func(v versions) string { return strings.Join(v.Kubernetes, ", ") }},
-	{"README.md", `works with Cluster API (.+?) and K3s `, func(v versions) string { return strings.Join(v.ClusterAPI, ", ") }},
+	{"README.md", `works with Cluster API (.+?) and K3s `, func(v versions) string { return strings.Join(v.ClusterAPI, " or ") }},
 	{"README.md", `works with Cluster API .+? and K3s (.+?):`, func(v versions) string {
 		all := minors(v.K3s)
 		return all[0] + " to " + all[len(all)-1]

@@ -3,5 +3,5 @@
 
 k3s: [v1.33.13+k3s1, v1.34.9+k3s1, v1.35.6+k3s1, v1.36.3+k3s1, v1.37.2+k3s1] # The newest release of each minor version.
 expected: v1.36.3+k3s1 # The conformance tests assert this release's behavior.
-clusterAPI: ["1.14"]
+clusterAPI: ["1.13", "1.14"]
 kubernetes: ["1.33", "1.36"] # Management cluster: the oldest version that Cluster API supports, and the tests' default.

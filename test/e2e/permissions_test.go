@@ -3,12 +3,9 @@
 package e2e
 
 import (
-	"bytes"
 	"context"
-	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
 	"slices"
@@ -97,7 +94,6 @@ func checkPermissions(ctx context.Context, passed bool) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		maps.Copy(allowed, hosted.allowedFor(pod.User))
 		_, refused := usedBy(pod.User, log)
 		// Most hosted clusters have their own management cluster. A denial counts there if no role grants the permission.
 		_, refusedElsewhere := usedBy(pod.User, hosting)
@@ -117,7 +113,7 @@ func checkPermissions(ctx context.Context, passed bool) ([]string, error) {
 			continue
 		}
 		if realK3s() || environment.CheckPods() != nil { // The tests of hosted control planes were skipped.
-			maps.DeleteFunc(allowed, func(p permission, _ bool) bool { return hosted.permissions[p] })
+			maps.DeleteFunc(allowed, func(p permission, _ bool) bool { return hosted[p] })
 		}
 		for _, p := range sorted(allowed) {
 			if !isUsed(p, used) && rarePermissions[pod.Name][p] == "" {
@@ -128,40 +124,18 @@ func checkPermissions(ctx context.Context, passed bool) ([]string, error) {
 	return problems, nil
 }
 
-// hostedRole is the released role for hosted control planes. It is read from the release, so that it is checked whichever
-// management clusters have it.
-type hostedRole struct {
-	subjects    []rbacv1.Subject
-	permissions map[permission]bool
-}
-
-func readHostedRole() (*hostedRole, error) {
+// readHostedRole returns the permissions of the released role for hosted control planes.
+func readHostedRole() (map[permission]bool, error) {
 	manifest, err := release.HostedRBAC()
 	if err != nil {
 		return nil, err
 	}
-	role := &hostedRole{permissions: map[permission]bool{}}
-	for decoder := yaml.NewYAMLToJSONDecoder(bytes.NewReader(manifest)); ; {
-		var object struct {
-			Rules    []rbacv1.PolicyRule `json:"rules"`
-			Subjects []rbacv1.Subject    `json:"subjects"`
-		}
-		if err := decoder.Decode(&object); errors.Is(err, io.EOF) {
-			return role, nil
-		} else if err != nil {
-			return nil, fmt.Errorf("decoding %s: %w", release.HostedRBACFile, err)
-		}
-		addRules(role.permissions, object.Rules)
-		role.subjects = append(role.subjects, object.Subjects...)
+	role, permissions := &rbacv1.ClusterRole{}, map[permission]bool{}
+	if err := yaml.Unmarshal(manifest, role); err != nil {
+		return nil, fmt.Errorf("decoding %s: %w", release.HostedRBACFile, err)
 	}
-}
-
-// allowedFor returns the role's permissions if it is bound to the user, and otherwise nil.
-func (r *hostedRole) allowedFor(user string) map[permission]bool {
-	if !hasSubject(r.subjects, user) {
-		return nil
-	}
-	return r.permissions
+	addRules(permissions, role.Rules)
+	return permissions, nil
 }
 
 // reconcilesHosted reports whether a request shows that its management cluster has a hosted control plane.

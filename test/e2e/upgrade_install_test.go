@@ -63,6 +63,13 @@ func (c *releasedCluster) components(at *environment.Management) map[string]*uns
 		} {
 			unstructured.RemoveNestedField(object.Object, path...)
 		}
+		webhooks, _ := object.Object["webhooks"].([]any)
+		for _, webhook := range webhooks {
+			unstructured.RemoveNestedField(webhook.(map[string]any), "clientConfig", "caBundle")
+		}
+		if object.Object["aggregationRule"] != nil {
+			delete(object.Object, "rules")
+		}
 		components[object.GetKind()+" "+object.GetNamespace()+"/"+object.GetName()] = object
 	}
 	return components

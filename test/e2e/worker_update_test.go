@@ -6,9 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -28,7 +25,6 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/sandbox/release"
@@ -188,11 +184,18 @@ func withInPlaceGates(o *environment.ManagementOptions) {
 // docs/worker-updates.md. The management cluster must have been started withInPlaceGates.
 func withWorkerUpdates(c *cluster) {
 	c.t.Helper()
+	c.createExtensionConfig()
+	c.awaitHooksDiscovered()
+}
+
+func (c *cluster) createExtensionConfig() {
+	c.t.Helper()
 	ctx := c.t.Context()
-	doc, err := os.ReadFile(filepath.Join(checkout.Root(), "docs/worker-updates.md"))
+	doc := readSection(c.t, "worker-updates.md", "Enable worker updates")
+	manifest, err := c.at.Shell(ctx, "cd "+c.t.TempDir()+"\n"+saveAs("extension.yaml", doc.yaml[0])+strings.Split(doc.sh[1], " | kubectl apply")[0])
 	require.NoError(c.t, err)
 	config := &runtimev1.ExtensionConfig{}
-	require.NoError(c.t, yaml.UnmarshalStrict(regexp.MustCompile("(?s) *apiVersion: runtime[^`]*").Find(doc), config))
+	require.NoError(c.t, yaml.UnmarshalStrict([]byte(manifest), config))
 	config.Name, config.Spec.NamespaceSelector.MatchExpressions[0].Values = c.name, []string{c.namespace}
 
 	// The environment has no cluster DNS, so core needs the address of the Pod behind the Service.
@@ -201,8 +204,8 @@ func withWorkerUpdates(c *cluster) {
 	require.Equal(c.t, service.Spec.Ports[0].Port, ptr.Deref(ref.Port, 0))
 	config.Spec.ClientConfig = runtimev1.ClientConfig{URL: fmt.Sprintf("https://%s:9443", c.at.ControlPlane.Address)}
 
-	// It has no cert-manager either, which would store the CA in the Secret of the provider's Certificate.
-	secret, err := c.at.Kubectl(ctx, "get", "certificates", "--namespace="+ref.Namespace, "--output=jsonpath={.items[0].spec.secretName}")
+	// It has no cert-manager either, which would store the CA in the Secret that the provider mounts.
+	secret, err := c.at.Kubectl(ctx, "get", "deployments", "--namespace="+ref.Namespace, "--output=jsonpath={..secretName}")
 	require.NoError(c.t, err)
 	require.NoError(c.t, client.IgnoreAlreadyExists(c.at.Client.Create(ctx, &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: ref.Namespace, Name: secret}, Data: map[string][]byte{"ca.crt": c.at.Config.CAData},
@@ -212,7 +215,11 @@ func withWorkerUpdates(c *cluster) {
 	object.Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(config)
 	require.NoError(c.t, err)
 	c.create(ctx, object)
-	_, err = c.at.Kubectl(ctx, "wait", "--for=condition=Discovered", "--timeout=2m", "extensionconfig", config.Name)
+}
+
+func (c *cluster) awaitHooksDiscovered() {
+	c.t.Helper()
+	_, err := c.at.Kubectl(c.t.Context(), "wait", "--for=condition=Discovered", "--timeout=2m", "extensionconfig", c.name)
 	require.NoError(c.t, err)
 }
 

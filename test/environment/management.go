@@ -46,6 +46,8 @@ type ManagementOptions struct {
 	// ClusterAPIK3s has clusterctl install cluster-api-k3s and not the operator,
 	// whose processes are left to the caller then.
 	ClusterAPIK3s bool
+	// Turtles installs the operator in other namespaces, and issues its certificates as Rancher Turtles does.
+	Turtles bool
 	// Release, if not nil, is installed and run in place of the checkout's operator,
 	// which clusterctl then offers as an upgrade to OperatorVersion.
 	Release *releases.Build

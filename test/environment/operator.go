@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -101,6 +102,9 @@ func (m *Management) StartOperator(ctx context.Context) error {
 	}{{&m.Bootstrap, bootstrapDeployment}, {&m.ControlPlane, controlPlaneDeployment}} {
 		if *provider.pod != nil {
 			(*provider.pod).Stop()
+		}
+		if m.options.Turtles {
+			provider.key.Namespace = strings.TrimPrefix(provider.key.Namespace, "capi-")
 		}
 		pod, err := m.startPod(ctx, provider.key, m.options.OperatorArgs)
 		if err != nil {

@@ -38,17 +38,23 @@ func (w *Env) Host() (*machine.Host, error) {
 	}, nil
 }
 
-// managementProgram returns the path of a management cluster's binary. If CAPK3S_MANAGEMENT_KUBERNETES names a
-// directory, kube-apiserver and kube-controller-manager come only from there, so a test cannot pass on a different
-// version than the requested one.
+// These variables name directories with different versions of a management cluster's binaries. That of Cluster API also has its components.
+const (
+	kubernetesVariable = "CAPK3S_MANAGEMENT_KUBERNETES"
+	capiVariable       = "CAPK3S_MANAGEMENT_CAPI"
+)
+
+// managementProgram returns the path of a management cluster's binary. If its variable is set, the binary comes only from that
+// directory, so a test cannot pass on a different version than the requested one.
 func managementProgram(name string) (string, error) {
-	dir := os.Getenv("CAPK3S_MANAGEMENT_KUBERNETES")
-	if dir == "" || (name != "kube-apiserver" && name != "kube-controller-manager") {
+	variable := map[string]string{"kube-apiserver": kubernetesVariable, "kube-controller-manager": kubernetesVariable, "cluster-api-core": capiVariable}[name]
+	dir := os.Getenv(variable)
+	if dir == "" {
 		return programs.Find(name)
 	}
 	path, err := exec.LookPath(filepath.Join(dir, name))
 	if err != nil {
-		return "", fmt.Errorf("finding %s in CAPK3S_MANAGEMENT_KUBERNETES: %w", name, err)
+		return "", fmt.Errorf("finding %s in %s: %w", name, variable, err)
 	}
 	return path, nil
 }

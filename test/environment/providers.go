@@ -124,6 +124,9 @@ func installFromFiles(ctx context.Context, m *Management) error {
 	if err != nil {
 		return err
 	}
+	if dir := os.Getenv(capiVariable); dir != "" {
+		components = filepath.Join(dir, filepath.Base(components))
+	}
 	if err := m.writeRepositories(); err != nil {
 		return err
 	}
@@ -142,6 +145,9 @@ func installFromFiles(ctx context.Context, m *Management) error {
 		return err
 	}
 	version := filepath.Base(filepath.Dir(components))
+	if m.options.Turtles {
+		return m.installLikeTurtles(ctx, version, k3s)
+	}
 	args := []string{"init", "--core=cluster-api:" + version, "--bootstrap=k3s:" + k3s, "--control-plane=k3s:" + k3s}
 	if m.options.Docker != nil {
 		args = append(args, "--infrastructure=docker:"+version)

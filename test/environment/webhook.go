@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -22,15 +23,22 @@ import (
 // serveWebhook does for the webhook of a pod what cert-manager and the
 // controllers of Services do: it makes the certificate, has the API server trust it
 // and leads the Service to the pod. It returns the folder of the certificate.
-func (m *Management) serveWebhook(ctx context.Context, pod *Pod, namespace string) (string, error) {
+func (m *Management) serveWebhook(ctx context.Context, pod *Pod, deployment *appsv1.Deployment) (string, error) {
+	namespace := deployment.Namespace
 	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{
-		Namespace: namespace, Name: strings.TrimSuffix(namespace, "-system") + "-webhook-service",
+		Namespace: namespace, Name: strings.TrimSuffix(deployment.Name, "-controller-manager") + "-webhook-service",
 	}}
 	if err := m.Client.Get(ctx, client.ObjectKeyFromObject(service), service); err != nil {
 		return "", fmt.Errorf("reading the webhook's Service: %w", err)
 	}
 	folder := m.path(filepath.Join("webhooks", namespace))
-	if err := m.ca.writeServing(folder, service.Name+"."+namespace+".svc", pod.Address.AsSlice()); err != nil {
+	bundle, err := m.ca.pem, error(nil)
+	if m.options.Turtles {
+		bundle, err = m.issueLikeRancher(ctx, service, deployment, pod, folder)
+	} else {
+		err = m.ca.writeServing(folder, service.Name+"."+namespace+".svc", pod.Address.AsSlice())
+	}
+	if err != nil {
 		return "", err
 	}
 	crds := &apiextensionsv1.CustomResourceDefinitionList{}
@@ -44,18 +52,18 @@ func (m *Management) serveWebhook(ctx context.Context, pod *Pod, namespace strin
 			continue
 		}
 		before := crd.DeepCopy()
-		crd.Spec.Conversion.Webhook.ClientConfig.CABundle = m.ca.pem
+		crd.Spec.Conversion.Webhook.ClientConfig.CABundle = bundle
 		// Retry as cert-manager does, because a busy API server can time out while it compiles the CRD's validation rules.
 		patch := func() error { return m.Client.Patch(ctx, crd, client.MergeFrom(before)) }
 		if err := retry.OnError(retry.DefaultRetry, apierrors.IsTimeout, patch); err != nil {
 			return "", fmt.Errorf("having %s trust the webhook: %w", crd.Name, err)
 		}
 	}
-	if err := m.trustAdmissionWebhooks(ctx, namespace); err != nil {
+	if err := m.trustAdmissionWebhooks(ctx, namespace, bundle); err != nil {
 		return "", err
 	}
 	slice := &discoveryv1.EndpointSlice{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: service.Name}}
-	_, err := controllerutil.CreateOrUpdate(ctx, m.Client, slice, func() error {
+	_, err = controllerutil.CreateOrUpdate(ctx, m.Client, slice, func() error {
 		slice.Labels = map[string]string{discoveryv1.LabelServiceName: service.Name}
 		slice.AddressType = discoveryv1.AddressTypeIPv4
 		slice.Endpoints = []discoveryv1.Endpoint{{Addresses: []string{pod.Address.String()}}}
@@ -69,7 +77,7 @@ func (m *Management) serveWebhook(ctx context.Context, pod *Pod, namespace strin
 }
 
 // trustAdmissionWebhooks adds the CA to the admission webhooks whose Service is in the namespace.
-func (m *Management) trustAdmissionWebhooks(ctx context.Context, namespace string) error {
+func (m *Management) trustAdmissionWebhooks(ctx context.Context, namespace string, bundle []byte) error {
 	mutating, validating := &admissionv1.MutatingWebhookConfigurationList{}, &admissionv1.ValidatingWebhookConfigurationList{}
 	if err := errors.Join(m.Client.List(ctx, mutating), m.Client.List(ctx, validating)); err != nil {
 		return fmt.Errorf("listing admission webhooks: %w", err)
@@ -77,7 +85,7 @@ func (m *Management) trustAdmissionWebhooks(ctx context.Context, namespace strin
 	changed := map[client.Object]bool{}
 	trust := func(object client.Object, config *admissionv1.WebhookClientConfig) {
 		if config.Service != nil && config.Service.Namespace == namespace {
-			config.CABundle, changed[object] = m.ca.pem, true
+			config.CABundle, changed[object] = bundle, true
 		}
 	}
 	for i := range mutating.Items {

@@ -25,7 +25,7 @@ import (
 // [TestDocs_PolicyRejectsKubeconfigsFromTenants] applies them.
 var foreignKinds = []string{
 	"kind.x-k8s.io/v1alpha4 Cluster", "velero.io/v1 Backup", "velero.io/v1 Restore", "kustomize.toolkit.fluxcd.io/v1 Kustomization",
-	"operator.cluster.x-k8s.io/v1alpha2 BootstrapProvider", "operator.cluster.x-k8s.io/v1alpha2 ControlPlaneProvider",
+	"operator.cluster.x-k8s.io/v1alpha2 BootstrapProvider", "operator.cluster.x-k8s.io/v1alpha2 ControlPlaneProvider", "turtles-capi.cattle.io/v1alpha1 CAPIProvider",
 	"admissionregistration.k8s.io/v1 ValidatingAdmissionPolicy", "admissionregistration.k8s.io/v1 ValidatingAdmissionPolicyBinding",
 }
 
@@ -127,7 +127,7 @@ func TestDocs_GeneratedClustersAreAccepted(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, 6, tested, "a command was added, or does not start its line")
+	require.Equal(t, 7, tested, "a command was added, or does not start its line")
 }
 
 // templateRepositories writes the clusterctl configuration that docs/templates.md describes, and returns its directory.

@@ -1,13 +1,13 @@
 package manifests
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,6 +20,9 @@ var hostedResources = []string{
 	"/persistentvolumeclaims", "/pods", "/services", "apps/statefulsets", "networking.k8s.io/networkpolicies", "policy/poddisruptionbudgets",
 }
 
+// aggregatingRole gets the rules of the role for hosted control planes.
+const aggregatingRole = "capi-k3s-control-plane-system-hosted"
+
 // verbsOf returns the verbs that the Roles and ClusterRoles among the objects allow, by GROUP/RESOURCE.
 func verbsOf(t *testing.T, objs []*unstructured.Unstructured) map[string][]string {
 	t.Helper()
@@ -30,7 +33,7 @@ func verbsOf(t *testing.T, objs []*unstructured.Unstructured) map[string][]strin
 		}
 		role := &rbacv1.ClusterRole{}
 		convert(t, obj.Object, role)
-		require.Nil(t, role.AggregationRule, role.Name)
+		require.Equal(t, role.Name == aggregatingRole, role.AggregationRule != nil, role.Name)
 		for _, rule := range role.Rules {
 			for _, group := range rule.APIGroups {
 				for _, resource := range rule.Resources {
@@ -84,8 +87,9 @@ func TestHostedRBAC_IsBoundToTheControlPlaneProviderAndSurvivesItsUpgrade(t *tes
 	t.Parallel()
 	env.Require(t)
 	objs := hostedRBAC(t)
-	require.Len(t, objs, 2)
-	deployment := deploymentOf(t, components(t, release.ControlPlaneComponents, nil))
+	require.Len(t, objs, 1)
+	provider := components(t, release.ControlPlaneComponents, nil)
+	deployment := deploymentOf(t, provider)
 	for _, obj := range objs {
 		require.NoError(t, createStrictly(t, obj.DeepCopy(), client.DryRunAll))
 		// clusterctl upgrade deletes the objects that have both, and then creates only those of the components.
@@ -93,11 +97,11 @@ func TestHostedRBAC_IsBoundToTheControlPlaneProviderAndSurvivesItsUpgrade(t *tes
 		assert.False(t, strings.HasPrefix(obj.GetName(), deployment.Namespace+"-"), obj.GetName())
 	}
 
-	i := slices.IndexFunc(objs, func(obj *unstructured.Unstructured) bool { return obj.GetKind() == "ClusterRoleBinding" })
-	require.GreaterOrEqual(t, i, 0)
-	binding := &rbacv1.ClusterRoleBinding{}
-	convert(t, objs[i].Object, binding)
-	one(t, objs, rbacv1.SchemeGroupVersion.String(), binding.RoleRef.Kind, binding.RoleRef.Name)
+	binding, role := &rbacv1.ClusterRoleBinding{}, &rbacv1.ClusterRole{}
+	convert(t, one(t, provider, rbacv1.SchemeGroupVersion.String(), "ClusterRoleBinding", aggregatingRole).Object, binding)
+	convert(t, one(t, provider, rbacv1.SchemeGroupVersion.String(), binding.RoleRef.Kind, binding.RoleRef.Name).Object, role)
+	require.NotEmpty(t, objs[0].GetLabels())
+	assert.Equal(t, []metav1.LabelSelector{{MatchLabels: objs[0].GetLabels()}}, role.AggregationRule.ClusterRoleSelectors)
 	assert.Equal(t, []rbacv1.Subject{{
 		Kind: rbacv1.ServiceAccountKind, Namespace: deployment.Namespace, Name: deployment.Spec.Template.Spec.ServiceAccountName,
 	}}, binding.Subjects)

@@ -50,7 +50,7 @@ func TestManifests_FollowTheContractOfClusterctl(t *testing.T) {
 					}
 					assert.True(t, strings.HasPrefix(obj.GetName(), provider.namespace+"-"), "clusterctl delete would leave %s", name)
 				case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration":
-					assert.Empty(t, obj.Object["webhooks"], "%s is there to take the webhooks of cluster-api-k3s away", name)
+					assert.NotContains(t, toJSON(t, obj.Object["webhooks"]), "rules", "no webhook of %s may be called", name)
 				default:
 					assert.Equal(t, provider.namespace, obj.GetNamespace(), name)
 				}
@@ -194,7 +194,7 @@ webhooks:
 			}
 
 			require.NoError(t, env.Client.Get(ctx, client.ObjectKeyFromObject(configuration), configuration))
-			assert.Empty(t, configuration.Object["webhooks"])
+			assert.NotRegexp(t, "kthreescontrolplane|rules", toJSON(t, configuration.Object["webhooks"]))
 		})
 	}
 }

@@ -103,8 +103,11 @@ func TestDocs_SupportedVersionsAreThoseOfTheTests(t *testing.T) {
 		k3s = append(k3s, minorVersion.FindString(strings.TrimPrefix(version, "v")))
 	}
 	for row, want := range map[string][]string{
-		"K3s":         k3s,
-		"Cluster API": {requiredMinor(t, "../binaries/capi/go.mod", "sigs.k8s.io/cluster-api")},
+		"K3s": k3s,
+		"Cluster API": {
+			requiredMinor(t, "../binaries/capi-oldest/go.mod", "sigs.k8s.io/cluster-api"),
+			requiredMinor(t, "../binaries/capi/go.mod", "sigs.k8s.io/cluster-api"),
+		},
 		"Kubernetes in the management cluster": {
 			requiredMinor(t, "../binaries/kubernetes-oldest/go.mod", "k8s.io/kubernetes"),
 			requiredMinor(t, "../binaries/kubernetes/go.mod", "k8s.io/kubernetes"),
