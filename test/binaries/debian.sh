@@ -21,9 +21,9 @@ for binary in sbin/dockerd sbin/docker-proxy sbin/runc bin/docker bin/containerd
 done
 
 echo "building a root file system from Debian $suite"
-# Only a real K3s needs the second list.
+# Only "make test-real" needs the second list.
 mmdebstrap --quiet --variant=minbase --include=systemd,systemd-sysv,dbus,curl,ca-certificates,iproute2,procps,haproxy \
-	--include=iptables,conntrack,kmod,libseccomp2,jq \
+	--include=iptables,conntrack,kmod,libseccomp2,jq,openssh-server \
 	$suite "$work/rootfs.tar"
 
 rm -rf "${1:?}/engine"

@@ -92,6 +92,19 @@ func (c *dockerCluster) docker(args ...string) string {
 	return out
 }
 
+// runOn runs commands of the docs as root in a container, and returns their output.
+func (c *dockerCluster) runOn(container, commands string) string {
+	c.t.Helper()
+	return c.docker("exec", container, "timeout", fmt.Sprint(patience.Seconds()), "sh", "-ec", strings.ReplaceAll(commands, "sudo ", ""))
+}
+
+// runAsUser runs commands of the docs in the cluster's namespace, after replacing pairs of texts, and "my-cluster" with its name.
+func (c *dockerCluster) runAsUser(commands string, replacements ...string) {
+	c.t.Helper()
+	c.user.Run(c.t.(*testing.T), "cp $KUBECONFIG namespaced; export KUBECONFIG=$PWD/namespaced; kubectl config set-context --current --namespace="+c.namespace+"\n"+
+		strings.NewReplacer(append(replacements, "my-cluster", c.name)...).Replace(commands))
+}
+
 // containers lists the names of the cluster's containers, including its load balancer.
 func (c *dockerCluster) containers() []string {
 	c.t.Helper()

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"net/netip"
 	"strings"
@@ -30,7 +31,7 @@ func (c *cluster) hostOf(m *clusterv1.Machine) host {
 	if engine == nil {
 		return c.sandboxOf(m)
 	}
-	container, err := engine.Container(context.Background(), m.Name)
+	container, err := engine.Container(context.Background(), cmp.Or(c.containerOf[m.Spec.ProviderID], m.Name))
 	require.NoError(c.t, err)
 	return container
 }

@@ -6,6 +6,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -59,6 +60,24 @@ func (s *dockerSuite) testHosted(t *testing.T) {
 		h.awaitHeartbeats()
 		c.requireLogsAndExec(pod)
 		assert.NotEqual(c.t, keys[c.name+"-ca"]["tls.crt"], h.keys()[c.name+"-ca"]["tls.crt"])
+	})
+	c.scenario(t, "backup and restore without volume snapshots", func() {
+		require.NoError(c.t, h.hosting.Publish(s.current))
+		doc := readSection(c.t, "hosted.md", "Copy the SQLite database")
+		follow := func(step string) {
+			c.runAsUser(saveAs("data.yaml", doc.yaml[0])+doc.sh[0]+step+doc.sh[3], "my-cluster", h.ownerName(), "v1.36.3-k3s1", strings.ReplaceAll(s.current, "+", "-"))
+			h.awaitSettled(1, 2)
+		}
+		c.mark("saved")
+		follow(doc.sh[1])
+		c.mark("later")
+		follow(doc.sh[2])
+		for _, worker := range c.workerNames() {
+			c.runOn(worker, "systemctl restart k3s-agent")
+		}
+		h.awaitHeartbeats()
+		assert.Equal(c.t, []string{"saved"}, c.marks())
+		c.requireLogsAndExec(pod)
 	})
 	c.scenario(t, "lost volume", func() {
 		keys, backup, volume := h.keys(), c.t.TempDir(), h.volumeDir()

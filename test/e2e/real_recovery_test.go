@@ -6,9 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -21,7 +19,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 )
@@ -55,7 +52,7 @@ func (s *dockerSuite) testServerFailures(t *testing.T) {
 	c.scenario(t, "quorum loss", func() {
 		survivor, lost := c.serverNames()[0], c.serverNames()[1:]
 		c.docker(append([]string{"rm", "--force", "--volumes"}, lost...)...)
-		c.followPage("disaster-recovery.md", "## Recover from quorum loss", survivor)
+		c.followPage("disaster-recovery.md", "Recover from quorum loss", survivor)
 		for _, name := range lost {
 			require.NoError(c.t, client.IgnoreNotFound(c.at.Client.Delete(c.t.Context(), getNamed(c.cluster, name, &clusterv1.Machine{}))))
 		}
@@ -169,17 +166,11 @@ func (s *dockerSuite) testTakeover(t *testing.T) {
 // container, and the others run against the management cluster.
 func (c *dockerCluster) followPage(page, heading, machine string) {
 	c.t.Helper()
-	text, err := os.ReadFile(filepath.Join(checkout.Root(), "docs", page))
-	require.NoError(c.t, err)
-	_, section, _ := strings.Cut(string(text), heading+"\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	blocks := regexp.MustCompile("(?s)```sh\n(.+?)```").FindAllStringSubmatch(section, -1)
-	require.NotEmpty(c.t, blocks)
-	for _, block := range blocks {
-		commands := strings.NewReplacer("sudo ", "", "my-cluster-md-0-abcde", machine, "kubectl ", "kubectl --namespace="+c.namespace+" ").Replace(block[1])
+	for _, block := range readSection(c.t, page, heading).sh {
+		commands := strings.NewReplacer("my-cluster-md-0-abcde", machine, "kubectl ", "kubectl --namespace="+c.namespace+" ").Replace(block)
 		c.t.Log(commands)
 		if strings.HasPrefix(strings.TrimSpace(commands), "# on a") {
-			c.docker("exec", machine, "timeout", fmt.Sprint(patience.Seconds()), "sh", "-ec", commands)
+			c.runOn(machine, commands)
 			continue
 		}
 		_, err := c.at.Shell(c.t.Context(), commands)

@@ -38,6 +38,9 @@ func TestReal(t *testing.T) {
 	t.Run("datastore", s.testDatastore)
 	t.Run("takeover", s.testTakeover)
 	t.Run("hosted", s.testHosted)
+	t.Run("ssh-one", s.testOneExistingHost)
+	t.Run("ssh", s.testExistingHosts)
+	t.Run("nat", s.testSiteBehindNAT)
 }
 
 // upgradeScenario is a scenario that needs two releases.

@@ -50,7 +50,7 @@ func testPerMachineTokens(t *testing.T, c *dockerCluster) {
 		c.awaitJoinToken(worker, bootstrapv1.WorkerLockedOutReason)
 		c.onHost(worker, "systemctl", "start", "--no-block", "k3s-agent")
 		c.awaitJournal(worker.Name, "Node authorization rejected")
-		c.followPage("worker-tokens.md", "## Recover a locked-out worker", worker.Name)
+		c.followPage("worker-tokens.md", "Recover a locked-out worker", worker.Name)
 		c.awaitSettled(1, 1)
 	})
 	c.scenario(t, "a new worker survives restarts before it registers", func() {

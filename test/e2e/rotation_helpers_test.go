@@ -61,11 +61,23 @@ func (c *cluster) awaitRotationPhase(phase controlplanev1.TokenRotationPhase) {
 
 // onServer calls request with a client that connects straight to a server, unlike the operator, which uses a tunnel.
 func (c *cluster) onServer(ctx context.Context, address netip.Addr, request func(*k3s.Supervisor) error) error {
-	direct := get(c, &clusterv1.Cluster{})
-	direct.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: address.String(), Port: 6443}
-	supervisor, err := certs.SupervisorOf(ctx, c.at.Client, direct, "e2e", time.Now())
+	// Existing hosts may be behind NAT, so their requests are tunneled through the endpoint.
+	object, tunneled := get(c, &clusterv1.Cluster{}), c.containerOf != nil
+	if !tunneled {
+		object.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: address.String(), Port: 6443}
+	}
+	// K3s opens a tunnel only for an administrator, which the client of certs.SupervisorOf is not.
+	serverCAs, serverErr := certs.LookupTrustedServerCAs(ctx, c.at.Client, client.ObjectKeyFromObject(object))
+	clientCA, clientErr := certs.LookupPair(ctx, c.at.Client, client.ObjectKeyFromObject(object), certs.ClientCA)
+	if err := errors.Join(serverErr, clientErr); err != nil {
+		return err
+	}
+	supervisor, err := certs.NewSupervisor(object, serverCAs, &clientCA, time.Now())
 	if err != nil {
 		return err
+	}
+	if tunneled {
+		supervisor = supervisor.Server(netip.AddrPortFrom(address, 6443))
 	}
 	defer supervisor.Close()
 	return request(supervisor)
@@ -84,7 +96,7 @@ func (c *cluster) awaitServersReady() {
 // requireRotated checks that every server accepts the tokens in the Secret, and rejects the given earlier ones.
 func (c *cluster) requireRotated(earlier ...token.Token) {
 	c.t.Helper()
-	ctx, current := c.t.Context(), c.tokens()
+	ctx, current := k3s.WithKubeconfigProxy(c.t.Context(), c.at.Client, client.ObjectKey{Namespace: c.namespace, Name: c.name}), c.tokens()
 	require.NotEmpty(c.t, current.Agent)
 	for _, host := range c.serverHosts() {
 		require.NoError(c.t, c.onServer(ctx, host.Address(), func(s *k3s.Supervisor) error {

@@ -57,7 +57,7 @@ func (r *K3sReleases) installScript() string { return filepath.Join(r.dir, "inst
 
 func (r *K3sReleases) binary(version string) string { return filepath.Join(r.dir, version, "k3s") }
 
-// serve adds the install script, and each release's binary, checksum and upgrade image. The only other image is the pause image.
+// serve adds the install script, and each release's binary, checksum and upgrade image. The other images are pause and [VirtualIPImage].
 func (r *K3sReleases) serve(mux *http.ServeMux) error {
 	serveFile := func(pattern, path string) {
 		mux.HandleFunc("GET "+pattern, func(w http.ResponseWriter, request *http.Request) { http.ServeFile(w, request, path) })
@@ -67,7 +67,7 @@ func (r *K3sReleases) serve(mux *http.ServeMux) error {
 	if err != nil {
 		return err
 	}
-	images := registry{cri.PauseRepository: cri.Pause(busybox)}
+	images := registry{cri.PauseRepository: cri.Pause(busybox), VirtualIPImage: {Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", virtualIPScript}}}
 	mux.Handle("GET "+registryHost+"/v2/{owner}/{name}/{kind}/{reference}", images)
 
 	name := "k3s-" + runtime.GOARCH

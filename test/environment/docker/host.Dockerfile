@@ -10,7 +10,7 @@ RUN systemctl mask console-getty.service getty-static.service getty@.service ser
 		systemd-random-seed.service systemd-remount-fs.service systemd-sysctl.service \
 		dev-hugepages.mount proc-sys-fs-binfmt_misc.automount sys-fs-fuse-connections.mount sys-kernel-config.mount \
 		sys-kernel-debug.mount sys-kernel-tracing.mount \
-		apt-daily.timer apt-daily-upgrade.timer e2scrub_all.timer e2scrub_reap.service fstrim.timer haproxy.service && \
+		apt-daily.timer apt-daily-upgrade.timer e2scrub_all.timer e2scrub_reap.service fstrim.timer haproxy.service ssh.service ssh.socket && \
 	echo ReadKMsg=no >>/etc/systemd/journald.conf && \
 	: >/etc/machine-id
 
