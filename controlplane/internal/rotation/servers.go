@@ -56,10 +56,12 @@ func Observe(ctx context.Context, cluster workload.Cluster, servers []Server, re
 		previous, next = secrets.find(record.Previous), secrets.find(record.Next)
 	}
 	Probe(ctx, cluster, servers, func(server *Server, client workload.Server) (err error) {
-		defer func() { server.Unrecognized = tokenprobe.IsUnrecognized(err) }()
 		if err := client.Ready(ctx); err != nil {
+			// kube-apiserver responds with status 500 until it is ready.
+			server.Unrecognized = tokenprobe.IsUnrecognized(err) && !isServerError(err)
 			return err
 		}
+		defer func() { server.Unrecognized = tokenprobe.IsUnrecognized(err) }()
 		if err := server.checkTokens(ctx, client, previous, next); err != nil || record.Active() && record.Phase != staging {
 			return err
 		}

@@ -20,6 +20,9 @@ import (
 type scriptedCluster struct {
 	workload.Cluster
 
+	// notReady is the result of each readiness check.
+	notReady error
+
 	// accepts is the token that every server accepts.
 	accepts *token.Token
 
@@ -42,8 +45,8 @@ type scriptedServer struct {
 
 func (scriptedServer) CABundle(context.Context) ([]byte, error) { return nil, errDown }
 
-func (scriptedServer) Ready(context.Context) error { return nil }
-func (scriptedServer) Close()                      {}
+func (s scriptedServer) Ready(context.Context) error { return s.notReady }
+func (scriptedServer) Close()                        {}
 
 func (s scriptedServer) AcceptsToken(_ context.Context, user, password string) (bool, error) {
 	if s.rejection != nil && s.accepts.Of(user) != password {
@@ -98,6 +101,13 @@ func TestDecide_ChangesTheDatastoreOnlyIfARejectedTokenIsRecognized(t *testing.T
 			assert.NotNil(t, decideWith(t, &scriptedCluster{accepts: previous}, inputIn(phase, staged)).Record, phase)
 		}
 	}
+}
+
+func TestDecide_ReportsAStartingAPIServerAsARestart(t *testing.T) {
+	in := inputIn(restarting)
+	in.Record.Restarting = "a"
+	plan := decideWith(t, &scriptedCluster{notReady: &k3s.StatusError{Code: http.StatusInternalServerError}}, in)
+	assert.Equal(t, "Waiting for Machine a to restart K3s", plan.Wait)
 }
 
 func TestDecide_AdvisesNoDeletionOfAServerThatMayBeHealthy(t *testing.T) {
