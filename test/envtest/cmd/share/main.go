@@ -6,6 +6,9 @@ import (
 	"os"
 	"os/exec"
 
+	"github.com/go-logr/logr"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -14,6 +17,8 @@ func main() {
 		fmt.Fprintln(os.Stderr, "usage: share COMMAND [ARGUMENT...]")
 		os.Exit(2)
 	}
+	// Without a logger, controller-runtime prints a stack trace after 30 seconds.
+	log.SetLogger(logr.Discard())
 	cmd := exec.Command(os.Args[1], os.Args[2:]...)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	if err := envtest.Share(cmd); err != nil {
