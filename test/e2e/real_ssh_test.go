@@ -75,7 +75,7 @@ func (s *dockerSuite) testExistingHosts(t *testing.T) {
 	requireData := func() {
 		c.awaitSpec(want)
 		for _, host := range c.serverHosts() {
-			assert.Equal(c.t, "text", c.runOn(host.Name(), `k3s kubectl get secret kept --template='{{.data.key | base64decode}}'`))
+			assert.Equal(c.t, "text", c.runOn(host.Name(), `k3s kubectl --cache-dir=/dev/shm/kubectl get secret kept --template='{{.data.key | base64decode}}'`))
 		}
 	}
 
