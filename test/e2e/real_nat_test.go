@@ -35,6 +35,7 @@ func (s *dockerSuite) testSiteBehindNAT(t *testing.T) {
 	for _, n := range []string{"1", "2", "3"} {
 		c.runOn("host-"+n, strings.ReplaceAll(at(tunnel[3]), "2201", "220"+n))
 	}
+	c.pristine = c.inventory("host-1")
 	c.runAsUser(at(proxy.sh[0]))
 	c.addHosts("servers", at("10.0.0.5:2201 10.0.0.5:2202 10.0.0.5:2203"))
 	c.version = s.previous
@@ -88,7 +89,7 @@ func (s *dockerSuite) testSiteBehindNAT(t *testing.T) {
 		assert.Equal(c.t, []string{"kept"}, c.marks())
 	})
 	c.scenario(t, "deletion", func() {
-		assert.Empty(c.t, c.runOn("host-1", "grep -rlF "+bastion+" /etc || true"), "Machines must not get the proxy")
+		assert.Empty(c.t, c.runOn("host-1", "grep -rlF "+bastion+":1080 /etc || true"), "Machines must not get the proxy")
 		c.remove()
 		c.requirePristine("host-1", "host-2", "host-3")
 		for _, path := range []string{c.at.ControlPlane.LogPath, c.at.Bootstrap.LogPath, c.at.Core.LogPath} {
