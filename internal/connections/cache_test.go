@@ -50,6 +50,25 @@ func TestCache_DisconnectsAtTheFirstUnauthorizedProbe(t *testing.T) {
 	require.ErrorIs(t, err, clustercache.ErrClusterNotConnected)
 }
 
+func TestCache_ReportsTheRecoveryFromAFailedProbe(t *testing.T) {
+	f := newFixture(t, func(o *Options) { o.ProbeInterval = 500 * time.Millisecond })
+	f.connected(f.key, nil)
+	first := f.current(f.key)
+	f.endpoint.unavailable.Store(true)
+	await(t, "a failed probe", func() bool { return f.GetHealthCheckingState(t.Context(), f.key).ConsecutiveFailures > 0 })
+	f.endpoint.unavailable.Store(false)
+	f.awaitEvents(f.key.Name, 2)
+	assert.Same(t, first, f.current(f.key))
+}
+
+func TestProbe_ReadsNoBodyFromAHealthyAPIServer(t *testing.T) {
+	f := newFixture(t)
+	f.connected(f.key, nil)
+	before := f.endpoint.gets.Load()
+	require.NoError(t, f.current(f.key).probe(t.Context(), time.Minute))
+	assert.Equal(t, before, f.endpoint.gets.Load())
+}
+
 func TestCache_DeletionReleasesSocketsGoroutinesAndMetrics(t *testing.T) {
 	const clusters = 10
 	f := newFixture(t)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"io"
 	"net/http"
 	"slices"
 	"sync"
@@ -50,6 +49,9 @@ type connector struct {
 type connection struct {
 	config         *rest.Config
 	kubeconfigHash [sha256.Size]byte
+
+	// secretVersion is the last resourceVersion of the Secret that had this kubeconfig. It saves a hash in each probe.
+	secretVersion string
 
 	// client has a request timeout. core is a client for the core API group without a timeout, because it also serves the watch.
 	client client.Client
@@ -146,27 +148,26 @@ func (c *connector) open(ctx context.Context, cluster client.ObjectKey, config *
 	if err != nil {
 		return nil, fmt.Errorf("creating the client: %w", err)
 	}
-	conn.client = typedClient{Client: generic, scheme: c.scheme}
+	conn.client = typedClient{Client: generic, scheme: c.scheme, raw: conn.core, timeout: config.Timeout}
 	conn.probeURL = conn.core.Get().AbsPath("/").URL().String()
 	conn.nodes = newNodeCache(lifetime, cancel, conn.core, config.Timeout)
 	return conn, nil
 }
 
-// probe returns nil if GET / succeeds within the timeout.
+// probe returns nil if a request for / succeeds within the timeout.
 func (c *connection) probe(ctx context.Context, timeout time.Duration) error {
 	defer isolation.Wait(ctx)()
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	// Probes are most of the operator's work at rest, so first try a plain request that does not buffer the response.
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, c.probeURL, nil)
+	// Probes are most of the operator's work at rest, so first try a plain request whose response has no body.
+	request, err := http.NewRequestWithContext(ctx, http.MethodHead, c.probeURL, nil)
 	if err != nil {
 		return fmt.Errorf("creating the health probe: %w", err)
 	}
 	response, err := c.transport.RoundTrip(request)
 	if err == nil {
-		_, err = io.Copy(io.Discard, response.Body)
 		response.Body.Close()
-		if err == nil && response.StatusCode == http.StatusOK {
+		if response.StatusCode == http.StatusOK {
 			return nil
 		}
 	}

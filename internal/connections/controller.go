@@ -63,13 +63,14 @@ func (c *Cache) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, e
 	}
 
 	if !time.Now().Before(state.due) {
-		previous, previousProbe := state.connection, state.health.LastProbeTime
+		previous, before := state.connection, state.health
 		if previous == nil {
 			c.connect(ctx, state)
 		} else {
 			c.probe(ctx, state)
 		}
-		c.notify(cluster, state.connection != previous, previousProbe, state.health)
+		recovered := before.ConsecutiveFailures > 0 && state.health.ConsecutiveFailures == 0
+		c.notify(cluster, state.connection != previous || recovered, before.LastProbeTime, state.health)
 	}
 	return ctrl.Result{RequeueAfter: max(time.Until(state.due), time.Millisecond)}, nil
 }
@@ -144,7 +145,12 @@ func (c *Cache) kubeconfigChanged(ctx context.Context, state *clusterState) bool
 	if err := c.options.Secrets.Get(ctx, kubeconfigKey(state.key), current, client.UnsafeDisableDeepCopy); err != nil {
 		return false
 	}
-	return sha256.Sum256(current.Data[secret.KubeconfigDataName]) != state.connection.kubeconfigHash
+	conn := state.connection
+	if current.ResourceVersion != conn.secretVersion && sha256.Sum256(current.Data[secret.KubeconfigDataName]) != conn.kubeconfigHash {
+		return true
+	}
+	conn.secretVersion = current.ResourceVersion
+	return false
 }
 
 // record stores the result of a probe or an attempt to connect, and schedules the next one. A nil conn means disconnected.

@@ -52,9 +52,9 @@ func await(t testing.TB, what string, condition func() bool) {
 // endpoint is a workload cluster's endpoint. It forwards to the API server of env, and accepts all tokens that are not revoked.
 type endpoint struct {
 	*httptest.Server
-	revoked, paths sync.Map
-	sockets        atomic.Int64
-	dropping       atomic.Bool
+	revoked, paths        sync.Map
+	sockets, gets         atomic.Int64
+	dropping, unavailable atomic.Bool
 }
 
 func newEndpoint(t *testing.T) *endpoint {
@@ -68,6 +68,13 @@ func newEndpoint(t *testing.T) *endpoint {
 		if _, revoked := e.revoked.Load(strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")); revoked {
 			w.WriteHeader(http.StatusUnauthorized)
 			return
+		}
+		if e.unavailable.Load() {
+			w.WriteHeader(http.StatusServiceUnavailable)
+			return
+		}
+		if r.Method == http.MethodGet {
+			e.gets.Add(1)
 		}
 		e.paths.Store(r.URL.Path, true)
 		r.Header.Del("Authorization")

@@ -18,6 +18,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 
 	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -76,6 +77,9 @@ func decodeNodeList(body []byte) (*corev1.NodeList, error) {
 	return list, nil
 }
 
+// maxMessage limits the text of a watch's error, which is logged.
+const maxMessage = 1000
+
 // nodeEvents is the [watch.Decoder] for a watch of Nodes.
 type nodeEvents struct {
 	ctx     context.Context
@@ -93,19 +97,29 @@ func (e nodeEvents) Decode() (eventType watch.EventType, object runtime.Object, 
 }
 
 func (e nodeEvents) decode() (watch.EventType, runtime.Object, error) {
-	var event metav1.WatchEvent
-	if err := e.decoder.Decode(&event); err != nil {
-		return "", nil, err
+	// The object has the fields of both a Node and a Status, so that each event is decoded only once.
+	var event struct {
+		Type   watch.EventType `json:"type"`
+		Object struct {
+			nodeFields
+			Code    int32               `json:"code"`
+			Reason  metav1.StatusReason `json:"reason"`
+			Message string              `json:"message"`
+		} `json:"object"`
 	}
-	switch eventType, status, fields := watch.EventType(event.Type), (&metav1.Status{}), (&nodeFields{}); eventType {
-	case watch.Error:
-		if json.Unmarshal(event.Object.Raw, status) == nil {
-			status.Message = fmt.Sprintf("%.1000s", status.Message)
-			return eventType, status, nil
+	err, object := e.decoder.Decode(&event), &event.Object
+	switch event.Type {
+	case "":
+		// The watcher must recognize the end of the stream. A long error quotes the event instead.
+		if err != nil && len(err.Error()) <= maxMessage {
+			return "", nil, err
 		}
+	case watch.Error:
+		// Ignore err: the field status of a Status is a string, which the decoder reports and skips.
+		return event.Type, &metav1.Status{Status: metav1.StatusFailure, Code: object.Code, Reason: object.Reason, Message: text.Truncate(object.Message, maxMessage)}, nil
 	case watch.Added, watch.Modified, watch.Deleted, watch.Bookmark:
-		if json.Unmarshal(event.Object.Raw, fields) == nil && fields.Kind == "Node" {
-			return eventType, trimNode(fields.node()), nil
+		if err == nil && object.Kind == "Node" {
+			return event.Type, trimNode(object.node()), nil
 		}
 	}
 	return "", nil, errors.New("the event is not about a Node")

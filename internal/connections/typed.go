@@ -2,12 +2,17 @@ package connections
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
@@ -29,6 +34,10 @@ const (
 type typedClient struct {
 	client.Client
 	scheme *runtime.Scheme
+
+	// raw sends the requests of ListRaw, which timeout limits.
+	raw     rest.Interface
+	timeout time.Duration
 }
 
 // send calls request with an unstructured copy of object. If overwrite is true, the response replaces object.
@@ -91,18 +100,18 @@ func (c typedClient) DeleteAllOf(ctx context.Context, object client.Object, opts
 // List implements [client.Reader]. It reads Nodes in pages, and returns the fields that [trimNode] keeps and the name of the
 // Machine. List other kinds with [isolation.EachItem].
 func (c typedClient) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
-	defer isolation.Wait(ctx)()
 	nodes, isNodes := list.(*corev1.NodeList)
 	if !isNodes {
+		defer isolation.Wait(ctx)()
 		return c.Client.List(ctx, list, opts...)
 	}
 	*nodes = corev1.NodeList{}
 	size := 0
-	return isolation.EachItem(ctx, c.Client, corev1.SchemeGroupVersion.WithKind("Node"), nodesPerPage, func(item *unstructured.Unstructured) error {
-		node := &corev1.Node{}
-		if err := decode(item, "Node", node); err != nil {
-			return err
+	return isolation.EachItem(ctx, c, corev1.SchemeGroupVersion.WithKind("Node"), nodesPerPage, func(item *nodeFields) error {
+		if item.Kind != "" && item.Kind != "Node" {
+			return errors.New("the response is not a Node")
 		}
+		node := item.node()
 		machine := node.Annotations[clusterv1.MachineAnnotation]
 		if node = trimNode(node); machine != "" {
 			metav1.SetMetaDataAnnotation(&node.ObjectMeta, clusterv1.MachineAnnotation, machine)
@@ -113,4 +122,21 @@ func (c typedClient) List(ctx context.Context, list client.ObjectList, opts ...c
 		nodes.Items = append(nodes.Items, *node)
 		return nil
 	}, opts...)
+}
+
+// ListRaw implements [isolation.RawLister].
+func (c typedClient) ListRaw(ctx context.Context, kind schema.GroupVersionKind, opts ...client.ListOption) ([]byte, error) {
+	defer isolation.Wait(ctx)()
+	mapping, err := c.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
+	if err != nil {
+		return nil, err
+	}
+	options := (&client.ListOptions{}).ApplyOptions(opts)
+	result := c.raw.Get().AbsPath(dynamic.LegacyAPIPathResolverFunc(kind), kind.Group, kind.Version).
+		NamespaceIfScoped(options.Namespace, options.Namespace != "").Resource(mapping.Resource.Resource).
+		SpecificallyVersionedParams(options.AsListOptions(), metav1.ParameterCodec, metav1.SchemeGroupVersion).Timeout(c.timeout).Do(ctx)
+	if err := result.Error(); err != nil {
+		return nil, err
+	}
+	return result.Raw()
 }

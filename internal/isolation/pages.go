@@ -2,9 +2,11 @@ package isolation
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -13,32 +15,63 @@ import (
 // maxItems limits the objects of a list. Kubernetes supports 5,000 Nodes.
 const maxItems = 10_000
 
-// EachItem lists the objects of a kind in pages, and calls visit for each object. A page must fit the limits of [Body], and visit must
-// keep only a bounded part of an object. EachItem returns [ErrTooLarge] if the list has more than 10,000 objects.
-func EachItem(ctx context.Context, reader client.Reader, kind schema.GroupVersionKind, pageSize int, visit func(*unstructured.Unstructured) error,
-	opts ...client.ListOption,
-) error {
+// RawLister is a reader that can return a page of a list as JSON. Decoding that directly costs a fraction of an unstructured list.
+type RawLister interface {
+	ListRaw(ctx context.Context, kind schema.GroupVersionKind, opts ...client.ListOption) ([]byte, error)
+}
+
+type page[T any] struct {
+	Kind     string          `json:"kind"`
+	Metadata metav1.ListMeta `json:"metadata"`
+	Items    []T             `json:"items"`
+}
+
+// EachItem lists the objects of a kind in pages, decodes each into a T, and calls visit. A page must fit the limits of [Body], and
+// visit must keep only a bounded part of an object. EachItem returns [ErrTooLarge] if the list has more than 10,000 objects.
+func EachItem[T any](ctx context.Context, reader client.Reader, kind schema.GroupVersionKind, pageSize int, visit func(*T) error, opts ...client.ListOption) error {
 	for next, items := "", 0; items < maxItems; {
-		page := &unstructured.UnstructuredList{}
-		page.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		if err := reader.List(ctx, page, append(slices.Clip(opts), client.Limit(pageSize), client.Continue(next))...); err != nil {
+		var p page[T]
+		if err := p.read(ctx, reader, kind, append(slices.Clip(opts), client.Limit(pageSize), client.Continue(next))); err != nil {
 			return err
 		}
-		if page.GetKind() != kind.Kind+"List" {
-			return fmt.Errorf("the response is not a list of %s objects", kind.Kind)
-		}
 		// A short page counts as a full one, so that a server cannot send empty pages forever.
-		if items += max(len(page.Items), pageSize); items > maxItems {
+		if items += max(len(p.Items), pageSize); items > maxItems {
 			break
 		}
-		for i := range page.Items {
-			if err := visit(&page.Items[i]); err != nil {
+		for i := range p.Items {
+			if err := visit(&p.Items[i]); err != nil {
 				return err
 			}
 		}
-		if next = page.GetContinue(); next == "" {
+		if next = p.Metadata.Continue; next == "" {
 			return nil
 		}
 	}
 	return ErrTooLarge
+}
+
+func (p *page[T]) read(ctx context.Context, reader client.Reader, kind schema.GroupVersionKind, opts []client.ListOption) error {
+	data, err := listRaw(ctx, reader, kind, opts)
+	if err != nil {
+		return err
+	}
+	if err := json.Unmarshal(data, p); err != nil {
+		return fmt.Errorf("decoding the list of %s objects: %.200s", kind.Kind, err.Error())
+	}
+	if p.Kind != kind.Kind+"List" {
+		return fmt.Errorf("the response is not a list of %s objects", kind.Kind)
+	}
+	return nil
+}
+
+func listRaw(ctx context.Context, reader client.Reader, kind schema.GroupVersionKind, opts []client.ListOption) ([]byte, error) {
+	if raw, ok := reader.(RawLister); ok {
+		return raw.ListRaw(ctx, kind, opts...)
+	}
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	if err := reader.List(ctx, list, opts...); err != nil {
+		return nil, err
+	}
+	return list.MarshalJSON()
 }

@@ -10,8 +10,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -25,8 +23,9 @@ var Kind = schema.GroupVersionKind{Group: "k3s.cattle.io", Version: "v1", Kind: 
 
 // file holds the ETCDSnapshotFile fields that this package reads.
 type file struct {
-	metav1.ObjectMeta `json:"metadata"`
-
+	Metadata struct {
+		Annotations map[string]string `json:"annotations"`
+	} `json:"metadata"`
 	Spec struct {
 		SnapshotName string `json:"snapshotName"`
 		NodeName     string `json:"nodeName"`
@@ -70,11 +69,7 @@ func ListOf(ctx context.Context, workload client.Reader, controlPlane *controlpl
 
 func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot) bool) ([]Snapshot, error) {
 	found := map[string]Snapshot{}
-	err := isolation.EachItem(ctx, workload, Kind, filesPerPage, func(item *unstructured.Unstructured) error {
-		f := &file{}
-		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(item.Object, f); err != nil {
-			return fmt.Errorf("decoding %s %.253s: %w", Kind.Kind, item.GetName(), err)
-		}
+	err := isolation.EachItem(ctx, workload, Kind, filesPerPage, func(f *file) error {
 		s, usable := f.snapshot()
 		if !usable || skip(s) {
 			return nil
@@ -104,7 +99,7 @@ func listExcept(ctx context.Context, workload client.Reader, skip func(Snapshot)
 func (f *file) snapshot() (Snapshot, bool) {
 	s := Snapshot{
 		Name: f.Spec.SnapshotName, Created: f.Status.CreationTime, Size: int64(f.Status.Size), Node: f.Spec.NodeName,
-		Location: f.Spec.Location, TokenHash: f.Annotations[k3s.SnapshotTokenHashAnnotation],
+		Location: f.Spec.Location, TokenHash: f.Metadata.Annotations[k3s.SnapshotTokenHashAnnotation],
 	}
 	// Treat a snapshot with very long fields as unusable, because snapshots are listed in an annotation, which has a size limit.
 	const maxLength = 4096
