@@ -64,7 +64,7 @@ func (r *Reconciler) readTokenRotation(ctx context.Context, s *scope) {
 	facts.servers = s.rotationServers()
 	if facts.record.Active() || (&plan{}).mayStart(s, operation.TokenRotation, mayStartTokenRotation) == nil {
 		facts.joiningWorkers, facts.workersErr = s.JoiningWorkers(ctx, r.Client, s.now)
-		rotation.Observe(ctx, s.remote, facts.servers, facts.record, request.Secrets)
+		rotation.Observe(ctx, s.remote, facts.servers, facts.record, request.Secrets, facts.results)
 	}
 }
 

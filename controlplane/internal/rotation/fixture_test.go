@@ -95,7 +95,7 @@ func result(r Result, steps ...string) change {
 	return func(in *Input) {
 		for _, step := range steps {
 			kind, server, onServer := strings.Cut(step, "/")
-			id := (&planner{Input: *in}).id(kind)
+			id := in.Record.stepID(kind)
 			if onServer {
 				id += "/" + server
 			}

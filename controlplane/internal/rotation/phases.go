@@ -44,7 +44,7 @@ func (p *planner) planReencrypting() {
 	if p.waitForServers() || p.waitFor(p.Unknown) || !p.stage() {
 		return
 	}
-	step := Step{ID: p.id("reencrypt"), Reencrypt: &Reencryption{Servers: p.participants(), Next: p.next, Previous: p.previous}}
+	step := Step{ID: p.Record.stepID("reencrypt"), Reencrypt: &Reencryption{Servers: p.participants(), Next: p.next, Previous: p.previous}}
 	if p.await(step, "K3s to re-encrypt the cluster's keys") {
 		p.enter(restarting, "")
 	}
@@ -52,7 +52,7 @@ func (p *planner) planReencrypting() {
 
 // stage plans to enable every server to start with either token, and reports whether all have confirmed that.
 func (p *planner) stage() bool {
-	task := tokentask.Stage(p.id("stage"), p.pair(cmp.Or(p.previous, p.next)), p.pair(p.next))
+	task := tokentask.Stage(p.Record.stepID("stage"), p.pair(cmp.Or(p.previous, p.next)), p.pair(p.next))
 	done := true
 	for _, server := range p.participants() {
 		step := taskStep(server, task)
@@ -90,7 +90,7 @@ func (p *planner) planRestarting() {
 }
 
 func (p *planner) planRestart(server Server) {
-	step, awaited := taskStep(server, tokentask.Restart(p.id("restart"), p.pair(p.next))), "Machine "+server.Name+" to restart K3s"
+	step, awaited := taskStep(server, tokentask.Restart(p.Record.stepID("restart"), p.pair(p.next))), "Machine "+server.Name+" to restart K3s"
 	switch result := p.Results[step.ID]; {
 	case server.Err != nil && !server.Unrecognized && p.Now.Sub(p.Record.Since.Time) < maxErrorDelay:
 		p.wait("Waiting for %s", awaited)
@@ -119,13 +119,13 @@ func (p *planner) planRestart(server Server) {
 // planCommitting re-encrypts once more, because K3s stores its agent token in the datastore only then.
 func (p *planner) planCommitting() {
 	p.enter(committing, "")
-	if p.await(Step{ID: p.id("commit"), Reencrypt: &Reencryption{Servers: p.participants(), Next: p.next}}, "K3s to store the new agent token") {
+	if p.await(Step{ID: p.Record.stepID("commit"), Reencrypt: &Reencryption{Servers: p.participants(), Next: p.next}}, "K3s to store the new agent token") {
 		p.enter(cleaningUp, "")
 	}
 }
 
 func (p *planner) planCleaningUp() {
-	task, done := tokentask.Finish(p.id("finish"), p.pair(p.next)), true
+	task, done := tokentask.Finish(p.Record.stepID("finish"), p.pair(p.next)), true
 	for _, server := range p.participants() {
 		step := taskStep(server, task)
 		step.Last = true
@@ -156,7 +156,7 @@ func (p *planner) planCanceling() {
 		if p.Unreachable != nil {
 			return
 		}
-		task := tokentask.Unstage(p.id("unstage"), p.pair(cmp.Or(p.previous, p.next)), p.pair(p.next))
+		task := tokentask.Unstage(p.Record.stepID("unstage"), p.pair(cmp.Or(p.previous, p.next)), p.pair(p.next))
 		for _, server := range p.Servers {
 			step := taskStep(server, task)
 			step.Last = true
@@ -219,12 +219,14 @@ func (p *planner) await(step Step, awaited string) bool {
 	return false
 }
 
-// id returns an ID that is unique to a kind of step in this attempt of this rotation.
-func (p *planner) id(kind string) string {
-	return fmt.Sprintf("token-%s-%s-%d", kind, p.Record.Next, p.Record.Failures)
+// stepID returns an ID that is unique to a kind of step in this attempt of this rotation.
+func (r Record) stepID(kind string) string {
+	return fmt.Sprintf("token-%s-%s-%d", kind, r.Next, r.Failures)
 }
 
-func (p *planner) deletePods() Step { return Step{ID: p.id("delete-pods"), DeletePods: true} }
+func (p *planner) deletePods() Step {
+	return Step{ID: p.Record.stepID("delete-pods"), DeletePods: true}
+}
 
 func taskStep(server Server, task nodetask.Task) Step {
 	return Step{ID: task.ID + "/" + server.Name, Task: &task, Host: server.Host}

@@ -76,15 +76,43 @@ func TestObserve_RequiresBothNewTokens(t *testing.T) {
 		"different tokens":          {accepts: older},
 	} {
 		in, servers := inputIn(restarting), []Server{{}, {Err: errDown}}
-		Observe(t.Context(), &scriptedCluster{accepts: tc.accepts}, servers, in.Record, in.Secrets)
+		Observe(t.Context(), &scriptedCluster{accepts: tc.accepts}, servers, in.Record, in.Secrets, in.Results)
 		assert.Equal(t, []Server{{UsesPrevious: tc.usesPrevious, UsesNext: tc.usesNext}, {Err: errDown}}, servers, name)
+	}
+}
+
+func TestObserve_ChecksTokensOnlyForTheNextDecision(t *testing.T) {
+	restartOfB := func(in *Input) { in.Record.Restarting = "b" }
+	for name, tc := range map[string]struct {
+		in      Input
+		accepts *token.Token
+		checked string
+	}{
+		"a stage task runs":        {inputIn(staging, succeeded("stage/a", "stage/b")), previous, ""},
+		"the other server leaves":  {inputIn(staging, succeeded("stage/a", "stage/b"), leaving("c")), previous, "abc"},
+		"before the re-encryption": {inputIn(reencrypting), previous, "abc"},
+		"after the re-encryption":  {inputIn(reencrypting, succeeded("reencrypt")), previous, ""},
+		"a restart has not ended":  {inputIn(restarting, restartOfB), previous, "b"},
+		"its server leaves":        {inputIn(restarting, restartOfB, leaving("b")), previous, "abc"},
+		"a restart has ended":      {inputIn(restarting, restartOfB), next, "abc"},
+		"the cleanup":              {inputIn(cleaningUp), next, ""},
+	} {
+		in, checked := tc.in, ""
+		onServers("abc", func(s *Server) { s.UsesPrevious, s.UsesNext = false, false })(&in)
+		Observe(t.Context(), &scriptedCluster{accepts: tc.accepts}, in.Servers, in.Record, in.Secrets, in.Results)
+		for _, s := range in.Servers {
+			if s.UsesPrevious || s.UsesNext {
+				checked += s.Name
+			}
+		}
+		assert.Equal(t, tc.checked, checked, name)
 	}
 }
 
 // decideWith observes the servers of a cluster, and returns the resulting plan.
 func decideWith(t *testing.T, cluster *scriptedCluster, in Input) Plan {
 	t.Helper()
-	Observe(t.Context(), cluster, in.Servers, in.Record, in.Secrets)
+	Observe(t.Context(), cluster, in.Servers, in.Record, in.Secrets, in.Results)
 	return Decide(in)
 }
 
@@ -114,6 +142,9 @@ func TestDecide_AdvisesNoDeletionOfAServerThatMayBeHealthy(t *testing.T) {
 	for _, err := range []error{errDown, &k3s.StatusError{Code: http.StatusNotFound}, &k3s.StatusError{Code: http.StatusServiceUnavailable}} {
 		for _, phase := range []controlplanev1.TokenRotationPhase{reencrypting, restarting, committing, cleaningUp} {
 			cluster := &scriptedCluster{accepts: next, rejection: func(string) (bool, error) { return false, err }}
+			if phase == cleaningUp {
+				cluster.notReady = err // This phase checks no token.
+			}
 			plan := decideWith(t, cluster, inputIn(phase, after(time.Hour)))
 			assert.Contains(t, plan.Wait, err.Error(), phase)
 			assert.NotRegexp(t, "(?i)delete|restart", plan.Wait, phase)
