@@ -188,7 +188,7 @@ func readClusterWithUIDA(t *testing.T, s *scope) {
 			return context.DeadlineExceeded
 		},
 	}).Build()
-	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(removed, client.ObjectKeyFromObject(s.Cluster), controllerName+"-nodes")}
+	r := &Reconciler{ClusterCache: clustercache.NewFakeClusterCache(removed, client.ObjectKeyFromObject(s.Cluster), controllerName+"-nodes", snapshotControllerName+"-nodes")}
 	s.workload = workload.Observation{}
 	connect(r, s).readWorkload(t.Context(), s)
 }

@@ -14,6 +14,7 @@ import (
 	capicontrollerutil "sigs.k8s.io/cluster-api/util/controller"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
@@ -98,6 +99,7 @@ type Reconciler struct {
 	InPlaceUpdates bool
 
 	controller     capicontrollerutil.Controller
+	announcements  controller.Controller
 	machineDeleter capicontrollerutil.ClientWithDeleteResponse
 	states         lifecycle.Memories[clusterState, *clusterState]
 }
@@ -123,7 +125,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if reconcileErr == nil {
 		controlPlane.Status.ObservedGeneration = controlPlane.Generation
 	}
-	return result, errors.Join(reconcileErr, r.writeStatus(ctx, before, controlPlane))
+	err = errors.Join(reconcileErr, r.writeStatus(ctx, before, controlPlane))
+	// This step is last, because Cluster API falls back to its own limit if the time has passed when Reconcile returns.
+	if memory := r.states.Lookup(req.NamespacedName); err == nil && memory != nil && memory.inBurst(r.now()) {
+		r.controller.DeferNextReconcileForObject(controlPlane, time.Now().Add(nextStep))
+	}
+	return result, err
 }
 
 // reconcile reads the current state, plans the changes and carries them out. It updates controlPlane.Status only in memory; the
@@ -146,6 +153,9 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 	p, err := r.run(ctx, s, r)
 	// A token rotation on the servers causes no watch event, so the token is verified periodically.
 	p.requeue(token.CheckInterval)
+	if err == nil {
+		p.recordStep(s.memory, r.now())
+	}
 	return ctrl.Result{RequeueAfter: p.requeueAfter}, err
 }
 

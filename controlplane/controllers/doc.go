@@ -6,6 +6,7 @@
 //
 //	controller.go      the steps of a reconcile
 //	watches.go         the events that start a reconcile
+//	snapshot_watch.go  starts a reconcile only if announced snapshots have changed
 //	state.go           the state that is kept in memory for each cluster
 //
 //	scope.go           reads the management cluster

@@ -2,6 +2,7 @@ package controllers
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/outdated"
@@ -102,6 +104,10 @@ type blockedChange struct {
 }
 
 const (
+	// nextStep replaces Cluster API's minimum of one second between reconciles for burstTime after a step of an operation.
+	nextStep  = 100 * time.Millisecond
+	burstTime = 10 * time.Second
+
 	// fastPoll is the interval for reading the etcd member list, which cannot be watched, while it is expected to change.
 	fastPoll = 3 * time.Second
 
@@ -178,6 +184,19 @@ func pollInterval(s *scope) time.Duration {
 		return fastPoll
 	}
 	return 0
+}
+
+// recordStep records whether carrying out the plan has completed a step of an operation. It requeues the plan if no watch event
+// follows that step.
+func (p *plan) recordStep(memory *clusterState, now time.Time) {
+	switch {
+	case p.rotation.Record != nil, slices.ContainsFunc(p.rotation.Steps, memory.rotationResults.Succeeded),
+		p.update.Record != nil, p.update.Action != "" && memory.updateResult.State == nodetask.Succeeded:
+		memory.lastStep = now
+		p.requeue(nextStep)
+	case p.remove != nil, len(p.release) > 0:
+		memory.lastStep = now
+	}
 }
 
 // waitFor adds the non-nil errors to the plan as reasons why an operation is blocked. It returns true if there are any.

@@ -35,6 +35,9 @@ type clusterState struct {
 	snapshotSaves   atomic.Int64
 	snapshotListing snapshots.Listing
 
+	// snapshotDigest is the [snapshots.Digest] of the last list. [Reconciler.snapshotsChanged] reads it outside the reconcile.
+	snapshotDigest atomic.Uint64
+
 	// parsedRecord is the initialization record of the control plane with the resourceVersion recordVersion.
 	recordVersion string
 	parsedRecord  initialization.Parsed
@@ -44,6 +47,9 @@ type clusterState struct {
 
 	// rotationResults holds the results of the running token rotation's steps, or is nil.
 	rotationResults rotation.Results
+
+	// lastStep is when an operation last completed a step.
+	lastStep time.Time
 
 	// updateResult is the result of the last action of an in-place update.
 	updateResult inplace.Result
@@ -69,3 +75,7 @@ func (c *clusterState) record(controlPlane *controlplanev1.KThreesControlPlane) 
 	}
 	return c.parsedRecord
 }
+
+// inBurst reports whether the cluster is exempt from Cluster API's rate limit, which would delay each of an operation's many steps.
+// A stuck operation is not exempt.
+func (c *clusterState) inBurst(now time.Time) bool { return now.Sub(c.lastStep) < burstTime }

@@ -14,6 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/internal/nodetask"
 )
 
 func TestSetupWithManager_RejectsUnsafeGracePeriods(t *testing.T) {
@@ -55,4 +58,22 @@ func TestPlanRestore_WaitsForTheConfiguredGracePeriod(t *testing.T) {
 
 	s.now = s.now.Add(time.Second)
 	assert.NotNil(t, decide(s).record, "the first step of the restore")
+}
+
+func TestRecordStep_LiftsTheRateLimitOnlyAfterACompletedStep(t *testing.T) {
+	for _, state := range []nodetask.State{"", nodetask.Running, nodetask.Failed, nodetask.Succeeded} {
+		for _, p := range []plan{{rotation: rotation.Plan{Steps: []rotation.Step{{ID: "step"}}}}, {update: inplace.Plan{Action: inplace.Stage}}} {
+			status, completed, start := nodetask.Status{State: state}, state == nodetask.Succeeded, time.Now()
+			memory := &clusterState{rotationResults: rotation.Results{"step": {Status: status}}, updateResult: inplace.Result{Status: status}}
+
+			p.recordStep(memory, start)
+			assert.Equal(t, completed, p.requeueAfter == nextStep, state)
+
+			waiting := &plan{}
+			waiting.recordStep(memory, start.Add(burstTime/2))
+			assert.Equal(t, completed, memory.inBurst(start.Add(burstTime/2)), state)
+			assert.False(t, memory.inBurst(start.Add(burstTime)), state)
+			assert.Zero(t, waiting.requeueAfter, state)
+		}
+	}
 }

@@ -25,6 +25,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/internal/clusterindex"
 	"github.com/capk3s/capk3s/internal/isolation"
 )
@@ -42,6 +43,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.Client = clusterindex.Client(r.Client, mgr.GetFieldIndexer())
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	toControlPlane := handler.EnqueueRequestsFromMapFunc(r.labelledToControlPlane)
+	changedSnapshots, err := r.watchSnapshots(mgr, options)
+	if err != nil {
+		return err
+	}
 	options, reconciler := isolation.Workers(mgr.GetLogger(), options, r)
 	b := capicontrollerutil.NewControllerManagedBy(mgr, log).
 		Named(controllerName).
@@ -52,11 +57,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&corev1.Secret{}, toControlPlane).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(clusterToControlPlane), machines.IgnoreWorkerUpdates()).
 		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, clusterToControlPlane)).
+		WatchesRawSource(changedSnapshots).
 		WithOptions(options)
 	if feature.Gates.Enabled(feature.MachinePool) {
 		b = b.Watches(&clusterv1.MachinePool{}, toControlPlane, onlyDeletions)
 	}
-	var err error
 	if r.controller, err = b.Build(ctx, reconciler); err != nil {
 		return fmt.Errorf("setting up the KThreesControlPlane controller: %w", err)
 	}
@@ -124,15 +129,28 @@ func (r *Reconciler) nodeWatcher(key client.ObjectKey) clustercache.Watcher {
 	})
 }
 
-// nodeChanged reports whether a Node update is relevant to the control plane. Updates that only renew a heartbeat are not.
+// nodeChanged reports whether a Node update is relevant to the control plane. Updates that only renew a heartbeat or announce
+// snapshots are not.
 func nodeChanged(e event.UpdateEvent) bool {
 	before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
 	return before.Spec.ProviderID != after.Spec.ProviderID ||
 		before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero() ||
 		before.Status.NodeInfo.KubeletVersion != after.Status.NodeInfo.KubeletVersion ||
 		!maps.Equal(before.Labels, after.Labels) ||
-		!maps.Equal(before.Annotations, after.Annotations) ||
+		annotationsDiffer(before, after, func(key string) bool { return !snapshots.IsAnnouncement(key) }) ||
 		!slices.EqualFunc(before.Status.Conditions, after.Status.Conditions, func(a, b corev1.NodeCondition) bool {
 			return a.Type == b.Type && a.Status == b.Status && a.Reason == b.Reason
 		})
+}
+
+// annotationsDiffer reports whether two objects differ in a selected annotation. An empty annotation equals a missing one.
+func annotationsDiffer(a, b client.Object, selected func(key string) bool) bool {
+	for _, annotations := range []map[string]string{a.GetAnnotations(), b.GetAnnotations()} {
+		for key := range annotations {
+			if selected(key) && a.GetAnnotations()[key] != b.GetAnnotations()[key] {
+				return true
+			}
+		}
+	}
+	return false
 }

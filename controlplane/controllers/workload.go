@@ -10,12 +10,14 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/pkg/certs"
@@ -31,8 +33,9 @@ var (
 
 // remote returns the connection to the scope's workload cluster.
 func (r *Reconciler) remote(s *scope) workload.Cluster {
+	key := client.ObjectKeyFromObject(s.Cluster)
 	return &workload.Remote{
-		Cluster: s.Cluster, Cache: r.ClusterCache, NodeWatcher: r.nodeWatcher(client.ObjectKeyFromObject(s.Cluster)),
+		Cluster: s.Cluster, Cache: r.ClusterCache, NodeWatchers: []clustercache.Watcher{r.nodeWatcher(key), r.announcementWatcher(key)},
 		GetSupervisor: func() (*k3s.Supervisor, error) {
 			return s.memory.Credentials.Supervisor(s.Cluster, s.credentials.Certificates, s.record, s.now)
 		},
@@ -179,6 +182,7 @@ func (s *scope) readSnapshots(ctx context.Context) {
 		ctrl.LoggerFrom(ctx).Info("Failed to list the etcd snapshots", "cause", err.Error())
 		return
 	}
+	s.memory.snapshotDigest.Store(snapshots.Digest(listed))
 	s.snapshots, s.snapshotsListed = s.withoutMislabeled(catalog.Merge(listed, s.etcd())), true
 	// The listing includes the annotation that this reconcile will save, so the snapshots are listed again if that write is lost.
 	if annotation, err := snapshot.Annotation(s.snapshots); err == nil {

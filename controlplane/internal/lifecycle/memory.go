@@ -52,6 +52,13 @@ func (m *Memories[T, P]) Of(cluster, controlPlane client.Object) P {
 	return state
 }
 
+// Lookup returns the state of a cluster, or nil if it has none.
+func (m *Memories[T, P]) Lookup(controlPlane client.ObjectKey) P {
+	value, _ := m.all.Load(controlPlane)
+	state, _ := value.(P)
+	return state
+}
+
 // Drop discards the state of a cluster and closes its connections. It reports whether there was any state.
 func (m *Memories[T, P]) Drop(controlPlane client.ObjectKey) bool {
 	value, found := m.all.LoadAndDelete(controlPlane)

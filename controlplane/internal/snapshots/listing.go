@@ -3,6 +3,7 @@ package snapshots
 import (
 	"crypto/sha256"
 	"fmt"
+	"hash/fnv"
 	"maps"
 	"slices"
 	"time"
@@ -10,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 const (
@@ -22,6 +24,20 @@ const (
 	// to reach the bucket, and their resolution is one second. The limit must be shorter than listingDelay.
 	maxListingAge = 15 * time.Minute
 )
+
+// IsAnnouncement reports whether a Node annotation is one with which K3s announces that it has updated its list of snapshots.
+func IsAnnouncement(key string) bool {
+	return key == localListedAnnotation || key == bucketListedAnnotation
+}
+
+// Digest identifies a list of snapshots as K3s reports it, before [Catalog.Merge].
+func Digest(listed []snapshot.Snapshot) uint64 {
+	hash := fnv.New64a()
+	for _, s := range listed {
+		_, _ = fmt.Fprintln(hash, s.Name, s.Created.Unix(), s.Size, s.Node, s.Location, s.TokenHash)
+	}
+	return hash.Sum64()
+}
 
 // Listing identifies the state in which the snapshots were last listed. The zero value is never current.
 type Listing struct {

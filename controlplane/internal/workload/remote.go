@@ -29,8 +29,8 @@ type Remote struct {
 	Cluster *clusterv1.Cluster
 	Cache   clustercache.ClusterCache
 
-	// NodeWatcher watches the server Nodes. [Remote.ServerNodes] starts it on each new connection.
-	NodeWatcher clustercache.Watcher
+	// NodeWatchers watch the server Nodes. [Remote.ServerNodes] starts them on each new connection.
+	NodeWatchers []clustercache.Watcher
 
 	// GetSupervisor returns the client for the K3s supervisor. Remote never closes that client.
 	GetSupervisor func() (*k3s.Supervisor, error)
@@ -94,8 +94,10 @@ func (r *Remote) ServerNodes(ctx context.Context) ([]corev1.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := r.Cache.Watch(ctx, r.key(), r.NodeWatcher); err != nil {
-		return nil, err
+	for _, watcher := range r.NodeWatchers {
+		if err := r.Cache.Watch(ctx, r.key(), watcher); err != nil {
+			return nil, err
+		}
 	}
 	nodes := &corev1.NodeList{}
 	if err := c.List(ctx, nodes, client.HasLabels{k3s.ControlPlaneLabel}); err != nil {
@@ -152,8 +154,8 @@ func (r *Remote) EtcdLeaseHolder(ctx context.Context) (string, error) {
 }
 
 // Snapshots implements [Cluster]. It reads from the API server instead of a cache. A watch on snapshots would account for a third
-// of the memory that the operator needs for each cluster. The Node watch still triggers a reconcile when the snapshot list
-// changes, because K3s then updates an annotation on the server's Node.
+// of the memory that the operator needs for each cluster. The Node watch still shows when the snapshot list may have
+// changed, because K3s then updates an annotation on the server's Node.
 func (r *Remote) Snapshots(ctx context.Context, controlPlane *controlplanev1.KThreesControlPlane) (listed []snapshot.Snapshot, err error) {
 	err = r.uncached(ctx, func(c client.Client) error {
 		listed, err = snapshot.ListOf(ctx, c, controlPlane)
