@@ -3,6 +3,7 @@ package controllers
 import (
 	"cmp"
 
+	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
@@ -40,7 +41,7 @@ func planEtcdRemoval(s *scope, p *plan) {
 	view := s.etcd()
 	for _, machine := range drained {
 		node := view.NodeOf(machine)
-		if node == nil || node.Annotations[k3s.EtcdRemoveAnnotation] != "true" {
+		if node == nil || !s.removalRequested(node) {
 			continue
 		}
 		if view.CanRemove(machine) == nil {
@@ -64,6 +65,11 @@ func planEtcdRemoval(s *scope, p *plan) {
 		}
 		return
 	}
+}
+
+// removalRequested reports whether K3s has a request to remove a Node's member, even if the cached Node does not show it yet.
+func (s *scope) removalRequested(node *corev1.Node) bool {
+	return node.Annotations[k3s.EtcdRemoveAnnotation] == "true" || s.removalBase != "" && node.ResourceVersion == s.removalBase
 }
 
 func waitingForRemoval(member string, machine *clusterv1.Machine) *refusal.Error {

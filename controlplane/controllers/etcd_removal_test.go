@@ -207,6 +207,20 @@ func TestDecide_RemovesOneMemberAtATime(t *testing.T) {
 	assert.Contains(t, waitMessages(p), "K3s to remove etcd member "+memberOf("m3"))
 }
 
+func TestDecide_RemovesNoSecondMemberWhileTheNodeCacheIsStale(t *testing.T) {
+	s := testScope(5)
+	markDeleting(s, "m3")
+	markDeleting(s, "m1")
+	s.retries = map[string]backoff.Retry{memberOf("m1"): {Next: testTime.Add(10 * time.Second)}}
+	s.removalBase, s.workload.Nodes["m1"].ResourceVersion = "7", "7"
+	p := decide(s)
+	assert.Nil(t, p.remove)
+	assert.Contains(t, waitMessages(p), "K3s to remove etcd member "+memberOf("m1"))
+
+	s.workload.Nodes["m1"].ResourceVersion = "9"
+	assert.NotNil(t, decide(s).remove, "the request for m1 is gone")
+}
+
 func TestDecide_RemovesDeadMemberFirstWhenTwoMachinesAreDeleted(t *testing.T) {
 	s := testScope(3)
 	markDeleting(s, "m0")

@@ -55,9 +55,10 @@ type scope struct {
 	// versa.
 	datastoreChanged bool
 
-	// The retries and savingSnapshot fields are copied from [clusterState] at the start of the reconcile.
+	// These fields are copied from [clusterState] at the start of the reconcile.
 	retries        map[string]backoff.Retry
 	savingSnapshot bool
+	removalBase    string
 
 	credentials credentials.Result
 
@@ -91,7 +92,7 @@ func (r *Reconciler) newScope(group machines.Group) *scope {
 	// Read savingSnapshot before retries. The goroutine that saves a snapshot stores its outcome in retries and then clears
 	// savingSnapshot. If this reconcile read retries first, it could miss the outcome and still see the flag cleared.
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
-	s.retries = s.memory.Retries.All(s.now)
+	s.retries, s.removalBase = s.memory.Retries.All(s.now), s.memory.removalBase
 	s.rotation.enabled, s.rotation.results = r.TokenRotation, s.memory.rotationResults
 	s.inPlace.enabled, s.inPlace.result = r.InPlaceUpdates, s.memory.updateResult
 	s.setRecords(s.memory.record(s.ControlPlane))

@@ -48,6 +48,9 @@ type clusterState struct {
 	// rotationResults holds the results of the running token rotation's steps, or is nil.
 	rotationResults rotation.Results
 
+	// removalBase is the resourceVersion that a Node had before the last request to remove an etcd member, or empty.
+	removalBase string
+
 	// lastStep is when an operation last completed a step.
 	lastStep time.Time
 

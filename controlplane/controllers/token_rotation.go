@@ -17,7 +17,6 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/text"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -171,7 +170,7 @@ func noLeavingVoterAtRisk(s *scope, p *plan) *refusal.Error {
 	for _, server := range s.rotation.servers {
 		machine := s.Machines[server.Name]
 		if node := view.NodeOf(machine); server.Leaving && view.MemberOf(machine) != nil &&
-			(server.Err != nil || p.remove != nil || node.Annotations[k3s.EtcdRemoveAnnotation] == "true") {
+			(server.Err != nil || p.remove != nil || s.removalRequested(node)) {
 			return waitingForRemoval(view.MemberNameOf(machine), machine)
 		}
 	}
