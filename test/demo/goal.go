@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
@@ -28,6 +29,8 @@ func (g goal) reached(ctx context.Context, d *demo) (string, error) {
 	if err != nil {
 		return "", errors.New("the workload API server is not reachable yet")
 	}
+	// K3s keeps the Node of a deleted server until that server's Leases have expired. Nothing depends on that Node.
+	nodes = slices.DeleteFunc(nodes, func(node corev1.Node) bool { return !node.DeletionTimestamp.IsZero() })
 	var servers, agents int32
 	for _, node := range nodes {
 		ready := k3s.NodeReady(&node) == "True"
