@@ -41,7 +41,7 @@ const (
 
 var requestParser = request.RequestInfoFactory{APIPrefixes: sets.NewString("api", "apis"), GrouplessAPIPrefixes: sets.NewString("api")}
 
-// kubernetesAPI is the Kubernetes API of one workload cluster. It supports get, list, watch, create, update and merge
+// kubernetesAPI is the Kubernetes API of one workload cluster. It supports get, list, watch, create, update, delete and merge
 // patches. Like kube-apiserver, it encodes built-in kinds as protobuf on request, which costs a client far less than JSON.
 type kubernetesAPI struct {
 	discovery *discovery
@@ -90,6 +90,8 @@ func (a kubernetesAPI) serveResource(w http.ResponseWriter, r *http.Request) err
 		return a.serveWatch(w, r, id, format)
 	case "create", "update", "patch":
 		result, err = a.write(r, id)
+	case "delete":
+		result, err = a.store.delete(id)
 	default:
 		err = apierrors.NewMethodNotSupported(resource.GroupResource(), info.Verb)
 	}
@@ -206,6 +208,9 @@ func (a kubernetesAPI) serveWatch(w http.ResponseWriter, r *http.Request, id obj
 	}
 	objects, version, watcher := a.store.watch(q)
 	defer a.store.unwatch(watcher)
+	if a.store.expired(r.URL.Query().Get("resourceVersion")) {
+		return apierrors.NewResourceExpired("too old resource version")
+	}
 
 	contentType := format.MediaType
 	if contentType == runtime.ContentTypeProtobuf {

@@ -53,8 +53,9 @@ func (a auditLog) position() (int64, error) {
 	return info.Size(), nil
 }
 
-// writesSince counts the write requests after a position, including those that failed or changed nothing.
-func (a auditLog) writesSince(position int64) (writes, error) {
+// writesSince counts a provider's write requests after a position, including those that failed or changed nothing. It omits those
+// for the objects with the given names.
+func (a auditLog) writesSince(position int64, except ...string) (writes, error) {
 	file, err := os.Open(string(a))
 	if err != nil {
 		return nil, fmt.Errorf("reading the audit log: %w", err)
@@ -66,14 +67,17 @@ func (a auditLog) writesSince(position int64) (writes, error) {
 	counts := writes{}
 	for decoder := json.NewDecoder(file); ; {
 		var event struct {
-			Verb, RequestURI string
-			ObjectRef        struct{ Resource, Subresource string }
+			Verb, RequestURI, UserAgent string
+			ObjectRef                   struct{ Resource, Subresource, Name string }
 		}
 		switch err := decoder.Decode(&event); {
 		case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 			return counts, nil
 		case err != nil:
 			return nil, fmt.Errorf("decoding the audit log: %w", err)
+		}
+		if binary, _, _ := strings.Cut(event.UserAgent, "/"); binary == coreProgram || binary == filepath.Base(os.Args[0]) || slices.Contains(except, event.ObjectRef.Name) {
+			continue
 		}
 		request := event.Verb + " " + path.Join(event.ObjectRef.Resource, event.ObjectRef.Subresource)
 		if strings.Contains(event.RequestURI, "dryRun=") {

@@ -31,7 +31,7 @@ type entry struct {
 func newBenchmark(ctx context.Context, o options, providers []provider) *benchmark {
 	b := &benchmark{options: o, started: time.Now()}
 	for _, p := range providers {
-		e := &entry{provider: p, result: result{name: p.name, starts: map[int]*startResult{}}}
+		e := &entry{provider: p, result: result{name: p.name, starts: map[int]*startResult{}, changes: map[string]*changeResult{}}}
 		e.ctx, e.abort = context.WithCancelCause(ctx)
 		b.entries = append(b.entries, e)
 	}
@@ -59,6 +59,9 @@ func (b *benchmark) run(ctx context.Context) error {
 		b.inTurn(fmt.Sprintf("starting with %d clusters", size), func(e *entry) error { return b.measureStart(e, size, i == 1) })
 	}
 	b.together("resting", b.measureRest)
+	if b.options.changes && b.options.clusters >= minChangingClusters {
+		b.inTurn("changing", b.measureChanges)
+	}
 
 	var results []result
 	for _, e := range b.entries {
@@ -122,6 +125,13 @@ func (b *benchmark) measureRest(e *entry) (err error) {
 			e.rest.totalCPU().Seconds(), e.rest.peak, e.rest.reconciles[controlPlaneProcess], e.rest.writes)
 	}
 	return err
+}
+
+func (b *benchmark) measureChanges(e *entry) error {
+	return e.fleet.measureChanges(e.ctx, func(phase string, r *changeResult) {
+		e.changes[phase] = r
+		b.logf(e, "%s: %.0f s, CPU %.1f s, peak memory %s, median latency %s; writes: %s", phase, r.took.Seconds(), r.cpu.Seconds(), r.peak, r.latency(0.5), r.writes)
+	})
 }
 
 // inTurn runs a phase for one provider at a time, so that they do not compete for the CPU.

@@ -115,7 +115,7 @@ func (f *fleet) startAPIServer() error {
 		return err
 	}
 	// etcd and the API server inherit this soft limit. It leaves room for their live heap, but not for twice as much.
-	limit := 1024 + f.options.clusters*(f.options.servers+f.options.workers+2)*3/10
+	limit := 1024 + f.options.clusters*(f.options.servers+f.options.workers+2)*4/10
 	if err := os.Setenv("GOMEMLIMIT", fmt.Sprintf("%dMiB", limit)); err != nil {
 		return fmt.Errorf("setting GOMEMLIMIT: %w", err)
 	}

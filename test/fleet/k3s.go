@@ -40,6 +40,8 @@ const (
 	snapshotsListedAnnotation = "etcd.k3s.cattle.io/local-snapshots-timestamp"
 	snapshotsListedInterval   = 10 * time.Minute
 
+	storageNodeLabel = "etcd.k3s.cattle.io/snapshot-storage-node"
+
 	// The name suffix and the keys of the token Secret.
 	tokenSecret, serverTokenKey, agentTokenKey = "-token", "value", "agent-token"
 )
@@ -119,6 +121,26 @@ func (e k3sEndpoint) startServer(name string, credentials secrets) error {
 	return e.Join(config)
 }
 
+func (e k3sEndpoint) followNodes(cluster *workload) {
+	for _, name := range e.Running() {
+		switch node, err := cluster.store.get(objectID{kind: nodeKind, name: name}); {
+		case err != nil:
+			e.Kill(name)
+			files, _ := cluster.store.list(everything(snapshot.Kind))
+			for _, file := range files {
+				if file.GetLabels()[storageNodeLabel] == name {
+					_, _ = cluster.store.delete(objectID{kind: snapshot.Kind, name: file.GetName()}) // It was just listed.
+				}
+			}
+		case node.GetAnnotations()[k3s.EtcdRemoveAnnotation] != "":
+			// The fake must not be called while the store is locked, because requests take their locks in the opposite order.
+			changed := node.(*corev1.Node).DeepCopy()
+			e.ReconcileNode(changed)
+			cluster.changeNode(name, func(node *corev1.Node) { node.Annotations = changed.Annotations })
+		}
+	}
+}
+
 func keyPairOf(credentials secrets, purpose certs.Purpose) certs.KeyPair {
 	data := credentials[purpose.SecretName("")]
 	return certs.KeyPair{Cert: data[corev1.TLSCertKey], Key: data[corev1.TLSPrivateKeyKey]}
@@ -188,7 +210,7 @@ func snapshotFile(node string, created time.Time, tokens token.Token) client.Obj
 	}}
 	file.SetGroupVersionKind(snapshot.Kind)
 	file.SetName("local-" + name + "-" + randomHex(3))
-	file.SetLabels(map[string]string{"etcd.k3s.cattle.io/snapshot-storage-node": node})
+	file.SetLabels(map[string]string{storageNodeLabel: node})
 	file.SetAnnotations(map[string]string{k3s.SnapshotTokenHashAnnotation: k3s.TokenHash(tokens.Server)})
 	return withManagedFields(file, "k3s")
 }

@@ -142,6 +142,17 @@ func (e *kubeadmEndpoint) startServer(name string, credentials secrets) (err err
 	return err
 }
 
+// followNodes deletes the static Pods of deleted Nodes.
+func (*kubeadmEndpoint) followNodes(cluster *workload) {
+	kind := corev1.SchemeGroupVersion.WithKind("Pod")
+	pods, _ := cluster.store.list(everything(kind))
+	for _, pod := range pods {
+		if _, err := cluster.store.get(objectID{kind: nodeKind, name: pod.(*corev1.Pod).Spec.NodeName}); err != nil {
+			_, _ = cluster.store.delete(objectID{kind, pod.GetNamespace(), pod.GetName()}) // It was just listed.
+		}
+	}
+}
+
 // servingCertificate issues a certificate for a name and 127.0.0.1, given the data of a CA's Secret.
 func servingCertificate(name string, ca map[string][]byte) (*tls.Certificate, error) {
 	issuer, err := tls.X509KeyPair(ca[corev1.TLSCertKey], ca[corev1.TLSPrivateKeyKey])

@@ -2,7 +2,7 @@
 // Each provider has its own real management cluster. The workload clusters are simulated in this process.
 //
 // The real controllers create one cluster for each provider, and all other clusters are copies with their own keys. Cluster
-// API's core controllers do not run during the measurements.
+// API's core controllers run only during the rollouts, and only for the clusters that roll.
 package main
 
 import (
@@ -23,7 +23,7 @@ type options struct {
 	gogc                       int
 	rest                       time.Duration
 	only, logs, operator       string
-	profile                    bool
+	profile, changes           bool
 
 	// syncPeriod replaces the providers' default in tests. Zero keeps the default.
 	syncPeriod time.Duration
@@ -41,6 +41,7 @@ func main() {
 	flag.StringVar(&o.operator, "operator", "", "The path of the operator's binary. If empty, the binary that make built is used.")
 	flag.BoolVar(&o.profile, "profile", false, "Write CPU, heap and goroutine profiles of the operator's rest to the logs directory. "+
 		"Profiling adds to the operator's CPU and memory.")
+	flag.BoolVar(&o.changes, "changes", true, "After the rest, roll a tenth of the clusters, and take three tenths offline. It needs at least 10 clusters.")
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -141,26 +142,28 @@ func renewConditions(node *corev1.Node, etcd bool) {
 // run updates each Node once in every interval, until ctx ends. The updates are evenly spaced, and those of one cluster are
 // as far apart as possible, so a provider cannot handle several of them in one reconcile.
 func (r routine) run(ctx context.Context, clusters []*workload) {
-	nodes := make([][]string, len(clusters))
-	for i, cluster := range clusters {
-		objects, _ := cluster.store.list(everything(nodeKind))
-		for _, node := range objects {
-			if isServer(node) || !r.onlyServers {
-				nodes[i] = append(nodes[i], node.GetName())
-			}
-		}
-	}
-	perCluster, start := len(nodes[0]), time.Now()
+	perCluster, start := len(r.nodes(clusters[0])), time.Now()
 	step := r.interval / time.Duration(len(clusters)*perCluster)
 	for n := 0; sleep(ctx, time.Until(start.Add(time.Duration(n)*step))) == nil; n++ {
-		i := n % len(clusters)
-		id := objectID{kind: nodeKind, name: nodes[i][n/len(clusters)%perCluster]}
-		// The update cannot fail, because Nodes are never deleted.
-		_, _ = clusters[i].store.update(id, func(node client.Object) (client.Object, error) {
-			r.change(node.(*corev1.Node))
-			return node, nil
-		})
+		cluster := clusters[n%len(clusters)]
+		// During a rollout, a cluster has an additional Node.
+		for i, nodes := n/len(clusters)%perCluster, r.nodes(cluster); i < len(nodes); i += perCluster {
+			cluster.changeNode(nodes[i].GetName(), r.change)
+		}
 	}
+}
+
+func (r routine) nodes(cluster *workload) []client.Object {
+	nodes, _ := cluster.store.list(everything(nodeKind))
+	return slices.DeleteFunc(nodes, func(node client.Object) bool { return r.onlyServers && !isServer(node) })
+}
+
+// changeNode does nothing if the Node was deleted.
+func (w *workload) changeNode(name string, change func(*corev1.Node)) {
+	_, _ = w.store.update(objectID{kind: nodeKind, name: name}, func(node client.Object) (client.Object, error) {
+		change(node.(*corev1.Node))
+		return node, nil
+	})
 }
 
 func isServer(node client.Object) bool {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -85,6 +86,12 @@ func (f *fleet) measureStart(ctx context.Context) (*startResult, error) {
 // startRoutines makes the clusters do what idle clusters do, until ctx ends. Call it as soon as the fleet has its
 // final size: without heartbeats, the operator would report the etcd members' health as unknown.
 func (f *fleet) startRoutines(ctx context.Context) {
+	// The heartbeats are as old as the template, so the first new one would make the others look stale.
+	for _, cluster := range f.workloads.all() {
+		for _, server := range f.template.servers {
+			cluster.changeNode(renamed(server, cluster.name), func(node *corev1.Node) { renewConditions(node, true) })
+		}
+	}
 	for _, routine := range f.provider.routines {
 		go routine.run(ctx, f.workloads.all())
 	}

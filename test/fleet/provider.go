@@ -59,6 +59,8 @@ type endpoint interface {
 	Certificate(*tls.ClientHelloInfo) (*tls.Certificate, error)
 	// startServer starts a server with the cluster's credentials. It does nothing if that server is running.
 	startServer(name string, credentials secrets) error
+	// followNodes does what the servers do when a Node is changed or deleted.
+	followNodes(*workload)
 }
 
 // secrets holds the data of a cluster's Secrets, keyed by the name without the cluster's name, such as "-ca".

@@ -15,6 +15,8 @@ type result struct {
 	rest   *restResult
 	// workers holds the reconciles that the status updates of workers caused.
 	workers *counters
+	// changes is keyed by the phase.
+	changes map[string]*changeResult
 }
 
 // row is a line of a table. Its value function returns false if a provider has no measurement.
@@ -73,6 +75,23 @@ func summaryRows(o options) []row {
 	}
 }
 
+func changeRows() (rows []row) {
+	for _, phase := range []string{idlePhase, rolloutPhase, outagePhase, recoveryPhase} {
+		add := func(label, format string, value func(*changeResult) float64) {
+			rows = append(rows, rowOf(func(r result) *changeResult { return r.changes[phase] }, phase+": "+label, format, value))
+		}
+		if phase != idlePhase {
+			add("duration", "%.0f s", func(r *changeResult) float64 { return r.took.Seconds() })
+			add("CPU time", "%.0f s", func(r *changeResult) float64 { return r.cpu.Seconds() })
+			add("peak memory", "%.0f MB", func(r *changeResult) float64 { return megabytes(r.peak.sum()) })
+			add("writes", "%.0f", func(r *changeResult) float64 { return float64(r.writes.total()) })
+		}
+		add("median latency of a healthy cluster", "%.0f ms", func(r *changeResult) float64 { return float64(r.latency(0.5).Milliseconds()) })
+		add("highest latency of a healthy cluster", "%.0f ms", func(r *changeResult) float64 { return float64(r.latency(1).Milliseconds()) })
+	}
+	return rows
+}
+
 // writeReport writes the results as Markdown.
 func writeReport(w io.Writer, o options, results []result) {
 	var report strings.Builder
@@ -84,7 +103,7 @@ func writeReport(w io.Writer, o options, results []result) {
 	if o.profile {
 		report.WriteString("The operator was profiled, which adds to its CPU and memory at rest.\n")
 	}
-	writeTable(&report, "", summaryRows(o), results)
+	writeTable(&report, "", append(summaryRows(o), changeRows()...), results)
 	report.WriteString("\nWrite requests at rest, including those that changed nothing:\n")
 	for _, r := range results {
 		if r.rest != nil {

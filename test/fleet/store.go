@@ -29,6 +29,8 @@ const watchBuffer = 100
 type store struct {
 	mu       sync.Mutex
 	revision uint64
+	// deleted is the revision of the last deletion.
+	deleted  uint64
 	objects  map[objectID]client.Object
 	watchers map[*watcher]struct{}
 }
@@ -108,6 +110,34 @@ func (s *store) update(id objectID, change func(client.Object) (client.Object, e
 	}
 	s.commit(id, object)
 	return object, nil
+}
+
+// delete removes an object at once, whatever its finalizers, and returns it.
+func (s *store) delete(id objectID) (client.Object, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.objects[id] == nil {
+		return nil, apierrors.NewNotFound(id.resource(), id.name)
+	}
+	object := s.objects[id].DeepCopyObject().(client.Object)
+	s.revision++
+	s.deleted = s.revision
+	object.SetResourceVersion(s.version())
+	delete(s.objects, id)
+	for w := range s.watchers {
+		if w.query.matches(object) {
+			s.send(w, watch.Event{Type: watch.Deleted, Object: object})
+		}
+	}
+	return object, nil
+}
+
+// expired reports whether a watch that resumes at a resource version could miss a deletion.
+func (s *store) expired(version string) bool {
+	since, _ := strconv.ParseUint(version, 10, 64)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return since > 0 && since < s.deleted
 }
 
 // commit stores an object and notifies the watchers. An object that enters or leaves a watch's selection is reported as

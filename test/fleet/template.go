@@ -182,7 +182,7 @@ func (f *fleet) bootMachines(ctx context.Context) error {
 			if machine.Spec.ClusterName != cluster.name || machine.Spec.Bootstrap.DataSecretName == nil || machine.Spec.ProviderID != "" {
 				continue
 			}
-			if err := f.boot(ctx, cluster, &machine); err != nil {
+			if err := f.boot(ctx, f.env.Client, cluster, &machine); err != nil {
 				return fmt.Errorf("booting Machine %s: %w", machine.Name, err)
 			}
 		}
@@ -191,8 +191,8 @@ func (f *fleet) bootMachines(ctx context.Context) error {
 }
 
 // boot is idempotent.
-func (f *fleet) boot(ctx context.Context, cluster *workload, machine *clusterv1.Machine) error {
-	credentials, err := f.secretsOf(ctx, cluster.name)
+func (f *fleet) boot(ctx context.Context, reader client.Reader, cluster *workload, machine *clusterv1.Machine) error {
+	credentials, err := secretsOf(ctx, reader, cluster.name)
 	if err != nil {
 		return err
 	}
@@ -227,9 +227,9 @@ func (f *fleet) patchStatus(ctx context.Context, object *unstructured.Unstructur
 	return nil
 }
 
-func (f *fleet) secretsOf(ctx context.Context, cluster string) (secrets, error) {
+func secretsOf(ctx context.Context, reader client.Reader, cluster string) (secrets, error) {
 	list := &corev1.SecretList{}
-	if err := f.env.Client.List(ctx, list, client.MatchingLabels{clusterv1.ClusterNameLabel: cluster}); err != nil {
+	if err := reader.List(ctx, list, client.MatchingLabels{clusterv1.ClusterNameLabel: cluster}); err != nil {
 		return nil, fmt.Errorf("listing the Secrets of cluster %s: %w", cluster, err)
 	}
 	found := secrets{}

@@ -121,26 +121,34 @@ func (f *fleet) unhealthy(ctx context.Context) (string, error) {
 		return fmt.Sprintf("%d of %d control planes exist", len(list.Items), f.size()), nil
 	}
 	for _, item := range list.Items {
-		var decoded controlPlaneStatus
-		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(item.Object, &decoded); err != nil {
-			return "", fmt.Errorf("decoding control plane %s: %w", item.GetName(), err)
+		if problem, err := f.problemOf(&item); problem != "" || err != nil {
+			return problem, err
 		}
-		status, want := decoded.Status, f.options.servers
-		for _, name := range f.provider.healthConditions {
-			switch condition := meta.FindStatusCondition(status.Conditions, name); {
-			case condition == nil:
-				return fmt.Sprintf("%s has no condition %s", item.GetName(), name), nil
-			case condition.Status != metav1.ConditionTrue:
-				return fmt.Sprintf("condition %s of %s is %s: %s", name, item.GetName(), condition.Status, condition.Message), nil
-			}
+	}
+	return "", nil
+}
+
+// problemOf returns "" if a control plane is healthy and up to date.
+func (f *fleet) problemOf(item *unstructured.Unstructured) (string, error) {
+	var decoded controlPlaneStatus
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(item.Object, &decoded); err != nil {
+		return "", fmt.Errorf("decoding control plane %s: %w", item.GetName(), err)
+	}
+	status, want := decoded.Status, f.options.servers
+	for _, name := range f.provider.healthConditions {
+		switch condition := meta.FindStatusCondition(status.Conditions, name); {
+		case condition == nil:
+			return fmt.Sprintf("%s has no condition %s", item.GetName(), name), nil
+		case condition.Status != metav1.ConditionTrue:
+			return fmt.Sprintf("condition %s of %s is %s: %s", name, item.GetName(), condition.Status, condition.Message), nil
 		}
-		if status.Replicas != want || status.ReadyReplicas != want || status.AvailableReplicas != want || status.UpToDateReplicas != want {
-			return fmt.Sprintf("%s has %d replicas (%d ready, %d available, %d up to date) instead of %d",
-				item.GetName(), status.Replicas, status.ReadyReplicas, status.AvailableReplicas, status.UpToDateReplicas, want), nil
-		}
-		if status.ObservedGeneration != item.GetGeneration() {
-			return fmt.Sprintf("the status of %s is outdated", item.GetName()), nil
-		}
+	}
+	if status.Replicas != want || status.ReadyReplicas != want || status.AvailableReplicas != want || status.UpToDateReplicas != want {
+		return fmt.Sprintf("%s has %d replicas (%d ready, %d available, %d up to date) instead of %d",
+			item.GetName(), status.Replicas, status.ReadyReplicas, status.AvailableReplicas, status.UpToDateReplicas, want), nil
+	}
+	if status.ObservedGeneration != item.GetGeneration() {
+		return fmt.Sprintf("the status of %s is outdated", item.GetName()), nil
 	}
 	return "", nil
 }

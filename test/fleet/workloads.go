@@ -39,6 +39,7 @@ type workload struct {
 	port     int
 	store    *store
 	endpoint endpoint
+	link     link
 	// reached has bit i set if milestone i was requested since the provider started.
 	reached atomic.Uint32
 }
@@ -73,7 +74,7 @@ func (w *workloads) add(name string) (*workload, error) {
 	cluster := &workload{name: name, port: listener.Addr().(*net.TCPAddr).Port, store: newStore()}
 	api := kubernetesAPI{discovery: w.discovery, store: cluster.store}
 	cluster.endpoint = w.simulate(cluster, http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		if r.Method != http.MethodGet {
+		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			w.writes.Add(1)
 		}
 		api.ServeHTTP(rw, r)
@@ -81,7 +82,7 @@ func (w *workloads) add(name string) (*workload, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.clusters, w.byPort[portOf(listener.Addr().String())] = append(w.clusters, cluster), cluster
-	go func() { _ = w.server.ServeTLS(listener, "", "") }() // It returns when the server is closed.
+	go func() { _ = w.server.ServeTLS(linkListener{listener, &cluster.link}, "", "") }() // It returns when the server is closed.
 	return cluster, nil
 }
 
