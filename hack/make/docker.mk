@@ -16,14 +16,14 @@ ONLINE ?=
 # The stamp's name includes the checksum of debian.sh, so changing the script triggers a rebuild.
 DEBIAN_STAMP := $(CAPK3S_CACHE)/docker/stamp-$(firstword $(shell cksum $(BINARIES)/debian.sh))
 
-.PHONY: test-docker test-real docker-deps docker-binaries real-inputs
+.PHONY: test-docker test-real bench-real docker-deps docker-binaries real-inputs
 # An ordinary user's PATH may lack the directories of iptables and ldconfig.
-test-docker test-real: export override PATH := $(PATH):/usr/sbin:/sbin
+test-docker test-real bench-real: export override PATH := $(PATH):/usr/sbin:/sbin
 
-# $(call docker_test,TIMEOUT,TESTS)
+# $(call docker_test,TIMEOUT,TESTS[,FLAGS])
 define docker_test
 	$(if $(IS_ROOT),,$(error $(call needs_root,$@)))
-	$(GO_TEST_E2E) -tags e2e,docker -count=1 -timeout $(1) -run '$(2)' $(GO_TEST_FLAGS) ./test/e2e
+	$(GO_TEST_E2E) -tags e2e,docker -count=1 -timeout $(1) -run '$(2)' $(GO_TEST_FLAGS) ./test/e2e $(3)
 	$(show_totals)
 endef
 
@@ -34,9 +34,15 @@ else
 test-docker: test-real
 endif
 
-test-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
+test-real bench-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
 test-real: $(if $(IS_ROOT),real-inputs) ## Run every feature on the docker provider with a real K3s, as root (K3S_DIR=, GROUP=)
 	$(call docker_test,5h,^TestReal$$/^($(or $(GROUP),.*))$$)
+
+# RUNS is how often each operation is measured. CLUSTER_API_K3S_DIR has that provider's binaries, for a comparison.
+RUNS ?= 3
+bench-real: export override CLUSTER_API_K3S_DIR := $(abspath $(CLUSTER_API_K3S_DIR))
+bench-real: $(if $(IS_ROOT),real-inputs) ## Measure each operation on a real K3s, and the operator's share of it, as root (K3S_DIR=, RUNS=3)
+	$(call docker_test,0,^TestBenchReal$$/^($(or $(GROUP),.*))$$,-v -bench.runs=$(RUNS))
 
 real-inputs: deps docker-deps docker-binaries pod-binaries
 real-inputs: $(if $(K3S_DIR),,$(DOWNLOADED_K3S)/install.sh $(QUICK_START_K3S:%=$(DOWNLOADED_K3S)/%/k3s))

@@ -24,7 +24,7 @@ lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
 SUITES := test-quick test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
-	test-smoke-oldest test-upgrade test-docker test-real release-fixtures test-capi-specs chaos conformance
+	test-smoke-oldest test-upgrade test-docker test-real bench-real release-fixtures test-capi-specs chaos conformance
 
 # Set KUBEBUILDER_ASSETS only for these targets, because binaries.mk uses its original value to decide what to build.
 $(SUITES) bench: export KUBEBUILDER_ASSETS := $(or $(KUBEBUILDER_ASSETS),$(BIN))
@@ -153,7 +153,7 @@ conformance: deps test-binaries ## Run the conformance cases against the K3s emu
 	cd test/k3s && K3S_CHECKSUM="$(K3S_CHECKSUM)" go test -vet=off -tags conformance -parallel 3 -timeout $(if $(K3S_BINARY),0,30m) $(GO_TEST_FLAGS) ./conformance/...
 
 .PHONY: bench
-bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory, one reconcile, latency (also with 1,000 offline clusters), a token rotation, in-place updates and hosted clusters
+bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory, one reconcile and latency (also with 1,000 offline clusters)
 	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/connections
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration
 	go test -tags e2e -run '^$$' -bench . -benchtime 1x -timeout 45m ./test/e2e/...

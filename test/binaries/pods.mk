@@ -7,8 +7,6 @@ PODS_DIR := $(CAPK3S_CACHE)/pods
 KUBELET_STAMP := $(TEST_STAMPS)/kubelet-$(KUBERNETES_VERSION)-$(firstword $(shell cksum $(BINARIES)/kubernetes/kubelet/main.go))
 CONTAINER_RUNTIME := $(PODS_DIR)/runtime
 
-bench: pod-binaries
-
 .PHONY: pod-binaries
 pod-binaries: $(KUBELET_STAMP) $(CONTAINER_RUNTIME) ## Build the kubelet and unpack containerd and runc, for the tests that run real pods
 

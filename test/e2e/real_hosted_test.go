@@ -17,14 +17,21 @@ import (
 	"github.com/capk3s/capk3s/test/chaos"
 )
 
-// testHosted runs the released template for a hosted control plane, with a real agent.
-func (s *dockerSuite) testHosted(t *testing.T) {
-	c := s.prepare(t, "hosted")
+// prepareHosted prepares a cluster for the template docker-hosted.
+func (s *dockerSuite) prepareHosted(t *testing.T, name string) (*dockerCluster, *hostedCluster) {
+	t.Helper()
+	c := s.prepare(t, name)
 	c.hosted, c.external, c.version = true, true, s.previous
 	h := &hostedCluster{cluster: c.cluster}
 	h.hostAt(c.at)
 	h.kubectl("label", "namespace", c.namespace, "pod-security.kubernetes.io/enforce=restricted")
 	h.forwardNodePort(net.JoinHostPort(c.managementNode(), "30443"))
+	return c, h
+}
+
+// testHosted runs the released template for a hosted control plane, with a real agent.
+func (s *dockerSuite) testHosted(t *testing.T) {
+	c, h := s.prepareHosted(t, "hosted")
 	c.applyTemplate("docker-hosted", chaos.Cluster{Servers: 1, Workers: 1, Version: s.previous})
 	h.awaitSettled(1, 1)
 	keys, uid, pod := h.keys(), h.clusterUID(), c.greetingPod("greeting", "")

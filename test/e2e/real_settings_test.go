@@ -5,11 +5,14 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/test/chaos"
@@ -29,6 +32,16 @@ func (s *dockerSuite) testSettings(t *testing.T) {
 		for _, machine := range c.machines() {
 			assert.Regexp(c.t, `(?m)^"?d"?: `, c.docker("exec", machine.Name, "grep", "-v", "token", "/etc/rancher/k3s/config.yaml"))
 		}
+	})
+	c.scenario(t, "health probe without a body", func() {
+		api, err := rest.HTTPClientFor(c.workload.Config)
+		require.NoError(c.t, err)
+		request, err := http.NewRequestWithContext(c.t.Context(), http.MethodHead, c.workload.Config.Host+"/", nil)
+		require.NoError(c.t, err)
+		response, err := api.Do(request)
+		require.NoError(c.t, err)
+		defer response.Body.Close()
+		assert.Equal(c.t, http.StatusOK, response.StatusCode)
 	})
 	c.scenario(t, "disabled component", func() {
 		c.awaitMetricsServer(true)

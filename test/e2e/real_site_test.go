@@ -82,15 +82,7 @@ func (s *dockerSuite) startRemoteMachines(t *testing.T, namespace string) {
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(certificates, "tls.crt"), chain, 0o600))
 	require.NoError(t, os.WriteFile(filepath.Join(certificates, "tls.key"), key, 0o600))
-	container, err := s.engine.Docker(t.Context(), "run", "--detach", "--network="+environment.DockerNetwork, "--env=KUBECONFIG=/kubeconfig",
-		"--volume="+at.Kubeconfig+":/kubeconfig:ro", "--volume="+dir+":/k0smotron:ro", "--volume="+certificates+":/tmp/k8s-webhook-server/serving-certs",
-		"--volume="+filepath.Join(here.LogDir, "docker")+":/logs", "rootfs",
-		"sh", "-c", "exec /k0smotron/manager --enable-controller=infrastructure >>/logs/k0smotron.log 2>&1")
-	require.NoError(t, err)
-	t.Cleanup(func() {
-		_, err := s.engine.Docker(context.Background(), "rm", "--force", container)
-		assert.NoError(t, err)
-	})
+	s.runManager(t, at, dir, "manager --enable-controller=infrastructure", "k0smotron", "--volume="+certificates+":/tmp/k8s-webhook-server/serving-certs")
 }
 
 // addHosts adds hosts to the pool "servers" or "workers", as docs/ssh.md describes. The servers come first.

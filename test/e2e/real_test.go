@@ -3,7 +3,9 @@
 package e2e
 
 import (
+	"context"
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -15,19 +17,7 @@ import (
 
 // TestReal runs every feature on the docker provider with a complete K3s. Each subtest is a group that can run alone.
 func TestReal(t *testing.T) {
-	dir := os.Getenv("K3S_DIR")
-	if dir == "" {
-		t.Skip(`K3S_DIR is not set: run "make test-real"`)
-	}
-	releases, err := environment.OpenK3sReleases(dir)
-	require.NoError(t, err)
-	// With a single release, the upgrades have nothing to do.
-	newest := releases.Versions[max(0, len(releases.Versions)-2):]
-	totals.Print("real K3s", "the clusters run %v", newest)
-	kernel := hostKernelState(t)
-	t.Cleanup(func() { assert.Equal(t, kernel, hostKernelState(t), "the host's kernel settings") })
-	s := newDockerSuite(t, startDocker(t, releases), newest[0], newest[len(newest)-1])
-
+	s := newRealSuite(t)
 	t.Run("quick-start", func(t *testing.T) { s.testQuickStart(t, testPodAndScaleDown) })
 	t.Run("class", func(t *testing.T) { s.testClusterClass(t, testOneServerRotations, testRestoreBesideStoppedServer) })
 	t.Run("rotations", s.testRotations)
@@ -41,6 +31,36 @@ func TestReal(t *testing.T) {
 	t.Run("ssh-one", s.testOneExistingHost)
 	t.Run("ssh", s.testExistingHosts)
 	t.Run("nat", s.testSiteBehindNAT)
+}
+
+func newRealSuite(t *testing.T) *dockerSuite {
+	t.Helper()
+	dir := os.Getenv("K3S_DIR")
+	if dir == "" {
+		t.Skip(`K3S_DIR is not set: run "make test-real"`)
+	}
+	releases, err := environment.OpenK3sReleases(dir)
+	require.NoError(t, err)
+	// With a single release, the upgrades have nothing to do.
+	newest := releases.Versions[max(0, len(releases.Versions)-2):]
+	totals.Print("real K3s", "the clusters run %v", newest)
+	kernel := hostKernelState(t)
+	t.Cleanup(func() { assert.Equal(t, kernel, hostKernelState(t), "the host's kernel settings") })
+	return newDockerSuite(t, startDocker(t, releases), newest[0], newest[len(newest)-1])
+}
+
+// runManager runs a third-party controller in a container, as the administrator of a management cluster. command begins with the
+// name of a binary in dir, and log is the name for [environment.Engine.MachineLog].
+func (s *dockerSuite) runManager(t *testing.T, at *environment.Management, dir, command, log, dockerOption string) {
+	t.Helper()
+	container, err := s.engine.Docker(t.Context(), "run", "--detach", "--network="+environment.DockerNetwork, "--env=KUBECONFIG=/kubeconfig",
+		"--volume="+at.Kubeconfig+":/kubeconfig:ro", "--volume="+dir+":/binaries:ro", "--volume="+filepath.Join(here.LogDir, "docker")+":/logs",
+		dockerOption, "rootfs", "sh", "-c", "exec /binaries/"+command+" >>/logs/"+log+".log 2>&1")
+	require.NoError(t, err)
+	t.Cleanup(func() {
+		_, err := s.engine.Docker(context.Background(), "rm", "--force", container)
+		assert.NoError(t, err)
+	})
 }
 
 // upgradeScenario is a scenario that needs two releases.

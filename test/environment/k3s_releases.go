@@ -57,7 +57,8 @@ func (r *K3sReleases) installScript() string { return filepath.Join(r.dir, "inst
 
 func (r *K3sReleases) binary(version string) string { return filepath.Join(r.dir, version, "k3s") }
 
-// serve adds the install script, and each release's binary, checksum and upgrade image. The other images are pause and [VirtualIPImage].
+// serve adds the install script, and each release's binary, checksum and upgrade image. The other images are pause, [VirtualIPImage],
+// and a stand-in for the etcd proxy of cluster-api-k3s.
 func (r *K3sReleases) serve(mux *http.ServeMux) error {
 	serveFile := func(pattern, path string) {
 		mux.HandleFunc("GET "+pattern, func(w http.ResponseWriter, request *http.Request) { http.ServeFile(w, request, path) })
@@ -68,6 +69,7 @@ func (r *K3sReleases) serve(mux *http.ServeMux) error {
 		return err
 	}
 	images := registry{cri.PauseRepository: cri.Pause(busybox), VirtualIPImage: {Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", virtualIPScript}}}
+	images["alpine/socat"] = cri.Image{Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", `exec nc -ll -p 2379 -e nc "$HOSTIP" 2379`}}
 	mux.Handle("GET "+registryHost+"/v2/{owner}/{name}/{kind}/{reference}", images)
 
 	name := "k3s-" + runtime.GOARCH
