@@ -323,6 +323,7 @@ func TestChangeMembers_RequestsNoRemovalOnStaleNode(t *testing.T) {
 	require.NoError(t, request(node))
 	env.Refresh(t, node)
 	assert.Equal(t, "true", node.Annotations[k3s.EtcdRemoveAnnotation])
+	assert.Equal(t, outdated.ResourceVersion, s.memory.removalBase, "the next reconcile must recognize the stale Node")
 
 	// K3s records the removal and deletes the request annotation.
 	delete(node.Annotations, k3s.EtcdRemoveAnnotation)

@@ -5,11 +5,16 @@ import (
 	"errors"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
@@ -98,4 +103,24 @@ func TestReadSnapshots_RetriesAFailedList(t *testing.T) {
 	lister.err = nil
 	s.readSnapshots(t.Context())
 	assert.True(t, s.snapshotsListed)
+}
+
+func TestEnqueueAnnouncements_LimitsAClusterToOneListPerSecond(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		queue := priorityqueue.New[ctrl.Request]("")
+		defer queue.ShutDown()
+		s, lists := testScope(1), 0
+		for i := range 100 {
+			before := s.workload.Nodes["m0"].DeepCopy()
+			announceSnapshots(s, "m0", "local", testTime.Add(time.Duration(i)*time.Second))
+			enqueueAnnouncements(client.ObjectKeyFromObject(s.Cluster)).Update(t.Context(), event.UpdateEvent{ObjectOld: before, ObjectNew: s.workload.Nodes["m0"]}, queue)
+			time.Sleep(110 * time.Millisecond)
+			if synctest.Wait(); queue.Len() > 0 {
+				request, _ := queue.Get()
+				queue.Done(request)
+				lists++
+			}
+		}
+		assert.Equal(t, 10, lists, "lists in 11 seconds")
+	})
 }

@@ -3,6 +3,7 @@ package controllers
 import (
 	"context"
 	"fmt"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/util/workqueue"
@@ -51,12 +52,18 @@ func (r *Reconciler) watchSnapshots(mgr ctrl.Manager, options controller.Options
 func (r *Reconciler) announcementWatcher(cluster client.ObjectKey) clustercache.Watcher {
 	return clustercache.NewWatcher(clustercache.WatcherOptions{
 		Name: snapshotControllerName + "-nodes", Watcher: r.announcements, Kind: &corev1.Node{},
-		EventHandler: handler.Funcs{UpdateFunc: func(_ context.Context, e event.UpdateEvent, queue workqueue.TypedRateLimitingInterface[ctrl.Request]) {
-			if annotationsDiffer(e.ObjectOld, e.ObjectNew, snapshots.IsAnnouncement) {
-				queue.Add(ctrl.Request{NamespacedName: cluster})
-			}
-		}},
+		EventHandler: enqueueAnnouncements(cluster),
 	})
+}
+
+// enqueueAnnouncements delays each request by a second. The queue merges the requests of that time, which limits the lists that a
+// cluster can cause.
+func enqueueAnnouncements(cluster client.ObjectKey) handler.Funcs {
+	return handler.Funcs{UpdateFunc: func(_ context.Context, e event.UpdateEvent, queue workqueue.TypedRateLimitingInterface[ctrl.Request]) {
+		if annotationsDiffer(e.ObjectOld, e.ObjectNew, snapshots.IsAnnouncement) {
+			queue.AddAfter(ctrl.Request{NamespacedName: cluster}, time.Second)
+		}
+	}}
 }
 
 // snapshotsChanged reports whether a Cluster's snapshots differ from those that its control plane last listed. It returns true
