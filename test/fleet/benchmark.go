@@ -127,7 +127,18 @@ func (b *benchmark) measureRest(e *entry) (err error) {
 	return err
 }
 
+// measureChanges runs one provider alone. A rollout uses all CPUs, which would make the other provider's probes time out.
 func (b *benchmark) measureChanges(e *entry) error {
+	for _, other := range b.entries {
+		if other != e && !other.failed {
+			other.fleet.stopProvider()
+		}
+	}
+	if len(e.fleet.managers) == 0 {
+		if _, err := e.fleet.measureStart(e.ctx); err != nil {
+			return err
+		}
+	}
 	return e.fleet.measureChanges(e.ctx, func(phase string, r *changeResult) {
 		e.changes[phase] = r
 		b.logf(e, "%s: %.0f s, CPU %.1f s, peak memory %s, median latency %s; writes: %s", phase, r.took.Seconds(), r.cpu.Seconds(), r.peak, r.latency(0.5), r.writes)

@@ -21,7 +21,7 @@ const idlePhase, rolloutPhase, outagePhase, recoveryPhase = "idle", "rollout", "
 
 const (
 	minChangingClusters = 10
-	changeTimeout       = 45 * time.Minute
+	changeTimeout       = time.Hour
 
 	// outageTime exceeds the time after which both providers report a cluster's health as unknown.
 	outageTime = 7 * time.Minute
@@ -54,10 +54,6 @@ func (f *fleet) measureChanges(ctx context.Context, report func(string, *changeR
 	defer cancel()
 	c := &changingFleet{fleet: f, report: report}
 	if c.controlPlanes, err = f.startCache(ctx, cache.Options{}, newObject(f.provider.kind)); err != nil {
-		return err
-	}
-	// The other provider's rollout may have made probes time out.
-	if err := c.awaitHealth(ctx, f.workloads.all(), true); err != nil {
 		return err
 	}
 	if err := c.measure(ctx, idlePhase, func(ctx context.Context) error { return sleep(ctx, idleSamples*quietTime) }); err != nil {
