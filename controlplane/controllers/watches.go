@@ -48,10 +48,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		return err
 	}
 	options, reconciler := isolation.Workers(mgr.GetLogger(), options, r)
+	inShard := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
 	b := capicontrollerutil.NewControllerManagedBy(mgr, log).
 		Named(controllerName).
-		For(&controlplanev1.KThreesControlPlane{},
-			builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
+		For(&controlplanev1.KThreesControlPlane{}, builder.WithPredicates(inShard)).
+		Watches(&controlplanev1.KThreesControlPlane{}, isolation.SpecChangesFirst(), inShard).
 		Watches(&clusterv1.Machine{}, toControlPlane, machines.IgnoreWorkerUpdates()).
 		Watches(&bootstrapv1.KThreesConfig{}, toControlPlane, onlyDeletions).
 		Watches(&corev1.Secret{}, toControlPlane).

@@ -11,9 +11,11 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
@@ -60,14 +62,46 @@ func TestWorkers_OnlyWaitsForAWorkloadClusterReleaseASlot(t *testing.T) {
 		"short work":    {func(context.Context) { time.Sleep(time.Millisecond) }, 300},
 		"one long wait": {func(ctx context.Context) { defer Wait(ctx)(); <-ctx.Done() }, 10 + spareWorkers},
 		"many short waits": {func(ctx context.Context) {
-			for range 4 {
+			for ctx.Err() == nil {
 				done := Wait(ctx)
 				time.Sleep(patience / 3)
 				done()
 			}
+		}, 10 + spareWorkers},
+		"other work after a long wait": {func(ctx context.Context) {
+			done := Wait(ctx)
+			time.Sleep(patience * 3 / 2)
+			done()
+			<-ctx.Done()
+		}, 20},
+		"a wait that outlasts a parallel one": {func(ctx context.Context) {
+			time.AfterFunc(2*patience, Wait(ctx))
+			defer Wait(ctx)()
 			<-ctx.Done()
 		}, 10 + spareWorkers},
+		"a wait that outlasts its reconcile": {func(ctx context.Context) {
+			time.AfterFunc(4*patience, Wait(ctx))
+			time.Sleep(2 * patience)
+		}, 300},
 	} {
 		assert.Equal(t, tc.want, startedAfter(t, tc.work), name)
 	}
+}
+
+func TestSpecChangesFirst_RaisesThePriorityForOneReconcile(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		options, _ := Workers(logr.Discard(), controller.Options{}, nil)
+		q := options.NewQueue("", nil).(*queue)
+		defer q.ShutDown()
+		for generation, name := range []string{"status changed", "spec changed"} {
+			before, after := &metav1.PartialObjectMetadata{}, &metav1.PartialObjectMetadata{}
+			after.Name, after.Generation = name, int64(generation)
+			q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Name: name}})
+			SpecChangesFirst().Update(t.Context(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
+		}
+		synctest.Wait()
+		request, priority, _ := q.GetWithPriority()
+		assert.Equal(t, "spec changed", request.Name)
+		assert.Zero(t, priority, "the priority of a requeue")
+	})
 }

@@ -124,6 +124,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		Named("kthreeshostedcontrolplane").
 		WithOptions(options).
 		For(&controlplanev1.KThreesHostedControlPlane{}).
+		Watches(&controlplanev1.KThreesHostedControlPlane{}, isolation.SpecChangesFirst()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(clusterToControlPlane), builder.WithPredicates(machines.IgnoreWorkerUpdates())).
 		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(r.secretToControlPlane))
 	for _, object := range Kinds() {
