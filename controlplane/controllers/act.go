@@ -203,7 +203,7 @@ func (r *Reconciler) changeMembers(ctx context.Context, s *scope, p *plan) error
 	if rm := p.remove; rm != nil {
 		if removeErr = workload.RequestRemoval(ctx, s.remote, rm.node, s.etcd().Member(rm.member)); removeErr == nil {
 			s.memory.Retries.Add(rm.member, "", s.now)
-			s.memory.removalBase = rm.node.ResourceVersion
+			s.memory.removalBase, s.memory.lastRemoval = rm.node.ResourceVersion, s.now
 			r.writer(s).Event(rm.machine.Name, corev1.EventTypeNormal, "RemovingEtcdMember", "Delete", "Removing etcd member %s of Machine %s", rm.member, rm.machine.Name)
 		}
 	} else if p.placeholder != nil {

@@ -324,6 +324,7 @@ func TestChangeMembers_RequestsNoRemovalOnStaleNode(t *testing.T) {
 	env.Refresh(t, node)
 	assert.Equal(t, "true", node.Annotations[k3s.EtcdRemoveAnnotation])
 	assert.Equal(t, outdated.ResourceVersion, s.memory.removalBase, "the next reconcile must recognize the stale Node")
+	assert.Equal(t, s.now, s.memory.lastRemoval)
 
 	// K3s records the removal and deletes the request annotation.
 	delete(node.Annotations, k3s.EtcdRemoveAnnotation)

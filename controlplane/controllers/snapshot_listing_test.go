@@ -95,6 +95,28 @@ func TestReadSnapshots_AlwaysListsIfK3sAnnouncesNothing(t *testing.T) {
 	assert.Equal(t, 1, lister.lists)
 }
 
+func TestOptionalReads_PauseAfterAMemberRemoval(t *testing.T) {
+	for name, tc := range map[string]struct {
+		since           time.Duration
+		deleting, reads bool
+	}{
+		"the server may still run": {time.Second, true, false},
+		"the removal is stuck":     {removedServerLifetime, true, true},
+		"the Machine is gone":      {time.Second, false, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, lister := listedScope(t, false)
+			s.ControlPlane.Spec.Replicas, s.memory.lastRemoval = new(int32(1)), s.now.Add(-tc.since)
+			if tc.deleting {
+				markDeleting(s, "m0")
+			}
+			s.readSnapshots(t.Context())
+			assert.Equal(t, tc.reads, lister.lists > 0, "snapshots")
+			assert.Equal(t, tc.reads, s.query(s.state().Phase).LeaseHolder, "Lease")
+		})
+	}
+}
+
 func TestReadSnapshots_RetriesAFailedList(t *testing.T) {
 	s, lister := listedScope(t, true)
 	announceSnapshots(s, "m0", "local", testTime.Add(time.Second))

@@ -50,6 +50,8 @@ type clusterState struct {
 
 	// removalBase is the resourceVersion that a Node had before the last request to remove an etcd member, or empty.
 	removalBase string
+	// lastRemoval is the time of that request.
+	lastRemoval time.Time
 
 	// lastStep is when an operation last completed a step.
 	lastStep time.Time

@@ -98,7 +98,7 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 		// The CA hash has not been recorded yet after an operator upgrade or a migration from cluster-api-k3s. Fetch it from a
 		// running server, because the user may have changed the CA Secret since the servers started.
 		CAHash:      s.record.Certificates[certs.CAHashKey] == "",
-		LeaseHolder: len(s.Active()) > s.Replicas() || s.MaxSurge() <= 0 && len(s.toReplace()) > 0,
+		LeaseHolder: !s.mayReachRemovedServer() && (len(s.Active()) > s.Replicas() || s.MaxSurge() <= 0 && len(s.toReplace()) > 0),
 	}
 	for name, machine := range s.Machines {
 		if member := machine.Annotations[controlplanev1.EtcdMemberAnnotation]; name != s.record.Machine && member != "" {
@@ -113,6 +113,15 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 		q.ServerCA = set.Fingerprints()[string(certs.ServerCA)]
 	}
 	return q
+}
+
+// removedServerLifetime exceeds the time for which K3s keeps running after its etcd member was removed.
+const removedServerLifetime = 15 * time.Second
+
+// mayReachRemovedServer reports whether the cluster cache may be connected to a server that has just left etcd. Reads from that server
+// hang, so optional ones would delay the removal of its pre-terminate hook.
+func (s *scope) mayReachRemovedServer() bool {
+	return s.now.Sub(s.memory.lastRemoval) < removedServerLifetime && len(s.Deleting()) > 0
 }
 
 // readServerCAs finds the servers that use the previous CAs although they were created during a CA rotation. The check at the
@@ -174,7 +183,7 @@ func supervisorAddress(node *corev1.Node, config k3s.Config) (netip.AddrPort, er
 func (s *scope) readSnapshots(ctx context.Context) {
 	catalog, saves := s.catalog(), s.memory.snapshotSaves.Load()
 	current := catalog.Listing(s.workload.Nodes, s.ControlPlane.Annotations[controlplanev1.SnapshotsAnnotation], saves)
-	if s.memory.snapshotListing.Covers(current) && !s.needsAllSnapshots() {
+	if s.mayReachRemovedServer() || s.memory.snapshotListing.Covers(current) && !s.needsAllSnapshots() {
 		return
 	}
 	listed, err := s.remote.Snapshots(ctx, s.ControlPlane)
