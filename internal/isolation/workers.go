@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/go-logr/logr"
+	"golang.org/x/time/rate"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -70,13 +71,18 @@ func (q *queue) Done(request reconcile.Request) {
 // SpecChangesFirst returns an additional handler for a controller's own kind. It moves an object whose generation has changed ahead
 // of other requests, for one reconcile, so that a user does not wait for the status updates of other clusters. It does nothing
 // without the queue of [Workers].
-func SpecChangesFirst() handler.EventHandler { return specChangesFirst{} }
+//
+// It moves one object per second, after a burst of ten, so that constant changes cannot starve the other requests.
+func SpecChangesFirst() handler.EventHandler { return specChangesFirst{limit: rate.NewLimiter(1, 10)} }
 
-type specChangesFirst struct{ handler.Funcs }
+type specChangesFirst struct {
+	handler.Funcs
+	limit *rate.Limiter
+}
 
 // Update implements [handler.EventHandler].
-func (specChangesFirst) Update(_ context.Context, e event.UpdateEvent, requests workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-	if q, ok := requests.(*queue); ok && e.ObjectOld.GetGeneration() != e.ObjectNew.GetGeneration() {
+func (h specChangesFirst) Update(_ context.Context, e event.UpdateEvent, requests workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+	if q, ok := requests.(*queue); ok && e.ObjectOld.GetGeneration() != e.ObjectNew.GetGeneration() && h.limit.Allow() {
 		q.AddWithOpts(priorityqueue.AddOpts{Priority: new(1)}, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.ObjectNew)})
 	}
 }

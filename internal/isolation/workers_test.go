@@ -105,3 +105,23 @@ func TestSpecChangesFirst_RaisesThePriorityForOneReconcile(t *testing.T) {
 		assert.Zero(t, priority, "the priority of a requeue")
 	})
 }
+
+func TestSpecChangesFirst_DoesNotStarveOtherRequests(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		options, _ := Workers(logr.Discard(), controller.Options{}, nil)
+		q, changes := options.NewQueue("", nil).(*queue), SpecChangesFirst()
+		defer q.ShutDown()
+		q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Name: "waiting"}})
+		edited := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "edited", Generation: 1}}
+		var reconciled []string
+		for range 20 {
+			q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Name: edited.Name}})
+			changes.Update(t.Context(), event.UpdateEvent{ObjectOld: &metav1.PartialObjectMetadata{}, ObjectNew: edited}, q)
+			synctest.Wait()
+			request, _, _ := q.GetWithPriority()
+			reconciled = append(reconciled, request.Name)
+			q.Done(request)
+		}
+		assert.Contains(t, reconciled, "waiting")
+	})
+}
