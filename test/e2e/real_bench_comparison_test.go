@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/test/environment"
 )
@@ -55,7 +56,10 @@ func (s *dockerSuite) createAndUpgrade(t *testing.T, at *environment.Management,
 		c.version = version
 		require.NoError(t, at.Apply(t.Context(), c.expand(manifests)))
 		start := time.Now()
-		c.eventually("three servers of "+version, func(context.Context) error {
+		c.eventually("three servers of "+version, func(ctx context.Context) error {
+			if err := c.addMasterLabels(ctx); err != nil {
+				return err
+			}
 			machines := c.machines()
 			for _, m := range machines {
 				if m.Status.NodeInfo == nil || m.Status.NodeInfo.KubeletVersion != version || !conditions.IsTrue(&m, clusterv1.MachineNodeReadyCondition) {
@@ -70,4 +74,31 @@ func (s *dockerSuite) createAndUpgrade(t *testing.T, at *environment.Management,
 		return time.Since(start)
 	}
 	return measure(s.previous), measure(s.current)
+}
+
+// addMasterLabels gives each Node the label by which cluster-api-k3s finds servers. K3s set it until 1.33.
+func (c *olderCluster) addMasterLabels(ctx context.Context) error {
+	const label = "node-role.kubernetes.io/master"
+	// A server that has left etcd does not respond, and must not delay the measurement.
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
+	defer cancel()
+	w, err := c.connect(ctx)
+	if err != nil {
+		return err
+	}
+	nodes := &corev1.NodeList{}
+	if err := w.Client.List(ctx, nodes); err != nil {
+		return err
+	}
+	for _, node := range nodes.Items {
+		if node.Labels[label] != "" {
+			continue
+		}
+		patch := client.MergeFrom(node.DeepCopy())
+		metav1.SetMetaDataLabel(&node.ObjectMeta, label, "true")
+		if err := w.Client.Patch(ctx, &node, patch); err != nil {
+			return err
+		}
+	}
+	return nil
 }
