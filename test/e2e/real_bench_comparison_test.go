@@ -77,12 +77,12 @@ func (s *dockerSuite) createAndUpgrade(t *testing.T, at *environment.Management,
 }
 
 // addMasterLabels gives each Node the label by which cluster-api-k3s finds servers. K3s set it until 1.33.
-func (c *olderCluster) addMasterLabels(ctx context.Context) error {
+func (o *olderCluster) addMasterLabels(ctx context.Context) error {
 	const label = "node-role.kubernetes.io/master"
 	// A server that has left etcd does not respond, and must not delay the measurement.
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
-	w, err := c.connect(ctx)
+	w, err := o.connect(ctx)
 	if err != nil {
 		return err
 	}
