@@ -225,10 +225,7 @@ func (r *Reconciler) removeThroughPlaceholder(ctx context.Context, s *scope, mem
 // the snapshot in K3s's list, or the error in [lifecycle.Memory.Retries].
 func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 	memory := s.memory
-	fail := func(err error) {
-		memory.Retries.Add(failedSnapshotOperation, err.Error(), r.now())
-		memory.Retries.Add(saveSnapshotOperation, err.Error(), r.now())
-	}
+	fail := func(err error) { memory.Retries.Add(failedSnapshotOperation, err.Error(), r.now()) }
 	// The cache holds only labeled Secrets, so the user's S3 Secret is read from the API server.
 	settings, err := snapshot.ReadSettings(ctx, r.APIReader, s.ControlPlane)
 	supervisor, supervisorErr := s.remote.Supervisor()
@@ -251,7 +248,7 @@ func (r *Reconciler) saveSnapshot(ctx context.Context, s *scope, name string) {
 			return
 		}
 		memory.Retries.Forget(failedSnapshotOperation)
-		memory.Retries.Add(saveSnapshotOperation, fmt.Sprintf("K3s saved %s, but does not list it yet", saved), r.now())
+		memory.Retries.Add(savedSnapshotOperation+name, fmt.Sprintf("K3s saved %s, but does not list it yet", saved), r.now())
 	})
 }
 

@@ -157,9 +157,11 @@ func (p *plan) awaitSnapshot(s *scope, name string, since time.Time, purpose str
 	if s.catalog().HasFresh(prefix, since) {
 		return nil
 	}
-	if blocked := s.retryDue(saveSnapshotOperation, snapshotRequiredReason, "The etcd snapshot "+purpose+" is not available"); blocked != nil {
-		blocked.Message += ". To continue without a snapshot, set spec.rollout.snapshotPolicy to " + string(controlplanev1.SnapshotNever)
-		return blocked
+	for _, attempt := range []string{failedSnapshotOperation, savedSnapshotOperation + name} {
+		if blocked := s.retryDue(attempt, snapshotRequiredReason, "The etcd snapshot "+purpose+" is not available"); blocked != nil {
+			blocked.Message += ". To continue without a snapshot, set spec.rollout.snapshotPolicy to " + string(controlplanev1.SnapshotNever)
+			return blocked
+		}
 	}
 	p.requeue(fastPoll)
 	if !s.savingSnapshot {

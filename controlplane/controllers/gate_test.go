@@ -40,8 +40,12 @@ func TestDecide_RequiresSnapshotBeforeRollout(t *testing.T) {
 		}
 	}
 	saveFailed := func(s *scope) {
-		failure := backoff.Retry{Next: testTime.Add(time.Minute), Cause: "timeout"}
-		s.retries = map[string]backoff.Retry{saveSnapshotOperation: failure, failedSnapshotOperation: failure}
+		s.retries = map[string]backoff.Retry{failedSnapshotOperation: {Next: testTime.Add(time.Minute), Cause: "timeout"}}
+	}
+	justSaved := func(name string) func(*scope) {
+		return func(s *scope) {
+			s.retries = map[string]backoff.Retry{savedSnapshotOperation + name: {Next: testTime.Add(time.Minute), Cause: "not listed"}}
+		}
 	}
 	const scheduled = "etcd-snapshot-m0-1"
 	for _, tc := range []struct {
@@ -69,9 +73,9 @@ func TestDecide_RequiresSnapshotBeforeRollout(t *testing.T) {
 			name: "an unhealthy server that votes would be replaced", change: []func(*scope){upgrade, func(s *scope) { markUnhealthy(s, "m1") }},
 			saves: true, waits: "to be saved",
 		},
-		{name: "saving the snapshot failed", change: []func(*scope){upgrade, func(s *scope) {
-			s.retries = map[string]backoff.Retry{saveSnapshotOperation: {Next: testTime.Add(time.Minute), Cause: "the disk is full"}}
-		}}, waits: "the disk is full"},
+		{name: "saving the snapshot failed", change: []func(*scope){upgrade, saveFailed}, waits: "timeout"},
+		{name: "the snapshot was saved, but is not listed", change: []func(*scope){upgrade, justSaved("before-v1.37.1-k3s1")}, waits: "not listed"},
+		{name: "a different snapshot was saved", change: []func(*scope){upgrade, justSaved("after-token-rotation")}, saves: true, waits: "to be saved"},
 		{name: "a recent scheduled snapshot", change: []func(*scope){upgrade, snapshots(snapshotAged(scheduled, onDisk, time.Minute))}, saves: true, waits: "to be saved"},
 		{name: "a failure and a recent scheduled snapshot", change: []func(*scope){upgrade, saveFailed, snapshots(snapshotAged(scheduled, onDisk, time.Minute))}},
 		{name: "a failure and an old scheduled snapshot", change: []func(*scope){upgrade, saveFailed, snapshots(snapshotAged(scheduled, onDisk, 2*time.Hour))}, waits: "timeout"},

@@ -17,7 +17,9 @@ import (
 // tracked under the member's name.
 const (
 	createMachineOperation = "Machine/"
-	saveSnapshotOperation  = "Snapshot/"
+
+	// savedSnapshotOperation is followed by a snapshot's name. It keeps that snapshot from being saved again before K3s lists it.
+	savedSnapshotOperation = "Snapshot/saved/"
 
 	// failedSnapshotOperation marks a failure: [lifecycle.Memory.Retries] has an entry with this key if the last attempt to save a
 	// snapshot failed. A successful attempt deletes the entry.

@@ -191,8 +191,6 @@ func (r *Reconciler) rotateTokens(ctx context.Context, s *scope, p *plan) {
 	if record := p.rotation.Record; record != nil {
 		if record.Phase != s.rotation.record.Phase {
 			r.reportRotationPhase(s, record)
-			// The snapshot of the previous phase has been listed, so its delay must not apply to the next snapshot.
-			s.memory.Retries.Forget(saveSnapshotOperation)
 		}
 		s.rotation.record = *record
 	}
