@@ -38,6 +38,9 @@ func planEtcdRemoval(s *scope, p *plan) {
 		return
 	}
 	p.requeue(fastPoll)
+	if s.mayReachRemovedServer() {
+		p.requeue(removalPoll)
+	}
 	view := s.etcd()
 	for _, machine := range drained {
 		node := view.NodeOf(machine)
@@ -62,6 +65,8 @@ func planEtcdRemoval(s *scope, p *plan) {
 		}
 		if rm.node == nil {
 			p.waitFor(removeMember, waitingForRemoval(rm.member, machine))
+		} else {
+			p.requeue(removalPoll)
 		}
 		return
 	}

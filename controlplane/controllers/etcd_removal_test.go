@@ -221,6 +221,19 @@ func TestDecide_RemovesNoSecondMemberWhileTheNodeCacheIsStale(t *testing.T) {
 	assert.NotNil(t, decide(s).remove, "the request for m1 is gone")
 }
 
+func TestDecide_PollsOftenJustAfterARemovalRequest(t *testing.T) {
+	s := testScope(3)
+	markDeleting(s, "m1")
+	assert.Equal(t, removalPoll, decide(s).requeueAfter, "with the request")
+
+	s.workload.Nodes["m1"].Annotations[k3s.EtcdRemoveAnnotation] = "true"
+	s.memory.lastRemoval = s.now.Add(-time.Second)
+	assert.Equal(t, removalPoll, decide(s).requeueAfter, "after the request")
+
+	s.now = s.now.Add(removedServerLifetime)
+	assert.Equal(t, fastPoll, decide(s).requeueAfter, "if the removal is stuck")
+}
+
 func TestDecide_RemovesDeadMemberFirstWhenTwoMachinesAreDeleted(t *testing.T) {
 	s := testScope(3)
 	markDeleting(s, "m0")

@@ -108,6 +108,10 @@ const (
 	nextStep  = 100 * time.Millisecond
 	burstTime = 10 * time.Second
 
+	// removalPoll replaces fastPoll just after a request to remove an etcd member. A server that removes its own member cannot
+	// update its Node afterwards, so no watch event reports the removal.
+	removalPoll = 500 * time.Millisecond
+
 	// fastPoll is the interval for reading the etcd member list, which cannot be watched, while it is expected to change.
 	fastPoll = 3 * time.Second
 

@@ -385,8 +385,8 @@ func TestDecide_UsesTheShortestRequeue(t *testing.T) {
 	p := decide(s)
 	require.NotNil(t, p.remove)
 	require.NotNil(t, p.refused, "one change at a time")
-	assert.Equal(t, fastPoll, p.requeueAfter, "the removal is still polled")
+	assert.Equal(t, removalPoll, p.requeueAfter, "the removal is still polled")
 
 	s.ControlPlane.Spec.Remediation.RetryPeriodSeconds = ptr.To[int32](600)
-	assert.Equal(t, fastPoll, decide(s).requeueAfter, "a longer retry period does not delay the poll")
+	assert.Equal(t, removalPoll, decide(s).requeueAfter, "a longer retry period does not delay the poll")
 }
