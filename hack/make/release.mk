@@ -1,4 +1,4 @@
-# Builds and publishes the files and the image of a release; see docs/releasing.md.
+# Builds and publishes the files and the image of a release; see hack/release/README.md.
 
 VERSION ?= $(shell sed -n 's/^const NextVersion = "\(.*\)"$$/\1/p' hack/release/version.go)
 RELEASE_DIR ?= $(CAPK3S_CACHE)/release/$(VERSION)

@@ -144,7 +144,7 @@ chaos: deps test-binaries ## Run random operations on a cluster (OPS=20; SEED=0 
 EMULATOR_BINARIES = $(BIN)/k3s-launcher $(BIN)/k3s-emulator $(KUBEBUILDER_ASSETS)/kube-apiserver
 K3S_CHECKSUM = $$(cat $(BIN)/s3-server $(or $(K3S_BINARY),$(EMULATOR_BINARIES)) $(K3S_PREVIOUS_BINARY) $(K3S_OLDER_ETCD_BINARY) | sha256sum)
 
-# The conformance cases that replace a real K3s binary start with these older releases. See docs/testing.md.
+# The conformance cases that replace a real K3s binary start with these older releases. See test/README.md.
 export override K3S_PREVIOUS_BINARY := $(abspath $(K3S_PREVIOUS_BINARY))
 export override K3S_OLDER_ETCD_BINARY := $(abspath $(K3S_OLDER_ETCD_BINARY))
 

@@ -6,7 +6,7 @@ set -eu
 version=$1
 commit=$(git rev-parse "$version^{commit}")
 repository=${GITHUB_SERVER_URL:-https://github.com}/${GITHUB_REPOSITORY:-capk3s/capk3s}
-how=$repository/blob/$version/docs/releasing.md
+how=$repository/blob/$version/hack/release/README.md
 cat <<EOF
 {
   "buildDefinition": {

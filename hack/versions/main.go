@@ -38,7 +38,7 @@ var places = []place{
 	{".github/workflows/test.yml", `k3s: \[(.+?)\]`, func(v versions) string { return strings.Join(v.K3s, ", ") }},
 	{".github/workflows/test.yml", `matrix\.k3s != '(.+?)'`, func(v versions) string { return v.Expected }},
 	{".github/workflows/nightly.yml", `K3S_VERSION=(\S+)`, func(v versions) string { return v.Expected }},
-	{"docs/testing.md", `The conformance tests expect (\d\.\d+)\.`, func(v versions) string { return minors([]string{v.Expected})[0] }},
+	{"test/README.md", `The conformance tests expect (\d\.\d+)\.`, func(v versions) string { return minors([]string{v.Expected})[0] }},
 }
 
 func main() {

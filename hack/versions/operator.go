@@ -34,13 +34,13 @@ func withOperatorVersion(page, version string) string {
 	return page
 }
 
-// pagesIn returns the paths of the pages for users in a checkout.
+// pagesIn returns the paths of the pages in a checkout that may name the operator's version.
 func pagesIn(root string) ([]string, error) {
 	pages, err := filepath.Glob(filepath.Join(root, "docs", "*.md"))
 	if err != nil {
 		return nil, fmt.Errorf("listing the pages: %w", err)
 	}
-	return append(pages, filepath.Join(root, "README.md")), nil
+	return append(pages, filepath.Join(root, "README.md"), filepath.Join(root, "hack", "release", "README.md")), nil
 }
 
 // writeOperatorVersion writes [release.NextVersion] into the commands of every page.

@@ -27,7 +27,7 @@ func TestEmbedded_CoversTheSupportedVersions(t *testing.T) {
 	require.NoError(t, yaml.Unmarshal(content, &versions))
 
 	table := Embedded()
-	require.Len(t, versions.K3s, table.Newest-table.Oldest+1, "generate the table again; see docs/development.md")
+	require.Len(t, versions.K3s, table.Newest-table.Oldest+1, "generate the table again; see hack/README.md")
 	assert.True(t, strings.HasPrefix(versions.K3s[0], fmt.Sprintf("v1.%d.", table.Oldest)))
 	for name, row := range table.Rows {
 		assert.Len(t, row, len(versions.K3s), name)

@@ -81,7 +81,7 @@ func (s *dockerSuite) testExistingHosts(t *testing.T) {
 
 	c.scenario(t, "rotation of the secrets encryption key", func() {
 		const keys = "sha256sum /var/lib/rancher/k3s/server/cred/encryption-config.json"
-		steps, before := readSection(c.t, "hardening.md", "Rotate the secrets encryption key").sh, c.runOn("host-3", keys)
+		steps, before := readSection(c.t, "SECURITY.md", "Rotate the secrets encryption key").sh, c.runOn("host-3", keys)
 		c.runAsUser(steps[0])
 		c.runOn("host-1", steps[1])
 		for _, host := range []string{"host-1", "host-2", "host-3"} {

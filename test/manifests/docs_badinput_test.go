@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// badInput is a row of the table in docs/configuration-errors.md. It has one mistake for each message in the row.
+// badInput is a row of the table "Messages" in test/tested-behaviours.md. It has one mistake for each message in the row.
 type badInput struct {
 	description string
 	mistakes    []mistake
@@ -208,7 +208,7 @@ func TestBadInput_IsReportedAsDocumented(t *testing.T) {
 
 // The table on the page must equal badInputs, whose messages TestBadInput_IsReportedAsDocumented provokes.
 func TestDocs_ConfigurationErrorsMatchTheTestedMessages(t *testing.T) {
-	tested, err := os.ReadFile("../../docs/" + testedBehaviours)
+	tested, err := os.ReadFile(testedBehaviours)
 	require.NoError(t, err)
 	want := []string{"| mistake | reported by | message |", "|---|---|---|"}
 	for _, row := range badInputs {
@@ -217,9 +217,7 @@ func TestDocs_ConfigurationErrorsMatchTheTestedMessages(t *testing.T) {
 			"%s names no test for %q", testedBehaviours, row.description)
 	}
 
-	page, err := os.ReadFile("../../docs/configuration-errors.md")
-	require.NoError(t, err)
-	_, section, found := strings.Cut(string(page), "## Messages\n")
+	_, section, found := strings.Cut(string(tested), "## Messages\n")
 	require.True(t, found)
 	section, _, _ = strings.Cut(section, "\n## ")
 	table := slices.DeleteFunc(strings.Split(section, "\n"), func(line string) bool { return !strings.HasPrefix(line, "|") })

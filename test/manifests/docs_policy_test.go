@@ -19,7 +19,7 @@ import (
 func TestDocs_PolicyRejectsKubeconfigsFromTenants(t *testing.T) {
 	env.Require(t)
 	ctx := context.Background()
-	for _, b := range blocksOf(t, "../../docs/multi-tenancy.md") {
+	for _, b := range blocksOf(t, "../../docs/SECURITY.md") {
 		if strings.Contains(b.text, "ValidatingAdmissionPolicy") {
 			for _, obj := range decode(t, []byte(b.text)) {
 				require.NoError(t, env.Client.Create(ctx, obj))

@@ -51,9 +51,9 @@ func TestDocs_ExplainEveryLabelAndAnnotation(t *testing.T) {
 	require.Greater(t, explained, 10)
 }
 
-// The hardening page must list every setting of the cis profile.
+// The security page must list every setting of the cis profile.
 func TestDocs_ListEveryCISProfileSetting(t *testing.T) {
-	doc, err := os.ReadFile("../../docs/hardening.md")
+	doc, err := os.ReadFile("../../docs/SECURITY.md")
 	require.NoError(t, err)
 	kernel, err := os.ReadFile("../../bootstrap/internal/bootdata/hardening/sysctl.conf")
 	require.NoError(t, err)

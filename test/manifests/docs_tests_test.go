@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// testedBehaviours is the page that names tests. Otherwise only the threat model may do so.
-const testedBehaviours = "tested-behaviours.md"
+// testedBehaviours is the only page that may name tests.
+const testedBehaviours = "../../test/tested-behaviours.md"
 
 var (
 	// quoted matches a name in backticks. In a test name, "..." stands for the prefix of the previous test.
@@ -30,11 +30,11 @@ func TestDocs_NameOnlyTestsThatExist(t *testing.T) {
 	docs, err := filepath.Glob("../../docs/*.md")
 	require.NoError(t, err)
 	named := 0
-	for _, doc := range docs {
+	for _, doc := range append(docs, testedBehaviours) {
 		for _, line := range readLines(t, doc) {
 			for name, in := range testsNamedIn(line) {
 				named++
-				assert.Containsf(t, []string{testedBehaviours, "SECURITY.md"}, filepath.Base(doc), "only these pages may name %s", name)
+				assert.Equalf(t, testedBehaviours, doc, "only this page may name %s", name)
 				if len(in) == 0 {
 					assert.NotEmptyf(t, directories[name], "%s, named in %s", name, filepath.Base(doc))
 				}
@@ -51,7 +51,7 @@ func TestDocs_NameOnlyTestsThatExist(t *testing.T) {
 func TestDocs_NameATestForEachRow(t *testing.T) {
 	for _, heading := range []string{"feature", "behaviour", "fault", "bad input"} {
 		rows, table := 0, ""
-		for _, line := range readLines(t, filepath.Join("../../docs", testedBehaviours)) {
+		for _, line := range readLines(t, testedBehaviours) {
 			cells := strings.Split(line, "|")
 			switch {
 			case len(cells) < 3:

@@ -2,7 +2,7 @@
 // against a real K3s, whose servers run with --disable-agent.
 //
 // Not every case was observed on a real K3s. Each runs through basis.Run with a mark that says whether it was observed, or
-// only derived from K3s' source. docs/testing.md lists the features that depend on derived cases. The cases of
+// only derived from K3s' source. test/k3scases/README.md lists the features that depend on derived cases. The cases of
 // TestEndpoints are in test/k3scases, because they also run against the in-process fake.
 //
 // The tests have the build tag "conformance". They run in their own user (unless run by root), network, mount and PID

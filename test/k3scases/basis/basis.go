@@ -1,7 +1,7 @@
 // Package basis records the evidence for each K3s conformance case: an observation of a real K3s, or K3s' source.
 //
 // Every case runs through [Run], which requires a [Mark]. The tests of this package read the source of the cases. They fail
-// for a subtest or an assertion outside a marked case, and when docs/testing.md does not list the derived cases.
+// for a subtest or an assertion outside a marked case, and when test/k3scases/README.md does not list the derived cases.
 package basis
 
 import (
@@ -16,7 +16,7 @@ const (
 	// Probe is a series of single requests, joins and restores.
 	Probe Observation = "K3s v1.36.3 with --disable-agent, probed with single commands"
 
-	// SuiteRun is a run of the conformance suite, on the build that docs/test-doubles.md describes. Use it only if every assertion
+	// SuiteRun is a run of the conformance suite, on the build that docs/testing.md describes. Use it only if every assertion
 	// of the case ran, and none depends on the emulator or on a part that the build replaces.
 	SuiteRun Observation = "K3s v1.36.3 with --disable-agent, in a run of this case"
 )

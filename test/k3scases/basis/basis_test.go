@@ -52,13 +52,13 @@ func TestDocs_ListTheFeaturesThatDependOnDerivedCases(t *testing.T) {
 		want = append(want, fmt.Sprintf("| %s | %s | %s |", feature, cell(names[feature]), cell(files[feature])))
 	}
 
-	page, err := os.ReadFile("../../../docs/testing.md")
+	page, err := os.ReadFile("../README.md")
 	require.NoError(t, err)
 	_, table, found := strings.Cut(string(page), header)
 	require.True(t, found, "the page has no table with the header\n%s", header)
 	table, _, _ = strings.Cut(table, "\n\n")
 	if rows := strings.Join(want, "\n"); strings.TrimSpace(table) != rows {
-		t.Errorf("The table in docs/testing.md differs from the marks. Replace its rows with:\n%s", rows)
+		t.Errorf("The table in test/k3scases/README.md differs from the marks. Replace its rows with:\n%s", rows)
 	}
 }
 
