@@ -16,7 +16,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: The control plane of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} is not available.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3scontrolplaneunavailable
     - alert: CAPK3sEtcdQuorumAtRisk
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="EtcdClusterHealthy", status="False"}) == 1
@@ -24,7 +24,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: An etcd member of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} is unhealthy. One more failure may cause the loss of quorum.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3setcdquorumatrisk
     - alert: CAPK3sTokenUnavailable
       expr: |
         sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="TokenAvailable", status="False"}) == 1
@@ -32,7 +32,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: No machine can join cluster {{ $labels.namespace }}/{{ $labels.cluster_name }}, because it has no valid join token.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3stokenunavailable
     # The sum omits the phase label, so that a change of phase does not reset the alert's timer.
     - alert: CAPK3sTokenRotationStuck
       expr: |
@@ -41,7 +41,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: The token rotation of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has run for 30 minutes. No machine can join, and no server is remediated.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3stokenrotationstuck
     - alert: CAPK3sTokenRotationDelayed
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_token_rotation_phase{phase=~"Pending|CleaningUp"}) > 0
@@ -49,7 +49,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: The token rotation of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has waited for two hours to start or to clean up.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3stokenrotationdelayed
     - alert: CAPK3sTokenRotationRefused
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_token_rotation_phase{phase="Refused"}) > 0
@@ -57,7 +57,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: The operator refuses to rotate the tokens of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }}. The current tokens remain valid.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3stokenrotationrefused
     - alert: CAPK3sCertificatesUnavailable
       expr: |
         sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="CertificatesAvailable", status="False"}) == 1
@@ -65,21 +65,21 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: The certificate authorities or the kubeconfig of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} are missing or invalid.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3scertificatesunavailable
     - alert: CAPK3sCertificateAuthorityExpiresSoon
       expr: |
         sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="CertificatesAvailable", status="True", reason="CertificatesExpireSoon"}) == 1
       labels: {severity: warning}
       annotations:
         summary: A certificate authority or the kubeconfig of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} expires within 90 days.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3scertificateauthorityexpiressoon
     - alert: CAPK3sServerCertificatesExpireSoon
       expr: |
         min by (namespace, cluster_name) (capi_kthreesconfig_annotation_certificates_expiry) - time() < 30 * 24 * 3600
       labels: {severity: warning}
       annotations:
         summary: The certificates of a machine in cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} expire within 30 days, unless K3s was restarted on it.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3sservercertificatesexpiresoon
     - alert: CAPK3sSnapshotOverdue
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="SnapshotsUpToDate", status="False"}) == 1
@@ -87,7 +87,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: The etcd snapshots of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} are overdue, or their settings are invalid.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3ssnapshotoverdue
     - alert: CAPK3sRolloutStuck
       expr: |
         sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="RollingOut", status="True"}) == 1
@@ -96,7 +96,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: The rollout of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has not replaced or updated a server for an hour.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3srolloutstuck
     # The sum omits the reason label, so that a change of reason does not reset the alert's timer.
     - alert: CAPK3sInPlaceUpdateStopped
       expr: |
@@ -106,7 +106,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: The in-place update of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has failed, is blocked or is overdue.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3sinplaceupdatestopped
     - alert: CAPK3sHostedDataLost
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_condition{type="Available", status="False", reason="DataLost"}) > 0
@@ -115,7 +115,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: The volume or the database of hosted cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has lost its data. No server becomes ready until the data is restored.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shosteddatalost
     - alert: CAPK3sHostedClaimDeleting
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_condition{type="ResourcesReady", status="False", reason="ClaimDeleting"}) > 0
@@ -124,7 +124,7 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: The claim of hosted cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} is being deleted. Its data may be lost as soon as the Pod stops.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shostedclaimdeleting
     - alert: CAPK3sHostedResourcesNotReady
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_condition{type="ResourcesReady", status="False", reason!="ClaimDeleting"}) > 0
@@ -133,7 +133,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: The Services, the claim or other objects of hosted cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} do not match its spec.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shostedresourcesnotready
     - alert: CAPK3sHostedServerNotReady
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_status_replicas_ready > 0)
@@ -142,7 +142,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: Only some of the servers of hosted cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} are ready.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shostedservernotready
     - alert: CAPK3sHostedNotReconciled
       expr: |
         sum by (namespace, name, cluster_name) (capi_kthreeshostedcontrolplane_info{cluster_name!=""})
@@ -151,7 +151,7 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: The hosted control plane of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has no status. The feature gate HostedControlPlane or its role is probably missing.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shostednotreconciled
     - alert: CAPK3sOperatorDown
       expr: |
         up{job=~"bootstrap-k3s|control-plane-k3s"} == 0
@@ -161,4 +161,4 @@ spec:
       labels: {severity: critical}
       annotations:
         summary: The provider {{ $labels.job }} is not running. Existing clusters keep running, but no machine is created, replaced or remediated.
-        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#alerts
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3soperatordown

@@ -1,4 +1,5 @@
-# Monitoring resources for an existing Prometheus Operator installation. See docs/monitoring.md.
+# Monitoring resources for an existing Prometheus Operator installation.
+# See https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md.
 namespace: capi-k3s-control-plane-system
 
 resources:

@@ -1,4 +1,5 @@
-# Optional policies that keep other Pods away from the providers' webhook port. See docs/SECURITY.md.
+# Optional policies that keep other Pods away from the providers' webhook port.
+# See https://github.com/capk3s/capk3s/blob/main/docs/SECURITY.md#any-pod-of-the-management-cluster
 #
 # API_SERVER_CIDR must contain the source addresses with which the API servers reach Pods. Otherwise objects cannot be converted.
 apiVersion: networking.k8s.io/v1

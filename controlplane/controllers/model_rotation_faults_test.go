@@ -257,7 +257,7 @@ func (m *model) followTokenAdvice() {
 			m.deleteByUser(s)
 		}
 	}
-	if advises("Recover from the loss of all servers") {
+	if advises("#recover-from-the-loss-of-all-servers") {
 		m.recoverStrandedRotation()
 	}
 }

@@ -133,7 +133,8 @@ func planReplacementOfHeldServers(s *scope, p *plan) {
 		if s.isOverdue(replacement, replacement.CreationTimestamp.Time) && !s.refusedByServer() {
 			// Do not delete the new server automatically, because it may already be an etcd voter.
 			p.waitFor(removeMember, refusal.New(serverOverdueReason, "If Machine %s cannot join etcd, correct the cause and delete that Machine. "+
-				`The operator then creates a new Machine. Possible causes are listed under "Delete all servers" in docs/deletion.md`, replacement.Name))
+				"The operator then creates a new Machine. For possible causes, see "+
+				"https://github.com/capk3s/capk3s/blob/main/docs/deletion.md#delete-all-servers", replacement.Name))
 		}
 	}
 }

@@ -34,7 +34,8 @@ func ReachesEachServer(replicas int, config k3s.Config) bool {
 
 // ServersUnreachable says why the tokens cannot be rotated unless [ReachesEachServer].
 const ServersUnreachable = "The tokens cannot be rotated, because the K3s setting egress-selector-mode is pod. In that mode, the operator " +
-	"cannot reach each server through the control plane endpoint. Rotate the tokens manually; see docs/token-rotation.md"
+	"cannot reach each server through the control plane endpoint. Rotate the tokens manually; " +
+	"see https://github.com/capk3s/capk3s/blob/main/docs/join-token.md#rotate-the-token-manually"
 
 // UserSuppliedToken says why the tokens in a Secret that a user supplied cannot be rotated.
 func UserSuppliedToken(secret string) string {

@@ -50,7 +50,8 @@ func waitForHostedRole(ctx context.Context, reader client.Reader, namespace stri
 				if err.Error() != logged {
 					logged = err.Error()
 					ctrl.LoggerFrom(ctx).Error(err, "Waiting for the permissions that the feature gate HostedControlPlane needs. "+
-						"Apply hosted-control-plane-rbac.yaml from the release. See docs/hosted.md")
+						"Apply hosted-control-plane-rbac.yaml from the release. "+
+						"See https://github.com/capk3s/capk3s/blob/main/docs/installation.md#enable-hosted-control-planes")
 				}
 				return false, nil
 			}

@@ -75,7 +75,7 @@ discard_directories() {
 # because a resumed task reads it.
 discard() {
 	case $(phase) in
-	exchanging*) fail Interrupted "Update $(cat "$state/id") was interrupted while it exchanged files. Follow the manual recovery in docs/node-tasks.md." ;;
+	exchanging*) fail Interrupted "Update $(cat "$state/id") was interrupted while it exchanged files. Follow https://github.com/capk3s/capk3s/blob/main/docs/node-tasks.md#manual-recovery" ;;
 	staged) enter staging ;;
 	esac
 	if [ -e "$state/unit" ]; then

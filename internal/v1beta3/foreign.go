@@ -10,7 +10,7 @@ import (
 // ForeignAdvice is the message for a v1beta3 object written by cluster-api-k3s. It explains why the object is rejected and what
 // to do.
 const ForeignAdvice = "cluster-api-k3s defines its own, incompatible v1beta3 API, which this operator cannot convert. " +
-	"Keep or reinstall cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md"
+	"Keep or reinstall cluster-api-k3s; see https://github.com/capk3s/capk3s/blob/main/docs/coming-from-cluster-api-k3s.md#its-api-version-v1beta3"
 
 // ForeignField is a field that exists only in the v1beta3 API of cluster-api-k3s, or that has a different type there.
 type ForeignField struct {

@@ -124,7 +124,8 @@ func (r *reconciler) restore(ctx context.Context, secrets map[Purpose]*corev1.Se
 	}
 	return refusal.New(controlplanev1.CertificatesLostReason,
 		"Could not restore the missing %s from %s.%s No new keys are generated, because the cluster depends on the existing keys. "+
-			"%s each Secret from a backup. Without a backup, create the Secret with type cluster.x-k8s.io/secret, and set its %s and %s to the content of %s. See docs/disaster-recovery.md",
+			"%s each Secret from a backup. Without a backup, create the Secret with type cluster.x-k8s.io/secret, and set its %s and %s to the content of %s. "+
+			"See https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md#recover-the-cas",
 		r.names(lost), source, strings.Join(rejections, ""), advice, certKey, keyKey, serverFiles(lost)).RetryIn(recoveryRetry)
 }
 

@@ -154,7 +154,8 @@ func (r *reconciler) createMissing(ctx context.Context, secrets map[Purpose]*cor
 	}
 	return refusal.New(controlplanev1.CertificatesIncompleteReason,
 		"The supplied certificate authorities are incomplete: found %s, but not %s. Create each missing Secret. "+
-			"To let the operator generate all CAs instead, save a copy of the existing Secrets, then delete them. See docs/certificates.md",
+			"To let the operator generate all CAs instead, save a copy of the existing Secrets, then delete them. "+
+			"See https://github.com/capk3s/capk3s/blob/main/docs/certificates.md#supply-your-own-cas",
 		r.names(slices.Sorted(maps.Keys(secrets))), r.names(missing))
 }
 

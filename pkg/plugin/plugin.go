@@ -104,7 +104,10 @@ Name a control plane directly or by its Cluster:
   kthreescontrolplane/my-cluster-control-plane (or k3cp/...)
   kthreeshostedcontrolplane/my-cluster-control-plane (or k3hcp/...)
 
-These commands do not apply to a hosted control plane, and exit with 2: diff, snapshots, restore, token rotate and takeover.`
+These commands do not apply to a hosted control plane, and exit with 2: diff, snapshots, restore, token rotate and takeover.
+
+For an outage, see
+https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md`
 	cmd.Example = `  # Show the servers, etcd and the Secrets of a cluster
   clusterctl k3s status my-cluster -n my-namespace
 

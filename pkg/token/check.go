@@ -63,7 +63,8 @@ func Refusal(cluster *clusterv1.Cluster, user string) *refusal.Error {
 			"Save a copy of the Secret, then set its key %s to the content of /var/lib/rancher/k3s/server/%s on a server. "+
 			"If the Secret holds a newly rotated token, leave it unchanged, because the servers will accept the token after a restart. "+
 			"In that case, on one server at a time, "+
-			"update %s in /etc/rancher/k3s/config.yaml and restart K3s. See docs/join-token.md",
+			"update %s in /etc/rancher/k3s/config.yaml and restart K3s. "+
+			"See https://github.com/capk3s/capk3s/blob/main/docs/join-token.md#rotate-the-token-manually",
 		k3s.EndpointOf(cluster), tokenKind(user), SecretName(cluster.Name), key, name, name).RetryIn(retryInterval)
 }
 

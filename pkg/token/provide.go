@@ -58,7 +58,8 @@ func (r *reconciler) restore(ctx context.Context, rejected *corev1.Secret) (*cor
 
 // manualRecovery returns the instructions for recreating a lost token Secret. The command comes last so that it is easy to copy.
 func (r *reconciler) manualRecovery() string {
-	return fmt.Sprintf("To recover manually, restore the Secret from a backup; see docs/disaster-recovery.md. "+
+	return fmt.Sprintf("To recover manually, restore the Secret from a backup "+
+		"(see https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md#recover-the-join-token). "+
 		"Without a backup, copy the files token and agent-token from /var/lib/rancher/k3s/server on any server. "+
 		"Then run this command, without the last flag if the two files are identical: "+
 		"kubectl create secret generic %s -n %s --type=cluster.x-k8s.io/secret --from-file=%s=token --from-file=%s",

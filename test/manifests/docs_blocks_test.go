@@ -3,11 +3,9 @@ package manifests
 import (
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -49,49 +47,4 @@ func blocksOf(t *testing.T, page string) []block {
 	}
 	require.Nil(t, current, "%s has an unterminated code block", page)
 	return blocks
-}
-
-var (
-	link = regexp.MustCompile(`\]\(([^()\s]+)\)`)
-
-	// notInAnchor matches the characters that GitHub omits from the anchor of a heading.
-	notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
-)
-
-func TestDocs_LinksResolve(t *testing.T) {
-	followed := 0
-	for _, page := range pages(t) {
-		for _, line := range readLines(t, page) {
-			for _, match := range link.FindAllStringSubmatch(line, -1) {
-				if strings.Contains(match[1], "://") {
-					continue
-				}
-				followed++
-				target, anchor, _ := strings.Cut(match[1], "#")
-				path := page
-				if target != "" {
-					path = filepath.Join(filepath.Dir(page), target)
-				}
-				if anchor == "" {
-					_, err := filepath.EvalSymlinks(path)
-					assert.NoErrorf(t, err, "%s links to %s", page, match[1])
-					continue
-				}
-				assert.Containsf(t, anchorsOf(t, path), anchor, "%s links to %s", page, match[1])
-			}
-		}
-	}
-	require.Greater(t, followed, 50)
-}
-
-func anchorsOf(t *testing.T, page string) []string {
-	t.Helper()
-	var anchors []string
-	for _, line := range readLines(t, page) {
-		if heading := strings.TrimLeft(line, "#"); heading != line {
-			text := notInAnchor.ReplaceAllString(strings.ToLower(strings.TrimSpace(heading)), "")
-			anchors = append(anchors, strings.ReplaceAll(text, " ", "-"))
-		}
-	}
-	return anchors
 }

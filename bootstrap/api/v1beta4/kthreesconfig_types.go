@@ -103,12 +103,13 @@ type KThreesConfigSpec struct {
 	Ignition IgnitionSpec `json:"ignition,omitempty,omitzero"`
 
 	// profile selects a predefined set of settings. The "cis" profile applies the settings from the K3s CIS hardening guide (see
-	// docs/hardening.md). Values that are set in the spec override the profile.
+	// https://github.com/capk3s/capk3s/blob/main/docs/SECURITY.md#hardening). Values that are set in the spec override the profile.
 	// +optional
 	Profile Profile `json:"profile,omitempty"`
 
 	// joinToken selects a worker's token. Shared is the cluster's agent token. PerMachine is a token that is revoked when the Node
-	// has joined (see docs/worker-tokens.md); servers and MachinePools cannot use it. Defaults to Shared.
+	// has joined; servers and MachinePools cannot use it. Defaults to Shared.
+	// See https://github.com/capk3s/capk3s/blob/main/docs/worker-tokens.md
 	// +optional
 	JoinToken JoinTokenMode `json:"joinToken,omitempty"`
 

@@ -642,14 +642,14 @@ spec:
                     x-kubernetes-validations:
                     - message: cluster-api-k3s defines its own, incompatible v1beta3
                         API, which this operator cannot convert. Keep or reinstall
-                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                        cluster-api-k3s; see https://github.com/capk3s/capk3s/blob/main/docs/coming-from-cluster-api-k3s.md#its-api-version-v1beta3
                       rule: "false"
                   airGappedInstallScriptPath:
                     type: string
                     x-kubernetes-validations:
                     - message: cluster-api-k3s defines its own, incompatible v1beta3
                         API, which this operator cannot convert. Keep or reinstall
-                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                        cluster-api-k3s; see https://github.com/capk3s/capk3s/blob/main/docs/coming-from-cluster-api-k3s.md#its-api-version-v1beta3
                       rule: "false"
                   cloudProvider:
                     enum:
@@ -1784,7 +1784,7 @@ spec:
                     x-kubernetes-validations:
                     - message: cluster-api-k3s defines its own, incompatible v1beta3
                         API, which this operator cannot convert. Keep or reinstall
-                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                        cluster-api-k3s; see https://github.com/capk3s/capk3s/blob/main/docs/coming-from-cluster-api-k3s.md#its-api-version-v1beta3
                       rule: "false"
                   clusterCidr:
                     items:
@@ -1892,7 +1892,7 @@ spec:
                     x-kubernetes-validations:
                     - message: cluster-api-k3s defines its own, incompatible v1beta3
                         API, which this operator cannot convert. Keep or reinstall
-                        cluster-api-k3s; see docs/coming-from-cluster-api-k3s.md
+                        cluster-api-k3s; see https://github.com/capk3s/capk3s/blob/main/docs/coming-from-cluster-api-k3s.md#its-api-version-v1beta3
                       rule: "false"
                   etcdSnapshots:
                     minProperties: 1
@@ -2454,7 +2454,7 @@ spec:
                 x-kubernetes-validations:
                 - message: cluster-api-k3s defines its own, incompatible v1beta3 API,
                     which this operator cannot convert. Keep or reinstall cluster-api-k3s;
-                    see docs/coming-from-cluster-api-k3s.md
+                    see https://github.com/capk3s/capk3s/blob/main/docs/coming-from-cluster-api-k3s.md#its-api-version-v1beta3
                   rule: "false"
             type: object
             x-kubernetes-validations:
@@ -2519,7 +2519,7 @@ spec:
                 x-kubernetes-validations:
                 - message: cluster-api-k3s defines its own, incompatible v1beta3 API,
                     which this operator cannot convert. Keep or reinstall cluster-api-k3s;
-                    see docs/coming-from-cluster-api-k3s.md
+                    see https://github.com/capk3s/capk3s/blob/main/docs/coming-from-cluster-api-k3s.md#its-api-version-v1beta3
                   rule: "false"
               initialization:
                 minProperties: 1
@@ -3812,7 +3812,8 @@ spec:
               joinToken:
                 description: |-
                   joinToken selects a worker's token. Shared is the cluster's agent token. PerMachine is a token that is revoked when the Node
-                  has joined (see docs/worker-tokens.md); servers and MachinePools cannot use it. Defaults to Shared.
+                  has joined; servers and MachinePools cannot use it. Defaults to Shared.
+                  See https://github.com/capk3s/capk3s/blob/main/docs/worker-tokens.md
                 enum:
                 - Shared
                 - PerMachine
@@ -3840,7 +3841,7 @@ spec:
               profile:
                 description: |-
                   profile selects a predefined set of settings. The "cis" profile applies the settings from the K3s CIS hardening guide (see
-                  docs/hardening.md). Values that are set in the spec override the profile.
+                  https://github.com/capk3s/capk3s/blob/main/docs/SECURITY.md#hardening). Values that are set in the spec override the profile.
                 enum:
                 - cis
                 type: string

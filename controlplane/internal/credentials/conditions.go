@@ -177,7 +177,7 @@ func (r *Report) separationAdvice() string {
 	case r.Certificates.Rotates(r.Record.Certificates) || len(r.Record.FormerCAs) > 0:
 		return "Waiting for the CA rotation to finish"
 	case !r.Certificates.RotationSeparates():
-		return `To isolate the CAs from each other, follow "Separate CAs that share a root" in docs/certificates.md`
+		return "To isolate the CAs from each other, follow https://github.com/capk3s/capk3s/blob/main/docs/certificates.md#separate-cas-that-share-a-root"
 	case !limit.IsZero():
 		return fmt.Sprintf("A CA rotation cannot give the client CA its own root yet, because the servers may trust the certificates "+
 			"of old workers only through the shared root CA. First replace the workers that were created before %s. Then %s", text.Time(limit), rotate)

@@ -141,7 +141,8 @@ func (f *facts) dataLost() *refusal.Error {
 func dataLostError(cause string) *refusal.Error {
 	return refusal.New(controlplanev1.DataLostReason, "The cluster's data is lost: %s. No empty cluster is started, because its workers would stop "+
 		"all Pods. Set spec.replicas to 0, restore the data from a backup, and scale up again. As a last resort, set spec.replicas to 0, "+
-		"empty the datastore, and set the annotation %s=true to initialize a new cluster. See docs/hosted.md", cause, controlplanev1.AllowInitAnnotation)
+		"empty the datastore, and set the annotation %s=true to initialize a new cluster. "+
+		"See https://github.com/capk3s/capk3s/blob/main/docs/hosted.md#lost-data", cause, controlplanev1.AllowInitAnnotation)
 }
 
 // network returns the network settings that the servers inherit from the Cluster. They are frozen by the first record.

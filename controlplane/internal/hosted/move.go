@@ -26,7 +26,8 @@ func (r *Reconciler) guardMove(ctx context.Context, cluster *clusterv1.Cluster, 
 		return true, r.patch(ctx, controlPlane, func(c *controlplanev1.KThreesHostedControlPlane) {
 			delete(c.Annotations, controlplanev1.AllowMoveAnnotation)
 			metav1.SetMetaDataAnnotation(&c.ObjectMeta, clusterctlv1.BlockMoveAnnotation,
-				"A move does not copy the volume or keep the addresses. See docs/hosted.md, then set the annotation "+controlplanev1.AllowMoveAnnotation+"=true")
+				"A move does not copy the volume or keep the addresses. Read https://github.com/capk3s/capk3s/blob/main/docs/hosted.md#move "+
+					"before you set the annotation "+controlplanev1.AllowMoveAnnotation+"=true")
 		})
 	case allowed && blocked:
 		return true, r.patch(ctx, controlPlane, func(c *controlplanev1.KThreesHostedControlPlane) {

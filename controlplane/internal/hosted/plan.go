@@ -116,7 +116,8 @@ func (f *facts) claimDeleting() *refusal.Error {
 		return nil
 	}
 	return refusal.New(controlplanev1.ClaimDeletingReason, "PersistentVolumeClaim %s is being deleted, so the cluster's data will be lost with the "+
-		"server's Pod. The operator does not restart it. Set the reclaim policy of PersistentVolume %s to Retain now, then see docs/hosted.md",
+		"server's Pod. The operator does not restart it. Set the reclaim policy of PersistentVolume %s to Retain now, "+
+		"then follow https://github.com/capk3s/capk3s/blob/main/docs/hosted.md#lost-data",
 		f.claim.Name, f.claim.Spec.VolumeName)
 }
 

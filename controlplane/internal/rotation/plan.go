@@ -113,7 +113,8 @@ func (r *Request) refusal() string {
 	switch {
 	case !r.Enabled:
 		return "spec.rollout.rotateTokensAfter has no effect, because the feature gate TokenRotation is disabled. " +
-			"Enable the gate in the control plane provider, or remove the field. See docs/token-rotation.md"
+			"Enable the gate in the control plane provider, or remove the field. " +
+			"See https://github.com/capk3s/capk3s/blob/main/docs/installation.md#enable-alpha-features"
 	case r.Unsupported != "":
 		return r.Unsupported
 	case r.Secrets.UserSupplied():
@@ -313,7 +314,7 @@ func (p *planner) waitForSecrets() bool {
 	switch {
 	case p.next == nil:
 		return p.wait("The new tokens are lost: neither Secret %s nor Secret %s has them. "+
-			`Follow "Recover lost tokens" in docs/token-rotation.md`, name, token.SnapshotSecretName(p.Cluster))
+			"Follow https://github.com/capk3s/capk3s/blob/main/docs/token-rotation.md#recover-lost-tokens", name, token.SnapshotSecretName(p.Cluster))
 	case p.Secrets.UserSupplied() && p.Record.Exclusive():
 		return p.wait("Secret %s was replaced during the rotation, and the operator does not change a Secret that a user supplied. "+
 			"Add the label %s to it", name, controlplanev1.ManagedLabel)
@@ -326,7 +327,7 @@ func (p *planner) waitForSecrets() bool {
 func (p *planner) waitForNewServer() bool {
 	return p.Record.Stranded && !slices.ContainsFunc(p.participants(), func(s Server) bool { return s.Err == nil }) &&
 		p.wait("Waiting for a server to start with the new tokens, which were committed while no server was reachable. "+
-			`If none starts, follow "Recover from the loss of all servers" in docs/token-rotation.md`)
+			"If none starts, follow https://github.com/capk3s/capk3s/blob/main/docs/token-rotation.md#recover-from-the-loss-of-all-servers")
 }
 
 // waitForServers waits until every server that takes part is ready.

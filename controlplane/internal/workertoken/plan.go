@@ -127,7 +127,8 @@ func planJoined(machine *clusterv1.Machine, s state, reopenedUntil time.Time) pl
 			"To reopen the token, run: %s", rejoinAction, reopenCommand(machine))}
 	}
 	return plan{s, ready(bootstrapv1.JoinTokenRevokedReason, "Revoked the join token, because the Node has joined. "+
-		`If the K3s agent keeps logging "Node authorization rejected" or "not authorized", see docs/worker-tokens.md`)}
+		`If the K3s agent keeps logging "Node authorization rejected" or "not authorized", `+
+		"see https://github.com/capk3s/capk3s/blob/main/docs/worker-tokens.md#locked-out-workers")}
 }
 
 // reopenTime returns the time in the Machine's reopen annotation, or zero if there is no open request. valid is false if the

@@ -96,5 +96,5 @@ func missingDataNote(cp target.Fields) string {
 		place = "the volume of PersistentVolumeClaim " + cp.Claim
 	}
 	return "The backup does not contain the cluster's data, which is in " + place + ". Back up and restore the data separately; " +
-		`without it, the control plane reports DataLost. See "Back up and restore" in docs/hosted.md.`
+		"without it, the control plane reports DataLost. See https://github.com/capk3s/capk3s/blob/main/docs/hosted.md#back-up-and-restore"
 }

@@ -92,4 +92,5 @@ The command does not apply to a hosted control plane.`,
 }
 
 // hostedDiff says why the command does not apply to a hosted cluster.
-const hostedDiff = `The command predicts which server Machines a change replaces, and hosted servers are Pods. Use kubectl diff to see the changed fields; see docs/hosted.md`
+const hostedDiff = `The command predicts which server Machines a change replaces, and hosted servers are Pods. Use kubectl diff to see the changed fields; ` +
+	`see https://github.com/capk3s/capk3s/blob/main/docs/hosted.md#changes`

@@ -329,4 +329,5 @@ func snapshotNames(ctx context.Context, m *target.Management, args []string, _ s
 }
 
 // hostedRestore says why the command does not apply to a hosted cluster.
-const hostedRestore = `Hosted servers have no etcd snapshots. Set spec.replicas to 0, restore the volume or the external database, and scale up again; see "Back up and restore" in docs/hosted.md`
+const hostedRestore = `Hosted servers have no etcd snapshots. Set spec.replicas to 0, restore the volume or the external database, and scale up again; ` +
+	`see https://github.com/capk3s/capk3s/blob/main/docs/hosted.md#back-up-and-restore`

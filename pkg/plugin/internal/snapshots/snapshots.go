@@ -192,4 +192,5 @@ func (r *savedSnapshot) Text(w io.Writer) error {
 }
 
 // hostedSnapshots says why the command does not apply to a hosted cluster.
-const hostedSnapshots = `Hosted servers have no embedded etcd, so K3s takes no snapshots. Back up the volume or the external database instead; see "Back up and restore" in docs/hosted.md`
+const hostedSnapshots = `Hosted servers have no embedded etcd, so K3s takes no snapshots. Back up the volume or the external database instead; ` +
+	`see https://github.com/capk3s/capk3s/blob/main/docs/hosted.md#back-up-and-restore`

@@ -169,7 +169,8 @@ func (c withPods) Fields() Fields {
 	}
 	if len(status.Conditions) == 0 {
 		fields.Unreconciled = "The operator has not reconciled this control plane. Its feature gate HostedControlPlane is probably off, " +
-			"or the role in hosted-control-plane-rbac.yaml is not installed; see docs/hosted.md"
+			"or the role in hosted-control-plane-rbac.yaml is not installed; " +
+			"see https://github.com/capk3s/capk3s/blob/main/docs/installation.md#enable-hosted-control-planes"
 	}
 	return fields
 }

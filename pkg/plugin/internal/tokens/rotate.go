@@ -192,4 +192,5 @@ func removeRequestCommand(s *target.Scope) string {
 }
 
 // hostedRotation says why the command does not apply to a hosted cluster.
-const hostedRotation = `The tokens of hosted servers cannot be rotated. If the server token has leaked, create a new cluster and migrate the workloads; see "Limits" in docs/hosted.md`
+const hostedRotation = `The tokens of hosted servers cannot be rotated. If the server token has leaked, create a new cluster and migrate the workloads; ` +
+	`see https://github.com/capk3s/capk3s/blob/main/docs/hosted.md#limits`
