@@ -1,8 +1,5 @@
-# A cluster with three servers and two workers, as "make demo" creates it on this
-# project's test infrastructure. To use it elsewhere, replace the Sandbox kinds with
-# those of your infrastructure provider, and remove both providerID fields unless your
-# machines have this instance data. docs/templates.md lists each provider's source of
-# provider IDs.
+# A cluster with three servers and two workers, on Cluster API's docker provider.
+# For other providers, see https://github.com/capk3s/capk3s/blob/main/docs/templates.md
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -14,13 +11,16 @@ spec:
     name: example
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
-    kind: SandboxCluster
+    kind: DevCluster
     name: example
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-kind: SandboxCluster
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: DevCluster
 metadata:
   name: example
+spec:
+  backend:
+    docker: {}
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
 kind: KThreesControlPlane
@@ -33,20 +33,27 @@ spec:
     spec:
       infrastructureRef:
         apiGroup: infrastructure.cluster.x-k8s.io
-        kind: SandboxMachineTemplate
+        kind: DevMachineTemplate
         name: example
   kthreesConfigSpec:
     serverConfig:
-      disableCloudController: true
+      kubeAPIServerArg: [anonymous-auth=true] # The load balancer probes /healthz.
     agentConfig:
-      providerID: "{{ ds.meta_data.provider_id }}"
+      kubeletConfiguration: # The kubelet sees the host's disk, which may be nearly full.
+        imageGCHighThresholdPercent: 100
+        evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%"}
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-kind: SandboxMachineTemplate
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: DevMachineTemplate
 metadata:
   name: example
 spec:
-  template: {}
+  template:
+    spec:
+      backend:
+        docker:
+          customImage: kindest/node:v1.36.1
+          bootstrapTimeout: 20m # Allow time to download K3s.
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
@@ -67,7 +74,7 @@ spec:
           name: example-workers
       infrastructureRef:
         apiGroup: infrastructure.cluster.x-k8s.io
-        kind: SandboxMachineTemplate
+        kind: DevMachineTemplate
         name: example
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta4
@@ -78,4 +85,6 @@ spec:
   template:
     spec:
       agentConfig:
-        providerID: "{{ ds.meta_data.provider_id }}"
+        kubeletConfiguration: # The kubelet sees the host's disk, which may be nearly full.
+          imageGCHighThresholdPercent: 100
+          evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%"}

@@ -1,5 +1,5 @@
 # A control plane with K3s settings, files and commands, and the Secrets that it reads.
-# Their label makes clusterctl move include them. cluster.yaml has the infrastructure.
+# Their label makes clusterctl move include them. Replace the example hosts and credentials.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -42,20 +42,28 @@ spec:
     name: settings
   infrastructureRef:
     apiGroup: infrastructure.cluster.x-k8s.io
-    kind: SandboxCluster
+    kind: DevCluster
     name: settings
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-kind: SandboxCluster
-metadata:
-  name: settings
----
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-kind: SandboxMachineTemplate
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: DevCluster
 metadata:
   name: settings
 spec:
-  template: {}
+  backend:
+    docker: {}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: DevMachineTemplate
+metadata:
+  name: settings
+spec:
+  template:
+    spec:
+      backend:
+        docker:
+          customImage: kindest/node:v1.36.1
+          bootstrapTimeout: 20m # Allow time to download K3s.
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta4
 kind: KThreesControlPlane
@@ -71,7 +79,7 @@ spec:
     spec:
       infrastructureRef:
         apiGroup: infrastructure.cluster.x-k8s.io
-        kind: SandboxMachineTemplate
+        kind: DevMachineTemplate
         name: settings
       deletion:
         nodeDrainTimeoutSeconds: 600
@@ -83,7 +91,7 @@ spec:
       serviceCidr: [10.101.0.0/16]
       tlsSan: [api.example.org]
       disableComponents: [traefik, servicelb]
-      kubeAPIServerArg: [event-ttl=2h]
+      kubeAPIServerArg: [event-ttl=2h, anonymous-auth=true]
       etcdSnapshots:
         schedule: "0 */6 * * *"
         retention: 8
@@ -94,9 +102,8 @@ spec:
       extraConfig: # any other key of K3s' config.yaml
         helm-controller-arg: [default-job-image=registry.example.org/klipper-helm:v1]
     agentConfig:
-      providerID: "{{ ds.meta_data.provider_id }}"
       nodeLabels:
-      - "example.org/zone={{ v1.availability_zone }}" # rendered on the machine
+      - example.org/zone=a
       kubeletConfiguration:
         maxPods: 200
       registries:

@@ -19,7 +19,7 @@ import (
 )
 
 // sample is the manifest that the demo applies. It is an ordinary Cluster API manifest, except for the Sandbox infrastructure kinds.
-const sample = "docs/samples/cluster.yaml"
+const sample = "test/demo/cluster.yaml"
 
 // name is the name of the sample's Cluster and control plane, and of their namespace.
 const name = "example"

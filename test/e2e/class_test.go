@@ -27,30 +27,45 @@ func clusterClass(t testing.TB, namespace string) []*unstructured.Unstructured {
 // sandboxClass is clusterClass for any of the released classes for docker.
 func sandboxClass(t testing.TB, namespace, name string) []*unstructured.Unstructured {
 	t.Helper()
-	released, err := os.ReadFile(filepath.Join(checkout.Root(), "config", "templates", "clusterclass-"+name+".yaml"))
-	require.NoError(t, err)
-	sandbox := strings.NewReplacer(
-		"DevCluster", "SandboxCluster", "DevMachine", "SandboxMachine", "spec/backend/docker", "spec",
-		"infrastructure.cluster.x-k8s.io/v1beta2", "infrastructure.cluster.x-k8s.io/v1beta1",
-	).Replace(string(released))
-
-	var objects []*unstructured.Unstructured
-	for document := range strings.SplitSeq(sandbox, "\n---\n") {
-		object := &unstructured.Unstructured{}
-		require.NoError(t, yaml.Unmarshal([]byte(document), object))
-		object.SetNamespace(namespace)
-		set := func(value any, path ...string) {
-			require.NoError(t, unstructured.SetNestedField(object.Object, value, path...))
-		}
-		kubelet := []any{"provider-id={{ ds.meta_data.provider_id }}"}
-		switch object.GetKind() {
-		case "ClusterClass":
+	objects := onSandboxes(t, namespace, "config/templates/clusterclass-"+name+".yaml")
+	for _, object := range objects {
+		if object.GetKind() == "ClusterClass" {
 			if !strings.HasSuffix(name, "-hosted") {
 				dropNamed(t, object, "serverMachines", "spec", "patches")
 			}
 			dropNamed(t, object, "workerMachines", "spec", "patches")
 			dropNamed(t, object, "nodeImage", "spec", "variables")
 			nameAfterCluster(t, object)
+		}
+	}
+	slices.Reverse(objects) // the ClusterClass comes after what it names
+	return objects
+}
+
+// onSandboxes reads a manifest of the checkout, and replaces the docker provider's objects with the sandbox's.
+func onSandboxes(t testing.TB, namespace, path string) []*unstructured.Unstructured {
+	t.Helper()
+	manifest, err := os.ReadFile(filepath.Join(checkout.Root(), path))
+	require.NoError(t, err)
+	sandbox := strings.NewReplacer(
+		"DevCluster", "SandboxCluster", "DevMachine", "SandboxMachine", "spec/backend/docker", "spec",
+		"infrastructure.cluster.x-k8s.io/v1beta2", "infrastructure.cluster.x-k8s.io/v1beta1",
+	).Replace(string(manifest))
+
+	var objects []*unstructured.Unstructured
+	for document := range strings.SplitSeq(sandbox, "\n---\n") {
+		object := &unstructured.Unstructured{}
+		require.NoError(t, yaml.Unmarshal([]byte(document), object))
+		object.SetNamespace(namespace)
+		set := func(value any, field ...string) {
+			require.NoError(t, unstructured.SetNestedField(object.Object, value, field...))
+		}
+		kubelet := []any{"provider-id={{ ds.meta_data.provider_id }}"}
+		switch object.GetKind() {
+		case "SandboxCluster":
+			delete(object.Object, "spec")
+		case "KThreesControlPlane":
+			set(kubelet, "spec", "kthreesConfigSpec", "agentConfig", "kubeletArgs")
 		case "SandboxClusterTemplate", "SandboxMachineTemplate":
 			spec := map[string]any{}
 			if endpoint, found, _ := unstructured.NestedMap(object.Object, "spec", "template", "spec", "controlPlaneEndpoint"); found {
@@ -64,7 +79,6 @@ func sandboxClass(t testing.TB, namespace, name string) []*unstructured.Unstruct
 		}
 		objects = append(objects, object)
 	}
-	slices.Reverse(objects) // the ClusterClass comes after what it names
 	return objects
 }
 

@@ -18,6 +18,7 @@ import (
 // TestReal runs every feature on the docker provider with a complete K3s. Each subtest is a group that can run alone.
 func TestReal(t *testing.T) {
 	s := newRealSuite(t)
+	t.Run("readme", s.testReadme)
 	t.Run("quick-start", func(t *testing.T) { s.testQuickStart(t, testPodAndScaleDown) })
 	t.Run("class", func(t *testing.T) { s.testClusterClass(t, testOneServerRotations, testRestoreBesideStoppedServer) })
 	t.Run("rotations", s.testRotations)

@@ -91,7 +91,12 @@ func (c *releasedCluster) read(path string, replacements ...string) []*unstructu
 // sample returns the release's sample cluster, with the given size.
 func (c *releasedCluster) sample(servers, workers int64) []*unstructured.Unstructured {
 	c.t.Helper()
-	objects := c.read(filepath.Join(c.release.SourceDir, "docs", "samples", "cluster.yaml"))
+	path := filepath.Join(c.release.SourceDir, "test", "demo", "cluster.yaml")
+	if _, err := os.Stat(path); err != nil {
+		// Up to v0.6.1, the documented sample has the sandbox's kinds.
+		path = filepath.Join(c.release.SourceDir, "docs", "samples", "cluster.yaml")
+	}
+	objects := c.read(path)
 	for _, object := range objects {
 		switch object.GetKind() {
 		case "Cluster":

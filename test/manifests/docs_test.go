@@ -2,7 +2,6 @@ package manifests
 
 import (
 	"bytes"
-	"context"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -18,7 +17,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -116,17 +114,18 @@ func constantsOf(t *testing.T, path string) []string {
 func TestSamples_AreAcceptedByTheAPIServer(t *testing.T) {
 	t.Parallel()
 	env.Require(t)
-	strict := client.WithFieldValidation(env.Client, "Strict")
 	paths, err := filepath.Glob("../../docs/samples/*.yaml")
 	require.NoError(t, err)
 	require.NotEmpty(t, paths)
 	for _, path := range paths {
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			namespace := env.Namespace(t)
-			for _, obj := range objectsIn(t, path) {
+			objs := objectsIn(t, path)
+			for _, obj := range objs {
 				obj.SetNamespace(namespace)
-				require.NoError(t, strict.Create(context.Background(), obj), "%s %s", obj.GetKind(), obj.GetName())
+				assert.NotContains(t, obj.GetKind(), "Sandbox", "users do not have the kinds of the test infrastructure")
 			}
+			requireAccepted(t, namespace, objs)
 		})
 	}
 }

@@ -48,6 +48,20 @@ func Steps(t *testing.T) []Step {
 	return steps
 }
 
+// Transcript returns the commands of the README's transcript, each with the output that follows it.
+func Transcript(t *testing.T) []Step {
+	t.Helper()
+	var steps []Step
+	for _, block := range blocksOf(t, "../README.md") {
+		for _, entry := range strings.Split("\n"+block[2], "\n$ ")[1:] {
+			commands, output, _ := strings.Cut(entry, "\n")
+			steps = append(steps, Step{Commands: commands, output: output})
+		}
+	}
+	require.NotEmpty(t, steps)
+	return steps
+}
+
 // blocksOf returns the fenced blocks of a page, each with its language and text.
 func blocksOf(t *testing.T, page string) [][]string {
 	t.Helper()
@@ -63,6 +77,7 @@ var different = []struct {
 }{
 	{regexp.MustCompile(`(?i)\b(docker|dev|sandbox)(cluster|machine)`), "infrastructure$2"},
 	{regexp.MustCompile(`(-[bcdfghjklmnpqrstvwxz2456789]{5})+\b`), "-*"}, // the ends of generated names
+	{regexp.MustCompile(`\b[0-9a-f]{64}\b`), "DIGEST"},
 	{regexp.MustCompile(`\b(\d+[dhms])+\b`), "AGE"},
 	{regexp.MustCompile(`[ \t]+`), " "},
 	{regexp.MustCompile(`(?m) $`), ""},
