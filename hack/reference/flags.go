@@ -22,7 +22,7 @@ var (
 	// variable matches ${NAME:=default}, and the feature gate that it sets, if any. A default that is a variable counts as empty.
 	variable = regexp.MustCompile(`(?:(\w+)=)?\$\{(\w+):=([^$}]*)`)
 
-	// valueList matches the description lines that list every feature gate and cipher suite. They are too long for a table cell.
+	// valueList matches the description lines that list every feature gate and cipher suite. They are too long for the page.
 	valueList = regexp.MustCompile(` Options are:$|^\w+=true\|false .*|^(Preferred|Insecure) values: .*`)
 )
 
@@ -33,7 +33,7 @@ func flagsPage(ctx context.Context) (string, error) {
 	if len(flags) == 0 {
 		return "", fmt.Errorf("the manager printed no flags for --help (%w): %s", err, help)
 	}
-	rows := [][]string{{"Flag", "Default", "Description"}}
+	var list strings.Builder
 	for _, f := range flags {
 		// The alpha logging flags need a feature gate that the manager cannot enable.
 		if strings.HasPrefix(f.usage[0], "[Alpha]") {
@@ -43,10 +43,10 @@ func flagsPage(ctx context.Context) (string, error) {
 			f.usage[i] = valueList.ReplaceAllString(line, "")
 		}
 		f.usage = strings.Fields(strings.Join(f.usage, " "))
-		rows = append(rows, f.cells())
+		list.WriteString(f.item())
 	}
 	variables, err := variableTable()
-	return strings.NewReplacer("{{flags}}\n", table(rows), "{{variables}}\n", variables).Replace(flagsTemplate), err
+	return strings.NewReplacer("{{flags}}\n", list.String(), "{{variables}}\n", variables).Replace(flagsTemplate), err
 }
 
 func variableTable() (string, error) {

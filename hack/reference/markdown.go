@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"regexp"
 	"strings"
 )
@@ -50,11 +49,13 @@ func parseFlags(text string) []flag {
 	return flags
 }
 
-// cells returns the flag's name, default and description as cells of a Markdown table.
-func (f flag) cells() []string {
-	name := strings.TrimSpace(strings.TrimPrefix(f.shorthand+", "+f.name, ", ") + " " + f.valueType)
-	zero := map[string]string{"": "false", "int": "0", "duration": "0", "Level": "0"}[f.valueType]
-	return []string{code(name), code(cmp.Or(f.defaultValue, zero)), inline(strings.Join(f.usage, " "))}
+// item returns the flag as an item of a Markdown list. Like --help, it omits a default that is the type's zero value.
+func (f flag) item() string {
+	name := code(strings.TrimSpace(strings.TrimPrefix(f.shorthand+", "+f.name, ", ") + " " + f.valueType))
+	if f.defaultValue != "" {
+		name += " (default " + code(f.defaultValue) + ")"
+	}
+	return "- " + name + ": " + inline(strings.Join(f.usage, " ")) + "\n"
 }
 
 // table renders a Markdown table whose first row is the header.

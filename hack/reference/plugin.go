@@ -37,7 +37,7 @@ func pluginPage(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	index := [][]string{{"Command", "Purpose"}}
+	var index []string
 	var commands strings.Builder
 	for _, c := range slices.Concat(k3s, rollout) {
 		// Omit the commands that duplicate those of the other plugin, and the groups that only list their subcommands.
@@ -49,12 +49,13 @@ func pluginPage(ctx context.Context) (string, error) {
 			fmt.Fprintf(&commands, "\n## %s\n%s", c.path, paragraphs(c.description))
 			continue
 		}
-		index = append(index, []string{fmt.Sprintf("[%s](#%s)", code(c.path), strings.ReplaceAll(c.path, " ", "-")), c.summary})
+		name := strings.TrimPrefix(strings.TrimPrefix(c.path, "clusterctl "), "k3s ")
+		index = append(index, fmt.Sprintf("[%s](#%s)", code(name), strings.ReplaceAll(c.path, " ", "-")))
 		commands.WriteString(c.markdown())
 	}
 	return strings.NewReplacer(
-		"{{index}}\n", table(index),
-		"{{global flags}}\n", flagTable(k3s[1].sections["Global Flags"]),
+		"{{index}}", strings.Join(index, ",\n"),
+		"{{global flags}}\n", flagList(k3s[1].sections["Global Flags"]),
 		"{{commands}}\n", strings.TrimPrefix(commands.String(), "\n"),
 	).Replace(pluginTemplate), nil
 }
@@ -91,9 +92,8 @@ func readCommands(ctx context.Context, words []string, summary string) ([]comman
 
 func (c command) markdown() string {
 	synopsis := strings.TrimSuffix(strings.TrimSpace(c.sections["Usage"]), " [flags]")
-	examples := strings.ReplaceAll(c.sections["Examples"], "\n\n", "\n")
-	text := fmt.Sprintf("\n### %s\n\n%s\n%s\n%s", c.path, code(synopsis), paragraphs(c.description), fenced("sh", examples))
-	if flags := flagTable(c.sections["Flags"]); flags != "" {
+	text := fmt.Sprintf("\n### %s\n\n%s\n%s", c.path, code(synopsis), paragraphs(c.description))
+	if flags := flagList(c.sections["Flags"]); flags != "" {
 		text += "\n" + flags
 	}
 	return text
@@ -119,14 +119,11 @@ func paragraphs(description string) string {
 	return text.String()
 }
 
-// flagTable converts a flag list to a Markdown table. It returns "" if the list has no flag except --help.
-func flagTable(list string) string {
-	rows := [][]string{{"Flag", "Default", "Description"}}
-	for _, f := range parseFlags(list) {
-		rows = append(rows, f.cells())
+// flagList converts the flags in a help text to a Markdown list. It returns "" if there is no flag except --help.
+func flagList(help string) string {
+	var list strings.Builder
+	for _, f := range parseFlags(help) {
+		list.WriteString(f.item())
 	}
-	if len(rows) == 1 {
-		return ""
-	}
-	return table(rows)
+	return list.String()
 }
