@@ -26,7 +26,7 @@ func TestNotes_AreTheChangelogAndTheCommitsSinceTheLastRelease(t *testing.T) {
 		out, err := run("git", args...)
 		require.NoError(t, err, out)
 	}
-	changelog := "# Changelog\n\n## v0.7.0\n\nSnapshots\n\n## v0.6.0\n\nThe first release\n"
+	changelog := "# Changelog\n\n## v0.7.0\n\nSnapshots\n\n## v0.6.0\n\n### Features\n\n[Restores](docs/restore.md)\n"
 	require.NoError(t, os.WriteFile(filepath.Join(repository, "CHANGELOG.md"), []byte(changelog), 0o600))
 	git("init", "--quiet")
 	git("add", ".")
@@ -38,7 +38,7 @@ func TestNotes_AreTheChangelogAndTheCommitsSinceTheLastRelease(t *testing.T) {
 	notes := filepath.Join(checkout.Root(), "hack/release/notes.sh")
 	out, err := run(notes, "v0.6.0")
 	require.NoError(t, err, out)
-	assert.Equal(t, "\nThe first release\n", out)
+	assert.Equal(t, "\n### Features\n\n[Restores](https://github.com/capk3s/capk3s/blob/v0.6.0/docs/restore.md)\n", out)
 	out, err = run(notes, "v0.7.0")
 	require.NoError(t, err, out)
 	assert.Regexp(t, `^\nSnapshots\n+## Commits\n\n- Restore: faster \([0-9a-f]+\)\n$`, out)
