@@ -29,3 +29,6 @@ updates:
 - package-ecosystem: docker
   directory: /
   schedule: {interval: weekly}
+- package-ecosystem: pip
+  directory: /hack/site
+  schedule: {interval: weekly}
