@@ -82,6 +82,11 @@ func Wait(ctx context.Context) (done func()) {
 	}
 	var remaining time.Duration
 	s.update(func() { s.waits, remaining = s.waits+1, patience-s.waited })
+	if remaining <= 0 {
+		// Start no timer that has already expired. Under synctest, such timers crash the race detector.
+		s.update(func() { s.slow = true })
+		return func() { s.update(func() { s.waits-- }) }
+	}
 	start, timer := time.Now(), time.AfterFunc(remaining, func() { s.update(func() { s.slow = true }) })
 	return func() {
 		timer.Stop()
