@@ -3,6 +3,7 @@ package controllers
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -10,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/test/builder"
@@ -32,6 +34,7 @@ func (f *fixture) runExpectingError(t *testing.T) {
 func TestReconcile_RetriesRejectedMachineAfterBackoff(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
+	f.Clock = clocktesting.NewFakePassiveClock(time.Now()) // Slow reconciles must not outlast the backoff.
 	refusal := apierrors.NewForbidden(schema.GroupResource{Resource: "machines"}, "m", assert.AnError)
 	infraMachines := 0
 	f.Client = interceptor.NewClient(env.Client, interceptor.Funcs{
