@@ -76,6 +76,7 @@ func (m *model) provision(s *modelServer) {
 		}
 		s.role = role
 		s.bootsAt = m.now.Add(30*time.Second + m.within(time.Minute))
+		s.firstBootAt = s.bootsAt
 		s.machine.Spec.Bootstrap.DataSecretName = ptr.To(s.name)
 		s.peers = slices.DeleteFunc(slices.Clone(m.servers), func(peer *modelServer) bool {
 			return peer.machine == nil || len(peer.machine.Status.Addresses) == 0 ||

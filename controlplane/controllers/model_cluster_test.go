@@ -104,6 +104,7 @@ type modelServer struct {
 
 	// The infrastructure machine exists from the assignment of a role until lostAt, when its disk is lost too.
 	role          serverRole
+	firstBootAt   time.Time
 	bootsAt       time.Time
 	stopsAt       time.Time // When the server shuts down after its deletion.
 	lostAt        time.Time

@@ -55,9 +55,13 @@ func (m *model) checkHeldServersDown() {
 // followAdviceOnRestoreOverHeldServers simulates a user who withdraws a restore if the held servers still have their quorum, and
 // otherwise gives up their data.
 func (m *model) followAdviceOnRestoreOverHeldServers() {
+	// Once the snapshot is restored, a quorum belongs to the restored server, and not to the held servers.
+	restored := slices.ContainsFunc(m.servers, func(s *modelServer) bool {
+		return m.isRestoring() && s.name == m.record().Machine && s.membership == voter
+	})
 	switch request, advises := &m.controlPlane.Spec.Restore, m.controller.advises; {
 	case request.Snapshot == "":
-	case m.hasQuorum() && advises(heldServerReason, "remove spec.restore"):
+	case m.hasQuorum() && !restored && advises(heldServerReason, "remove spec.restore"):
 		m.logf("the user removes spec.restore")
 		*request = controlplanev1.RestoreSpec{}
 		m.controller.wake()
@@ -111,4 +115,16 @@ func TestSimulate_RecoversFromAMajorityOfCrashingVoters(t *testing.T) {
 	m := simulate(seed)
 	require.Empty(t, m.broken, m.report(seed))
 	require.True(t, m.reached[crashingMajorityRepaired], "the seed no longer reaches this situation: %s", crashingMajorityRepaired)
+}
+
+func TestSimulate_RecoversWithHeldServers(t *testing.T) {
+	for name, seed := range map[string]int{
+		"the held server is lost, and the restored server crashes": 3226,
+		"an overdue replacement reboots while it is unreachable":   7366,
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := simulate(seed)
+			require.Empty(t, m.broken, m.report(seed))
+		})
+	}
 }

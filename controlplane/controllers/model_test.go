@@ -25,6 +25,9 @@ const (
 
 	// noticedAfter is how long the control plane may still consider a lost server healthy.
 	noticedAfter = 2 * time.Minute
+
+	// overdueAfter is how long a new server may stay unreachable before the control plane may consider it broken.
+	overdueAfter = 5 * time.Minute
 )
 
 // The invariant violations, which no combination of faults may cause.
@@ -307,6 +310,10 @@ var disruptiveAdvice = regexp.MustCompile(`Restart K3s on|delete (its|that) Mach
 func (m *model) checkAdvice() {
 	for _, s := range m.servers {
 		if !s.isActive() || s.machine.Status.NodeRef.IsDefined() || s.defect != "" || !m.runs(s) || m.now.Sub(s.bootsAt) > noticedAfter {
+			continue
+		}
+		if !m.connected() && m.now.Sub(s.firstBootAt) > overdueAfter {
+			// This is a reboot of a server that has never been reachable. The control plane cannot observe it.
 			continue
 		}
 		for _, message := range m.controller.waitsFor() {
