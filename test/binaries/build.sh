@@ -7,6 +7,9 @@ set -euo pipefail
 name=$1 output=$2
 shift 2
 
+# The race detector enables cgo. These binaries must stay static, because they are cached, and some run in images without a C library.
+export CGO_ENABLED=0
+
 # Do not count packages that are already in the build cache and only need linking.
 linked='not installed but available in build cache'
 total=$(go list -deps -f "{{if and .Stale (ne .StaleReason \"$linked\")}}{{.ImportPath}}{{end}}" "$@" | wc -l)
