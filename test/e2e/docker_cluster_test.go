@@ -128,6 +128,19 @@ func (c *dockerCluster) k3sRuns() map[string]string {
 	return runs
 }
 
+// awaitK3sActive waits until K3s has started on every Machine. After a short outage, a Node is still ready from before it.
+func (c *dockerCluster) awaitK3sActive() {
+	c.t.Helper()
+	c.eventually("an active K3s on every Machine", func(context.Context) error {
+		for name, run := range c.k3sRuns() {
+			if !strings.Contains(run, "ActiveState=active") {
+				return fmt.Errorf("the service on %s has %q", name, run)
+			}
+		}
+		return nil
+	})
+}
+
 // requireConsistent checks the Secrets, etcd's members, and that only the Machines and the load balancer have containers.
 func (c *dockerCluster) requireConsistent(kept map[string]map[string][]byte) {
 	c.t.Helper()

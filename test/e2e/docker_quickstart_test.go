@@ -49,6 +49,7 @@ func (s *dockerSuite) testQuickStart(t *testing.T, more ...func(*testing.T, *doc
 		c.cutPower()
 		written := stop()
 		c.awaitSpec(want)
+		c.awaitK3sActive()
 		c.requireWritten(written)
 		c.requireKept(before)
 		c.requireConsistent(kept)
