@@ -61,7 +61,11 @@ func (m *model) followAdviceOnRestoreOverHeldServers() {
 	})
 	switch request, advises := &m.controlPlane.Spec.Restore, m.controller.advises; {
 	case request.Snapshot == "":
-	case m.hasQuorum() && !restored && advises(heldServerReason, "remove spec.restore"):
+	case m.hasQuorum() && advises(heldServerReason, "remove spec.restore"):
+		if restored {
+			m.reached[restoredWhileHeld] = true
+			return
+		}
 		m.logf("the user removes spec.restore")
 		*request = controlplanev1.RestoreSpec{}
 		m.controller.wake()
@@ -109,22 +113,18 @@ func (m *model) repairCrashingReplacement() {
 	crashing[i].defect, m.reached[crashingMajorityRepaired] = "", true
 }
 
-// In this cluster, the user deletes a working and a crashing voter. The replacement has the same broken spec.
-func TestSimulate_RecoversFromAMajorityOfCrashingVoters(t *testing.T) {
-	const seed = 9187
-	m := simulate(seed)
-	require.Empty(t, m.broken, m.report(seed))
-	require.True(t, m.reached[crashingMajorityRepaired], "the seed no longer reaches this situation: %s", crashingMajorityRepaired)
-}
-
-func TestSimulate_RecoversWithHeldServers(t *testing.T) {
-	for name, seed := range map[string]int{
-		"the held server is lost, and the restored server crashes": 3226,
-		"an overdue replacement reboots while it is unreachable":   7366,
+func TestSimulate_RecoversFromRareSituations(t *testing.T) {
+	for rare, seed := range map[situation]int{
+		// The user deletes a working and a crashing voter. The replacement has the same broken spec.
+		crashingMajorityRepaired: 9187,
+		// The held server is lost, and the restored server crashes.
+		restoredWhileHeld:     3226,
+		overdueServerRebooted: 7366,
 	} {
-		t.Run(name, func(t *testing.T) {
+		t.Run(string(rare), func(t *testing.T) {
 			m := simulate(seed)
 			require.Empty(t, m.broken, m.report(seed))
+			require.True(t, m.reached[rare], "seed %d no longer reaches this situation", seed)
 		})
 	}
 }

@@ -78,8 +78,12 @@ const (
 	revertedAfterRestore          situation = "annotations from before a restore completed are applied again"
 )
 
-// crashingMajorityRepaired is too rare to be required of a run. It has a test with its own seed.
-const crashingMajorityRepaired situation = "the user repairs a replacement that has made most voters unhealthy"
+// These situations are too rare to be required of a run. Each has a test with its own seed.
+const (
+	crashingMajorityRepaired situation = "the user repairs a replacement that has made most voters unhealthy"
+	restoredWhileHeld        situation = "the restored server has a quorum while the restore waits for a held server"
+	overdueServerRebooted    situation = "an overdue replacement reboots while it is unreachable"
+)
 
 var situations = []situation{
 	emptyClusterWithDataElsewhere, remediationInEmptyCluster, deletionInEmptyCluster, originalClusterRecovered, emptyClusterAccepted,
@@ -314,6 +318,7 @@ func (m *model) checkAdvice() {
 		}
 		if !m.connected() && m.now.Sub(s.firstBootAt) > overdueAfter {
 			// This is a reboot of a server that has never been reachable. The control plane cannot observe it.
+			m.reached[overdueServerRebooted] = true
 			continue
 		}
 		for _, message := range m.controller.waitsFor() {
