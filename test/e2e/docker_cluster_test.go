@@ -29,7 +29,7 @@ type dockerCluster struct {
 	user *quickstart.User
 }
 
-// prepare creates the namespace of a cluster. When the test ends, the cluster is deleted, and must leave no container.
+// prepare creates the namespace of a cluster. The cluster is deleted when the test ends.
 func (s *dockerSuite) prepare(t *testing.T, name string) *dockerCluster {
 	t.Helper()
 	c := &dockerCluster{engine: s.engine, user: s.user, cluster: &cluster{
@@ -37,11 +37,7 @@ func (s *dockerSuite) prepare(t *testing.T, name string) *dockerCluster {
 		controlPlaneName: name + "-control-plane", workersName: name + "-md-0",
 	}}
 	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
-	t.Cleanup(func() {
-		c.remove()
-		assert.Empty(t, c.containers())
-	})
-	c.dumpOnFailure(t)
+	c.removeAfter(t)
 	return c
 }
 
@@ -156,6 +152,15 @@ func (c *dockerCluster) requireConsistent(kept map[string]map[string][]byte) {
 		assert.True(c.t, strings.Contains(string(journal), " k3s["), "the secret scan must see the log of K3s on %s", machine.Name)
 	}
 	require.ElementsMatch(c.t, want, c.containers())
+}
+
+// removeAfter deletes the cluster when the test ends, also after a failure. The cluster must leave no container.
+func (c *dockerCluster) removeAfter(t *testing.T) {
+	t.Cleanup(func() {
+		c.remove()
+		assert.Empty(t, c.containers())
+	})
+	c.dumpOnFailure(t)
 }
 
 // dumpOnFailure logs the cluster's objects and the end of each container's log if the test fails.

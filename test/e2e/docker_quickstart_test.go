@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -26,7 +27,7 @@ func (s *dockerSuite) testQuickStart(t *testing.T, more ...func(*testing.T, *doc
 		t: t, at: user.At, namespace: metav1.NamespaceDefault,
 		name: "example", controlPlaneName: "example-control-plane", workersName: "example-md-0", version: s.current,
 	}}
-	c.dumpOnFailure(t)
+	c.removeAfter(t)
 	steps := quickstart.Steps(t)
 	deletion := steps[len(steps)-1]
 	require.Contains(t, deletion.Commands, "kubectl delete cluster")
@@ -84,12 +85,14 @@ func (c *dockerCluster) moveWithoutNodeRefs(target *environment.Management) {
 	c.awaitBootstrapped(func() {})
 	runs := c.k3sRuns()
 	c.docker("pause", c.name+"-lb")
+	unpause := sync.OnceFunc(func() { c.docker("unpause", c.name+"-lb") })
+	defer unpause()
 	c.move(target)
 	c.awaitBootstrapped(func() { require.Equal(c.t, runs, c.k3sRuns(), "K3s was stopped or restarted") })
 	for _, machine := range c.machines() {
 		require.False(c.t, machine.Status.NodeRef.IsDefined(), "the Node reference of %s came first", machine.Name)
 	}
-	c.docker("unpause", c.name+"-lb")
+	unpause()
 	c.awaitMovable()
 	require.Equal(c.t, runs, c.k3sRuns(), "K3s was stopped or restarted")
 }

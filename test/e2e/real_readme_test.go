@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/capk3s/capk3s/hack/checkout"
@@ -20,11 +19,7 @@ func (s *dockerSuite) testReadme(t *testing.T) {
 		t: t, at: s.user.At, namespace: metav1.NamespaceDefault,
 		name: "example", controlPlaneName: "example", workersName: "example-workers", version: s.current,
 	}}
-	t.Cleanup(func() {
-		c.remove()
-		assert.Empty(t, c.containers())
-	})
-	c.dumpOnFailure(t)
+	c.removeAfter(t)
 	sample := filepath.Join(checkout.Root(), "docs", "samples", "cluster.yaml")
 	s.user.Run(t, "sed s/"+quickstart.SecondK3s+"/"+s.current+"/ '"+sample+"' | kubectl apply -f -")
 	want := chaos.Cluster{Servers: 3, Workers: 2, Version: s.current}
