@@ -115,7 +115,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick-start, class, rotations, failures, in-place, own-host|datastore, takeover|hosted]
+        group: [quick-start, class, rotations, failures, in-place, own-host|datastore, takeover|hosted, readme|settings, ssh-one|ssh, nat]
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
