@@ -149,8 +149,7 @@ func (s *dockerSuite) testTakeover(t *testing.T) {
 	at := startManagement(t, 7, "takeover", func(o *environment.ManagementOptions) { o.ClusterAPIK3s, o.Docker = true, s.engine })
 	older := newOlderCluster(t, at, "older", func(c *cluster) { c.version = s.current })
 	c := &dockerCluster{engine: s.engine, cluster: older.cluster}
-	t.Cleanup(c.remove)
-	c.dumpOnFailure(t)
+	c.removeAfter(t)
 	before := c.keepsakesWith("token", "ca", "cca", "etcd")
 	older.loseSecrets()
 	c.takeOver(documentedCommands(t, "coming-from-cluster-api-k3s.md")[0], before)
