@@ -8,6 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
@@ -32,7 +33,18 @@ func apply[T any, C runtime.ApplyConfiguration](ctx context.Context, c client.Cl
 	if isApplied(live, desired, extract) {
 		return nil
 	}
-	return c.Apply(ctx, desired, client.FieldOwner(fieldManager), client.ForceOwnership)
+	return applyCopy(ctx, c, desired)
+}
+
+// applyCopy writes an object with server-side apply, and leaves desired unchanged. The client decodes the response into its
+// argument, and desired points to defaults and options that all control planes share.
+func applyCopy(ctx context.Context, c client.Client, desired runtime.ApplyConfiguration) error {
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(desired)
+	if err != nil {
+		return fmt.Errorf("copying %T: %w", desired, err)
+	}
+	copied := client.ApplyConfigurationFromUnstructured(&unstructured.Unstructured{Object: fields})
+	return c.Apply(ctx, copied, client.FieldOwner(fieldManager), client.ForceOwnership)
 }
 
 // applyService first removes the annotations that the controller has applied and no longer wants. Server-side apply alone would keep
@@ -76,5 +88,5 @@ func (r *Reconciler) applyStatefulSet(ctx context.Context, live *appsv1.Stateful
 			return err
 		}
 	}
-	return r.Client.Apply(ctx, desired, client.FieldOwner(fieldManager), client.ForceOwnership)
+	return applyCopy(ctx, r.Client, desired)
 }
