@@ -92,7 +92,7 @@ func (c *releasedCluster) read(path string, replacements ...string) []*unstructu
 func (c *releasedCluster) sample(servers, workers int64) []*unstructured.Unstructured {
 	c.t.Helper()
 	path := filepath.Join(c.release.SourceDir, "test", "demo", "cluster.yaml")
-	if _, err := os.Stat(path); err != nil {
+	if !c.release.AtLeast("v0.7.0") {
 		// Up to v0.6.1, the documented sample has the sandbox's kinds.
 		path = filepath.Join(c.release.SourceDir, "docs", "samples", "cluster.yaml")
 	}
