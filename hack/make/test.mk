@@ -64,8 +64,10 @@ test-product: test-deps demo-binaries ## Run the unit and envtest suites of the 
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(PRODUCT_PACKAGES)
 	$(show_totals)
 
+# The race detector makes the suite CPU-bound, so more clusters at once only bring each step closer to its timeout.
+RACE_PARALLELISM := $(if $(findstring -race,$(GO_TEST_FLAGS)),-parallel 5)
 test-integration: test-deps demo-binaries ## Run both providers against Cluster API's controllers and a fake K3s
-	@$(call depending_on,$(THIRD_PARTY_BINARIES) $(BIN)/capk3s-manager) $(GO_TEST) ./test/integration
+	@$(call depending_on,$(THIRD_PARTY_BINARIES) $(BIN)/capk3s-manager) $(GO_TEST) $(RACE_PARALLELISM) ./test/integration
 	$(show_totals)
 
 test-harness: deps test-binaries ## Run the tests of the test environment, the release tool and the other modules

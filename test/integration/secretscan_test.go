@@ -43,7 +43,16 @@ func (t *transcript) read() string {
 
 // logger writes at every level below the one from which client-go prints the bodies of requests.
 func (t *transcript) logger() logr.Logger {
-	return funcr.New(func(prefix, args string) { t.add(prefix + " " + args) }, funcr.Options{Verbosity: 5})
+	return funcr.New(func(prefix, args string) { t.add(prefix + " " + args) }, funcr.Options{Verbosity: 5, RenderArgsHook: omitQueueItems})
+}
+
+// omitQueueItems drops the items that controller-runtime's priority queue logs. The queue logs them without its lock, so reading
+// them is a data race. They hold only the names of objects.
+func omitQueueItems(keysAndValues []any) []any {
+	if len(keysAndValues) == 2 && strings.HasPrefix(fmt.Sprintf("%T", keysAndValues[1]), "[]*priorityqueue.item[") {
+		return nil
+	}
+	return keysAndValues
 }
 
 // recorder takes events.
