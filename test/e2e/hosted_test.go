@@ -100,7 +100,8 @@ func TestHosted_KeepsItsKeysAndDataThroughDayTwo(t *testing.T) {
 // TestHosted_RunsTheReleasedClusterClass uses the class for docker, whose workers reach the server through a node port.
 func TestHosted_RunsTheReleasedClusterClass(t *testing.T) {
 	parallel(t, 3)
-	const nodePort = 30443
+	// The API server may assign the class's default port to another test's Service. It assigns this one only on request.
+	const nodePort = 30043
 	h := prepareHosted(t, management, "hosted-class")
 	nodeIP := environment.ManagementAddress(1)
 	h.forwardNodePort(net.JoinHostPort(nodeIP, strconv.Itoa(nodePort)))
@@ -115,7 +116,10 @@ func TestHosted_RunsTheReleasedClusterClass(t *testing.T) {
 			Workers: clusterv1.WorkersTopology{MachineDeployments: []clusterv1.MachineDeploymentTopology{
 				{Class: "worker", Name: "md-0", Replicas: ptr.To[int32](1)},
 			}},
-			Variables: []clusterv1.ClusterVariable{{Name: "managementNodeIP", Value: apiextensionsv1.JSON{Raw: []byte(strconv.Quote(nodeIP))}}},
+			Variables: []clusterv1.ClusterVariable{
+				{Name: "managementNodeIP", Value: apiextensionsv1.JSON{Raw: []byte(strconv.Quote(nodeIP))}},
+				{Name: "controlPlaneNodePort", Value: apiextensionsv1.JSON{Raw: []byte(strconv.Itoa(nodePort))}},
+			},
 		}},
 	})
 	t.Cleanup(h.remove)

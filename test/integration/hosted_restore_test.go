@@ -49,15 +49,23 @@ func (h *hostedCluster) veleroBackup(order []string) []*unstructured.Unstructure
 			return nil
 		}
 		restored := velero(object)
-		for _, field := range []string{"nodeName", "clusterIP", "clusterIPs"} {
-			unstructured.RemoveNestedField(restored.Object, "spec", field)
-		}
-		if ports, found, _ := unstructured.NestedSlice(restored.Object, "spec", "ports"); found {
-			delete(ports[0].(map[string]any), "nodePort")
-			require.NoError(h, unstructured.SetNestedSlice(restored.Object, ports, "spec", "ports"))
-		}
+		unstructured.RemoveNestedField(restored.Object, "spec", "nodeName")
+		removeAllocations(h, restored)
 		return restored
 	})
+}
+
+// removeAllocations removes a Service's cluster IPs and node ports, which the API server may have given to a different Service.
+func removeAllocations(tb testing.TB, service *unstructured.Unstructured) {
+	tb.Helper()
+	unstructured.RemoveNestedField(service.Object, "spec", "clusterIP")
+	unstructured.RemoveNestedField(service.Object, "spec", "clusterIPs")
+	if ports, found, _ := unstructured.NestedSlice(service.Object, "spec", "ports"); found {
+		for _, port := range ports {
+			delete(port.(map[string]any), "nodePort")
+		}
+		require.NoError(tb, unstructured.SetNestedSlice(service.Object, ports, "spec", "ports"))
+	}
 }
 
 // withoutClaim removes the claim from a backup.

@@ -129,9 +129,8 @@ func (c *releasedCluster) relocated(captured *unstructured.Unstructured) *unstru
 	}
 	if object.GetKind() == "Service" {
 		// The test's API server and load balancer assign their own addresses.
-		for _, path := range [][]string{{"spec", "clusterIP"}, {"spec", "clusterIPs"}, {"status"}} {
-			unstructured.RemoveNestedField(object.Object, path...)
-		}
+		removeAllocations(c, object)
+		unstructured.RemoveNestedField(object.Object, "status")
 	}
 	if object.GetKind() == "Secret" && strings.HasSuffix(object.GetName(), "-kubeconfig") {
 		config, err := clientcmd.Load(typed[corev1.Secret](c, object).Data["value"])
