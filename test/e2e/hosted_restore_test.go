@@ -21,7 +21,7 @@ import (
 
 // TestHosted_VeleroRestoresChangeNoKey loses a management cluster twice, while the worker lives on.
 func TestHosted_VeleroRestoresChangeNoKey(t *testing.T) {
-	parallel(t, 8)
+	parallelHeavy(t, 8)
 	first, second := startManagement(t, 17, "hosted-lost", withHostedOperator), startManagement(t, 18, "hosted-second", withHostedOperator)
 	third := startManagement(t, 19, "hosted-third", withHostedOperator)
 	h := prepareHosted(t, first, "hosted-velero").start(1, atAddress(1))
@@ -90,7 +90,7 @@ func (h *hostedCluster) runVelero(kind, name, fields string) {
 
 // TestHosted_AMoveIsBlockedAndThenKeepsTheVolume follows the procedure in docs/hosted.md.
 func TestHosted_AMoveIsBlockedAndThenKeepsTheVolume(t *testing.T) {
-	parallel(t, 10)
+	parallelHeavy(t, 10)
 	source, target := startManagement(t, 20, "hosted-source", withHostedOperator), startManagement(t, 21, "hosted-target", withHostedOperator)
 	h := prepareHosted(t, source, "hosted-move").start(1, atAddress(2))
 	h.awaitSettled(1, 1)
@@ -99,10 +99,8 @@ func TestHosted_AMoveIsBlockedAndThenKeepsTheVolume(t *testing.T) {
 	require.NoError(t, target.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}))
 
 	// clusterctl waits more than six minutes for a blocked move.
-	turns.idle(func() {
-		_, err := source.Clusterctl(t.Context(), "move", "--namespace="+h.namespace, "--to-kubeconfig="+target.Kubeconfig)
-		require.ErrorContains(t, err, "not ready to move")
-	})
+	_, err := source.Clusterctl(t.Context(), "move", "--namespace="+h.namespace, "--to-kubeconfig="+target.Kubeconfig)
+	require.ErrorContains(t, err, "not ready to move")
 	assert.Equal(t, pods, h.podUIDs())
 	assert.True(t, *get(h.cluster, &clusterv1.Cluster{}).Spec.Paused, "clusterctl leaves the Cluster paused")
 

@@ -31,7 +31,7 @@ const tunnelCalls = 30
 // TestHosted_ThreeServersAllReachTheWorkers runs on PostgreSQL. Workers and Pods have no route to each other, so only a server
 // to which the worker has opened a tunnel can read its logs or call its webhook.
 func TestHosted_ThreeServersAllReachTheWorkers(t *testing.T) {
-	parallel(t, 7)
+	parallelHeavy(t, 7)
 	h := prepareHosted(t, management, "hosted-three")
 	h.start(1, h.onDatabase(startPostgres(t, 5440)))
 	h.awaitSettled(1, 1)

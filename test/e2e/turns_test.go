@@ -39,30 +39,42 @@ func newQueue() *queue {
 // parallel is t.Parallel for a test that takes about so many minutes. With -short, the test is skipped.
 func parallel(t *testing.T, minutes int) {
 	t.Helper()
-	if testing.Short() {
-		t.Skip(`not a core scenario: "make test-e2e" runs it`)
-	}
-	parallelCore(t, minutes)
+	skipIfShort(t)
+	turns.run(t, minutes, 1)
+}
+
+// parallelHeavy is parallel for a test that counts as two, because it runs several management clusters, workload clusters or
+// hosted servers. These share their CPU time with the common management cluster, whose requests would otherwise time out.
+func parallelHeavy(t *testing.T, minutes int) {
+	t.Helper()
+	skipIfShort(t)
+	turns.run(t, minutes, min(2, atATime()))
 }
 
 // parallelCore is parallel for a core scenario, which runs with -short, too. These count against the time budget of .ci/run.
 func parallelCore(t *testing.T, minutes int) {
 	t.Helper()
-	turns.update(func() { turns.expected++ })
-	t.Parallel()
-	turns.take(minutes)
-	t.Cleanup(func() { turns.update(func() { turns.running-- }) })
+	turns.run(t, minutes, 1)
 }
 
-// idle lets a different test start while this one only waits.
-func (q *queue) idle(wait func()) {
-	q.update(func() { q.running-- })
-	defer q.update(func() { q.running++ })
-	wait()
+func skipIfShort(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip(`not a core scenario: "make test-e2e" runs it`)
+	}
+}
+
+// run makes t parallel, and returns when it may start. Until it ends, it counts as weight running tests.
+func (q *queue) run(t *testing.T, minutes, weight int) {
+	t.Helper()
+	q.update(func() { q.expected++ })
+	t.Parallel()
+	q.take(minutes, weight)
+	t.Cleanup(func() { q.update(func() { q.running -= weight }) })
 }
 
 // take waits for a turn: until all tests have asked, there is room, and none is left that takes longer.
-func (q *queue) take(minutes int) {
+func (q *queue) take(minutes, weight int) {
 	q.update(func() {
 		q.expected--
 		at, _ := slices.BinarySearchFunc(q.waiting, minutes, func(a, b int) int { return b - a })
@@ -70,11 +82,11 @@ func (q *queue) take(minutes int) {
 	})
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	for q.expected > 0 || q.running >= atATime() || q.waiting[0] != minutes {
+	for q.expected > 0 || q.running+weight > atATime() || q.waiting[0] != minutes {
 		q.changed.Wait()
 	}
 	q.waiting = q.waiting[1:]
-	q.running++
+	q.running += weight
 	q.changed.Broadcast()
 }
 

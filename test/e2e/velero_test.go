@@ -30,7 +30,7 @@ spec: {backupName: %[1]s, includedNamespaces: [%[1]s]}
 // TestVelero_RestoresAClusterThatGrowsOn loses a management cluster while the servers of a cluster live on, and
 // restores the cluster with Velero into an empty one in which the operator runs already.
 func TestVelero_RestoresAClusterThatGrowsOn(t *testing.T) {
-	parallel(t, 3)
+	parallelHeavy(t, 3)
 	lost, empty := startManagement(t, 5, "velero-lost"), startManagement(t, 6, "velero-new")
 	c := newClusterAt(t, lost, "velero", version, 1, 1)
 	c.awaitSettled(1, 1)

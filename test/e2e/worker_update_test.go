@@ -31,7 +31,7 @@ import (
 )
 
 func TestWorkerUpdate_ChangesTheVersionThroughClusterAPIsHooks(t *testing.T) {
-	parallel(t, 8)
+	parallelHeavy(t, 8)
 	at := startManagement(t, 14, "worker-update", withInPlaceGates)
 	t.Run("own worker", func(t *testing.T) { testOwnWorkerUpdate(t, at) })
 	t.Run("topology", func(t *testing.T) { testTopologyWorkerUpdate(t, at) })
