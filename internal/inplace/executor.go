@@ -90,8 +90,9 @@ func (e Executor) Run(ctx context.Context, record Record, action Action, last Re
 	if err == nil {
 		result.Status, err = e.run(ctx, runner, record, action, &result)
 	}
+	result.Errors = nodetask.CountErrors(last.Errors, result.Status, err)
 	if err != nil {
-		result.Status, result.Err, result.Errors = nodetask.Status{}, err, last.Errors+1
+		result.Status, result.Err = nodetask.Status{}, err
 	}
 	return result
 }

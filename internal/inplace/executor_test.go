@@ -2,6 +2,7 @@ package inplace
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"testing"
@@ -44,5 +45,34 @@ func TestExecutor_SendsSettingsOnlyToAServer(t *testing.T) {
 		require.NoError(t, e.Run(t.Context(), Record{ID: "a", Settings: &Settings{}}, Stage, Result{}, time.Time{}).Err)
 		require.NotEmpty(t, runner.inputs)
 		assert.Equal(t, !worker, slices.Contains(runner.inputs, secret))
+	}
+}
+
+// flappingRunner returns a state and an error in turns.
+type flappingRunner struct {
+	nodetask.Runner
+	state nodetask.State
+	calls int
+}
+
+func (r *flappingRunner) Run(context.Context, nodetask.Host, nodetask.Task) (nodetask.Status, error) {
+	if r.calls++; r.calls%2 == 0 {
+		return nodetask.Status{}, errors.New("the image cannot be pulled")
+	}
+	return nodetask.Status{State: r.state}, nil
+}
+
+// If an image pull takes longer to fail than one call waits, each new Pod is pending before its error.
+func TestExecutor_CountsErrorsUntilTheHostHasTheTask(t *testing.T) {
+	for state, want := range map[nodetask.State]int{nodetask.Pending: maxErrors, nodetask.Running: 1} {
+		for phase, action := range map[Phase]Action{Staging: Stage, CleaningUp: Finish} {
+			runner := &flappingRunner{state: state}
+			e := Executor{Runner: func(context.Context) (nodetask.Runner, error) { return runner, nil }}
+			var result Result
+			for range 2 * maxErrors {
+				result = e.Run(t.Context(), recordIn(phase), action, result, testTime)
+			}
+			assert.Equal(t, want, result.Errors, "%s, %s", action, state)
+		}
 	}
 }

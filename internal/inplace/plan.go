@@ -143,7 +143,7 @@ func (in Input) stage() Plan {
 		return in.cancel()
 	case in.Result.State == nodetask.Failed:
 		return in.refuse(in.Result.Message)
-	case in.Result.Errors >= maxErrors:
+	case in.Result.Err != nil && in.Result.Errors >= maxErrors:
 		return in.refuse(in.Result.Err.Error())
 	case in.Result.State != nodetask.Succeeded:
 		return in.run(Stage, "Waiting for the host to stage %s", in.Record.Describe())

@@ -84,6 +84,18 @@ type Status struct {
 	Reason, Message string
 }
 
+// CountErrors returns the number of errors in a row after a call of a [Runner], given the previous number. A pending task does not
+// end the series: the Pod is replaced after each error, and the new one can be pending for several calls before it fails as well.
+func CountErrors(previous int, status Status, err error) int {
+	switch {
+	case err != nil:
+		return previous + 1
+	case status.State == Pending:
+		return previous
+	}
+	return 0
+}
+
 // Runner runs tasks on the hosts of one cluster. Each call returns within about 10 seconds, even if the cluster does not respond.
 type Runner interface {
 	// Run starts the task unless the host already has one with that ID, waits a few seconds at most, and returns its status.

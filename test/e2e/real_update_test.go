@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/test/chaos"
+	"github.com/capk3s/capk3s/test/environment"
 )
 
 // inPlace selects the strategy InPlace with its default time limit.
@@ -44,7 +44,7 @@ func (s *dockerSuite) testOneServerInPlace(t *testing.T) {
 	c.scenario(t, "a host without the server CA's key gets no task", func() { digest = c.requireOnlyServerAuthenticates(s.current) })
 	c.scenario(t, "a restore waits for a running server", c.requireRestoreScriptWaits)
 	c.scenario(t, "settings, with a pinned image", func() {
-		c.pinTaskImage(s.current, "sha256:"+strings.Repeat("0", 64))
+		c.pinTaskImage(s.current, environment.MissingDigest)
 		c.requireUndisturbed(func() {
 			c.patch(c.controlPlane(), `{"spec":{"kthreesConfigSpec":{"serverConfig":{"tlsSan":["edge.test"]},
 				"agentConfig":{"kubeletConfiguration":{"maxPods":43}}}}}`)

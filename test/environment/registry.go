@@ -3,9 +3,16 @@ package environment
 import (
 	"net/http"
 	"strconv"
+	"time"
 
 	"github.com/capk3s/capk3s/test/sandbox/cri"
 )
+
+// MissingDigest names an image that the registry reports as missing only after missingDelay. Its pull fails slowly, like one from
+// an unreachable registry.
+const MissingDigest = "sha256:0000000000000000000000000000000000000000000000000000000000000000"
+
+const missingDelay = 8 * time.Second
 
 // registry serves images for pulls. A key is REPOSITORY:TAG, or only a repository if every tag is the same image.
 type registry map[string]cri.Image
@@ -33,6 +40,9 @@ func (r registry) ServeHTTP(w http.ResponseWriter, request *http.Request) {
 				return
 			}
 		}
+	}
+	if reference == MissingDigest && request.PathValue("kind") == "manifests" {
+		time.Sleep(missingDelay)
 	}
 	http.NotFound(w, request)
 }

@@ -74,8 +74,9 @@ func (r Results) Run(ctx context.Context, cluster workload.Cluster, steps []Step
 				return err
 			})
 			if results[i] = (Result{Status: status, At: now}); err != nil {
-				results[i] = Result{Err: err, Errors: r[step.ID].Errors + 1, At: now}
+				results[i] = Result{Err: err, At: now}
 			}
+			results[i].Errors = nodetask.CountErrors(r[step.ID].Errors, status, err)
 		})
 	}
 	group.Wait()
