@@ -24,6 +24,10 @@ func (m *Management) installLikeTurtles(ctx context.Context, core, k3s string) e
 		"--bootstrap=k3s:" + k3s + " --target-namespace=k3s-bootstrap-system",
 		"--control-plane=k3s:" + k3s + " --target-namespace=k3s-control-plane-system",
 	} {
+		// clusterctl probes cert-manager in this namespace, and hangs if that of the previous call is still terminating.
+		if _, err := m.Kubectl(ctx, "wait", "--for=delete", "namespace/cert-manager-test", "--timeout="+startPatience.String()); err != nil {
+			return err
+		}
 		if _, err := m.Clusterctl(ctx, strings.Fields("init "+args)...); err != nil {
 			return err
 		}
