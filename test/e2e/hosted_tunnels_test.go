@@ -155,7 +155,7 @@ func (h *hostedCluster) awaitAdvertised(addresses int) {
 
 // logsOf creates a Pod on a worker, and returns the call that reads its logs.
 func (h *hostedCluster) logsOf(worker *clusterv1.Machine) tunnelCall {
-	pod := h.sleepingPod("logs", worker.Status.NodeRef.Name)
+	pod := h.sleepingPod("logs", h.nodeOf(worker))
 	require.NoError(h.t, h.workload.Client.Create(h.t.Context(), pod))
 	return func(ctx context.Context, clientset *kubernetes.Clientset) error {
 		logs, err := clientset.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{}).DoRaw(ctx)

@@ -56,7 +56,7 @@ type hostPod struct {
 
 func (c *cluster) startHostPod(m *clusterv1.Machine) *hostPod {
 	c.t.Helper()
-	pod := c.sleepingPod(m.Name, m.Status.NodeRef.Name)
+	pod := c.sleepingPod(m.Name, c.nodeOf(m))
 	pod.Namespace = metav1.NamespaceSystem
 	pod.Spec.HostPID, pod.Spec.HostNetwork = true, true
 	pod.Spec.PriorityClassName = "system-node-critical"

@@ -45,6 +45,18 @@ func (c *cluster) requirePodBinaries() {
 	programs.Skip(c.t, environment.CheckPods())
 }
 
+// nodeOf returns the name of a Machine's Node. It waits, because a worker's Node can be ready before its Machine refers to it.
+func (c *cluster) nodeOf(m *clusterv1.Machine) (name string) {
+	c.t.Helper()
+	c.eventually("the Node of "+m.Name, func(context.Context) error {
+		if name = getNamed(c, m.Name, &clusterv1.Machine{}).Status.NodeRef.Name; name == "" {
+			return fmt.Errorf("Machine %s has no Node reference", m.Name)
+		}
+		return nil
+	})
+	return name
+}
+
 // sleepingPod returns a Pod for a Node. Its image is the upgrade image of the cluster's first version, which has BusyBox.
 func (c *cluster) sleepingPod(name, node string) *corev1.Pod {
 	return &corev1.Pod{
@@ -99,7 +111,7 @@ type httpService struct {
 func (c *cluster) serveHTTP(m *clusterv1.Machine) *httpService {
 	c.t.Helper()
 	const port = "8000"
-	pod := c.sleepingPod("http-"+m.Name, m.Status.NodeRef.Name)
+	pod := c.sleepingPod("http-"+m.Name, c.nodeOf(m))
 	pod.Spec.HostNetwork = true
 	pod.Spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
 	pod.Spec.Containers[0].Command = []string{"sh", "-ec", "cat /proc/sys/kernel/random/uuid >/tmp/index.html; exec httpd -f -h /tmp -p " + port}
