@@ -128,14 +128,17 @@ func scalingUpCondition(s *scope, p *plan) metav1.Condition {
 }
 
 func scalingDownCondition(s *scope, p *plan) metav1.Condition {
-	deleting := s.Deleting()
-	if len(s.Machines) <= s.Replicas() && len(deleting) == 0 {
+	var lines []string
+	if len(s.Machines) > s.Replicas() {
+		lines = append(lines, fmt.Sprintf("Scaling down from %d to %d replicas", len(s.Machines), s.Replicas()))
+	}
+	if deleting := s.Deleting(); len(deleting) > 0 {
+		lines = append(lines, "Deleting "+text.Machines(deleting))
+	}
+	if len(lines) == 0 {
 		return condition(controlplanev1.ScalingDownCondition, metav1.ConditionFalse, clusterv1.NotScalingDownReason, "")
 	}
-	message := fmt.Sprintf("Scaling down from %d to %d replicas", len(s.Machines), s.Replicas())
-	if len(deleting) > 0 {
-		message += "\n* Deleting " + text.Machines(deleting)
-	}
+	message := strings.Join(lines, "\n* ")
 	return condition(controlplanev1.ScalingDownCondition, metav1.ConditionTrue, clusterv1.ScalingDownReason, p.withWaits(message, scaleDown, removeMember))
 }
 

@@ -129,6 +129,23 @@ func TestComputeConditions_ReflectTheClusterState(t *testing.T) {
 	}
 }
 
+func TestScalingDownCondition_CountsReplicasOnlyIfThereAreTooMany(t *testing.T) {
+	for replicas, want := range map[int32]string{
+		1: "Scaling down from 3 to 1 replicas\n* Deleting Machine m0",
+		3: "Deleting Machine m0",
+		5: "Deleting Machine m0",
+	} {
+		s := testScope(3)
+		s.ControlPlane.Spec.Replicas = ptr.To(replicas)
+		markDeleting(s, "m0")
+
+		got := scalingDownCondition(s, &plan{})
+
+		assert.Equal(t, metav1.ConditionTrue, got.Status, "%d replicas", replicas)
+		assert.Equal(t, want, got.Message, "%d replicas", replicas)
+	}
+}
+
 func TestComputeConditions_KeepLastStatusDuringGracePeriod(t *testing.T) {
 	s := testScope(3)
 	report := func() metav1.ConditionStatus {
