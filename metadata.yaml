@@ -29,3 +29,6 @@ releaseSeries:
 - major: 0
   minor: 7
   contract: v1beta2
+- major: 0
+  minor: 8
+  contract: v1beta2

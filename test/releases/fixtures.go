@@ -21,6 +21,7 @@ const (
 	PassphraseFile = "passphrase.txt"
 	HostedFile     = "hosted.yaml"
 	RotationFile   = "rotation.yaml"
+	HostFile       = "existing-host.yaml"
 )
 
 // The namespace and name of the Cluster in the fixtures. Its control plane has the same name.
@@ -47,6 +48,8 @@ type Fixtures struct {
 	Hosted []unstructured.Unstructured
 	// Rotation is the state of a third cluster.
 	Rotation Rotation
+	// Host holds the files of a claimed existing host, by their path. It is empty unless [Release.HasExistingHosts].
+	Host map[string]string
 }
 
 // Rotation is a server in a token rotation. K3s has re-encrypted the datastore's keys, but still runs with the previous tokens.
@@ -82,6 +85,11 @@ func (r Release) Fixtures() (*Fixtures, error) {
 		}
 		fixtures.Hosted = hosted.Items
 	}
+	if r.HasExistingHosts() {
+		if err := readYAML(filepath.Join(dir, HostFile), &fixtures.Host); err != nil {
+			return nil, fmt.Errorf("loading the fixtures of release %s: %w", r.Version, err)
+		}
+	}
 	return fixtures, nil
 }
 
@@ -90,6 +98,9 @@ func (r Release) HasBackup() bool { return r.Version != "v0.1.0" }
 
 // HasHosted reports whether the release has hosted control planes. Such a release also has node tasks.
 func (r Release) HasHosted() bool { return r.AtLeast("v0.6.1") }
+
+// HasExistingHosts reports whether the release claims existing hosts.
+func (r Release) HasExistingHosts() bool { return r.AtLeast("v0.7.0") }
 
 // OfKind returns the objects of one kind, in the order of [Fixtures.Objects].
 func (f *Fixtures) OfKind(kind string) []unstructured.Unstructured {
@@ -102,7 +113,7 @@ func (f *Fixtures) OfKind(kind string) []unstructured.Unstructured {
 	return objects
 }
 
-func readYAML[T unstructured.UnstructuredList | corev1.NodeList | Rotation](path string, into *T) error {
+func readYAML[T unstructured.UnstructuredList | corev1.NodeList | Rotation | map[string]string](path string, into *T) error {
 	content, err := os.ReadFile(path)
 	if err != nil {
 		return err
