@@ -70,6 +70,8 @@ type Cluster struct {
 	accepted passwords
 	ipsecKey string
 
+	databaseSize int64
+
 	snapshots []snapshotFile
 	saves     int
 	diskFull  bool
@@ -86,7 +88,7 @@ func New(options Options) *Cluster {
 	if options.API == nil {
 		options.API = http.NotFoundHandler()
 	}
-	return &Cluster{options: options, phase: Ready, ipsecKey: rand.Text()}
+	return &Cluster{options: options, phase: Ready, ipsecKey: rand.Text(), databaseSize: emptySize}
 }
 
 // Init starts a server with cluster-init. It replaces any previous cluster at this endpoint.
@@ -161,6 +163,12 @@ func (c *Cluster) JoinAgent(token string) error {
 func (c *Cluster) Kill(name string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	for _, s := range c.servers {
+		if s.name == name && s.partition != nil {
+			close(s.partition)
+			s.partition = nil
+		}
+	}
 	c.servers = slices.DeleteFunc(c.servers, func(s *server) bool { return s.name == name })
 }
 
@@ -240,7 +248,7 @@ func (c *Cluster) Files() Files {
 
 // answering returns the server that answers requests, or nil if none is running.
 func (c *Cluster) answering() *server {
-	if i := slices.IndexFunc(c.servers, c.isMember); i >= 0 {
+	if i := slices.IndexFunc(c.servers, c.isConnected); i >= 0 {
 		return c.servers[i]
 	}
 	if len(c.servers) > 0 {

@@ -20,13 +20,14 @@ type Files map[string][]byte
 const (
 	serverCA   = "server-ca"
 	clientCA   = "client-ca"
+	etcdCA     = "etcd/server-ca"
 	serviceKey = "service.key"
 )
 
 // authorities maps the names of the CAs in the bootstrap data to their files, without the extension.
 var authorities = map[string]string{
 	"ServerCA": serverCA, "ClientCA": clientCA, "RequestHeaderCA": "request-header-ca",
-	"ETCDServerCA": "etcd/server-ca", "ETCDPeerCA": "etcd/peer-ca",
+	"ETCDServerCA": etcdCA, "ETCDPeerCA": "etcd/peer-ca",
 }
 
 // bootstrapNames maps the names in the bootstrap data to the files.

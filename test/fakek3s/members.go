@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"slices"
 
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -51,36 +52,35 @@ func (c *Cluster) isMember(s *server) bool { return slices.Contains(c.members, m
 func (c *Cluster) hasQuorum() bool {
 	running := 0
 	for _, s := range c.servers {
-		if c.isMember(s) {
+		if c.isConnected(s) {
 			running++
 		}
 	}
 	return c.phase >= EtcdReady && 2*running > len(c.members)
 }
 
-type memberInfo struct {
-	ID         uint64   `json:"ID"`
-	Name       string   `json:"name"`
-	PeerURLs   []string `json:"peerURLs"`
-	ClientURLs []string `json:"clientURLs"`
+// id uses all 64 bits, like a real ID, so a client that decodes it as float64 corrupts it.
+func (m member) id() uint64 {
+	digest := sha256.Sum256([]byte(m.name))
+	return binary.BigEndian.Uint64(digest[:])
+}
+
+func (m member) info() *etcdserverpb.Member {
+	url := "https://" + m.address + ":"
+	return &etcdserverpb.Member{ID: m.id(), Name: m.name, PeerURLs: []string{url + etcdPeerPort}, ClientURLs: []string{url + etcdClientPort}}
 }
 
 // serveMembers needs a quorum, because K3s lists the members with a linearizable read.
-func (c *Cluster) serveMembers(w http.ResponseWriter, r *http.Request, _ *server) {
-	if !c.hasQuorum() {
+func (c *Cluster) serveMembers(w http.ResponseWriter, r *http.Request, s *server) {
+	if !c.reachesQuorum(s) {
 		sendError(w, r, http.StatusInternalServerError, "failed to get etcd MemberList: context deadline exceeded")
 		return
 	}
-	var infos []memberInfo
+	var infos []*etcdserverpb.Member
 	for _, m := range c.members {
-		// Real IDs use all 64 bits, so a client that decodes them as float64 corrupts them.
-		digest := sha256.Sum256([]byte(m.name))
-		infos = append(infos, memberInfo{
-			ID: binary.BigEndian.Uint64(digest[:]), Name: m.name,
-			PeerURLs: []string{"https://" + m.address + ":2380"}, ClientURLs: []string{"https://" + m.address + ":2379"},
-		})
+		infos = append(infos, m.info())
 	}
-	sendJSON(w, http.StatusOK, map[string][]memberInfo{"members": infos})
+	sendJSON(w, http.StatusOK, map[string][]*etcdserverpb.Member{"members": infos})
 }
 
 // MarkServerNode adds the labels, annotations and condition that K3s gives to the Node of a server.

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -48,20 +49,21 @@ var routes = map[string]route{
 // ServeHTTP serves the supervisor and the Kubernetes API. The TLS server must request client certificates.
 func (c *Cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	// The API runs without the lock, because watches stay open.
-	if c.dispatch(w, r) {
-		c.options.API.ServeHTTP(w, r)
+	if s := c.dispatch(w, r); s != nil {
+		c.serveAPI(w, r, s)
 	}
 }
 
-// dispatch answers a request, or reports that it is an authorized request for the Kubernetes API.
-func (c *Cluster) dispatch(w http.ResponseWriter, r *http.Request) (forAPI bool) {
+// dispatch responds to a request and returns nil. For an authorized request to the Kubernetes API, it returns the server instead.
+func (c *Cluster) dispatch(w http.ResponseWriter, r *http.Request) *server {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	s := c.answering()
+	s := c.serverFor(r)
 	found, isSupervisor := routes[r.URL.Path]
 	if r.Method == http.MethodConnect {
-		found, isSupervisor = route{groups: []string{groupMasters}}, true
+		found, isSupervisor = route{groups: []string{groupMasters}, serve: (*Cluster).serveTunnel}, true
 	}
+	checksHealth := slices.Contains(healthPaths, strings.TrimSuffix(r.URL.Path, "/etcd"))
 	switch {
 	case s == nil:
 		http.Error(w, ErrNoServer.Error(), http.StatusServiceUnavailable)
@@ -72,12 +74,14 @@ func (c *Cluster) dispatch(w http.ResponseWriter, r *http.Request) (forAPI bool)
 	case c.phase < APIReady:
 		sendError(w, r, http.StatusServiceUnavailable, "apiserver not ready")
 	case !c.authorizeAPI(w, r, s):
-	case slices.Contains(healthPaths, r.URL.Path):
+	case checksHealth && !c.reachesQuorum(s):
+		http.Error(w, "internal server error: error getting data from etcd: context deadline exceeded", http.StatusInternalServerError)
+	case checksHealth:
 		sendText(w, "ok")
 	default:
-		return true
+		return s
 	}
-	return false
+	return nil
 }
 
 // serveRoute checks the role before the method, as K3s does. The client's token check depends on this order.

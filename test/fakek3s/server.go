@@ -10,10 +10,11 @@ import (
 	"net"
 	"net/http"
 	"slices"
+	"sync"
 	"time"
 )
 
-// server is one running K3s process. Only its token changes after its start.
+// server is one running K3s process. Only its token and its partition change after its start.
 type server struct {
 	name       string
 	extraNames []string
@@ -28,6 +29,10 @@ type server struct {
 	files   Files
 	serving *tls.Certificate
 	clients *x509.CertPool
+	etcdTLS func() (*tls.Config, error)
+
+	// partition is nil unless the server is cut off from etcd. It is closed when the server is killed.
+	partition chan struct{}
 }
 
 func newServer(config Config, data Backup, first bool) (*server, error) {
@@ -36,6 +41,7 @@ func newServer(config Config, data Backup, first bool) (*server, error) {
 		name: config.Name, extraNames: config.SANs, first: first, anonymousAuth: config.AnonymousAuth, started: time.Now(),
 		token: data.passwords.server, files: files, clients: x509.NewCertPool(),
 	}
+	s.etcdTLS = sync.OnceValues(s.newEtcdTLS)
 	s.clients.AppendCertsFromPEM(files[clientCA+".crt"])
 	ca, err := tls.X509KeyPair(files[serverCA+".crt"], files[serverCA+".key"])
 	if err != nil {
@@ -83,7 +89,7 @@ func (c *Cluster) Serve(listener net.Listener) (stop func()) { return c.ServeThr
 // ServeThrough is like [Cluster.Serve], but sends requests to a handler that wraps the cluster.
 func (c *Cluster) ServeThrough(listener net.Listener, handler http.Handler) (stop func()) {
 	endpoint := &http.Server{
-		Handler: handler, ReadHeaderTimeout: time.Minute, ErrorLog: log.New(io.Discard, "", 0),
+		Handler: handler, ReadHeaderTimeout: time.Minute, ErrorLog: log.New(io.Discard, "", 0), ConnContext: withConnection,
 		TLSConfig: &tls.Config{MinVersion: tls.VersionTLS12, ClientAuth: tls.RequestClientCert, GetCertificate: c.Certificate},
 	}
 	go func() { _ = endpoint.ServeTLS(listener, "", "") }()

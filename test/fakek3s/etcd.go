@@ -1,0 +1,156 @@
+package fakek3s
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"slices"
+
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials"
+)
+
+const (
+	etcdClientPort = "2379"
+	etcdPeerPort   = "2380"
+
+	// Quota is etcd's default limit for its database.
+	Quota = 2 << 30
+
+	// emptySize is the size of a new cluster's database.
+	emptySize = 4 << 20
+)
+
+// SetDatabaseSize sets the size that all members report. From [Quota] on, they also report the alarm NOSPACE.
+func (c *Cluster) SetDatabaseSize(bytes int64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.databaseSize = bytes
+}
+
+// serveTunnel follows pkg/daemons/control/tunnel.go, but only etcd is behind the tunnel.
+func (c *Cluster) serveTunnel(w http.ResponseWriter, r *http.Request, _ *server) {
+	host, port, _ := net.SplitHostPort(r.Host)
+	if port != etcdClientPort && port != etcdPeerPort {
+		sendNotImplemented(w)
+		return
+	}
+	i := slices.IndexFunc(c.servers, func(s *server) bool { return Address(s.name) == host && c.isMember(s) })
+	if i < 0 {
+		sendError(w, r, http.StatusBadGateway, "dial tcp "+r.Host+": connect: connection refused")
+		return
+	}
+	target := c.servers[i]
+	config, err := target.etcdTLS()
+	if err != nil {
+		sendError(w, r, http.StatusInternalServerError, err.Error())
+		return
+	}
+	w.WriteHeader(http.StatusOK)
+	conn, _, err := http.NewResponseController(w).Hijack()
+	if err != nil {
+		return
+	}
+	if port == etcdPeerPort {
+		go func() {
+			defer conn.Close()
+			_, _ = io.Copy(io.Discard, conn)
+		}()
+		return
+	}
+	etcd, api := grpc.NewServer(grpc.Creds(credentials.NewTLS(config))), &etcdAPI{cluster: c, server: target}
+	etcdserverpb.RegisterMaintenanceServer(etcd, api)
+	etcdserverpb.RegisterClusterServer(etcd, api)
+	_ = etcd.Serve(&oneConnection{conn: conn}) // It returns at once, and serves the connection in the background.
+}
+
+// newEtcdTLS follows genETCDCerts in pkg/daemons/control/deps.
+func (s *server) newEtcdTLS() (*tls.Config, error) {
+	ca, err := tls.X509KeyPair(s.files[etcdCA+".crt"], s.files[etcdCA+".key"])
+	if err != nil {
+		return nil, fmt.Errorf("loading the etcd CA: %w", err)
+	}
+	serving, err := issue(&ca, &x509.Certificate{
+		Subject: pkix.Name{CommonName: "etcd-server"}, IPAddresses: []net.IP{net.ParseIP(Address(s.name))},
+		NotBefore: ca.Leaf.NotBefore, NotAfter: s.started.AddDate(1, 0, 0),
+		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
+	})
+	if err != nil {
+		return nil, err
+	}
+	clients := x509.NewCertPool()
+	clients.AppendCertsFromPEM(s.files[etcdCA+".crt"])
+	return &tls.Config{
+		MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{*serving}, ClientCAs: clients, ClientAuth: tls.RequireAndVerifyClientCert,
+	}, nil
+}
+
+// etcdAPI is the gRPC API of one member.
+type etcdAPI struct {
+	etcdserverpb.UnimplementedMaintenanceServer
+	etcdserverpb.UnimplementedClusterServer
+	cluster *Cluster
+	server  *server
+}
+
+// Status follows etcd 3.6. The oldest connected member is the leader.
+func (a *etcdAPI) Status(context.Context, *etcdserverpb.StatusRequest) (*etcdserverpb.StatusResponse, error) {
+	c, id := a.cluster, memberOf(a.server.name).id()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	status := &etcdserverpb.StatusResponse{
+		Header: &etcdserverpb.ResponseHeader{MemberId: id}, DbSize: c.databaseSize, DbSizeInUse: c.databaseSize, DbSizeQuota: Quota,
+	}
+	if c.reachesQuorum(a.server) {
+		status.Leader = memberOf(c.answering().name).id()
+	} else {
+		status.Errors = append(status.Errors, "etcdserver: no leader")
+	}
+	if c.databaseSize >= Quota {
+		status.Errors = append(status.Errors, (&etcdserverpb.AlarmMember{MemberID: id, Alarm: etcdserverpb.AlarmType_NOSPACE}).String())
+	}
+	return status, nil
+}
+
+// MemberList blocks a linearizable request without a quorum.
+func (a *etcdAPI) MemberList(ctx context.Context, request *etcdserverpb.MemberListRequest) (*etcdserverpb.MemberListResponse, error) {
+	c, list := a.cluster, &etcdserverpb.MemberListResponse{}
+	c.mu.Lock()
+	blocks := request.Linearizable && !c.reachesQuorum(a.server)
+	for _, m := range c.members {
+		list.Members = append(list.Members, m.info())
+	}
+	c.mu.Unlock()
+	if blocks {
+		<-ctx.Done()
+		return nil, ctx.Err()
+	}
+	return list, nil
+}
+
+// oneConnection is a listener that accepts a single connection.
+type oneConnection struct {
+	conn     net.Conn
+	accepted bool
+}
+
+// Accept implements [net.Listener].
+func (l *oneConnection) Accept() (net.Conn, error) {
+	if l.accepted {
+		return nil, net.ErrClosed
+	}
+	l.accepted = true
+	return l.conn, nil
+}
+
+// Addr implements [net.Listener].
+func (l *oneConnection) Addr() net.Addr { return l.conn.LocalAddr() }
+
+// Close implements [net.Listener].
+func (*oneConnection) Close() error { return nil }
