@@ -63,6 +63,8 @@ func TestCluster(t *testing.T) {
 	c := &cluster{machines: map[string]*machine{"s1": s1, "s2": s2, "s3": s3}, processes: map[string]*process{"s1": p1, "s2": p2, "s3": p3}}
 	basis.Run(t, "nodes", basis.Observed(basis.SuiteRun, "K3s adds etcd annotations, finalizers and EtcdIsVoter to Nodes"),
 		func(t *testing.T) { nodes(t, c) })
+	basis.Run(t, "dead member", basis.Observed(basis.SuiteRun, "the leader reports EtcdIsVoter=True for a member that is down"),
+		func(t *testing.T) { deadMember(t, c) })
 	basis.Run(t, "remove", basis.Observed(basis.SuiteRun, "the remove annotation removes the member, and its server keeps running"),
 		func(t *testing.T) { removeMember(t, c) })
 	basis.Run(t, "rejoin", basis.Observed(basis.SuiteRun, "a removed server rejoins, and deleting its Node then orphans the member"),

@@ -64,6 +64,22 @@ func etcdAnnotations(node *corev1.Node) map[string]string {
 	return out
 }
 
+// deadMember clears the condition of a stopped server, so that the next value is one that the leader wrote after the stop.
+func deadMember(t *testing.T, c *cluster) {
+	kube := c.machines["s1"].kube(t)
+	c.processes["s3"].stop(t)
+	_, err := kube.CoreV1().Nodes().PatchStatus(t.Context(), "s3", []byte(`{"status":{"conditions":[{"type":"EtcdIsVoter","status":"Unknown"}]}}`))
+	require.NoError(t, err)
+	waitNode(t, kube, "s3", func(node *corev1.Node) error {
+		if voter := condition(node, "EtcdIsVoter"); voter.Status != corev1.ConditionTrue {
+			return fmt.Errorf("condition %v", voter)
+		}
+		return nil
+	})
+	c.processes["s3"] = c.machines["s3"].start(t, "server")
+	c.processes["s3"].waitUp(t)
+}
+
 // removeMember: three members, and one that doesn't hold the lease is removed.
 func removeMember(t *testing.T, c *cluster) {
 	s3 := c.machines["s3"]

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/sirupsen/logrus"
@@ -26,7 +27,7 @@ type MemberStatus struct {
 	Host string
 	// Learner is true until the member votes.
 	Learner bool
-	// Err is why the member's own status couldn't be read.
+	// Err is why K3s considers the member unhealthy. It is nil for a member that has started and then failed.
 	Err error
 }
 
@@ -99,16 +100,20 @@ func (s *Server) manageOnce(ctx context.Context) error {
 	return s.raiseClusterVersion(ctx)
 }
 
-// appliedIndex asks a member itself how far it is.
+// appliedIndex returns the progress that K3s attributes to a member. K3s' client has a single connection, so the leader's own
+// status is returned for every member.
 func (s *Server) appliedIndex(ctx context.Context, member *etcdserverpb.Member) (uint64, error) {
 	if len(member.ClientURLs) == 0 {
 		return 0, errors.New("etcd member has not started")
 	}
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
-	status, err := s.client.Status(ctx, member.ClientURLs[0])
+	status, err := s.client.Status(ctx, s.client.Endpoints()[0])
 	if err != nil {
 		return 0, err
+	}
+	if len(status.Errors) > 0 {
+		return 0, errors.New("etcd member has status errors: " + strings.Join(status.Errors, ","))
 	}
 	return status.RaftAppliedIndex, nil
 }
