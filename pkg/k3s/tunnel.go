@@ -1,28 +1,21 @@
 package k3s
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"crypto/tls"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
 
 	"golang.org/x/net/proxy"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/tunnel"
 )
-
-// refusalLimit limits how many bytes of the response to a refused CONNECT request are read.
-const refusalLimit = 1 << 10
 
 // Server returns a client for the one server that listens at address. The caller must close it.
 //
@@ -63,13 +56,26 @@ func (s *Supervisor) dialTunnel(ctx context.Context) (net.Conn, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
-	conn, err := s.dialEndpoint(ctx)
+	conn, err := s.Dial(ctx)
 	if err != nil {
 		return nil, err
 	}
-	// The config does not offer HTTP/2, over which K3s cannot open a tunnel.
-	conn = tls.Client(conn, s.tunnelConfig(s.endpoint.Host))
-	return openTunnel(ctx, conn, "the control plane endpoint", s.address.String(), http.Header{})
+	return tunnel.Open(ctx, conn, "the control plane endpoint", s.address.String(), http.Header{})
+}
+
+// Dial opens a TLS connection to a verified server behind the endpoint, and presents the client certificate. The connection is for
+// HTTP/1.1, because K3s cannot open a tunnel over HTTP/2.
+func (s *Supervisor) Dial(ctx context.Context) (net.Conn, error) {
+	plain, err := s.dialEndpoint(ctx)
+	if err != nil {
+		return nil, err
+	}
+	conn := tls.Client(plain, s.tunnelConfig(s.endpoint.Host))
+	if err := conn.HandshakeContext(ctx); err != nil {
+		_ = plain.Close()
+		return nil, err
+	}
+	return conn, nil
 }
 
 // tunnelConfig returns the TLS config for the connection that carries a tunnel. It verifies with a separate Supervisor, because
@@ -109,43 +115,5 @@ func (s *Supervisor) dialEndpoint(ctx context.Context) (net.Conn, error) {
 		password, _ := via.User.Password()
 		header.Set("Proxy-Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(via.User.Username()+":"+password)))
 	}
-	return openTunnel(ctx, conn, "the proxy", target, header)
-}
-
-// openTunnel sends a CONNECT request for target over conn, and returns conn once it leads to target. It closes conn if it fails.
-// peer names the other end of conn in errors.
-func openTunnel(ctx context.Context, conn net.Conn, peer, target string, header http.Header) (net.Conn, error) {
-	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
-	err := requestTunnel(conn, peer, target, header)
-	if !stop() {
-		return nil, ctx.Err()
-	}
-	if err != nil {
-		_ = conn.Close()
-		return nil, err
-	}
-	return conn, nil
-}
-
-func requestTunnel(conn net.Conn, peer, target string, header http.Header) error {
-	req := &http.Request{Method: http.MethodConnect, URL: &url.URL{Opaque: target}, Host: target, Header: header}
-	if err := req.Write(conn); err != nil {
-		return fmt.Errorf("sending CONNECT to %s: %w", peer, err)
-	}
-	// The buffer cannot swallow data of the tunnel, because a TLS server sends nothing before the client does. The body is never
-	// closed: K3s declares the response to be chunked, so closing it would read from the tunnel.
-	res, err := http.ReadResponse(bufio.NewReader(io.LimitReader(conn, isolation.MaxHeaderBytes)), req) //nolint:bodyclose // See above.
-	if err != nil {
-		return fmt.Errorf("reading the response of %s to CONNECT: %w", peer, err)
-	}
-	if res.StatusCode == http.StatusOK {
-		return nil
-	}
-	refusal := fmt.Sprintf("%s refused a tunnel with status %d %s", peer, res.StatusCode, http.StatusText(res.StatusCode))
-	status := metav1.Status{}
-	if res.Header.Get("Content-Type") == "application/json" && json.NewDecoder(io.LimitReader(res.Body, refusalLimit)).Decode(&status) == nil &&
-		status.Message != "" {
-		refusal += ": " + status.Message
-	}
-	return errors.New(refusal)
+	return tunnel.Open(ctx, conn, "the proxy", target, header)
 }

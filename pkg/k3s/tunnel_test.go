@@ -45,7 +45,7 @@ func newTunnelCluster(t *testing.T, clientGroup string) *tunnelCluster {
 			answer(t, http.StatusForbidden, `{"message":"forbidden"}`)(w, r)
 			return
 		}
-		tunnel(t, w, r.Host)
+		serveTunnel(t, w, r.Host)
 	})
 	c.client, err = NewSupervisor(Endpoint{Host: "127.0.0.1", Port: int32(address.Port())}, ca.Cert,
 		authority.Leaf(t, ca.Cert, ca.Key, "operator", clientGroup))
@@ -73,9 +73,9 @@ func (c *tunnelCluster) server(t *testing.T, address netip.AddrPort) *Supervisor
 	return s
 }
 
-// tunnel connects the caller to target. It writes the status before it hijacks the connection, as K3s does, so the response is
+// serveTunnel connects the caller to target. It writes the status before it hijacks the connection, as K3s does, so the response is
 // declared to be chunked.
-func tunnel(t *testing.T, w http.ResponseWriter, target string) {
+func serveTunnel(t *testing.T, w http.ResponseWriter, target string) {
 	backend, err := net.Dial("tcp", target)
 	if err != nil {
 		w.WriteHeader(http.StatusBadGateway)
@@ -163,7 +163,7 @@ func TestServer_ReachesTheEndpointThroughTheKubeconfigProxy(t *testing.T) {
 	httpProxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		assert.Equal(t, "Basic dXNlcjpwYXNz", r.Header.Get("Proxy-Authorization"))
 		targets <- r.Host
-		tunnel(t, w, r.Host)
+		serveTunnel(t, w, r.Host)
 	}))
 	t.Cleanup(httpProxy.Close)
 	withUser := url.URL{Scheme: "http", User: url.UserPassword("user", "pass"), Host: httpProxy.Listener.Addr().String()}
