@@ -42,6 +42,9 @@ const (
 	// maxFailures is the number of consecutive failed probes after which a connection is closed.
 	maxFailures = 5
 
+	// reconnectAttempts limits the new connections after one probe. A load balancer may route each to a different server.
+	reconnectAttempts = 3
+
 	retryInterval  = 5 * time.Second
 	requestTimeout = 10 * time.Second
 )

@@ -223,11 +223,12 @@ func TestClient_CachesTrimmedServerNodesWithoutDiscovery(t *testing.T) {
 
 	_, err = snapshot.List(t.Context(), c)
 	assert.True(t, apierrors.IsNotFound(err), "a kind that is not served: %v", err)
+	require.NoError(t, f.current(f.key).probe(t.Context(), probeTimeout))
 	var paths []any
 	for path := range f.endpoint.paths.Range {
 		paths = append(paths, path)
 	}
-	assert.ElementsMatch(t, []any{"/", "/api/v1/nodes", "/api/v1/nodes/server", "/apis/k3s.cattle.io/v1/etcdsnapshotfiles"}, paths)
+	assert.ElementsMatch(t, []any{"/", probePath, "/api/v1/nodes", "/api/v1/nodes/server", "/apis/k3s.cattle.io/v1/etcdsnapshotfiles"}, paths)
 }
 
 func TestMapper_MatchesTheDiscoveryOfTheAPIServer(t *testing.T) {

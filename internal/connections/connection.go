@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
-	"time"
+	"sync/atomic"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -21,8 +21,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
-
-	"github.com/capk3s/capk3s/internal/isolation"
 )
 
 // errClosed is returned by the clients of a closed connection.
@@ -60,6 +58,9 @@ type connection struct {
 
 	transport http.RoundTripper
 	probeURL  string
+
+	// timedOut is true if a request has timed out since the last probe.
+	timedOut atomic.Bool
 
 	// close stops the watch, closes the TCP connections and prevents new ones.
 	close context.CancelFunc
@@ -134,7 +135,8 @@ func (c *connector) open(ctx context.Context, cluster client.ObjectKey, config *
 	if conn.transport, err = newTransport(lifetime, config); err != nil {
 		return nil, fmt.Errorf("applying the kubeconfig's TLS settings and credentials: %w", err)
 	}
-	conn.core, err = apiutil.RESTClientForGVK(corev1.SchemeGroupVersion.WithKind("Node"), false, false, config, statusCodecs, &http.Client{Transport: conn.transport})
+	requests := timeoutDetector{next: conn.transport, timedOut: &conn.timedOut}
+	conn.core, err = apiutil.RESTClientForGVK(corev1.SchemeGroupVersion.WithKind("Node"), false, false, config, statusCodecs, &http.Client{Transport: requests})
 	if err != nil {
 		return nil, fmt.Errorf("creating the client for Nodes: %w", err)
 	}
@@ -143,47 +145,15 @@ func (c *connector) open(ctx context.Context, cluster client.ObjectKey, config *
 	if err := conn.getRoot(probeCtx); err != nil {
 		return nil, err
 	}
-	httpClient := &http.Client{Transport: conn.transport, Timeout: config.Timeout}
+	httpClient := &http.Client{Transport: requests, Timeout: config.Timeout}
 	generic, err := client.New(config, client.Options{HTTPClient: httpClient, Scheme: statusScheme, Mapper: c.mapper})
 	if err != nil {
 		return nil, fmt.Errorf("creating the client: %w", err)
 	}
 	conn.client = typedClient{Client: generic, scheme: c.scheme, raw: conn.core, timeout: config.Timeout}
-	conn.probeURL = conn.core.Get().AbsPath("/").URL().String()
+	conn.probeURL = conn.core.Get().AbsPath(probePath).URL().String()
 	conn.nodes = newNodeCache(lifetime, cancel, conn.core, config.Timeout)
 	return conn, nil
-}
-
-// probe returns nil if a request for / succeeds within the timeout.
-func (c *connection) probe(ctx context.Context, timeout time.Duration) error {
-	defer isolation.Wait(ctx)()
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	// Probes are most of the operator's work at rest, so first try a plain request whose response has no body.
-	request, err := http.NewRequestWithContext(ctx, http.MethodHead, c.probeURL, nil)
-	if err != nil {
-		return fmt.Errorf("creating the health probe: %w", err)
-	}
-	response, err := c.transport.RoundTrip(request)
-	if err == nil {
-		response.Body.Close()
-		if response.StatusCode == http.StatusOK {
-			return nil
-		}
-	}
-	if ctx.Err() != nil {
-		return fmt.Errorf("the API server did not respond within %s: %w", timeout, ctx.Err())
-	}
-	return c.getRoot(ctx)
-}
-
-// getRoot sends GET / with client-go, which retries after a connection reset or throttling, and returns typed API errors.
-func (c *connection) getRoot(ctx context.Context) error {
-	defer isolation.Wait(ctx)()
-	if _, err := c.core.Get().AbsPath("/").SetHeader("Accept", runtime.ContentTypeJSON).DoRaw(ctx); err != nil {
-		return fmt.Errorf("probing the API server: %w", err)
-	}
-	return nil
 }
 
 // watch starts a watcher once for each name.

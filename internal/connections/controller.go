@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -29,6 +30,10 @@ type clusterState struct {
 	// connection is nil while the cluster is disconnected.
 	connection *connection
 	health     clustercache.HealthCheckingState
+
+	// lacksDatastore is true if the connection's server was cut off from its datastore at the last probe. The connection still counts
+	// as healthy, because the servers are reachable.
+	lacksDatastore bool
 
 	// due is the time of the next probe or attempt to connect.
 	due time.Time
@@ -64,13 +69,15 @@ func (c *Cache) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, e
 
 	if !time.Now().Before(state.due) {
 		previous, before := state.connection, state.health
+		lackedDatastore := state.lacksDatastore
 		if previous == nil {
 			c.connect(ctx, state)
 		} else {
 			c.probe(ctx, state)
 		}
 		recovered := before.ConsecutiveFailures > 0 && state.health.ConsecutiveFailures == 0
-		c.notify(cluster, state.connection != previous || recovered, before.LastProbeTime, state.health)
+		changed := state.connection != previous || state.lacksDatastore != lackedDatastore
+		c.notify(cluster, changed || recovered, before.LastProbeTime, state.health)
 	}
 	return ctrl.Result{RequeueAfter: max(time.Until(state.due), time.Millisecond)}, nil
 }
@@ -86,14 +93,11 @@ func (c *Cache) connect(ctx context.Context, state *clusterState) {
 	conn, err := c.connector.connect(ctx, state.key)
 	switch {
 	case err == nil:
-		state.loggedFailure = ""
-		c.record(state, conn, nil)
+		c.use(state, conn)
 		if previous == nil {
 			log.Info("Connected")
 			return
 		}
-		// Running reconciles still use the previous connection, so give their requests time to finish.
-		time.AfterFunc(c.options.RequestTimeout, previous.close)
 		log.Info("Connected with the changed kubeconfig")
 	case previous == nil:
 		c.record(state, nil, err)
@@ -105,6 +109,35 @@ func (c *Cache) connect(ctx context.Context, state *clusterState) {
 	}
 }
 
+// use makes conn the cluster's connection.
+func (c *Cache) use(state *clusterState, conn *connection) {
+	if previous := state.connection; previous != nil {
+		// Running reconciles still use the previous connection, so give their requests time to finish.
+		time.AfterFunc(c.options.RequestTimeout, previous.close)
+	}
+	state.loggedFailure = ""
+	state.lacksDatastore = false
+	c.record(state, conn, nil)
+}
+
+// reconnect replaces a connection if the endpoint routes a new one to a server that works. It ends before the next probe is due.
+func (c *Cache) reconnect(ctx context.Context, state *clusterState, cause error) {
+	ctx, cancel := context.WithTimeout(ctx, 2*c.options.ProbeTimeout)
+	defer cancel()
+	for attempt := 0; attempt < reconnectAttempts && ctx.Err() == nil; attempt++ {
+		conn, err := c.connector.connect(ctx, state.key)
+		if err != nil {
+			continue
+		}
+		if conn.probe(ctx, c.options.ProbeTimeout) == nil {
+			c.use(state, conn)
+			ctrl.LoggerFrom(ctx).Info("Reconnected to a working server", "cause", cause.Error())
+			return
+		}
+		conn.close()
+	}
+}
+
 // isNewFailure reports whether err differs from the error of the previous call. It ignores digits, because network errors contain
 // ephemeral ports and certificate errors contain the current time.
 func (s *clusterState) isNewFailure(err error) bool {
@@ -113,11 +146,15 @@ func (s *clusterState) isNewFailure(err error) bool {
 	return s.loggedFailure != previous
 }
 
-// probe checks a connection. It closes a connection that is dead or unauthorized, and replaces one whose kubeconfig has changed.
+// probe checks a connection. It closes a connection that is dead or unauthorized, and replaces one whose kubeconfig has changed or
+// whose server does not work.
 func (c *Cache) probe(ctx context.Context, state *clusterState) {
 	conn := state.connection
 	err := conn.probe(ctx, c.options.ProbeTimeout)
 	c.metrics.recordProbe(state.key, err == nil)
+	if state.lacksDatastore = errors.Is(err, errNoDatastore); state.lacksDatastore {
+		err = nil
+	}
 	unauthorized := apierrors.IsUnauthorized(err)
 	if unauthorized || err != nil && state.health.ConsecutiveFailures+1 >= maxFailures {
 		c.record(state, nil, err)
@@ -133,8 +170,16 @@ func (c *Cache) probe(ctx context.Context, state *clusterState) {
 	if err != nil {
 		ctrl.LoggerFrom(ctx).V(4).Info("A health probe failed", "failures", state.health.ConsecutiveFailures, "cause", err.Error())
 	}
-	if c.kubeconfigChanged(ctx, state) {
+	requestTimedOut := conn.timedOut.Swap(false)
+	switch {
+	case c.kubeconfigChanged(ctx, state):
 		c.connect(ctx, state)
+	case state.lacksDatastore:
+		c.reconnect(ctx, state, errNoDatastore)
+	case errors.Is(err, context.DeadlineExceeded), state.health.ConsecutiveFailures > 1:
+		c.reconnect(ctx, state, err)
+	case requestTimedOut:
+		c.reconnect(ctx, state, errRequestTimedOut)
 	}
 }
 

@@ -55,6 +55,9 @@ type endpoint struct {
 	revoked, paths        sync.Map
 	sockets, gets         atomic.Int64
 	dropping, unavailable atomic.Bool
+
+	// intercept, unless it is nil, reports whether it has handled a request.
+	intercept atomic.Pointer[func(http.ResponseWriter, *http.Request) bool]
 }
 
 func newEndpoint(t *testing.T) *endpoint {
@@ -71,6 +74,9 @@ func newEndpoint(t *testing.T) *endpoint {
 		}
 		if e.unavailable.Load() {
 			w.WriteHeader(http.StatusServiceUnavailable)
+			return
+		}
+		if intercept := e.intercept.Load(); intercept != nil && (*intercept)(w, r) {
 			return
 		}
 		if r.Method == http.MethodGet {

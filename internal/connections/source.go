@@ -22,8 +22,8 @@ type subscriber struct {
 }
 
 // GetClusterSource returns a source that enqueues the requests of mapFunc when a cluster's connection is opened, replaced or lost,
-// or has recovered from a failed probe. With [clustercache.WatchForProbeFailure], it also enqueues them once when no probe
-// has succeeded for that duration.
+// when it has recovered from a failed probe, and when its server loses or regains its datastore. With
+// [clustercache.WatchForProbeFailure], it also enqueues them once when no probe has succeeded for that duration.
 //
 // Events before the start of the source are dropped. A controller misses nothing, because its workers start after its sources.
 func (c *Cache) GetClusterSource(_ string, mapFunc func(context.Context, client.Object) []ctrl.Request, opts ...clustercache.GetClusterSourceOption) source.Source {
