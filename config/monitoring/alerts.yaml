@@ -19,12 +19,27 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3scontrolplaneunavailable
     - alert: CAPK3sEtcdQuorumAtRisk
       expr: |
-        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="EtcdClusterHealthy", status="False"}) == 1
+        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="EtcdClusterHealthy", status="False", reason!="EtcdAlarm"}) == 1
       for: 15m
       labels: {severity: critical}
       annotations:
         summary: An etcd member of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} is unhealthy. One more failure may cause the loss of quorum.
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3setcdquorumatrisk
+    - alert: CAPK3sEtcdAlmostFull
+      expr: |
+        max by (namespace, name, cluster_name) (capk3s_etcd_database_size_bytes / capk3s_etcd_database_quota_bytes) >= 0.8
+      labels: {severity: warning}
+      annotations:
+        summary: The etcd database of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has reached 80% of its quota. At 100%, the cluster rejects all writes.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3setcdalmostfull
+    # Unlike the operator's metric, the condition survives a restart of the operator while the servers are down.
+    - alert: CAPK3sEtcdAlarm
+      expr: |
+        sum by (namespace, name, cluster_name) (capi_kthreescontrolplane_status_condition{type="EtcdClusterHealthy", status="False", reason="EtcdAlarm"}) == 1
+      labels: {severity: critical}
+      annotations:
+        summary: The etcd of cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} has an alarm, and rejects all writes.
+        runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3setcdalarm
     - alert: CAPK3sTokenUnavailable
       expr: |
         sum by (namespace, name, cluster_name) ({__name__=~"capi_kthrees(hosted)?controlplane_status_condition", type="TokenAvailable", status="False"}) == 1

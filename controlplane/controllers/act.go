@@ -69,6 +69,9 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	if err := saveRecords(ctx, s, p); err != nil {
 		return err
 	}
+	if err := s.requireFreshHealth(p); err != nil {
+		return err
+	}
 	r.rotateTokens(ctx, s, p)
 	errs := []error{r.updateInPlace(ctx, s, p)}
 	w := r.writer(s)
@@ -89,7 +92,10 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	if p.snapshot != "" {
 		r.saveSnapshot(ctx, s, p.snapshot)
 	}
-	switch {
+	switch stale := s.requireFreshHealth(p); {
+	case p.machineChange == machineChange{}:
+	case stale != nil:
+		errs = append(errs, stale)
 	case p.create != nil:
 		errs = append(errs, r.createMachine(ctx, s, p.create))
 	case p.remediate != nil:
@@ -197,8 +203,12 @@ func (r *Reconciler) changeMembers(ctx context.Context, s *scope, p *plan) error
 		if cancelErr = workload.CancelRemoval(ctx, s.remote, rm.node); cancelErr == nil {
 			s.memory.Retries.Forget(rm.member)
 			r.writer(s).Event(rm.machine.Name, corev1.EventTypeNormal, "KeepingEtcdMember", "Wait",
-				"Postponed the removal of etcd member %s of Machine %s, because etcd would lose its quorum", rm.member, rm.machine.Name)
+				"Postponed the removal of etcd member %s of Machine %s, because a different member is not healthy", rm.member, rm.machine.Name)
 		}
+	}
+	removes := p.remove != nil || p.placeholder != nil
+	if stale := s.requireFreshHealth(p); removes && stale != nil {
+		return errors.Join(cancelErr, stale)
 	}
 	if rm := p.remove; rm != nil {
 		if removeErr = workload.RequestRemoval(ctx, s.remote, rm.node, s.etcd().Member(rm.member)); removeErr == nil {

@@ -66,23 +66,6 @@ func snapshotsCondition(s *scope) metav1.Condition {
 	return s.catalog().Condition(s.etcd(), s.isOutdated, notInitializedMessage(s))
 }
 
-func etcdCondition(s *scope) metav1.Condition {
-	const healthy = controlplanev1.EtcdClusterHealthyCondition
-	view := s.etcd()
-	switch unknown := view.MembersKnown(); {
-	case view.External:
-		return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "The servers use an external datastore")
-	case !view.Initialized:
-		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason, notInitializedMessage(s))
-	case unknown != nil:
-		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason, unknown.Message)
-	}
-	if problems := view.Problems(); len(problems) > 0 {
-		return condition(healthy, metav1.ConditionFalse, controlplanev1.EtcdNotHealthyReason, text.Bullets(problems))
-	}
-	return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "")
-}
-
 // machinesCondition aggregates a condition of the Machines into a condition of the control plane.
 func machinesCondition(s *scope, from, to, issue, unknown, good string) metav1.Condition {
 	if len(s.Machines) == 0 {
@@ -180,7 +163,7 @@ func remediatingCondition(s *scope, p *plan) metav1.Condition {
 	return c
 }
 
-// availableCondition is true if the token, the CAs and the cluster's data exist, a server is ready, and etcd has its quorum.
+// availableCondition is true if the token, the CAs and the cluster's data exist, a server is ready, and etcd accepts writes.
 func availableCondition(s *scope) metav1.Condition {
 	const available = controlplanev1.AvailableCondition
 	view := s.etcd()
@@ -192,6 +175,9 @@ func availableCondition(s *scope) metav1.Condition {
 		// keep the previous status, possibly True, until the remote conditions grace period ends.
 		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason,
 			"All servers are being deleted, and the endpoint is unreachable. See the ScalingDown condition")
+	}
+	if view.NoAlarm() != nil || s.alarmMayPersist() {
+		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason, etcdCondition(s).Message)
 	}
 	failures := failed(s, tokenIntact, certificatesAvailable, dataKept, anyServerReady, func(*scope) *refusal.Error { return view.HasQuorum() })
 	switch message := text.Bullets(messagesOf(failures)); {

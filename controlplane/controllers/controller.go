@@ -113,6 +113,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		}
 		if r.states.Drop(req.NamespacedName) {
 			snapshots.DeleteMetrics(req.NamespacedName)
+			deleteEtcdMetrics(req.NamespacedName)
 		}
 	}}
 	cluster, err := start.Read(ctx, req.NamespacedName, controlPlane)
@@ -125,6 +126,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if reconcileErr == nil {
 		controlPlane.Status.ObservedGeneration = controlPlane.Generation
 	}
+	r.states.Of(cluster, controlPlane).ReportError(controlPlane, reconcileErr, r.now())
 	err = errors.Join(reconcileErr, r.writeStatus(ctx, before, controlPlane))
 	// This step is last, because Cluster API falls back to its own limit if the time has passed when Reconcile returns.
 	if memory := r.states.Lookup(req.NamespacedName); err == nil && memory != nil && memory.inBurst(r.now()) {
@@ -186,6 +188,7 @@ func (r *Reconciler) run(ctx context.Context, s *scope, do steps) (plan, error) 
 	r.readTokenRotation(ctx, s)
 	s.readInPlaceUpdate(ctx)
 	r.readRestartingWorkers(ctx, s)
+	s.readMemberHealth(ctx)
 	p := decide(s)
 	err = errors.Join(err, do.sync(ctx, s), do.act(ctx, s, &p), do.report(ctx, s, &p))
 	return p, err

@@ -11,6 +11,7 @@
 //
 //	scope.go           reads the management cluster
 //	workload.go        reads the workload cluster
+//	etcd_health.go     probes the etcd members, and reports their health
 //	credentials.go     reconciles the token, the CAs and the kubeconfig, and plans CA rotations
 //	spec_check.go      validates the spec
 //
@@ -32,6 +33,7 @@
 //	act.go             writes the plan
 //	status.go          reports the status and events
 //	conditions.go      computes the conditions
+//	etcd_metrics.go    exports the size and the alarms of etcd
 //	delete.go          deletes a control plane
 //
 //	hosted.go          exports the separate controller for hosted control planes

@@ -49,7 +49,7 @@ func TestDecide_RemovesOrphanMemberThroughPlaceholderNode(t *testing.T) {
 			s.workload.Nodes["ghost"] = &corev1.Node{}
 			s.workload.Nodes["ghost"].Annotations = map[string]string{k3s.EtcdNodeNameAnnotation: ghost.Name}
 		}},
-		{name: "a learner, which K3s evicts itself", servers: 3, change: func(s *scope) { s.workload.Members[3].IsLearner = true }},
+		{name: "a learner that has started", servers: 3, placeholder: true, change: func(s *scope) { s.workload.Members[3].IsLearner = true }},
 		{name: "not started", servers: 3, change: func(s *scope) { s.workload.Members[3].Name = "" }},
 		{name: "the member may belong to a Machine without a Node", servers: 3, change: func(s *scope) { neverJoined(s, "m2") }, waits: "m2 to be provisioned"},
 		{name: "the member may belong to a Machine whose Node names no member yet", servers: 3, change: func(s *scope) {

@@ -51,8 +51,8 @@ func planEtcdRemoval(s *scope, p *plan) {
 			p.waitFor(removeMember, waitingForRemoval(view.MemberNameOf(machine), machine))
 			return
 		}
-		// Another voter has failed since the removal was requested, so the removal would now break the quorum. etcd rejects it
-		// and K3s would retry forever, so cancel the request.
+		// Another voter has failed since the removal was requested, and must be removed first. Cancel the request, because
+		// K3s retries it forever if etcd rejects it.
 		p.withdraw = &removal{machine: machine, node: node, member: view.MemberNameOf(machine)}
 	}
 	for _, machine := range drained {
@@ -117,7 +117,7 @@ func mayRelease(s *scope, machine *clusterv1.Machine) bool {
 	return (member == nil || !member.Started() && member.IsLearner) && view.CannotJoinLate(machine, s.BootStart(machine)) == nil
 }
 
-// planEtcdOrphans plans the removal of an etcd voter that has neither a Machine nor a Node. Such a voter remains if its Node was
+// planEtcdOrphans plans the removal of an etcd member that has neither a Machine nor a Node. Such a member remains if its Node was
 // deleted while K3s could not remove the member. The removal needs a placeholder Node, which is deleted afterwards.
 func planEtcdOrphans(s *scope, p *plan) {
 	view := s.etcd()
@@ -131,17 +131,29 @@ func planEtcdOrphans(s *scope, p *plan) {
 		}
 		return
 	}
-	orphan := view.OrphanedVoter()
+	orphan := cmp.Or(view.OrphanedLearner(), view.OrphanedVoter())
 	if orphan == nil || p.remove != nil || p.placeholder != nil {
 		return
 	}
 	p.requeue(slowPoll)
-	if p.waitFor(removeMember, failed(s, noServerStarting, noOtherRemoval, noMemberJoining)...) {
+	checks := []check{noServerStarting}
+	if !orphan.IsLearner {
+		// A learner must not wait for other removals, because they wait for it.
+		checks = append(checks, noOtherRemoval, noMemberJoining)
+	}
+	if p.waitFor(removeMember, failed(s, checks...)...) {
 		return
 	}
 	if server := view.ServerWithoutMemberName(); server != "" {
 		p.waitFor(removeMember, refusal.New(etcd.OrphanReason, "etcd member %s has no Machine and no Node, but is kept because it may belong to %s", orphan.Name, server))
 	} else if !p.waitFor(removeMember, noRecentRemovalRequest(s, orphan)) {
 		p.waitFor(removeMember, p.admit(s, disruption{remove: &removal{member: orphan.Name}}))
+	}
+}
+
+// planLeftoverNodes plans the deletion of server Nodes that Cluster API failed to delete with their Machines.
+func planLeftoverNodes(s *scope, p *plan) {
+	if view := s.etcd(); !view.External && view.NoAlarm() == nil && servesRecordedCluster(s) {
+		p.deleteNodes = append(p.deleteNodes, view.LeftoverNodes()...)
 	}
 }

@@ -42,17 +42,19 @@ type removal struct {
 }
 
 // admit adds a Machine creation, Machine deletion or etcd member removal to the plan. For a restart, it only runs the checks. It
-// returns an error instead if a different operation excludes the change, if etcd would lose quorum, or if the
+// returns an error instead if a different operation excludes the change, if etcd has an alarm or might lose quorum, or if the
 // pre-rollout snapshot has not been taken yet. Call it after all other checks, so that the snapshot is as recent as possible.
 //
 // Snapshot restores and control plane deletion bypass admit, because they discard the whole etcd cluster.
 func (p *plan) admit(s *scope, d disruption) *refusal.Error {
-	if blocked := cmp.Or(p.mayChangeMachines(s, d), p.quorumKnown(s, d), keepsQuorum(s, d)); blocked != nil {
+	view := s.etcd()
+	if blocked := cmp.Or(view.NoAlarm(), p.mayChangeMachines(s, d), p.quorumKnown(s, d), keepsQuorum(s, d), view.HealthKnown()); blocked != nil {
 		return blocked
 	}
 	if blocked := p.requireSnapshot(s, d); blocked != nil {
 		return blocked
 	}
+	p.disrupts = true
 	switch {
 	case d.restart != nil:
 	case d.remove == nil:
@@ -60,7 +62,7 @@ func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 	case d.remove.node != nil:
 		p.remove = d.remove
 	case s.workload.Placeholder == nil:
-		p.placeholder = s.etcd().Member(d.remove.member)
+		p.placeholder = view.Member(d.remove.member)
 	}
 	return nil
 }
@@ -177,7 +179,7 @@ func (s *scope) needsSnapshot(d disruption) bool {
 	switch {
 	case d.remove != nil, d.restart != nil, policy == controlplanev1.SnapshotNever, !s.embeddedEtcd(), !s.initialized():
 		return false
-	case s.onlyHeldServers(), d.remediate != nil && !s.etcd().IsHealthyVoter(d.delete):
+	case s.onlyHeldServers(), d.remediate != nil && !s.etcd().MayBeHealthyVoter(d.delete):
 		// Skip the snapshot in two cases:
 		//   - All servers are being deleted and the cluster is unreachable, so no snapshot can be taken.
 		//   - A remediation deletes a server that is not a healthy etcd voter, which puts no data at risk.

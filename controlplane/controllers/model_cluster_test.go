@@ -58,6 +58,9 @@ type model struct {
 	// virtualIP reports whether the servers share the endpoint's address, as with kube-vip. Otherwise it is a load balancer.
 	virtualIP bool
 
+	// withoutProbes reports whether the operator must infer the health of etcd from the Nodes.
+	withoutProbes bool
+
 	// pki is nil in a cluster whose CAs are never rotated.
 	pki *modelPKI
 	// tokens is nil in a cluster whose tokens are never rotated. Otherwise pki is set too.
@@ -110,6 +113,7 @@ type modelServer struct {
 	lostAt        time.Time
 	defect        defect
 	kubeletBackAt time.Time
+	cutOffUntil   time.Time
 	switchedOff   bool
 	// peers are the servers whose addresses are in the bootstrap data.
 	peers []*modelServer
@@ -170,6 +174,7 @@ func isUpdatedInPlace(seed int) bool {
 // newModel returns the cluster of a seed, before its first server is created.
 func newModel(seed int) *model {
 	m := newPlainModel(seed)
+	m.withoutProbes = seed%withoutProbesEvery == 0
 	m.healthCheck = !m.chance(4)
 	if m.chance(5) {
 		m.useExternalDatastore()
@@ -240,9 +245,9 @@ func (m *model) step() {
 // runsTasks reports whether the cluster's hosts and the links to them are simulated.
 func (m *model) runsTasks() bool { return m.tokens != nil || m.updates != nil }
 
-// runs reports whether K3s runs on a server.
+// runs reports whether K3s runs on a server, and can reach the other servers.
 func (m *model) runs(s *modelServer) bool {
-	if s.role == noRole || s.switchedOff || !s.lostAt.IsZero() || m.now.Before(s.bootsAt) {
+	if s.role == noRole || s.switchedOff || !s.lostAt.IsZero() || m.now.Before(s.bootsAt) || m.isCutOff(s) {
 		return false
 	}
 	return s.defect != keepsFailing || int(m.now.Sub(s.bootsAt).Minutes())%2 == 0

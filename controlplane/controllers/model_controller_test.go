@@ -45,6 +45,8 @@ type modelController struct {
 	nodes     []modelNode
 	nodesSeen time.Time
 	connected bool
+	// staleUntil is when the cache leaves a server that is cut off.
+	staleUntil time.Time
 }
 
 func (c *modelController) wake() { c.awake = true }
@@ -194,7 +196,7 @@ func (m *model) scope(r *Reconciler) *scope {
 // watchNodes updates the cache of the workload cluster. Heartbeats do not start a reconcile.
 func (m *model) watchNodes() {
 	c := &m.controller
-	if m.connected() {
+	if m.connected() && !m.hasStaleCache() {
 		nodes := m.nodes()
 		if !slices.EqualFunc(nodes, c.nodes, equalIgnoringHeartbeats) {
 			c.wake()

@@ -26,7 +26,9 @@ func (m *model) reachesServer(s *modelServer) bool {
 }
 
 // runsWithData reports whether a server responds at its own address.
-func (m *model) runsWithData(s *modelServer) bool { return s.hasDatastore() && m.runs(s) }
+func (m *model) runsWithData(s *modelServer) bool {
+	return s.hasDatastore() && (m.runs(s) || m.isCutOff(s))
+}
 
 // restoreRunningCluster simulates a user who requests a restore although no server is lost. Half of these users have first deleted
 // all Machines by mistake, and see an outage.
@@ -113,18 +115,52 @@ func (m *model) repairCrashingReplacement() {
 	crashing[i].defect, m.reached[crashingMajorityRepaired] = "", true
 }
 
+// The faults are scripted, because a seed that reaches a rare situation by chance is lost with each change of the model.
 func TestSimulate_RecoversFromRareSituations(t *testing.T) {
-	for rare, seed := range map[situation]int{
-		// The user deletes a working and a crashing voter. The replacement has the same broken spec.
-		crashingMajorityRepaired: 9187,
-		// The held server is lost, and the restored server crashes.
-		restoredWhileHeld:     3226,
-		overdueServerRebooted: 7366,
+	crashNewServers := func(m *model) {
+		m.upgrade()
+		m.brokenVersions[m.controlPlane.Spec.Version] = keepsFailing
+	}
+	for rare, script := range map[situation]func(*model){
+		crashingMajorityRepaired: func(m *model) {
+			crashNewServers(m)
+			m.pause(3*time.Minute + m.within(5*time.Minute))
+			for _, s := range m.servers {
+				m.deleteByUser(s)
+			}
+			m.pause(time.Minute)
+			m.virtualIP = true // The user routes the endpoint to the held servers again.
+		},
+		restoredWhileHeld: func(m *model) {
+			m.upgrade()
+			m.brokenVersions[m.controlPlane.Spec.Version] = neverJoins
+			m.deleteByUser(m.servers[0])
+			m.servers[0].lostAt = m.now
+			m.pause(time.Minute)
+			crashNewServers(m)
+			m.restoreSnapshot()
+		},
+		overdueServerRebooted: func(m *model) {
+			m.disconnectedUntil = m.now.Add(time.Hour)
+			m.deleteByUser(m.servers[0])
+			m.pause(15 * time.Minute)
+			m.rebootAllServers()
+		},
 	} {
 		t.Run(string(rare), func(t *testing.T) {
-			m := simulate(seed)
-			require.Empty(t, m.broken, m.report(seed))
-			require.True(t, m.reached[rare], "seed %d no longer reaches this situation", seed)
+			reached := false
+			for seed := range 8 {
+				m := newPlainModel(seed)
+				m.controlPlane.Spec.Replicas = new(int32(1))
+				m.settle()
+				script(m)
+				m.pause(20 * time.Minute)
+				m.endFaults()
+				m.settle()
+				require.Empty(t, m.broken, m.report(seed))
+				reached = reached || m.reached[rare]
+			}
+			require.True(t, reached, "the script no longer reaches this situation")
 		})
 	}
 }

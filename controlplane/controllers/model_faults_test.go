@@ -35,6 +35,7 @@ var modelFaults = []func(*model){
 
 // etcdFaults are the additional faults of a cluster with embedded etcd.
 var etcdFaults = []func(*model){
+	(*model).cutOffServer,
 	(*model).restoreRunningCluster,
 	(*model).loseAllServers,
 	(*model).replaceDiskOfFirstServer,

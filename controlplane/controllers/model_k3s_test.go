@@ -198,7 +198,7 @@ func (m *model) startFromSnapshot(s *modelServer) {
 }
 
 // responds reports whether a server responds at the endpoint, with or without quorum.
-func (m *model) responds(s *modelServer) bool { return s.hasDatastore() && m.runs(s) && m.isBackend(s) }
+func (m *model) responds(s *modelServer) bool { return m.runsWithData(s) && m.isBackend(s) }
 
 // advanceLearner promotes or evicts a learner, as K3s does on the etcd leader.
 func (m *model) advanceLearner(s *modelServer) {
@@ -208,7 +208,8 @@ func (m *model) advanceLearner(s *modelServer) {
 	case m.runs(s) && s.defect != neverStarts && age >= promotionAfter:
 		s.membership, s.memberSince = voter, m.now
 		m.logf("%s votes", s.name)
-	case age > evictionAfter:
+	case s.defect == neverStarts && age > evictionAfter:
+		// K3s mistakes the leader's progress for that of a learner that has started, so it evicts no other.
 		s.membership = removedFromEtcd
 		m.logf("K3s removes the learner %s, which makes no progress", s.name)
 	}
@@ -249,7 +250,8 @@ func (m *model) reportNode(s *modelServer) {
 	}
 	switch {
 	case m.external || m.now.Unix()%15 != 0:
-	case runs:
+	case s.membership == voter:
+		// K3s' leader reads its own status for each member, so a dead member stays a healthy voter.
 		s.node.isVoter.set(corev1.ConditionTrue, m.now)
 	default:
 		s.node.isVoter.set(corev1.ConditionFalse, m.now)

@@ -78,7 +78,7 @@ const (
 	revertedAfterRestore          situation = "annotations from before a restore completed are applied again"
 )
 
-// These situations are too rare to be required of a run. Each has a test with its own seed.
+// These situations are too rare to be required of a run. Each has a test with its own script.
 const (
 	crashingMajorityRepaired situation = "the user repairs a replacement that has made most voters unhealthy"
 	restoredWhileHeld        situation = "the restored server has a quorum while the restore waits for a held server"
@@ -91,6 +91,7 @@ var situations = []situation{
 	datastoreServerDeleted, datastoreOutlivedServers,
 	placedAmongUnevenDomains, removedAmongUnevenDomains,
 	replacedAfterRestore, revertedAfterRestore, voterWithoutNode, restoreOverHeldServers, restoreWaitsForHeldServer,
+	failureBeforeNodeShowsIt, staleNodesOfCutOffServer,
 }
 
 // TestDecide_KeepsSimulatedClustersAlive injects random faults into simulated clusters; [parseSeeds] lists the environment
@@ -259,7 +260,7 @@ func (m *model) fail(reason string) {
 // isKnownHealthy reports whether a server has worked for long enough that the control plane must have observed it. With an
 // external datastore, a ready Node is the only evidence.
 func (m *model) isKnownHealthy(s *modelServer) bool {
-	return m.served && s.node != nil && m.runsAPIServer(s) && m.now.Sub(s.bootsAt) > noticedAfter &&
+	return m.served && s.node != nil && m.runsAPIServer(s) && m.now.Sub(s.bootsAt) > noticedAfter && m.now.Sub(s.cutOffUntil) > noticedAfter &&
 		(!m.external || s.node.ready.status == corev1.ConditionTrue && m.now.Sub(s.node.ready.since) > noticedAfter)
 }
 

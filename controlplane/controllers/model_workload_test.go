@@ -22,9 +22,9 @@ var errNoConnection = errors.New("no connection")
 // [workload.Supervisor].
 type modelWorkload struct{ m *model }
 
-// reach fails if the API is unreachable.
+// reach fails if the API is unreachable, or the connection ends at a server that is cut off.
 func (w modelWorkload) reach() error {
-	if !w.m.connected() {
+	if !w.m.connected() || w.m.hasStaleCache() {
 		return errNoConnection
 	}
 	return nil
@@ -112,6 +112,7 @@ func (w modelWorkload) PatchNode(_ context.Context, _, after *corev1.Node) error
 		return nil
 	}
 	w.m.checkRemoval(server)
+	w.m.checkNoMemberFailing(server)
 	w.m.checkDisruption(server)
 	w.m.recordWrite("requests the removal of the member of %s", server.name)
 	return nil

@@ -34,6 +34,9 @@ type plan struct {
 	// snapshot is the name prefix of a snapshot to save, or empty. Set this field only through [plan.admit].
 	snapshot string
 
+	// disrupts is true if [plan.admit] has allowed a step, which then relies on the probes of the etcd members.
+	disrupts bool
+
 	// record is the new value of the initialization record annotation, or nil to leave it unchanged.
 	record *initialization.Record
 
@@ -69,8 +72,8 @@ type plan struct {
 	// members.
 	discard []*clusterv1.Machine
 
-	// deleteNodes lists the Nodes to delete: stale Nodes after a restore, and placeholder Nodes that were created to remove an
-	// etcd member.
+	// deleteNodes lists the Nodes to delete: stale Nodes after a restore or a Machine's deletion, and placeholder Nodes that were
+	// created to remove an etcd member.
 	deleteNodes []*corev1.Node
 
 	// remediated is true if the pending remediation is complete, so that its annotation can be removed from the control plane.
@@ -132,6 +135,7 @@ func decide(s *scope) plan {
 	planInitRole(s, &p)
 	planEtcdRemoval(s, &p)
 	planEtcdOrphans(s, &p)
+	planLeftoverNodes(s, &p)
 	if p.remediating = planRemediation(s, &p); !p.remediating {
 		planReplicas(s, &p)
 	}
@@ -152,6 +156,8 @@ func planRequeue(s *scope, p *plan) {
 		p.requeue(cmp.Or(refused.RetryAfter, slowPoll))
 	}
 	p.requeue(pollInterval(s))
+	p.requeue(healthInterval(s, p))
+	p.requeue(s.etcdGraceLeft())
 	if len(p.waiting) > 0 && s.etcd().MissesHeartbeat() {
 		// Poll for the missing etcd heartbeat, because the Node watch does not trigger on heartbeats.
 		p.requeue(slowPoll)
@@ -206,8 +212,12 @@ func (p *plan) recordStep(memory *clusterState, now time.Time) {
 // waitFor adds the non-nil errors to the plan as reasons why an operation is blocked. It returns true if there are any.
 func (p *plan) waitFor(c change, failures ...*refusal.Error) (blocked bool) {
 	for _, failure := range failures {
-		if failure != nil {
-			p.waiting, blocked = append(p.waiting, blockedChange{change: c, reason: failure.Reason, message: failure.Message}), true
+		if failure == nil {
+			continue
+		}
+		blocked = true
+		if wait := (blockedChange{change: c, reason: failure.Reason, message: failure.Message}); !slices.Contains(p.waiting, wait) {
+			p.waiting = append(p.waiting, wait)
 		}
 	}
 	return blocked

@@ -57,7 +57,7 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 			case blocked.Reason == snapshotRequiredReason:
 				p.refused = &blockedRemediation{machine, deferred("Waiting for an etcd snapshot before the Machine is replaced")}
 				return p.waitFor(scaleDown, blocked)
-			case blocked.Reason == operation.WaitReason:
+			case blocked.Reason == operation.WaitReason, blocked.Reason == etcd.HealthUnknownReason, blocked.Reason == etcd.MemberFailingReason:
 				refused = deferred("%s", blocked.Message)
 			default:
 				refused = impossible("%s", blocked.Message)
@@ -127,7 +127,7 @@ func mayLoseServer(s *scope, machine *clusterv1.Machine) *refusal.Error {
 			"clusterctl k3s restore %s -n %s --from latest", s.Cluster.Name, s.Cluster.Namespace)
 	}
 	checks := []check{noOtherRemoval, apiReachable, membersKnown, clusterUIDKnown, dataKept}
-	if view.External || view.IsHealthyVoter(machine) {
+	if view.External || view.MayBeHealthyVoter(machine) {
 		// This server is possibly still working, so delete it only if its replacement can be created. These checks are skipped
 		// for a server with a dead etcd member. That server must be deleted first in any case, because etcd rejects new members
 		// until the dead member is removed.

@@ -63,7 +63,8 @@ func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Mach
 		switch other := s.Machines[name]; {
 		case name == machine.Name:
 		case !other.Status.NodeRef.IsDefined():
-			return waitingForProvisioning(name)
+			// etcd rejects a new member while a voter is failing, so the new Machine is not the cause then.
+			return cmp.Or(view.NoAlarm(), view.NoMemberFailing(), waitingForProvisioning(name))
 		case outdated.Has(machine) && !outdated.Has(other) && !view.NodeReady(other):
 			// A rollout waits for every up-to-date server, so that a broken spec cannot replace all working servers.
 			return refusal.New(serverNotReadyReason, "Waiting for the Node of the up-to-date Machine %s to become ready", name)

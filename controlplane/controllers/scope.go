@@ -17,6 +17,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/backoff"
+	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -68,6 +69,10 @@ type scope struct {
 	restore  restoreFacts
 	rotation rotationFacts
 	inPlace  inPlaceFacts
+
+	// probes holds the health that the etcd members reported. probesInterruptedSince is copied from [clusterState].
+	probes                 etcdprobe.Results
+	probesInterruptedSince time.Time
 
 	// staleCAs lists the Machines that were created during a CA rotation but use the previous CAs. It is read only when the
 	// rotation has replaced all older Machines.
@@ -169,6 +174,7 @@ func (s *scope) etcd() *etcd.View {
 	return &etcd.View{
 		Now: s.now, External: !s.embeddedEtcd(), Initialized: s.initialized(), Machines: s.Machines,
 		Nodes: w.Nodes, NodesErr: w.NodesErr, Members: w.Members, MembersErr: w.MembersErr, LeaseHolder: w.LeaseHolder,
+		Probes: s.probes, InterruptedSince: s.probesInterruptedSince,
 	}
 }
 

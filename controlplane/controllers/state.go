@@ -64,6 +64,9 @@ type clusterState struct {
 	// unreachableSince is when reading the workload cluster started to fail, or zero if the last read succeeded.
 	unreachableSince time.Time
 
+	// probesInterruptedSince is the time since which every reconcile had an interrupted probe of an etcd member, or zero.
+	probesInterruptedSince time.Time
+
 	// These times limit two actions to once per hour: emitting the RecordsNotCopied warning event, and searching for orphaned
 	// KThreesConfigs and infrastructure machines. Each is the earliest time at which the action may run again.
 	nextRecordsWarning, nextCleanup time.Time

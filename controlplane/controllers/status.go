@@ -40,6 +40,7 @@ func (r *Reconciler) report(ctx context.Context, s *scope, p *plan) error {
 	r.reportInitialized(s, p)
 	reportToken(s, p)
 	r.reportCredentials(s)
+	r.reportEtcd(s)
 	r.reportWaits(ctx, s, p)
 	for _, c := range computeConditions(s, p) {
 		s.setCondition(s.ControlPlane, c)
@@ -56,10 +57,13 @@ func (r *Reconciler) event(s *scope, eventType, reason, action, format string, a
 }
 
 // setCondition sets a condition on the control plane or a Machine. When the workload cluster becomes unreachable, a True or False
-// status does not change to Unknown at once. The change is delayed by the remote conditions grace period.
+// status does not change to Unknown at once. The change is delayed by the remote conditions grace period, except that
+// [etcdCondition] decides how long etcd counts as healthy.
 func (s *scope) setCondition(object conditions.Setter, c metav1.Condition) {
-	if last := conditions.Get(object, c.Type); c.Status == metav1.ConditionUnknown && s.inGracePeriod() && last != nil &&
-		last.Status != metav1.ConditionUnknown && last.Reason != controlplanev1.NotInitializedReason {
+	last := conditions.Get(object, c.Type)
+	wasKnown := last != nil && last.Status != metav1.ConditionUnknown && last.Reason != controlplanev1.NotInitializedReason
+	hasGrace := s.inGracePeriod() && c.Type != controlplanev1.EtcdClusterHealthyCondition
+	if c.Status == metav1.ConditionUnknown && wasKnown && hasGrace {
 		return
 	}
 	c.Message = text.Truncate(c.Message, text.MaxConditionMessage)

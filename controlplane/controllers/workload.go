@@ -19,6 +19,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -38,6 +39,9 @@ func (r *Reconciler) remote(s *scope) workload.Cluster {
 		Cluster: s.Cluster, Cache: r.ClusterCache, NodeWatchers: []clustercache.Watcher{r.nodeWatcher(key), r.announcementWatcher(key)},
 		GetSupervisor: func() (*k3s.Supervisor, error) {
 			return s.memory.Credentials.Supervisor(s.Cluster, s.credentials.Certificates, s.record, s.now)
+		},
+		GetProber: func() (*etcdprobe.Prober, error) {
+			return s.memory.Credentials.EtcdProber(s.Cluster, s.credentials.Certificates, s.record, s.now)
 		},
 	}
 }

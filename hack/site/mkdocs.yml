@@ -37,6 +37,7 @@ nav:
 - Recover:
   - Disaster recovery: disaster-recovery.md
   - Troubleshooting: troubleshooting.md
+  - etcd health: etcd.md
   - Restore: restore.md
   - Snapshots: snapshots.md
   - Backup: backup.md

@@ -67,6 +67,7 @@ var k3sProvider = provider{
 	},
 	milestones: []func(*http.Request) bool{
 		func(r *http.Request) bool { return r.URL.Path == "/db/info" },
+		func(r *http.Request) bool { return r.Method == http.MethodConnect },
 		func(r *http.Request) bool { return r.URL.Path == "/api/v1/nodes" },
 		func(r *http.Request) bool { return strings.HasSuffix(r.URL.Path, "/etcdsnapshotfiles") },
 	},

@@ -44,6 +44,11 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 			is:   condition(controlplanev1.EtcdClusterHealthyCondition, metav1.ConditionFalse, controlplanev1.EtcdNotHealthyReason),
 			want: []string{"CAPK3sEtcdQuorumAtRisk"},
 		},
+		"etcd is almost full": {is: func(s *state) { s.values["capk3s_etcd_database_size_bytes"] = 80 }, want: []string{"CAPK3sEtcdAlmostFull"}},
+		"etcd has an alarm": {
+			is:   condition(controlplanev1.EtcdClusterHealthyCondition, metav1.ConditionFalse, controlplanev1.EtcdAlarmReason),
+			want: []string{"CAPK3sEtcdAlarm"},
+		},
 		"the token is lost": {
 			is:   condition(controlplanev1.TokenAvailableCondition, metav1.ConditionFalse, controlplanev1.TokenLostReason),
 			want: []string{"CAPK3sTokenUnavailable"},

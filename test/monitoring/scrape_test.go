@@ -1,6 +1,7 @@
 package monitoring
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -66,7 +67,7 @@ func samplesOf(t *testing.T, s state) []sample {
 	samples := append(stateSamples(t, s.object()), stateSamples(t, s.config)...)
 	for job, up := range s.up {
 		samples = append(samples, sample{[]string{model.MetricNameLabel, "up", "job", job}, up})
-		samples = append(samples, operatorSamples(job)...)
+		samples = append(samples, operatorSamples(job, s.values)...)
 	}
 	return samples
 }
@@ -107,7 +108,7 @@ func stateSamples(t *testing.T, obj client.Object) []sample {
 var description = regexp.MustCompile(`^Desc{fqName: "(\w+)".* variableLabels: {([\w,]*)}}$`)
 
 // operatorSamples has one of each metric that the operator registers, about the control plane where it is about one.
-func operatorSamples(job string) []sample {
+func operatorSamples(job string, values map[string]float64) []sample {
 	about := map[string]string{"namespace": "default", "name": "servers", "cluster_name": "example"}
 	descriptions := make(chan *prometheus.Desc)
 	go func() {
@@ -128,7 +129,7 @@ func operatorSamples(job string) []sample {
 			}
 			names = append(names, label, value)
 		}
-		samples = append(samples, sample{names, 1})
+		samples = append(samples, sample{names, cmp.Or(values[match[1]], 1)})
 	}
 	return samples
 }

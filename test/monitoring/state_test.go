@@ -27,6 +27,8 @@ type state struct {
 	config *bootstrapv1.KThreesConfig
 	// up has the providers that Prometheus finds, with 1 for those that answer.
 	up map[string]float64
+	// values holds the operator's metrics whose value is not 1.
+	values map[string]float64
 }
 
 // healthy is a cluster without a problem, but for the changes.
@@ -70,7 +72,8 @@ func healthy(change func(*state)) state {
 				Annotations: map[string]string{clusterv1.MachineCertificatesExpiryDateAnnotation: now.AddDate(1, 0, 0).Format(time.RFC3339)},
 			},
 		},
-		up: map[string]float64{"bootstrap-k3s": 1, "control-plane-k3s": 1},
+		up:     map[string]float64{"bootstrap-k3s": 1, "control-plane-k3s": 1},
+		values: map[string]float64{"capk3s_etcd_database_size_bytes": 79, "capk3s_etcd_database_quota_bytes": 100},
 	}
 	if change != nil {
 		change(&s)

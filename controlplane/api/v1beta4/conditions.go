@@ -20,7 +20,8 @@ const (
 	// trusts one of the CAs also accepts client certificates from the others. The condition is informational and blocks nothing.
 	CertificatesIsolatedCondition = "CertificatesIsolated"
 
-	// EtcdClusterHealthyCondition is true when every etcd member is a healthy voting member and belongs to a Machine.
+	// EtcdClusterHealthyCondition is true when every etcd member is a healthy voting member and belongs to a Machine, and etcd
+	// has no alarm.
 	EtcdClusterHealthyCondition = "EtcdClusterHealthy"
 
 	// SnapshotsUpToDateCondition is true when the embedded etcd has missed no scheduled snapshot.
@@ -56,13 +57,16 @@ const (
 	// RestoredCondition is true once the restore requested in spec.restore is complete. It is absent if no restore was requested.
 	RestoredCondition = "Restored"
 
+	// ReconciledCondition is false while the operator keeps failing with an error, which is in its message. It is absent otherwise.
+	ReconciledCondition = "Reconciled"
+
 	// DeletingCondition is true while the control plane is being deleted.
 	DeletingCondition = clusterv1.DeletingCondition
 )
 
 // ResourcesReadyCondition is true when the Services, the claim, the StatefulSet and the other objects of a
 // KThreesHostedControlPlane match its spec. That kind also has the conditions Available, Initialized, TokenAvailable,
-// CertificatesAvailable, CertificatesIsolated, SpecValid, RollingOut, ScalingUp, ScalingDown and Deleting.
+// CertificatesAvailable, CertificatesIsolated, SpecValid, RollingOut, ScalingUp, ScalingDown, Reconciled and Deleting.
 const ResourcesReadyCondition = "ResourcesReady"
 
 // These condition reasons are specific to KThreesHostedControlPlane.
@@ -206,6 +210,12 @@ const (
 	EtcdHealthyReason    = "Healthy"
 	EtcdNotHealthyReason = "NotHealthy"
 	EtcdUnknownReason    = "HealthUnknown"
+
+	// EtcdAlmostFullReason means that etcd is healthy, but a member's database has reached 80% of its quota.
+	EtcdAlmostFullReason = "EtcdAlmostFull"
+
+	// EtcdAlarmReason means that etcd has raised an alarm, and rejects all writes.
+	EtcdAlarmReason = "EtcdAlarm"
 
 	// SnapshotPendingReason means that K3s has taken no snapshot yet, and none is overdue.
 	SnapshotPendingReason = "SnapshotPending"

@@ -8,6 +8,7 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -25,6 +26,10 @@ type Memory struct {
 	// identity is a hash of the endpoint and the CAs that the cached supervisor client uses, in order to detect when they change.
 	identity [sha256.Size]byte
 	renewal  time.Time
+
+	// prober uses the supervisor client and the etcd CA with the hash etcdCA. It is nil until it is needed.
+	prober *etcdprobe.Prober
+	etcdCA [sha256.Size]byte
 }
 
 // Supervisor returns the cluster's supervisor client, which the caller must not close. It replaces the client if the endpoint
@@ -43,8 +48,26 @@ func (m *Memory) Supervisor(cluster *clusterv1.Cluster, set *certs.Set, record *
 		return nil, err
 	}
 	m.Close()
+	m.prober = nil
 	m.supervisor, m.identity, m.renewal = supervisor, identity, now.Add(certs.SupervisorCertificateTTL/2)
 	return supervisor, nil
+}
+
+// EtcdProber returns the prober for the cluster's etcd members. It is replaced with the supervisor client, and with the etcd CA.
+func (m *Memory) EtcdProber(cluster *clusterv1.Cluster, set *certs.Set, record *initialization.Record, now time.Time) (*etcdprobe.Prober, error) {
+	supervisor, err := m.Supervisor(cluster, set, record, now)
+	if err != nil {
+		return nil, err
+	}
+	ca, _ := set.Pair(certs.EtcdCA)
+	if hash := sha256.Sum256(ca.Cert); m.prober == nil || m.etcdCA != hash {
+		certificate, err := certs.NewClientCertificate(ca, "capk3s-controlplane", nil, certs.SupervisorCertificateTTL, now)
+		if err != nil {
+			return nil, errors.New("the key of the etcd CA is not available")
+		}
+		m.prober, m.etcdCA = etcdprobe.New(supervisor, ca.Cert, certificate), hash
+	}
+	return m.prober, nil
 }
 
 // Close closes the idle connections of the supervisor client.

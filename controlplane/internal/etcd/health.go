@@ -27,7 +27,18 @@ const (
 
 // MemberHealth returns ConditionTrue if a Machine's etcd member is a healthy voter. Otherwise it returns ConditionFalse or
 // ConditionUnknown, and a message with the cause.
+//
+// Both the probe and the Node must agree. The Node alone looks healthy for a minute after a failure, and the probe alone can succeed
+// between two crashes of K3s.
 func (v *View) MemberHealth(machine *clusterv1.Machine) (status metav1.ConditionStatus, message string) {
+	if v.IsFailing(machine) {
+		return metav1.ConditionFalse, v.failure(machine)
+	}
+	return v.healthOnNode(machine)
+}
+
+// healthOnNode is like [View.MemberHealth], but ignores the probe.
+func (v *View) healthOnNode(machine *clusterv1.Machine) (status metav1.ConditionStatus, message string) {
 	if !v.Initialized {
 		return metav1.ConditionUnknown, "Waiting for the control plane to be initialized"
 	}
@@ -76,6 +87,13 @@ func (v *View) IsHealthyVoter(machine *clusterv1.Machine) bool {
 	return status == metav1.ConditionTrue
 }
 
+// MayBeHealthyVoter is like [View.IsHealthyVoter], but ignores the probe. Use it where an unhealthy member would skip a safeguard,
+// because one failed probe must not cause a deletion.
+func (v *View) MayBeHealthyVoter(machine *clusterv1.Machine) bool {
+	status, _ := v.healthOnNode(machine)
+	return status == metav1.ConditionTrue
+}
+
 // NodeReady reports whether a Machine has a ready Node.
 func (v *View) NodeReady(machine *clusterv1.Machine) bool {
 	node := v.NodeOf(machine)
@@ -95,7 +113,7 @@ func (v *View) IsDead(machine *clusterv1.Machine) (dead bool, remaining time.Dur
 		return v.NodesErr == nil || !machine.Status.NodeRef.IsDefined(), 0
 	}
 	since, down := k3s.DownSince(node)
-	if !down || !v.External && v.IsHealthyVoter(machine) {
+	if !down || !v.External && v.MayBeHealthyVoter(machine) {
 		return false, 0
 	}
 	remaining = max(0, deadTimeout-v.Now.Sub(since))

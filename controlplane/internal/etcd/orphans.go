@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/text"
@@ -58,8 +59,14 @@ func (v *View) MatchesMachines() *refusal.Error {
 	return nil
 }
 
-// OrphanedVoter returns a voter that has neither a Machine nor a Node, or nil. K3s evicts orphaned learners by itself.
-func (v *View) OrphanedVoter() *k3s.Member {
+// OrphanedVoter returns a voter that has neither a Machine nor a Node, or nil.
+func (v *View) OrphanedVoter() *k3s.Member { return v.orphan(false) }
+
+// OrphanedLearner is like [View.OrphanedVoter] for a learner that has started. K3s evicts only a learner that has not: for any other,
+// it mistakes the leader's progress for the learner's.
+func (v *View) OrphanedLearner() *k3s.Member { return v.orphan(true) }
+
+func (v *View) orphan(learner bool) *k3s.Member {
 	known := map[string]bool{}
 	for _, machine := range v.Machines {
 		known[v.MemberNameOf(machine)] = true
@@ -68,7 +75,7 @@ func (v *View) OrphanedVoter() *k3s.Member {
 	for _, node := range v.Nodes {
 		known[k3s.EtcdMemberName(node)] = true
 	}
-	return v.findMember(func(m *k3s.Member) bool { return m.Started() && !m.IsLearner && !known[m.Name] })
+	return v.findMember(func(m *k3s.Member) bool { return m.Started() && m.IsLearner == learner && !known[m.Name] })
 }
 
 // ServerWithoutMemberName returns a server whose etcd member name is not known yet, as "Machine a" or "Node b". It returns "" if
@@ -115,23 +122,55 @@ func (v *View) StaleNodes() []*corev1.Node {
 	return stale
 }
 
+// LeftoverNodes returns the silent Nodes of servers that have left etcd and have no Machine. Cluster API leaves such a Node behind
+// if the cluster rejects writes when the Machine is deleted.
+//
+// Deleting a Node removes its member, and a new server may reuse a name. So the result is empty unless every member belongs to a
+// healthy Machine with a different Node.
+func (v *View) LeftoverNodes() []*corev1.Node {
+	if len(v.Nodes) <= len(v.Machines) {
+		return nil
+	}
+	healthy := len(v.Machines.Filter(collections.ActiveMachines, v.IsHealthy))
+	if healthy != len(v.Machines) || healthy != len(v.Members) {
+		return nil
+	}
+	var leftover []*corev1.Node
+	for _, name := range slices.Sorted(maps.Keys(v.Nodes)) {
+		node := v.Nodes[name]
+		member := k3s.EtcdMemberName(node)
+		memberGone := member != "" && v.Member(member) == nil
+		left := memberGone || k3s.LeftEtcd(node)
+		if left && k3s.NodeReady(node) == metav1.ConditionUnknown && node.DeletionTimestamp.IsZero() {
+			leftover = append(leftover, node)
+		}
+	}
+	return leftover
+}
+
 // Problems returns a message for each unhealthy etcd member, and for each member or server Node that has no Machine. It omits
-// servers that are still starting.
+// servers that are still starting, unless their member already votes and fails its probe.
 func (v *View) Problems() []string {
 	var problems []string
 	advice := "Restore the Machine from a newer backup of the management cluster. Do not delete the Node: " +
 		"K3s would then remove this server from etcd. The existing Machines could not keep the cluster running, " +
 		"because none of them is an etcd member"
 	for _, machine := range v.sorted() {
-		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue && !v.IsStarting(machine) {
+		excused := v.IsStarting(machine) && !v.IsFailing(machine)
+		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue && !excused {
 			problems = append(problems, "Machine "+machine.Name+": "+message)
 		}
 	}
-	switch unmatched := v.Machines.Filter(v.mayHaveJoined); {
+	unmatched := v.Machines.Filter(func(m *clusterv1.Machine) bool {
+		// K3s labels a new Node a moment before it adds the name of its member.
+		awaitsNode := v.MemberOf(m) != nil && !m.Status.NodeRef.IsDefined() && v.NodeOf(m) == nil
+		return awaitsNode || v.mayHaveJoined(m)
+	})
+	switch {
 	case len(v.Machines.Filter(func(m *clusterv1.Machine) bool { return v.MemberOf(m) != nil })) == 0:
 	case len(unmatched) > 0:
 		// A booting server votes before it has a Node, and some providers report its address only later.
-		advice = "It may belong to " + text.Machines(unmatched) + ", for which no Node and no member is known yet. If this persists, " +
+		advice = "It may belong to " + text.Machines(unmatched) + ", whose Node or member is not known yet. If this persists, " +
 			"compare the addresses and provider IDs of the Machines and the Nodes"
 	default:
 		advice = "Restore the Machine from a backup to keep this server. To remove the server instead, delete its Node, " +

@@ -55,3 +55,34 @@ func TestProblems_AdviseNoRemovalOfAMemberThatMayBelongToABootingServer(t *testi
 	assert.NotContains(t, problems, "delete")
 	assert.Contains(t, strings.Join(newView(2, withoutMachine("m1")).Problems(), "\n"), "delete its Node")
 }
+
+func TestProblems_AdviseNoDeletionOfANodeThatK3sHasNotAnnotatedYet(t *testing.T) {
+	view := newView(2, withNodeAnnotations("m1", nil))
+	view.Machines["m1"].Status.NodeRef.Name = ""
+	problems := strings.Join(view.Problems(), "\n")
+	assert.Contains(t, problems, "Node m1 has no Machine. It may belong to Machine m1")
+	assert.NotContains(t, problems, "delete")
+}
+
+func TestLeftoverNodes_OmitsEveryNodeThatMayHaveAMember(t *testing.T) {
+	deleted := func(changes ...change) *View {
+		return newView(3, append(changes, withoutMachine("m2"), withoutMember("m2"), silent("m2"))...)
+	}
+	for name, tc := range map[string]struct {
+		view     *View
+		leftover int
+	}{
+		"K3s recorded the removal":       {deleted(withNodeAnnotations("m2", map[string]string{k3s.EtcdRemovedNodeNameAnnotation: "m2"})), 1},
+		"K3s did not record the removal": {deleted(), 1},
+		"the Node never had a member":    {view: deleted(withNodeAnnotations("m2", nil))},
+		"a member has no Machine":        {view: deleted(orphanedVoter)},
+		"a member is joining":            {view: deleted(unstartedMember)},
+		"a Machine has no nodeRef":       {view: deleted(func(v *View) { v.Machines["m1"].Status.NodeRef.Name = "" })},
+		"the member list is unknown":     {view: deleted(membersUnknown)},
+		"the Node is ready":              {view: newView(3, withoutMachine("m2"), withoutMember("m2"))},
+		"the Node has a member":          {view: newView(3, withoutMachine("m2"), silent("m2"))},
+		"the Node has a Machine":         {view: newView(3, withoutMember("m2"), silent("m2"))},
+	} {
+		assert.Len(t, tc.view.LeftoverNodes(), tc.leftover, name)
+	}
+}

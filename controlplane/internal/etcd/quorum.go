@@ -1,11 +1,13 @@
 package etcd
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -19,6 +21,9 @@ const (
 	MembersUnknownReason  = "EtcdMembersUnknown"
 	MemberJoiningReason   = "EtcdMemberJoining"
 	MemberUnhealthyReason = "EtcdMemberUnhealthy"
+	MemberFailingReason   = "EtcdMemberFailing"
+	HealthUnknownReason   = "EtcdHealthUnknown"
+	AlarmReason           = "EtcdAlarm"
 	MayStillJoinReason    = "ServerMayStillJoin"
 	OrphanReason          = "ServerWithoutMachine"
 	QuorumReason          = "EtcdQuorumAtRisk"
@@ -41,7 +46,11 @@ func (v *View) Voters() int {
 // healthyVoters returns the number of Machines whose etcd member is a healthy voter. It does not count the given Machine, or
 // Machines whose infrastructure is being deleted.
 func (v *View) healthyVoters(excluded *clusterv1.Machine) int {
-	return len(v.Machines.Filter(v.IsHealthyVoter, func(machine *clusterv1.Machine) bool {
+	return v.countVoters(v.IsHealthyVoter, excluded)
+}
+
+func (v *View) countVoters(healthy collections.Func, excluded *clusterv1.Machine) int {
+	return len(v.Machines.Filter(healthy, func(machine *clusterv1.Machine) bool {
 		return machine != excluded && (machine.DeletionTimestamp.IsZero() || HasHook(machine))
 	}))
 }
@@ -75,8 +84,8 @@ func (v *View) CanAdd() *refusal.Error {
 	if v.External {
 		return nil
 	}
-	if joining := v.NoMemberJoining(nil); joining != nil {
-		return joining
+	if blocked := cmp.Or(v.NoAlarm(), v.NoMemberFailing(), v.NoMemberJoining(nil)); blocked != nil {
+		return blocked
 	}
 	for _, machine := range v.sorted() {
 		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue {
@@ -86,8 +95,9 @@ func (v *View) CanAdd() *refusal.Error {
 	return nil
 }
 
-// CanRemove returns an error if removing a Machine's etcd member would leave too few healthy voters for a quorum. It returns nil
-// if the member list is unknown, so callers must check [View.MembersKnown] first.
+// CanRemove returns an error if removing a Machine's etcd member would leave too few healthy voters for a quorum, or if the member
+// is healthy while a different one is failing. It returns nil if the member list is unknown, so callers must check
+// [View.MembersKnown] first.
 func (v *View) CanRemove(machine *clusterv1.Machine) *refusal.Error {
 	if v.External || v.MembersErr != nil {
 		return nil
@@ -102,6 +112,8 @@ func (v *View) CanRemove(machine *clusterv1.Machine) *refusal.Error {
 	case healthy < quorum(voters):
 		return refusal.New(QuorumReason, "Removing Machine %s would leave etcd with %d healthy voters of %d, but its quorum needs %d%s",
 			machine.Name, healthy, voters, quorum(voters), v.missingNodesAdvice(machine))
+	case v.IsHealthyVoter(machine):
+		return v.NoMemberFailing()
 	}
 	return nil
 }
@@ -151,6 +163,7 @@ func (v *View) CanRemoveOrphan(member string) *refusal.Error {
 }
 
 // HasQuorum returns an error if etcd has too few healthy voters for a quorum. A server that is still starting counts as healthy.
+// The probes are ignored, because listing the members has just needed a quorum.
 func (v *View) HasQuorum() *refusal.Error {
 	if v.External || v.MembersErr != nil {
 		return v.MembersKnown()
@@ -158,7 +171,7 @@ func (v *View) HasQuorum() *refusal.Error {
 	voters := v.Voters()
 	healthy := voters - len(v.Machines.Filter(func(machine *clusterv1.Machine) bool {
 		member := v.MemberOf(machine)
-		return member != nil && !member.IsLearner && !v.IsHealthyVoter(machine) && !v.IsStarting(machine)
+		return member != nil && !member.IsLearner && !v.MayBeHealthyVoter(machine) && !v.IsStarting(machine)
 	}))
 	if healthy >= quorum(voters) {
 		return nil
@@ -184,7 +197,8 @@ func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *
 	}
 	// Wait for the server to join etcd only if all voters are healthy. Otherwise it cannot join, because etcd rejects new
 	// members.
-	if deadline := bootStart.Add(BootTimeout); healthy == voters && deadline.After(v.Now) {
+	mayJoin := v.countVoters(v.MayBeHealthyVoter, machine) == voters
+	if deadline := bootStart.Add(BootTimeout); mayJoin && deadline.After(v.Now) {
 		return refusal.New(MayStillJoinReason, "Machine %s may still join etcd, so its deletion is delayed until %s. If you know that K3s cannot start "+
 			"on this Machine, remove the annotation %s from it to skip the delay", machine.Name, text.Time(deadline), controlplanev1.PreTerminateHookAnnotation)
 	}

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/collections"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -36,6 +37,12 @@ type View struct {
 	// Members is the etcd member list. MembersErr is set if it could not be read.
 	Members    []k3s.Member
 	MembersErr error
+
+	// Probes holds the health that was read from the members. A member without a conclusive result is judged by its Node.
+	Probes etcdprobe.Results
+
+	// InterruptedSince is the time since which every reconcile had an interrupted probe, or zero.
+	InterruptedSince time.Time
 
 	// LeaseHolder is the host name of the server that removes etcd members, or empty if it is unknown.
 	LeaseHolder string

@@ -191,6 +191,7 @@ func (r *Reconciler) reconcileOwned(ctx context.Context, key client.ObjectKey) (
 	}
 	before := controlPlane.Status.DeepCopy()
 	after, err := r.reconcile(k3s.WithKubeconfigProxy(ctx, r.Client, client.ObjectKeyFromObject(cluster)), s)
+	s.memory.ReportError(controlPlane, err, s.now)
 	return after, errors.Join(err, r.writeStatus(ctx, s, before))
 }
 

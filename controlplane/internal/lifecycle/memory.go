@@ -27,6 +27,9 @@ type Memory struct {
 
 	// RecordsRevision is the revision number of this process's latest backup of the control plane's annotations to a Secret.
 	RecordsRevision int64
+
+	// nextErrorReport is when [Memory.ReportError] next updates the condition, or zero if the last reconcile succeeded.
+	nextErrorReport time.Time
 }
 
 func (m *Memory) shared() *Memory { return m }

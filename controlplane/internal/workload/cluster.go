@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
@@ -29,6 +30,9 @@ type Cluster interface {
 
 	// Server returns a client for the supervisor of one server, which is reached through the endpoint. It sends no request.
 	Server(address netip.AddrPort) (Server, error)
+
+	// ProbeMembers reads the health of each voter from that member.
+	ProbeMembers(ctx context.Context, members []k3s.Member) etcdprobe.Results
 
 	// Tasks returns a runner for node tasks.
 	Tasks(ctx context.Context) (nodetask.Runner, error)

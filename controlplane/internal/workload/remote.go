@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/snapshot"
@@ -34,6 +35,9 @@ type Remote struct {
 
 	// GetSupervisor returns the client for the K3s supervisor. Remote never closes that client.
 	GetSupervisor func() (*k3s.Supervisor, error)
+
+	// GetProber returns the prober for the etcd members.
+	GetProber func() (*etcdprobe.Prober, error)
 }
 
 func (r *Remote) key() client.ObjectKey { return client.ObjectKeyFromObject(r.Cluster) }
@@ -65,6 +69,15 @@ func (r *Remote) Server(address netip.AddrPort) (Server, error) {
 		return nil, err
 	}
 	return supervisor.Server(address), nil
+}
+
+// ProbeMembers implements [Cluster].
+func (r *Remote) ProbeMembers(ctx context.Context, members []k3s.Member) etcdprobe.Results {
+	prober, err := r.GetProber()
+	if err != nil {
+		return etcdprobe.Skipped(members, err.Error())
+	}
+	return prober.Probe(ctx, members)
 }
 
 // Tasks implements [Cluster].

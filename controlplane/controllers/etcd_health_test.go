@@ -1,0 +1,176 @@
+package controllers
+
+import (
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus/testutil"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/etcdprobe"
+)
+
+var (
+	healthyMember = etcdprobe.Result{State: etcdprobe.Healthy, Size: 79, Quota: 100}
+	fillingMember = etcdprobe.Result{State: etcdprobe.Healthy, Size: 80, Quota: 100}
+	fullMember    = etcdprobe.Result{State: etcdprobe.Healthy, Size: 100, Quota: 100, Alarms: []string{"NOSPACE"}}
+	downMember    = etcdprobe.Result{State: etcdprobe.Down}
+)
+
+// probedScope returns a scope whose Nodes all look healthy, and in which only the member of m1 has the given result.
+func probedScope(servers int, m1 etcdprobe.Result) *scope {
+	s := testScope(servers)
+	s.probes, s.probesInterruptedSince = etcdprobe.Results{}, s.now
+	for name := range s.Machines {
+		s.probes[memberOf(name)] = healthyMember
+	}
+	s.probes[memberOf("m1")] = m1
+	return s
+}
+
+func TestDecide_DisruptsServersOnlyIfTheProbesAllowIt(t *testing.T) {
+	steps := map[string]func(*scope) bool{
+		"creation": func(s *scope) bool {
+			*s.ControlPlane.Spec.Replicas = 5
+			return decide(s).create != nil
+		},
+		"removal": func(s *scope) bool {
+			markDeleting(s, "m0")
+			return decide(s).remove != nil
+		},
+		"restart": func(s *scope) bool { return (&plan{}).admit(s, disruption{restart: s.Machines["m0"]}) == nil },
+	}
+	for name, tc := range map[string]struct {
+		m1      etcdprobe.Result
+		since   time.Duration
+		allowed bool
+	}{
+		"healthy":              {m1: healthyMember, allowed: true},
+		"almost full":          {m1: fillingMember, allowed: true},
+		"full":                 {m1: fullMember},
+		"down":                 {m1: downMember, since: time.Hour},
+		"cut off":              {m1: etcdprobe.Result{State: etcdprobe.CutOff}},
+		"unsupported":          {m1: etcdprobe.Result{State: etcdprobe.Unsupported}, allowed: true},
+		"just interrupted":     {m1: etcdprobe.Result{State: etcdprobe.Interrupted}, since: 89 * time.Second},
+		"interrupted for long": {m1: etcdprobe.Result{State: etcdprobe.Interrupted}, since: 90 * time.Second, allowed: true},
+	} {
+		for step, taken := range steps {
+			// With four voters, the quorum alone would allow the removal.
+			s := probedScope(4, tc.m1)
+			s.probesInterruptedSince = s.now.Add(-tc.since)
+			assert.Equal(t, tc.allowed, taken(s), "%s: %s", name, step)
+		}
+	}
+}
+
+func TestDecide_DeletesNoServerForAFailedProbeAlone(t *testing.T) {
+	s := probedScope(3, downMember)
+	p := decide(s)
+	assert.Nil(t, p.delete)
+	assert.Equal(t, healthPoll, p.requeueAfter)
+
+	markUnhealthy(s, "m1")
+	s.Template = nil
+	assert.Nil(t, decide(s).delete, "a server that may work needs a replacement")
+
+	setNode(s, "m1", corev1.NodeReady, corev1.ConditionUnknown)
+	assert.Equal(t, s.Machines["m1"], decide(s).delete)
+}
+
+func TestDecide_BlamesTheFailingMemberIfANewServerCannotJoin(t *testing.T) {
+	s := probedScope(4, downMember)
+	*s.ControlPlane.Spec.Replicas = 3
+	neverJoined(s, "m3")
+	s.Machines["m1"].Spec.Version = "v1.36.2+k3s1"
+	p := decide(s)
+	require.Len(t, p.waiting, 1)
+	assert.Equal(t, etcd.MemberFailingReason, p.waiting[0].reason)
+	assert.Contains(t, p.waiting[0].message, "Machine m1")
+}
+
+func TestRequireFreshHealth_RefusesAnAdmittedStepAfterTenSeconds(t *testing.T) {
+	s, p := probedScope(3, etcdprobe.Result{State: etcdprobe.Healthy, At: time.Now().Add(-11 * time.Second)}), &plan{}
+	require.NoError(t, s.requireFreshHealth(p))
+	require.Nil(t, p.admit(s, disruption{machineChange: machineChange{create: &machines.Creation{}}}))
+	require.ErrorIs(t, s.requireFreshHealth(p), errStaleHealth)
+}
+
+func TestEtcdCondition_ReportsTheProbes(t *testing.T) {
+	for name, tc := range map[string]struct {
+		m1           etcdprobe.Result
+		status       metav1.ConditionStatus
+		reason, says string
+		poll         time.Duration
+	}{
+		"healthy":     {healthyMember, "True", controlplanev1.EtcdHealthyReason, "^$", 0},
+		"almost full": {fillingMember, "True", controlplanev1.EtcdAlmostFullReason, "#raise-the-quota", fillingPoll},
+		"full":        {fullMember, "False", controlplanev1.EtcdAlarmReason, "NOSPACE", healthPoll},
+		"corrupt":     {etcdprobe.Result{State: etcdprobe.Healthy, Alarms: []string{"CORRUPT"}}, "False", controlplanev1.EtcdAlarmReason, "CORRUPT", healthPoll},
+		"down":        {downMember, "False", controlplanev1.EtcdNotHealthyReason, "Machine m1", healthPoll},
+		"unsupported": {etcdprobe.Result{State: etcdprobe.Unsupported}, "True", controlplanev1.EtcdHealthyReason, "inferred from the Nodes", 0},
+		"interrupted": {etcdprobe.Result{State: etcdprobe.Interrupted}, "True", controlplanev1.EtcdHealthyReason, "^$", healthPoll},
+	} {
+		s := probedScope(3, tc.m1)
+		c := etcdCondition(s)
+		assert.Equal(t, tc.status, c.Status, name)
+		assert.Equal(t, tc.reason, c.Reason, name)
+		assert.Regexp(t, tc.says, c.Message, name)
+		assert.Equal(t, tc.poll, healthInterval(s, &plan{}), name)
+		assert.Equal(t, tc.reason != controlplanev1.EtcdAlarmReason, availableCondition(s).Status == metav1.ConditionTrue, name)
+	}
+}
+
+func TestEtcdCondition_KeepsAnAlarmButNotHealthWhileUnreachable(t *testing.T) {
+	for name, tc := range map[string]struct {
+		before       etcdprobe.Result
+		since        time.Duration
+		notConnected bool
+		reason       string
+	}{
+		"one failed read":          {before: healthyMember, reason: controlplanev1.EtcdHealthyReason},
+		"an outage":                {before: healthyMember, since: etcdGracePeriod, reason: controlplanev1.EtcdUnknownReason},
+		"the operator has started": {before: healthyMember, since: time.Minute, notConnected: true, reason: controlplanev1.EtcdHealthyReason},
+		"an outage after an alarm": {before: fullMember, since: time.Hour, reason: controlplanev1.EtcdAlarmReason},
+	} {
+		s := probedScope(3, tc.before)
+		s.setCondition(s.ControlPlane, etcdCondition(s))
+		loseAPI(s)
+		s.probes, s.unreachableSince = nil, s.now.Add(-tc.since)
+		if tc.notConnected {
+			s.workload.NodesErr = clustercache.ErrClusterNotConnected
+		}
+		s.setCondition(s.ControlPlane, etcdCondition(s))
+		assert.Equal(t, tc.reason, conditions.GetReason(s.ControlPlane, controlplanev1.EtcdClusterHealthyCondition), name)
+	}
+}
+
+// The scope has no connection, so a probe would panic.
+func TestReadMemberHealth_OpensNoTunnelWithPodEgress(t *testing.T) {
+	s := testScope(3)
+	s.workload.Nodes["m1"].Annotations["k3s.io/node-args"] = `["server","--egress-selector-mode","pod"]`
+	s.readMemberHealth(t.Context())
+	assert.Contains(t, etcdCondition(s).Message, etcdprobe.PodEgress)
+}
+
+func TestUpdateEtcdMetrics_KeepsTheFullestMemberThroughAnOutage(t *testing.T) {
+	s := probedScope(3, fullMember)
+	s.ControlPlane.Namespace = "etcd-metrics"
+	updateEtcdMetrics(s)
+	s.probes = nil
+	updateEtcdMetrics(s)
+	labels := []string{"etcd-metrics", "cp", "c1"}
+	assert.Equal(t, 100.0, testutil.ToFloat64(etcdSize.WithLabelValues(labels...)))
+	assert.Equal(t, 1.0, testutil.ToFloat64(etcdAlarm.WithLabelValues(append(labels, "NOSPACE")...)))
+
+	s.probes = etcdprobe.Skipped(s.workload.Members, etcdprobe.PodEgress)
+	updateEtcdMetrics(s)
+	assert.False(t, etcdSize.DeleteLabelValues(labels...))
+}
