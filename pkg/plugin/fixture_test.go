@@ -57,6 +57,11 @@ type fixture struct {
 
 func newFixture(t *testing.T, change ...func(*clusterv1.Cluster)) *fixture {
 	t.Helper()
+	// Some commands connect to the endpoint, so it must not be the address of a different computer.
+	closedPort := func(c *clusterv1.Cluster) {
+		c.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "localhost", Port: 1}
+	}
+	change = append([]func(*clusterv1.Cluster){closedPort}, change...)
 	f := &fixture{cluster: envtest.Cluster(env.Namespace(t), "c", change...), kubeconfig: filepath.Join(t.TempDir(), "kubeconfig")}
 	require.NoError(t, os.WriteFile(f.kubeconfig, env.KubeConfig, 0o600))
 	env.Create(t, f.cluster)

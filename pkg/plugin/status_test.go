@@ -18,6 +18,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/test/envtest"
+	"github.com/capk3s/capk3s/test/fakek3s"
 )
 
 // status holds the fields of the JSON output that the tests read.
@@ -32,6 +33,11 @@ type status struct {
 		ExternalDatastore       bool
 		Healthy, Message        string
 		Members, HealthyMembers int
+		Database                struct {
+			Leader, Error         string
+			SizeBytes, QuotaBytes int64
+			Alarms                []string
+		}
 	}
 	Secrets, Custody []kept
 	Conditions       []metav1.Condition
@@ -224,4 +230,25 @@ func TestStatus_NeedsNoAccessToSecrets(t *testing.T) {
 	r := reader.run(t, "status", "c")
 	assert.Zero(t, r.code, r.err)
 	assert.Regexp(t, `c-token +unknown +- +-\n`, r.out)
+}
+
+func TestStatus_ReadsTheDatabaseFromTheMembers(t *testing.T) {
+	t.Parallel()
+	f, servers := newServersFixture(t)
+	f.server(t, "s1", nil)
+	servers.start(t)
+	servers.k3s.SetDatabaseSize(fakek3s.Quota / 4)
+	assert.Regexp(t, `etcd leader: +s1-\w+\netcd database: +512 MiB of 2048 MiB \(25%\), 512 MiB in use\n`, f.run(t, "status", "c").out)
+
+	servers.k3s.SetDatabaseSize(fakek3s.Quota)
+	result, _ := runJSON[status](t, f, "status", "c")
+	assert.Equal(t, fakek3s.MemberName("s1"), result.Etcd.Database.Leader)
+	assert.EqualValues(t, fakek3s.Quota, result.Etcd.Database.QuotaBytes)
+	assert.Equal(t, []string{"NOSPACE"}, result.Etcd.Database.Alarms)
+
+	require.NoError(t, servers.listener.Close())
+	result, r := runJSON[status](t, f, "status", "c")
+	assert.Zero(t, r.code)
+	assert.Contains(t, result.Etcd.Database.Error, "connection refused")
+	assert.Len(t, result.Servers, 1)
 }

@@ -81,6 +81,9 @@ type etcd struct {
 	// Members is the number of servers that have a known etcd member name.
 	Members        int `json:"members"`
 	HealthyMembers int `json:"healthyMembers"`
+
+	// Database is omitted until a server has an etcd member.
+	Database *database `json:"database,omitempty"`
 }
 
 // Command returns the command "status".
@@ -88,7 +91,10 @@ func Command(c *cli.Env) *cobra.Command {
 	cmd := c.ControlPlaneCommand("status", "Show the servers, etcd, and the cluster's Secrets",
 		`Show the servers and their etcd members, the age of the join tokens and their rotation, the token and certificate Secrets,
 and the conditions of the control plane. For each Secret, the command prints the controlling owner and the expiry date, but
-never the data. It does not contact the workload cluster.
+never the data.
+
+The leader, size, quota and alarms of etcd are read from its members (in JSON: "etcd.database"). That needs the CA Secrets and a
+route to the control plane endpoint. Without them, the command prints the cause and still shows everything else.
 
 If an in-place rollout has stopped, the reason is printed above the tables (in JSON: "rolloutStopped").
 
@@ -120,6 +126,9 @@ func readStatus(ctx context.Context, s *target.Scope, now time.Time) (*status, e
 	}
 	result.Servers, result.Hosted = serversOf(machines, cp.ExternalDatastore), hostedStatusOf(cp, pods)
 	result.Etcd, result.Token = etcdOf(cp.Object, result.Servers, cp.ExternalDatastore), cp.Token
+	if result.Etcd.Members > 0 && s.Cluster.Spec.ControlPlaneEndpoint.IsValid() {
+		result.Etcd.Database = readDatabase(ctx, s, now)
+	}
 	if cp.RotateTokensAfter.After(now) {
 		result.RotateTokensAfter = cp.RotateTokensAfter
 	}

@@ -28,6 +28,9 @@ func (s *status) Text(w io.Writer) error {
 	if s.Hosted != nil {
 		s.Hosted.summaryText(t)
 	}
+	if s.Etcd.Database != nil {
+		s.Etcd.Database.text(t)
+	}
 	s.tokenText(t)
 	if s.Paused {
 		fmt.Fprint(t, "Paused:\tyes\n")
