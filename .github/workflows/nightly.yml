@@ -75,7 +75,6 @@ jobs:
     - run: sudo make deps
     - run: make simulation MODEL_FIRST_SEED=random MODEL_RUNS=20000
     - run: make property SPECS=200
-    - run: make chaos SEED=0
 
   cluster-api-specs:
     runs-on: ubuntu-24.04
@@ -111,13 +110,16 @@ jobs:
 
   real-k3s:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 240
     strategy:
       fail-fast: false
       matrix:
-        group: [quick-start, class, rotations, failures, in-place, own-host|datastore, takeover|hosted, readme|settings, ssh-one|ssh, nat]
+        group: [quick-start, class, rotations, failures, in-place, own-host|datastore, takeover|hosted, readme|settings, ssh-one|ssh, nat, faults]
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
       with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
     - run: sudo make test-real PATH="$PATH" GROUP='${{ matrix.group }}'
+      if: matrix.group != 'faults'
+    - run: sudo make test-faults PATH="$PATH" SEED=0
+      if: matrix.group == 'faults'

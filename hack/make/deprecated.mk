@@ -7,6 +7,9 @@ docker-build: ## Deprecated, use image-push: build the image with Docker (IMAGE=
 .PHONY: test-peer
 test-peer: test-capi-specs ## Deprecated, use test-capi-specs (FOCUS=)
 
+.PHONY: chaos
+chaos: test-faults ## Deprecated, use test-faults (OPS=, SEED=)
+
 .PHONY: vet
 vet: ## Deprecated, use lint: run go vet on every module
 	go vet -tags $(FLEET_TAGS) ./...

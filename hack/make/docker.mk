@@ -16,9 +16,9 @@ ONLINE ?=
 # The stamp's name includes the checksum of debian.sh, so changing the script triggers a rebuild.
 DEBIAN_STAMP := $(CAPK3S_CACHE)/docker/stamp-$(firstword $(shell cksum $(BINARIES)/debian.sh))
 
-.PHONY: test-docker test-real bench-real docker-deps docker-binaries real-inputs
+.PHONY: test-docker test-real test-faults bench-real docker-deps docker-binaries real-inputs
 # An ordinary user's PATH may lack the directories of iptables and ldconfig.
-test-docker test-real bench-real: export override PATH := $(PATH):/usr/sbin:/sbin
+test-docker test-real test-faults bench-real: export override PATH := $(PATH):/usr/sbin:/sbin
 
 # $(call docker_test,TIMEOUT,TESTS[,FLAGS])
 define docker_test
@@ -34,9 +34,15 @@ else
 test-docker: test-real
 endif
 
-test-real bench-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
+test-real test-faults bench-real: export override K3S_DIR := $(abspath $(or $(K3S_DIR),$(DOWNLOADED_K3S)))
 test-real: $(if $(IS_ROOT),real-inputs) ## Run every feature on the docker provider with a real K3s, as root (K3S_DIR=, GROUP=)
 	$(call docker_test,5h,^TestReal$$/^($(or $(GROUP),.*))$$)
+
+# OPS is the number of random rounds, and SEED=0 selects a random seed. GROUP selects scenarios and rounds, such as round-7_.*.
+OPS ?= 20
+SEED ?= 0
+test-faults: $(if $(IS_ROOT),real-inputs) ## Inject faults into operations on a real K3s, as root (K3S_DIR=, OPS=20, SEED=0, GROUP=)
+	$(call docker_test,0,^TestFaults$$/^($(or $(GROUP),.*))$$,-v -faults.rounds=$(OPS) -faults.seed=$(SEED))
 
 # RUNS is how often each operation is measured. CLUSTER_API_K3S_DIR has that provider's binaries, for a comparison.
 RUNS ?= 3

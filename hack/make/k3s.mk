@@ -5,7 +5,7 @@ K3S_RELEASES ?= https://github.com/k3s-io/k3s/releases/download
 
 ifneq ($(K3S_VERSION),)
 K3S_BINARY := $(CAPK3S_CACHE)/k3s/$(K3S_VERSION)
-conformance test-smoke test-e2e-core test-e2e chaos demo: $(K3S_BINARY)
+conformance test-smoke test-e2e-core test-e2e demo: $(K3S_BINARY)
 endif
 
 $(CAPK3S_CACHE)/k3s/%:

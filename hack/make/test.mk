@@ -24,7 +24,7 @@ lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
 SUITES := test-quick test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
-	test-smoke-oldest test-upgrade test-docker test-real bench-real release-fixtures test-capi-specs chaos conformance
+	test-smoke-oldest test-upgrade test-docker test-real bench-real release-fixtures test-capi-specs test-faults conformance
 
 # Set KUBEBUILDER_ASSETS only for these targets, because binaries.mk uses its original value to decide what to build.
 $(SUITES) bench: export KUBEBUILDER_ASSETS := $(or $(KUBEBUILDER_ASSETS),$(BIN))
@@ -134,13 +134,6 @@ FOCUS ?=
 .PHONY: test-capi-specs
 test-capi-specs: deps test-binaries ## Run Cluster API's own specs in the test environment (FOCUS='QuickStart$$' selects specs)
 	cd test/capispecs && $(GO_TEST_E2E) -count=1 -timeout 0 -v $(GO_TEST_FLAGS) . -ginkgo.focus='$(FOCUS)'
-
-OPS ?= 20
-SEED ?= 0
-
-.PHONY: chaos
-chaos: deps test-binaries ## Run random operations on a cluster (OPS=20; SEED=0 picks a random seed; K3S_BINARY= uses a real K3s)
-	$(GO_TEST_E2E) -count=1 -timeout 0 -v -run '^TestChaos_' $(GO_TEST_FLAGS) ./test/e2e/... -chaos.operations $(OPS) -chaos.seed $(SEED)
 
 # Like PROGRAMS_CHECKSUM, K3S_CHECKSUM invalidates cached test results when the binaries change.
 EMULATOR_BINARIES = $(BIN)/k3s-launcher $(BIN)/k3s-emulator $(KUBEBUILDER_ASSETS)/kube-apiserver

@@ -23,7 +23,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 )
 
 // silentSeconds is how long the Ready condition of a server's Node may be Unknown before its Machine is unhealthy.
@@ -145,7 +144,7 @@ func (c *cluster) replaceDeadServer(token []byte, servers int) {
 	most, _ := c.throughout(token, func() {
 		c.killServer(dead)
 		c.awaitMachineGone(dead)
-		c.awaitServers(chaos.Cluster{Servers: servers, Version: version})
+		c.awaitServers(clusterSpec{Servers: servers, Version: version})
 	})
 	assert.Equal(c.t, servers, most, "servers at most")
 	last := c.controlPlane().Status.LastRemediation

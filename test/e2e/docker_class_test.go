@@ -19,7 +19,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/quickstart"
 )
@@ -31,7 +30,7 @@ func (s *dockerSuite) testClusterClass(t *testing.T, more ...func(*testing.T, *d
 	store, err := here.StartS3(t.Context(), 9000, true)
 	require.NoError(t, err)
 	t.Cleanup(store.Stop)
-	want := chaos.Cluster{Servers: 1, Workers: 1, Version: s.previous}
+	want := clusterSpec{Servers: 1, Workers: 1, Version: s.previous}
 	c.createFromClass(t, store, want)
 	c.awaitSpec(want)
 	kept := c.keepsakes().secrets
@@ -71,7 +70,7 @@ func (s *dockerSuite) testClusterClass(t *testing.T, more ...func(*testing.T, *d
 }
 
 // createFromClass applies the release's ClusterClass and its cluster template. The class also gets a bucket and secrets encryption.
-func (c *dockerCluster) createFromClass(t *testing.T, store *environment.S3, want chaos.Cluster) {
+func (c *dockerCluster) createFromClass(t *testing.T, store *environment.S3, want clusterSpec) {
 	t.Helper()
 	c.user.Run(t, "kubectl apply --namespace "+c.namespace+" -f "+quickstart.Downloads+"/clusterclass-k3s-docker.yaml")
 	template := getNamed(c.cluster, "k3s-docker", &controlplanev1.KThreesControlPlaneTemplate{})

@@ -16,7 +16,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/quickstart"
 )
@@ -45,7 +44,7 @@ func (s *dockerSuite) prepare(t *testing.T, name string) *dockerCluster {
 type edit struct{ kind, spec string }
 
 // applyTemplate generates the cluster from a released template, and applies it with the given edits.
-func (c *dockerCluster) applyTemplate(flavor string, want chaos.Cluster, edits ...edit) {
+func (c *dockerCluster) applyTemplate(flavor string, want clusterSpec, edits ...edit) {
 	c.t.Helper()
 	kustomization := "resources: [cluster.yaml]\npatches:\n"
 	for _, e := range edits {

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/quickstart"
 )
@@ -34,7 +33,7 @@ func (s *dockerSuite) testQuickStart(t *testing.T, more ...func(*testing.T, *doc
 	for _, step := range steps[1 : len(steps)-1] {
 		user.Do(t, step.WithK3s(s.previous, s.current))
 	}
-	want := chaos.Cluster{Servers: 3, Workers: 2, Version: s.current}
+	want := clusterSpec{Servers: 3, Workers: 2, Version: s.current}
 	c.awaitSpec(want)
 	kept := c.keepsakes().secrets
 

@@ -18,7 +18,6 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/sandbox/release"
 )
 
@@ -31,7 +30,7 @@ func TestInPlace_UpgradesAndReconfiguresOneServer(t *testing.T) {
 		c.publish(minorRelease, release.Good)
 		c.clusterctl("upgrade", c.name, "--version", minorRelease, "--timeout", patience.String())
 		c.awaitUpdated(minorRelease)
-		c.awaitSpec(chaos.Cluster{Servers: 1, Version: minorRelease})
+		c.awaitSpec(clusterSpec{Servers: 1, Version: minorRelease})
 		c.requireOneSnapshot()
 	})
 	server := &c.servers()[0]
@@ -47,7 +46,7 @@ func TestInPlace_UpgradesAndReconfiguresOneServer(t *testing.T) {
 
 	c.patch(c.controlPlane(), `{"spec":{"rollout":{"strategy":{"inPlace":{"fallback":"Replace"}}}}}`)
 	c.awaitMachineGone(server.Name)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Version: minorRelease})
+	c.awaitSpec(clusterSpec{Servers: 1, Version: minorRelease})
 }
 
 // requireSettingsChange adds settings and removes them again. kubeletArgs has an expression that only cloud-init can expand.
@@ -115,14 +114,14 @@ func TestInPlace_HoldsAClusterClassUpgradeUntilTheServerIsUpdated(t *testing.T) 
 	templates := &controlplanev1.KThreesControlPlaneTemplateList{}
 	require.NoError(t, c.at.Client.List(t.Context(), templates, client.InNamespace(c.namespace)))
 	c.patch(&templates.Items[0], `{"spec":{"template":{"spec":{"rollout":{"strategy":{"type":"InPlace","inPlace":{"timeoutSeconds":120}}}}}}}`)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: version})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: version})
 	c.awaitUpdate(controlplanev1.NotUpdatingReason)
 	servers := c.serverNames()
 
 	c.publish(patchRelease, release.Good)
 	c.clusterctl("upgrade", c.name, "--version", patchRelease, "--timeout", patience.String())
 	c.awaitUpdated(patchRelease)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: patchRelease})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: patchRelease})
 	assert.Equal(t, servers, c.serverNames())
 
 	workers := c.workers()

@@ -21,7 +21,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/sandbox/machine"
 )
 
@@ -30,7 +29,7 @@ func TestPods_ReachTheHostAndOutliveK3s(t *testing.T) {
 	parallel(t, 2)
 	before := hostKernelState(t)
 	c := newClusterAt(t, management, "pods", olderVersion, 1, 1, withPods)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: olderVersion})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: olderVersion})
 
 	for _, m := range c.machines() {
 		host := c.startHostPod(&m)

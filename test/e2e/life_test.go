@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -84,8 +85,13 @@ func (c *cluster) startWriter() (stop func() []string) {
 	c.t.Helper()
 	w, err := c.connect(context.Background())
 	require.NoError(c.t, err)
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan []string)
+	// With HTTP/1.1, a timeout closes the connection, so the writer leaves a server that hangs.
+	config := rest.CopyConfig(w.Config)
+	config.NextProtos = []string{"http/1.1"}
+	writer, err := client.New(config, client.Options{Mapper: c.at.Client.RESTMapper()})
+	require.NoError(c.t, err)
+	ctx, cancel := context.WithCancel(c.t.Context())
+	done := make(chan []string, 1)
 	var tried atomic.Int64
 	prefix := fmt.Sprintf("write-%d-", time.Now().UnixNano())
 	go func() {
@@ -95,7 +101,7 @@ func (c *cluster) startWriter() (stop func() []string) {
 		for ctx.Err() == nil {
 			name := prefix + strconv.FormatInt(tried.Add(1), 10)
 			attempt, end := context.WithTimeout(ctx, 3*time.Second)
-			if w.Client.Create(attempt, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: name}}) == nil {
+			if writer.Create(attempt, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: name}}) == nil {
 				acknowledged = append(acknowledged, name)
 			}
 			end()

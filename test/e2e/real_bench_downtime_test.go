@@ -11,8 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/capk3s/capk3s/test/chaos"
 )
 
 // measureDowntime reads an object every 50 ms while do runs, and returns the sum of the periods from a failed request to the next
@@ -53,7 +51,7 @@ func (c *cluster) measureDowntime(do func()) time.Duration {
 func (s *dockerSuite) compareDowntimes(t *testing.T) {
 	var restarts, upgrades []time.Duration
 	eachRun(t, "downtime", func(t *testing.T, name string) {
-		c, want := s.prepare(t, name), chaos.Cluster{Servers: 1, Version: s.previous}
+		c, want := s.prepare(t, name), clusterSpec{Servers: 1, Version: s.previous}
 		c.applyTemplate("docker", want, inPlace)
 		c.awaitSpec(want)
 		upgrades = append(upgrades, c.measureDowntime(func() {

@@ -18,7 +18,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 )
 
 // measureHosted creates hosted control planes. A kubeconfig counts as usable when the control plane is initialized and a request
@@ -27,7 +26,7 @@ func (s *dockerSuite) measureHosted(t *testing.T) {
 	var totals, starts []time.Duration
 	eachRun(t, "hosted", func(t *testing.T, name string) {
 		c, h := s.prepareHosted(t, name)
-		total, serverStarts := h.measureCreation(func() { c.applyTemplate("docker-hosted", chaos.Cluster{Servers: 1, Version: s.previous}) })
+		total, serverStarts := h.measureCreation(func() { c.applyTemplate("docker-hosted", clusterSpec{Servers: 1, Version: s.previous}) })
 		require.Len(t, serverStarts, 2)
 		totals, starts = append(totals, total), append(starts, serverStarts[0]+serverStarts[1])
 	})

@@ -18,7 +18,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/timeline"
 )
@@ -67,11 +66,11 @@ type measuredCluster struct {
 	*dockerCluster
 	observer *timeline.Observer
 	report   *timeline.Report
-	want     chaos.Cluster
+	want     clusterSpec
 }
 
 func (s *dockerSuite) measureOperations(t *testing.T, name string, store *environment.S3, report *timeline.Report) {
-	c := &measuredCluster{dockerCluster: s.prepare(t, name), report: report, want: chaos.Cluster{Servers: 3, Version: s.previous}}
+	c := &measuredCluster{dockerCluster: s.prepare(t, name), report: report, want: clusterSpec{Servers: 3, Version: s.previous}}
 	bucket, err := json.Marshal(c.createBucketSecret(t.Context(), store))
 	require.NoError(t, err)
 	c.observer, err = timeline.NewObserver(t.Context(), c.at, client.ObjectKey{Namespace: c.namespace, Name: c.name})

@@ -14,7 +14,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 )
 
 // prepareHosted prepares a cluster for the template docker-hosted.
@@ -32,7 +31,7 @@ func (s *dockerSuite) prepareHosted(t *testing.T, name string) (*dockerCluster, 
 // testHosted runs the released template for a hosted control plane, with a real agent.
 func (s *dockerSuite) testHosted(t *testing.T) {
 	c, h := s.prepareHosted(t, "hosted")
-	c.applyTemplate("docker-hosted", chaos.Cluster{Servers: 1, Workers: 1, Version: s.previous})
+	c.applyTemplate("docker-hosted", clusterSpec{Servers: 1, Workers: 1, Version: s.previous})
 	h.awaitSettled(1, 1)
 	keys, uid, pod := h.keys(), h.clusterUID(), c.greetingPod("greeting", "")
 

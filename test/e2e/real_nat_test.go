@@ -16,14 +16,13 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 )
 
 // testSiteBehindNAT follows docs/nat.md and docs/ssh.md. The management cluster reaches the hosts only through the tunnel.
 func (s *dockerSuite) testSiteBehindNAT(t *testing.T) {
 	const bastion, password = environment.BastionAddress, "proxy-password"
-	c, want := s.prepareSite(t, "nat", 3), chaos.Cluster{Servers: 1, Version: s.previous}
+	c, want := s.prepareSite(t, "nat", 3), clusterSpec{Servers: 1, Version: s.previous}
 	_, err := (&net.Dialer{}).DialContext(t.Context(), "tcp", "192.0.2.11:22")
 	require.ErrorIs(t, err, syscall.ENETUNREACH)
 

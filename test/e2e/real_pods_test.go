@@ -14,8 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/capk3s/capk3s/test/chaos"
 )
 
 // testPodAndScaleDown continues the quick start.
@@ -40,7 +38,7 @@ func testPodAndScaleDown(t *testing.T, c *dockerCluster) {
 
 		c.withoutAdvice(func() {
 			c.scale(1, 2)
-			c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 2, Version: c.version})
+			c.awaitSpec(clusterSpec{Servers: 1, Workers: 2, Version: c.version})
 		})
 		pod := c.awaitOnlyPod(labels)
 		assert.NotEqual(c.t, first, pod.Spec.NodeName)

@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/capk3s/capk3s/hack/checkout"
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/quickstart"
 )
 
@@ -22,7 +21,7 @@ func (s *dockerSuite) testReadme(t *testing.T) {
 	c.removeAfter(t)
 	sample := filepath.Join(checkout.Root(), "docs", "samples", "cluster.yaml")
 	s.user.Run(t, "sed s/"+quickstart.SecondK3s+"/"+s.current+"/ '"+sample+"' | kubectl apply -f -")
-	want := chaos.Cluster{Servers: 3, Workers: 2, Version: s.current}
+	want := clusterSpec{Servers: 3, Workers: 2, Version: s.current}
 	c.awaitSpec(want)
 	kept := c.keepsakes().secrets
 

@@ -19,13 +19,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 )
 
 // testServerFailures upgrades three servers in place, and then loses first one and then two of them.
 func (s *dockerSuite) testServerFailures(t *testing.T) {
-	c, want := s.prepare(t, "failures"), chaos.Cluster{Servers: 3, Version: s.previous}
+	c, want := s.prepare(t, "failures"), clusterSpec{Servers: 3, Version: s.previous}
 	c.applyTemplate("docker", want, inPlace)
 	c.awaitSpec(want)
 	kept := c.keepsakes().secrets
@@ -39,15 +38,14 @@ func (s *dockerSuite) testServerFailures(t *testing.T) {
 		want.Version = s.current
 	})
 	c.scenario(t, "remediation", func() {
-		check := getNamed(c.cluster, c.ownerName(), &clusterv1.MachineHealthCheck{})
-		c.patch(check, `{"spec":{"checks":{"unhealthyNodeConditions":[{"type":"Ready","status":"Unknown","timeoutSeconds":30}]}}}`)
+		c.setNodeTimeout(30)
 		dead := c.serverNames()[0]
 		c.docker("rm", "--force", "--volumes", dead)
 		c.awaitMachineGone(dead)
 		c.awaitSpec(want)
 		assert.Equal(c.t, dead, c.controlPlane().Status.LastRemediation.Machine)
 		c.requireConsistent(kept)
-		c.patch(check, `{"spec":{"checks":{"unhealthyNodeConditions":[{"type":"Ready","status":"Unknown","timeoutSeconds":300}]}}}`)
+		c.setNodeTimeout(300)
 	})
 	c.scenario(t, "quorum loss", func() {
 		survivor, lost := c.serverNames()[0], c.serverNames()[1:]
@@ -65,6 +63,13 @@ func (s *dockerSuite) testServerFailures(t *testing.T) {
 		c.requireConsistent(kept)
 		c.restartServers()
 	})
+}
+
+// setNodeTimeout sets how long the Node of a server may be silent before the server is remediated.
+func (c *dockerCluster) setNodeTimeout(seconds int) {
+	c.t.Helper()
+	c.patch(getNamed(c.cluster, c.ownerName(), &clusterv1.MachineHealthCheck{}),
+		fmt.Sprintf(`{"spec":{"checks":{"unhealthyNodeConditions":[{"type":"Ready","status":"Unknown","timeoutSeconds":%d}]}}}`, seconds))
 }
 
 // testRestoreBesideStoppedServer continues with the ClusterClass's cluster. A stopped container breaks the docker provider's load
@@ -86,7 +91,7 @@ func testRestoreBesideStoppedServer(t *testing.T, c *dockerCluster) {
 			return nil
 		})
 		require.NoError(c.t, c.at.Client.Delete(c.t.Context(), &lost))
-		c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: c.version})
+		c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: c.version})
 		assert.Contains(c.t, c.marks(), "stopped")
 		c.requireConsistent(kept)
 	})
@@ -102,7 +107,7 @@ const ownHost = `{kthreesConfigSpec: {serverConfig: {disableCloudController: fal
 func (s *dockerSuite) testOwnHost(t *testing.T) {
 	const serverDir = "/var/lib/rancher/k3s/server"
 	disk := t.TempDir()
-	c, want := s.prepare(t, "own-host"), chaos.Cluster{Servers: 1, Version: s.previous}
+	c, want := s.prepare(t, "own-host"), clusterSpec{Servers: 1, Version: s.previous}
 	c.applyTemplate("docker", want, inPlace, edit{"KThreesControlPlane", ownHost}, edit{
 		"DevMachineTemplate",
 		fmt.Sprintf(`{template: {spec: {backend: {docker: {extraMounts: [{hostPath: %q, containerPath: %q}]}}}}}`, disk, serverDir),
@@ -157,7 +162,7 @@ func (s *dockerSuite) testTakeover(t *testing.T) {
 	c.scenario(t, "token rotation", c.requireTokenRotation)
 	c.scenario(t, "rolling restart", func() {
 		c.history = at.FollowEtcd(c.t.Context(), c.namespace, c.name)
-		c.deleteTokenAndRestart(chaos.Cluster{Servers: 1, Workers: 1, Version: s.current})
+		c.deleteTokenAndRestart(clusterSpec{Servers: 1, Workers: 1, Version: s.current})
 	})
 }
 

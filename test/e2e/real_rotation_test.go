@@ -17,12 +17,11 @@ import (
 	"k8s.io/client-go/rest"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 )
 
 // testRotations rotates the tokens and the CAs of three servers.
 func (s *dockerSuite) testRotations(t *testing.T) {
-	c, want := s.prepare(t, "rotations"), chaos.Cluster{Servers: 3, Workers: 1, Version: s.current}
+	c, want := s.prepare(t, "rotations"), clusterSpec{Servers: 3, Workers: 1, Version: s.current}
 	c.applyTemplate("docker", want)
 	c.withoutAdvice(func() { c.awaitSpec(want) })
 	first := c.tokens()
@@ -58,7 +57,7 @@ func (s *dockerSuite) testRotations(t *testing.T) {
 
 // testOneServerRotations continues with the ClusterClass's cluster, which has a bucket and secrets encryption.
 func testOneServerRotations(t *testing.T, c *dockerCluster) {
-	want := chaos.Cluster{Servers: 1, Workers: 1, Version: c.version}
+	want := clusterSpec{Servers: 1, Workers: 1, Version: c.version}
 	c.scenario(t, "token rotation, and a restore from before it", func() {
 		c.inWorkload("create secret generic encrypted --from-literal=key=text")
 		c.mark("old")
@@ -91,7 +90,7 @@ func testOneServerRotations(t *testing.T, c *dockerCluster) {
 // testDatastore runs two hardened servers on PostgreSQL.
 func (s *dockerSuite) testDatastore(t *testing.T) {
 	database := startPostgres(t, 5432)
-	c, want := s.prepare(t, "datastore"), chaos.Cluster{Servers: 2, Workers: 1, Version: s.current}
+	c, want := s.prepare(t, "datastore"), clusterSpec{Servers: 2, Workers: 1, Version: s.current}
 	c.external = true
 	c.createDatabaseSecret(database)
 	c.applyTemplate("docker", want,
@@ -131,7 +130,7 @@ func (c *dockerCluster) requireTokenRotation() {
 }
 
 // requireCARotation rotates the CAs while a Pod on a worker has a service account. The Pod's credentials must stay valid.
-func (c *dockerCluster) requireCARotation(want chaos.Cluster) {
+func (c *dockerCluster) requireCARotation(want clusterSpec) {
 	c.t.Helper()
 	pod := c.greetingPod("account", c.workerNames()[0])
 	c.runPod(pod)

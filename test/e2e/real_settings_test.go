@@ -14,15 +14,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/capk3s/capk3s/test/chaos"
 )
 
 const withoutMetricsServer = `"serverConfig":{"disableComponents":["traefik","metrics-server"]}`
 
 // testSettings checks the settings that work only with the help of the bootstrap data.
 func (s *dockerSuite) testSettings(t *testing.T) {
-	c, want := s.prepare(t, "settings"), chaos.Cluster{Servers: 1, Workers: 1, Version: s.current}
+	c, want := s.prepare(t, "settings"), clusterSpec{Servers: 1, Workers: 1, Version: s.current}
 	const shortKey = `files: [{path: /etc/rancher/k3s/config.yaml.d/short.yaml, content: "d: /var/lib/rancher/k3s"}]`
 	c.applyTemplate("docker", want, edit{"KThreesControlPlane", "{kthreesConfigSpec: {" + shortKey + "}}"},
 		edit{"KThreesConfigTemplate", "{template: {spec: {" + shortKey + "}}}"})

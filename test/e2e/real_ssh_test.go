@@ -7,8 +7,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/capk3s/capk3s/test/chaos"
 )
 
 // testOneExistingHost runs one server without a virtual IP, and follows a worker's host through refusals and cleanups.
@@ -20,7 +18,7 @@ func (s *dockerSuite) testOneExistingHost(t *testing.T) {
 	c.createFromPage("", "192.0.2.10", "192.0.2.11 CONTROL_PLANE_MAX_SURGE=1", "count 3", "count 1")
 	scale := func(workers int) {
 		c.scale(1, int32(workers))
-		c.awaitSpec(chaos.Cluster{Servers: 1, Workers: workers, Version: s.current})
+		c.awaitSpec(clusterSpec{Servers: 1, Workers: workers, Version: s.current})
 		c.awaitMovable() // Cluster API deletes only the Node that a Machine references.
 	}
 	scale(0)
@@ -65,7 +63,7 @@ find /etc/rancher /etc/systemd /usr/local /var/lib/rancher/k3s/server/token /var
 
 // testExistingHosts follows docs/ssh.md with three hosts and no spare one.
 func (s *dockerSuite) testExistingHosts(t *testing.T) {
-	c, want := s.prepareSite(t, "ssh", 3), chaos.Cluster{Servers: 3, Version: s.previous}
+	c, want := s.prepareSite(t, "ssh", 3), clusterSpec{Servers: 3, Version: s.previous}
 	require.NoError(t, c.site.AddRoute(t.Context()))
 	c.version = s.previous
 	c.addHosts("servers", documentedHosts)

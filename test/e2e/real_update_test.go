@@ -12,7 +12,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 )
 
@@ -21,7 +20,7 @@ var inPlace = edit{"KThreesControlPlane", `{rollout: {strategy: {type: InPlace}}
 
 // testOneServerInPlace updates a single server and its worker, which has its own token.
 func (s *dockerSuite) testOneServerInPlace(t *testing.T) {
-	c, want := s.prepare(t, "in-place"), chaos.Cluster{Servers: 1, Workers: 1, Version: s.previous}
+	c, want := s.prepare(t, "in-place"), clusterSpec{Servers: 1, Workers: 1, Version: s.previous}
 	withWorkerUpdates(c.cluster)
 	c.applyTemplate("docker", want, inPlace, edit{"KThreesConfigTemplate", `{template: {spec: {joinToken: PerMachine}}}`})
 	c.awaitSpec(want)

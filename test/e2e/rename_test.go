@@ -15,14 +15,13 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 )
 
 // The control plane is renamed as a GitOps tool would do it, and then recovered with the commands in docs/gitops.md.
 func TestRename_NewControlPlaneAdoptsTheServers(t *testing.T) {
 	parallel(t, 2)
 	c, ctx := newCluster(t, "renamed", 1, 1), t.Context()
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: version})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: version})
 	before, old := c.keepsakes(), c.controlPlane()
 	another := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "another"}, Spec: old.Spec}
 	c.create(ctx, another)

@@ -176,10 +176,11 @@ func (c *cluster) createBucketSecret(ctx context.Context, store *environment.S3)
 }
 
 // clusterctl runs "clusterctl k3s".
-func (c *cluster) clusterctl(args ...string) {
+func (c *cluster) clusterctl(args ...string) string {
 	c.t.Helper()
 	out := &bytes.Buffer{}
 	code := plugin.Run(c.t.Context(), append(args, "--namespace", c.namespace, "--kubeconfig", c.at.Kubeconfig), out, out)
 	c.t.Logf("clusterctl k3s %v:\n%s", args, out)
 	require.Zero(c.t, code)
+	return out.String()
 }

@@ -18,7 +18,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/programs"
 	"github.com/capk3s/capk3s/test/totals"
 )
@@ -29,7 +28,7 @@ func TestSmoke_KeepsTheTokenThroughItsDeletionAndARollingRestart(t *testing.T) {
 	server, err := discovery.NewDiscoveryClientForConfigOrDie(management.Config).ServerVersion()
 	require.NoError(t, err)
 	totals.Print("smoke", "the management cluster runs Kubernetes %s", server.GitVersion)
-	want := chaos.Cluster{Servers: 1, Workers: 1, Version: version}
+	want := clusterSpec{Servers: 1, Workers: 1, Version: version}
 	c := newCluster(t, "smoke", 1, 1)
 	c.awaitSpec(want)
 	c.deleteTokenAndRestart(want)
@@ -40,7 +39,7 @@ func TestSmoke_KeepsTheTokenThroughItsDeletionAndARollingRestart(t *testing.T) {
 }
 
 // deleteTokenAndRestart deletes the token Secret, and then replaces all Machines with "rollout restart".
-func (c *cluster) deleteTokenAndRestart(want chaos.Cluster) {
+func (c *cluster) deleteTokenAndRestart(want clusterSpec) {
 	c.t.Helper()
 	secret := c.tokenSecret()
 	token, workers := secret.Data["value"], slices.Collect(maps.Keys(c.workers()))

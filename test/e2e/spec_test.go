@@ -11,20 +11,25 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/test/chaos"
 )
+
+// clusterSpec is the size and the K3s version of a settled cluster.
+type clusterSpec struct {
+	Servers, Workers int
+	Version          string
+}
 
 // awaitSpec waits until the cluster is what it is wanted to be: in the status, in the Machines and in the workload,
 // with nothing on its way any more.
-func (c *cluster) awaitSpec(want chaos.Cluster) {
+func (c *cluster) awaitSpec(want clusterSpec) {
 	c.t.Helper()
 	c.eventually(fmt.Sprintf("%d servers and %d workers of %s", want.Servers, want.Workers, want.Version), func(ctx context.Context) error {
 		return c.checkSpec(ctx, want)
 	})
 }
 
-func (c *cluster) checkSpec(ctx context.Context, want chaos.Cluster) error {
-	for _, check := range []func(context.Context, chaos.Cluster) error{c.checkStatus, c.checkMachines, c.checkNodes} {
+func (c *cluster) checkSpec(ctx context.Context, want clusterSpec) error {
+	for _, check := range []func(context.Context, clusterSpec) error{c.checkStatus, c.checkMachines, c.checkNodes} {
 		if err := check(ctx, want); err != nil {
 			return err
 		}
@@ -33,7 +38,7 @@ func (c *cluster) checkSpec(ctx context.Context, want chaos.Cluster) error {
 }
 
 // checkStatus compares the status of the control plane, which has to be that of the latest spec.
-func (c *cluster) checkStatus(_ context.Context, want chaos.Cluster) error {
+func (c *cluster) checkStatus(_ context.Context, want clusterSpec) error {
 	cp := c.controlPlane()
 	status := cp.Status
 	if status.ObservedGeneration != cp.Generation {
@@ -53,7 +58,7 @@ func (c *cluster) checkStatus(_ context.Context, want chaos.Cluster) error {
 }
 
 // checkMachines counts the Machines, those that are being deleted among them.
-func (c *cluster) checkMachines(ctx context.Context, want chaos.Cluster) error {
+func (c *cluster) checkMachines(ctx context.Context, want clusterSpec) error {
 	list := &clusterv1.MachineList{}
 	if err := c.at.Client.List(ctx, list, client.InNamespace(c.namespace)); err != nil {
 		return err
@@ -82,7 +87,7 @@ func isServer(machine *clusterv1.Machine) bool {
 }
 
 // checkNodes looks at the workload: Nodes, their versions, and etcd's members.
-func (c *cluster) checkNodes(ctx context.Context, want chaos.Cluster) error {
+func (c *cluster) checkNodes(ctx context.Context, want clusterSpec) error {
 	if err := c.checkWorkload(ctx, want.Servers, want.Workers); err != nil {
 		return err
 	}

@@ -21,7 +21,6 @@ import (
 
 	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/pkg/plugin"
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 )
 
@@ -51,13 +50,13 @@ func TestTakeover_AClusterOfClusterAPIK3sLivesOn(t *testing.T) {
 	c.takeOver(upgrade, before)
 
 	c.scale(3, 2)
-	c.awaitSpec(chaos.Cluster{Servers: 3, Workers: 2, Version: olderVersion})
+	c.awaitSpec(clusterSpec{Servers: 3, Workers: 2, Version: olderVersion})
 	c.requireGrown(before)
 	c.scale(1, 0)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Version: olderVersion})
+	c.awaitSpec(clusterSpec{Servers: 1, Version: olderVersion})
 	const newer = "v1.33.7+k3s3" // which a way to 1.34 leads through
 	c.patch(c.controlPlane(), `{"spec":{"version":"`+newer+`"}}`)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Version: newer})
+	c.awaitSpec(clusterSpec{Servers: 1, Version: newer})
 
 	c.awaitMovable()
 	require.NoError(t, management.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}}))
@@ -86,7 +85,7 @@ func (c *cluster) takeOver(commands string, before keepsakes) {
 		}
 		return nil
 	})
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: c.version})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: c.version})
 	c.awaitOwned(before)
 	after := c.keepsakesWith("etcd-peer", "proxy", "sa") // which only the servers had
 	assert.Equal(c.t, before.machines, after.machines)

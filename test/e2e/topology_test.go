@@ -23,7 +23,6 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 )
 
@@ -33,7 +32,7 @@ const capacityAnnotation = "capacity.cluster-autoscaler.kubernetes.io/cpu"
 func TestTopology_RunsTheReleasedClusterClass(t *testing.T) {
 	parallel(t, 5)
 	c := newTopology(t, "topology", version134)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: version134})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: version134})
 	token, templates := c.tokenSecret().Data["value"], c.templates()
 	c.requireVariables()
 	// The cluster autoscaler reads there how big a machine will be that it hasn't seen yet.
@@ -45,16 +44,16 @@ func TestTopology_RunsTheReleasedClusterClass(t *testing.T) {
 	assert.Equal(t, first, c.serverNames(), "a label replaces no server")
 
 	c.clusterctl("upgrade", "--selector", "env=staging", "--version", version135, "--timeout", patience.String())
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: version135})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: version135})
 	c.takeBackVersion("v1.35.99+k3s1")
 	c.patchTopology(`{"workers":{"machineDeployments":[{"class":"worker","name":"md-0","replicas":2}]}}`)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 2, Version: version135})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 2, Version: version135})
 
 	upgraded, workers := c.servers()[0].Name, c.workers()
 	c.rollout("restart", c.name)
 	c.rollout("status --timeout 30m", c.name)
 	require.NotContains(t, c.serverNames(), upgraded)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 2, Version: version135})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 2, Version: version135})
 	assert.Equal(t, workers, c.workers(), "the rollout was of servers")
 
 	deployment := "machinedeployment/" + get(c, &clusterv1.MachineDeployment{}).Name
@@ -138,7 +137,7 @@ func (c *cluster) takeBackVersion(mistaken string) {
 	replace := strings.NewReplacer("kubectl", "kubectl --namespace="+c.namespace, "my-cluster", c.name, "v1.35.1+k3s1", before)
 	_, err := c.at.Shell(context.Background(), replace.Replace(commands[i]))
 	require.NoError(c.t, err)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: before})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: before})
 	assert.Equal(c.t, servers, c.serverNames(), "no server is replaced")
 }
 

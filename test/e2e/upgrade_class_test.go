@@ -18,7 +18,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/releases"
 )
 
@@ -59,7 +58,7 @@ func (c *releasedCluster) upgradeClusterClass() {
 	c.requireUnchanged(before)
 
 	c.patchTopology(`{"controlPlane":{"replicas":3},"workers":{"machineDeployments":[{"class":"worker","name":"md-0","replicas":2}]}}`)
-	c.awaitSpec(chaos.Cluster{Servers: 3, Workers: 2, Version: version})
+	c.awaitSpec(clusterSpec{Servers: 3, Workers: 2, Version: version})
 	c.requireGrown(before.keepsakes)
 	assert.Equal(c.t, before.machineSets, c.record().machineSets)
 	c.requireSharedShell()

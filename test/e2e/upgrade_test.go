@@ -21,7 +21,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/releases"
 )
@@ -54,7 +53,7 @@ func TestUpgradeFromRelease_KeepsAndScalesTheCluster(t *testing.T) {
 			c.requireUnchanged(before)
 
 			c.apply(c.sample(3, 2))
-			c.awaitSpec(chaos.Cluster{Servers: 3, Workers: 2, Version: version})
+			c.awaitSpec(clusterSpec{Servers: 3, Workers: 2, Version: version})
 			c.requireGrown(before.keepsakes)
 			c.requireInvariants(before.secrets)
 			if release.AtLeast("v0.6.1") {
@@ -164,7 +163,7 @@ func (c *releasedCluster) awaitReconcileOf(controller string, pod *environment.P
 func (c *releasedCluster) requireUnchanged(before stored) {
 	c.t.Helper()
 	c.awaitAtRest(1, 1)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: version})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: version})
 	c.awaitOwned(before.keepsakes)
 	after := c.record()
 	assert.Equal(c.t, before.machines, after.machines)

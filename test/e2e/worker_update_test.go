@@ -25,7 +25,6 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/sandbox/release"
 )
@@ -106,14 +105,14 @@ func testTopologyWorkerUpdate(t *testing.T, at *environment.Management) {
 	c.publish(next, release.Good)
 	c.patchTopology(`{"workers":{"machineDeployments":[{"class":"worker","name":"md-0","replicas":1,` +
 		`"rollout":{"strategy":{"type":"RollingUpdate","rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}]}}`)
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: version})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: version})
 	worker := c.onlyWorker()
 
 	c.patchTopology(`{"version":"` + next + `"}`)
 
 	c.awaitWorkerUpdated(worker.Name, next)
 	require.Equal(t, next, c.binaryVersion(worker))
-	c.awaitSpec(chaos.Cluster{Servers: 1, Workers: 1, Version: next})
+	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: next})
 }
 
 // testForeignWorkerUpdate uses a MachineDeployment without a KThreesConfig. Its worker joins with a copy of bootstrap data.

@@ -17,7 +17,6 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
-	"github.com/capk3s/capk3s/test/chaos"
 	"github.com/capk3s/capk3s/test/envtest/authority"
 )
 
@@ -40,7 +39,7 @@ func TestControlPlane_LivesThroughTheYears(t *testing.T) {
 			c.create(context.Background(), secret)
 		}
 	})
-	now := chaos.Cluster{Servers: 1, Workers: 1, Version: version134}
+	now := clusterSpec{Servers: 1, Workers: 1, Version: version134}
 	c.awaitSpec(now)
 	token := c.tokenSecret().Data["value"]
 
@@ -54,7 +53,7 @@ func TestControlPlane_LivesThroughTheYears(t *testing.T) {
 		c.t = t
 		c.scale(3, 1)
 		c.awaitSettled(3, 1)
-		now = chaos.Cluster{Servers: 3, Workers: 1, Version: version135}
+		now = clusterSpec{Servers: 3, Workers: 1, Version: version135}
 		most, fewest := c.throughout(token, func() {
 			c.upgradeServers(version135)
 			c.upgradeWorkers(version135)
@@ -132,12 +131,12 @@ func (c *cluster) upgradeServers(to string) {
 	c.t.Helper()
 	before := c.workers()
 	c.patch(c.controlPlane(), fmt.Sprintf(`{"spec":{"version":%q}}`, to))
-	c.awaitServers(chaos.Cluster{Servers: int(*c.controlPlane().Spec.Replicas), Version: to})
+	c.awaitServers(clusterSpec{Servers: int(*c.controlPlane().Spec.Replicas), Version: to})
 	require.Equal(c.t, before, c.workers())
 }
 
 // awaitServers waits until the status has the servers that are wanted.
-func (c *cluster) awaitServers(want chaos.Cluster) {
+func (c *cluster) awaitServers(want clusterSpec) {
 	c.t.Helper()
 	c.eventually("servers of "+want.Version, func(ctx context.Context) error { return c.checkStatus(ctx, want) })
 }

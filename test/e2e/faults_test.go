@@ -1,0 +1,203 @@
+//go:build e2e && docker
+
+package e2e
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"net"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
+	"github.com/capk3s/capk3s/test/faults"
+	"github.com/capk3s/capk3s/test/totals"
+)
+
+var (
+	faultRounds = flag.Uint("faults.rounds", 0, "The number of random rounds.")
+	faultSeed   = flag.Uint64("faults.seed", 0, "The seed of the rounds. 0 selects a random one.")
+)
+
+// The status should be wrong for at most these times.
+const (
+	wrongInOperation = 30 * time.Second
+	wrongAtRest      = 90 * time.Second
+	wrongOnAlarm     = token.CheckInterval + wrongInOperation
+)
+
+// TestFaults runs the fixed scenarios and then the random rounds on three servers with a real K3s. Each subtest can run alone.
+func TestFaults(t *testing.T) {
+	seed := *faultSeed
+	if seed == 0 {
+		seed = rand.Uint64() //nolint:gosec // The seed is printed.
+	}
+	t.Logf("SEED=%d OPS=%d", seed, *faultRounds)
+	c := newRealSuite(t).newFaultCluster(t)
+	defer func() { totals.Print("faults", "SEED=%d\n%s", seed, strings.Join(c.results, "\n")) }()
+
+	c.observed(t, "full-database", wrongOnAlarm, c.testFullDatabase)
+	c.observed(t, "cut-off-operator", wrongAtRest, func() { c.testCutOffServer(false) })
+	c.observed(t, "cut-off-cluster-api", wrongAtRest, func() { c.testCutOffServer(true) })
+	c.observed(t, "failing-member", wrongInOperation, c.testFailingMemberInRollout)
+	c.observed(t, "leftover-node", wrongInOperation, c.testLeftoverNode)
+	c.observed(t, "firewall", wrongInOperation, c.testFirewall)
+	for i, round := range faults.Rounds(seed, int(*faultRounds)) { //nolint:gosec // The number is small.
+		c.observed(t, fmt.Sprintf("round-%d %s", i+1, round), wrongInOperation, func() { c.play(round) })
+	}
+}
+
+// faultCluster is a cluster whose etcd has a small disk and a small quota, and which the management cluster reaches through link.
+type faultCluster struct {
+	*dockerCluster
+	link  faults.Link
+	want  clusterSpec
+	quota int
+
+	// etcd observes the cluster during a subtest.
+	etcd *etcdObserver
+
+	// followedRunbook is when the runbook for a full database was last followed in the subtest, or zero.
+	followedRunbook time.Time
+
+	results []string
+}
+
+const (
+	etcdDisk     = "/var/lib/rancher/k3s/server/db"
+	etcdDiskSize = "size=4g"
+)
+
+func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
+	t.Helper()
+	// The proxy is closed after the cluster is deleted.
+	proxy := &http.Server{ReadHeaderTimeout: time.Minute}
+	t.Cleanup(func() { assert.NoError(t, proxy.Close()) })
+	c := &faultCluster{dockerCluster: s.prepare(t, "faults"), want: clusterSpec{Servers: 3, Version: s.current}, quota: 48 << 20}
+	listener, err := net.Listen("tcp", net.JoinHostPort(c.managementNode(), "0"))
+	require.NoError(t, err)
+	proxy.Handler = &c.link
+	go func() { _ = proxy.Serve(listener) }()
+
+	c.create(t.Context(), &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "link"}, StringData: map[string]string{"url": "http://" + listener.Addr().String()},
+	})
+	c.applyTemplate("docker", c.want, edit{"KThreesControlPlane", fmt.Sprintf(`{proxyURLFrom: {secret: {name: link, key: url}}, kthreesConfigSpec: {
+		serverConfig: {etcdArgs: [quota-backend-bytes=%d]}, preK3sCommands: ['mount --mkdir -t tmpfs -o %s etcd %s']}}`, c.quota, etcdDiskSize, etcdDisk)})
+	c.awaitSpec(c.want)
+	return c
+}
+
+// observed runs a subtest while a client writes, and then checks the result against etcd and the hosts.
+func (c *faultCluster) observed(t *testing.T, name string, aim time.Duration, run func()) {
+	t.Helper()
+	c.scenario(t, name, func() {
+		start := time.Now()
+		c.reconnect()
+		c.etcd, c.followedRunbook = c.observeEtcd(), time.Time{}
+		stopWriter := c.startWriter()
+		run()
+		c.converge(c.checkSettled)
+		written, history := stopWriter(), c.etcd.history()
+
+		assert.Empty(c.t, history.UnsafeSteps())
+		c.etcd.requireOnEveryMember(written)
+		c.requireStoredTokensWork()
+		c.requireConsistent(c.keepsakes().secrets)
+		c.etcd.shrink()
+		if !c.followedRunbook.IsZero() {
+			c.runOnServers(readSection(c.t, "etcd.md", fullDatabaseHeading).sh[2])
+		}
+
+		result := fmt.Sprintf("%-48s %6s, %4d writes; status wrongly healthy for %s, wrongly unhealthy for %s",
+			name, time.Since(start).Round(time.Second), len(written), history.WronglyHealthy(), history.WronglyUnhealthy())
+		if max(history.WronglyHealthy(), history.WronglyUnhealthy()) > aim {
+			result += fmt.Sprintf(" (the aim is %s)", aim)
+		}
+		c.t.Log(result)
+		c.results = append(c.results, result)
+	})
+}
+
+// play runs a round. The operation and the fault proceed independently.
+func (c *faultCluster) play(round faults.Round) {
+	c.t.Logf("the fault begins after %s and lasts %s", round.After, round.Lasts)
+	advance := c.begin(round.Operation)
+	continueFor := func(what string, d time.Duration) {
+		end := time.Now().Add(d)
+		c.eventually(what, func(ctx context.Context) error {
+			ctx, cancel := context.WithDeadline(ctx, end)
+			defer cancel()
+			if _ = advance(ctx); time.Now().Before(end) {
+				return errors.New("it is not due")
+			}
+			return nil
+		})
+	}
+	continueFor("the fault", round.After)
+	// The docker provider gives up a Machine whose K3s fails during the bootstrap, so the fault selects a provisioned one.
+	var servers []string
+	for _, machine := range c.machines() {
+		if c.etcd.latest().Voters[machine.Name] && machine.Status.NodeRef.IsDefined() {
+			servers = append(servers, machine.Name)
+		}
+	}
+	if len(servers) == 0 {
+		servers = c.serverNames()
+	}
+	end := c.inject(round.Fault, servers[round.Server%len(servers)])
+	continueFor("the end of the fault", round.Lasts)
+	end()
+	c.converge(advance)
+}
+
+// checkSettled returns nil if the cluster matches its spec, according to both its status and etcd.
+func (c *faultCluster) checkSettled(ctx context.Context) error {
+	if sample := c.etcd.latest(); !sample.Healthy() || len(sample.Voters) != c.want.Servers {
+		return fmt.Errorf("etcd has the voters %v, and an alarm: %t%s", sample.Voters, sample.Alarm, summary(c.controlPlane()))
+	}
+	err := c.checkSpec(ctx, c.want)
+	if ctx.Err() != nil {
+		c.reconnect()
+	}
+	return err
+}
+
+// checkReplaced returns nil if none of the Machines exists.
+func (c *faultCluster) checkReplaced(names ...string) error {
+	for _, machine := range c.machines() {
+		if slices.Contains(names, machine.Name) {
+			return fmt.Errorf("Machine %s exists", machine.Name)
+		}
+	}
+	return nil
+}
+
+func (c *faultCluster) requireStoredTokensWork() {
+	c.t.Helper()
+	stored := c.tokens()
+	c.awaitServersReady()
+	for _, host := range c.serverHosts() {
+		for _, user := range token.Users {
+			require.NoError(c.t, c.onServer(c.t.Context(), host.Address(), func(s *k3s.Supervisor) error {
+				accepted, err := s.AcceptsToken(c.t.Context(), user, stored.Of(user))
+				assert.True(c.t, accepted, "whether %s accepts the stored token of user %s", host.Name(), user)
+				return err
+			}))
+		}
+		// A server that restarts needs the token that encrypts the keys in etcd.
+		assert.Equal(c.t, []string{k3s.TokenHash(stored.Server)}, c.etcd.keys(host.Name(), "/bootstrap/"))
+	}
+}
