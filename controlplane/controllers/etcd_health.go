@@ -30,6 +30,9 @@ const (
 	// fillingPoll is their interval while the database is almost full. The servers may stop soon after the alarm.
 	fillingPoll = time.Minute
 
+	// fallbackConfirmations is the number of further probes that must succeed to end a fallback to the Nodes.
+	fallbackConfirmations = 4
+
 	// etcdGracePeriod replaces the remote conditions grace period for EtcdClusterHealthy. A cluster without a quorum becomes
 	// unreachable, so the condition must not stay true for minutes.
 	etcdGracePeriod = 5 * time.Second
@@ -45,7 +48,7 @@ func (s *scope) readMemberHealth(ctx context.Context) {
 	if s.usesPodEgress() {
 		s.probes = etcdprobe.Skipped(s.workload.Members, etcdprobe.PodEgress)
 	} else {
-		s.probes = s.remote.ProbeMembers(ctx, s.workload.Members)
+		s.probes = s.probeMembers(ctx)
 	}
 	view := s.etcd()
 	for name, machine := range s.Machines {
@@ -58,6 +61,20 @@ func (s *scope) readMemberHealth(ctx context.Context) {
 		*since = s.now
 	}
 	s.probesInterruptedSince = s.memory.probesInterruptedSince
+}
+
+// probeMembers repeats the probes before it reports the end of a fallback. Behind a firewall, they all succeed if each happens to
+// pass through the member's own server, and the status would then change at rest.
+func (s *scope) probeMembers(ctx context.Context) etcdprobe.Results {
+	probes := s.remote.ProbeMembers(ctx, s.workload.Members)
+	for range fallbackConfirmations {
+		if !s.memory.probesUnsupported || probes.Count(etcdprobe.Healthy) < len(probes) {
+			break
+		}
+		probes = s.remote.ProbeMembers(ctx, s.workload.Members)
+	}
+	s.memory.probesUnsupported = probes.Count(etcdprobe.Unsupported) > 0
+	return probes
 }
 
 // usesPodEgress reports whether the tunnel cannot reach each member. The Nodes also show settings that are not in the spec.

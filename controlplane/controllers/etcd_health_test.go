@@ -1,6 +1,8 @@
 package controllers
 
 import (
+	"context"
+	"slices"
 	"testing"
 	"time"
 
@@ -15,7 +17,9 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/etcdprobe"
+	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
 var (
@@ -173,4 +177,32 @@ func TestUpdateEtcdMetrics_KeepsTheFullestMemberThroughAnOutage(t *testing.T) {
 	s.probes = etcdprobe.Skipped(s.workload.Members, etcdprobe.PodEgress)
 	updateEtcdMetrics(s)
 	assert.False(t, etcdSize.DeleteLabelValues(labels...))
+}
+
+// scriptedProbes returns the next of its states for each probe.
+type scriptedProbes struct {
+	workload.Cluster
+	states []etcdprobe.State
+}
+
+func (p *scriptedProbes) ProbeMembers(context.Context, []k3s.Member) etcdprobe.Results {
+	state := p.states[0]
+	p.states = p.states[1:]
+	return etcdprobe.Results{memberOf("m0"): {State: state}}
+}
+
+func TestReadMemberHealth_EndsAFallbackOnlyAfterSeveralProbes(t *testing.T) {
+	s := testScope(1)
+	for _, states := range [][]etcdprobe.State{
+		{etcdprobe.Unsupported},
+		{etcdprobe.Healthy, etcdprobe.Unsupported},
+		slices.Repeat([]etcdprobe.State{etcdprobe.Healthy}, 1+fallbackConfirmations),
+		{etcdprobe.Healthy},
+	} {
+		remote := &scriptedProbes{states: states}
+		s.remote = remote
+		s.readMemberHealth(t.Context())
+		assert.Empty(t, remote.states)
+		assert.Equal(t, states[len(states)-1], s.probes[memberOf("m0")].State)
+	}
 }

@@ -67,6 +67,9 @@ type clusterState struct {
 	// probesInterruptedSince is the time since which every reconcile had an interrupted probe of an etcd member, or zero.
 	probesInterruptedSince time.Time
 
+	// probesUnsupported is true if some member could not be probed at the last attempt.
+	probesUnsupported bool
+
 	// These times limit two actions to once per hour: emitting the RecordsNotCopied warning event, and searching for orphaned
 	// KThreesConfigs and infrastructure machines. Each is the earliest time at which the action may run again.
 	nextRecordsWarning, nextCleanup time.Time
