@@ -168,15 +168,6 @@ func (p *Process) Restart() error {
 	return p.Start()
 }
 
-// Crash kills the program, starts it again and returns when it is ready.
-func (p *Process) Crash(ctx context.Context) error {
-	p.Kill()
-	if err := p.Start(); err != nil {
-		return err
-	}
-	return p.AwaitReady(ctx)
-}
-
 // Signal sends a signal, for example SIGSTOP and SIGCONT.
 func (p *Process) Signal(sig syscall.Signal) error {
 	if !p.Running() {

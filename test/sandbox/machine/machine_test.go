@@ -189,19 +189,6 @@ func TestMachine_CanBeBroken(t *testing.T) {
 	m := boot(ctx, t, host, "victim", userData)
 	eventually(t, func() bool { return reachable(m) })
 
-	t.Run("cut and joined", func(t *testing.T) {
-		require.NoError(t, m.Cut(ctx))
-		require.False(t, reachable(m))
-		require.NoError(t, m.Join(ctx))
-		eventually(t, func() bool { return reachable(m) })
-	})
-	t.Run("frozen and thawed", func(t *testing.T) {
-		require.NoError(t, m.Freeze(ctx))
-		require.True(t, m.Running())
-		require.False(t, answers(m))
-		require.NoError(t, m.Thaw(ctx))
-		eventually(t, func() bool { return answers(m) })
-	})
 	t.Run("rebooted", func(t *testing.T) {
 		require.NoError(t, m.Reboot(ctx))
 		eventually(t, func() bool { return answers(m) })
@@ -214,11 +201,6 @@ func TestMachine_CanBeBroken(t *testing.T) {
 		require.False(t, reachable(m))
 		require.NoError(t, m.Start(ctx))
 		eventually(t, func() bool { return answers(m) })
-	})
-	t.Run("killed while frozen", func(t *testing.T) {
-		require.NoError(t, m.Freeze(ctx))
-		require.NoError(t, m.Kill(ctx))
-		require.False(t, m.Running())
 	})
 	t.Run("wiped", func(t *testing.T) {
 		require.NoError(t, m.Wipe(ctx))

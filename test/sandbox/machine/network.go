@@ -40,17 +40,6 @@ func (m *Machine) removeNetwork(ctx context.Context) {
 	_ = ip(ctx, "netns delete "+m.netns())
 }
 
-// Cut takes the machine off the network: packets to and from it are lost, as
-// with an unplugged cable.
-func (m *Machine) Cut(ctx context.Context) error {
-	return ip(ctx, "link set "+m.port()+" nomaster")
-}
-
-// Join puts a machine that was cut off back on the network.
-func (m *Machine) Join(ctx context.Context) error {
-	return ip(ctx, "link set "+m.port()+" master "+m.host.Bridge)
-}
-
 // pids lists the processes in the machine's network namespace: all of the
 // machine's, and the bubblewrap that waits for it.
 func (m *Machine) pids(ctx context.Context) ([]int, error) {

@@ -134,7 +134,7 @@ func (h *Host) program(name string) string {
 	return filepath.Join(h.BinDir, name)
 }
 
-// Running tells whether the machine is on; a frozen machine is.
+// Running reports whether the machine is on.
 func (m *Machine) Running() bool {
 	_, err := m.process()
 	return err == nil
@@ -178,7 +178,7 @@ func (m *Machine) Kill(ctx context.Context) error {
 	err = poll(ctx, patience, func() (bool, error) {
 		pids, err := m.pids(ctx)
 		if err == nil && len(pids) > 0 && !m.Running() {
-			// A frozen bubblewrap outside can't see its child's end.
+			// Also end the processes that share only the machine's network namespace.
 			for _, pid := range pids {
 				_ = syscall.Kill(pid, syscall.SIGKILL)
 			}
@@ -255,51 +255,6 @@ func (m *Machine) Delete(ctx context.Context) error {
 		return fmt.Errorf("removing the disk of machine %s: %w", m, err)
 	}
 	return nil
-}
-
-// Freeze stops all of the machine's processes where they are; connections to it
-// stay open and nobody answers.
-func (m *Machine) Freeze(ctx context.Context) error {
-	if _, err := m.process(); err != nil {
-		return err
-	}
-	err := poll(ctx, patience, func() (bool, error) {
-		// A process may have forked before its turn came: until all stand still.
-		return m.signalAll(ctx, syscall.SIGSTOP, "T")
-	})
-	if err != nil {
-		return fmt.Errorf("freezing machine %s: %w", m, err)
-	}
-	return nil
-}
-
-// Thaw lets a frozen machine go on.
-func (m *Machine) Thaw(ctx context.Context) error {
-	if _, err := m.signalAll(ctx, syscall.SIGCONT, ""); err != nil {
-		return fmt.Errorf("thawing machine %s: %w", m, err)
-	}
-	return nil
-}
-
-// signalAll sends sig to every process and tells whether all of them were in
-// the wanted state already.
-func (m *Machine) signalAll(ctx context.Context, sig syscall.Signal, state string) (bool, error) {
-	pids, err := m.pids(ctx)
-	if err != nil {
-		return false, err
-	}
-	all := true
-	for _, pid := range pids {
-		fields, err := stat(pid)
-		if err != nil || fields[0] == "Z" {
-			continue // has ended
-		}
-		if fields[0] != state {
-			all = false
-			_ = syscall.Kill(pid, sig)
-		}
-	}
-	return all, nil
 }
 
 // startTime of a living process, in clock ticks since boot.
