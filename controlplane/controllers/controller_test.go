@@ -2,6 +2,7 @@ package controllers
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/events"
+	clocktesting "k8s.io/utils/clock/testing"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -79,6 +81,24 @@ func TestReconcile_InvalidKubeconfigDoesNotBlockInitialization(t *testing.T) {
 	condition := conditions.Get(f.controlPlane, controlplanev1.CertificatesAvailableCondition)
 	assert.Equal(t, controlplanev1.ForeignSecretReason, condition.Reason)
 	assert.Contains(t, condition.Message, secret.Name)
+}
+
+func TestReconcile_ReportsARepeatedErrorUntilItEnds(t *testing.T) {
+	t.Parallel()
+	f, clock := newFixture(t), clocktesting.NewFakeClock(time.Now())
+	f.Clock = clock
+	denied := errors.New("denied by a policy")
+	for range 2 {
+		f.Client = envtest.FailOn(env.Client, envtest.Create, 1, denied)
+		_, err := f.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.controlPlane)})
+		require.ErrorIs(t, err, denied)
+		clock.Step(time.Minute)
+	}
+	env.Refresh(t, f.controlPlane)
+	assert.Contains(t, conditions.GetMessage(f.controlPlane, controlplanev1.ReconciledCondition), denied.Error())
+
+	f.run(t, 1)
+	assert.Nil(t, conditions.Get(f.controlPlane, controlplanev1.ReconciledCondition))
 }
 
 func TestReconcile_WritesNothingWhenNothingChanged(t *testing.T) {

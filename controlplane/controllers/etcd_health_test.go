@@ -19,6 +19,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/etcdprobe"
+	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -105,6 +106,39 @@ func TestRequireFreshHealth_RefusesAnAdmittedStepAfterTenSeconds(t *testing.T) {
 	require.NoError(t, s.requireFreshHealth(p))
 	require.Nil(t, p.admit(s, disruption{machineChange: machineChange{create: &machines.Creation{}}}))
 	require.ErrorIs(t, s.requireFreshHealth(p), errStaleHealth)
+}
+
+// slowDeletion makes the probes stale while it deletes a Node. Any other request to the workload cluster panics.
+type slowDeletion struct {
+	workload.Cluster
+	s *scope
+}
+
+func (d slowDeletion) DeleteNode(context.Context, *corev1.Node) error {
+	d.s.probes = staleProbes()
+	return nil
+}
+
+func staleProbes() etcdprobe.Results {
+	return etcdprobe.Results{"m": {State: etcdprobe.Healthy, At: time.Now().Add(-maxHealthAge - time.Second)}}
+}
+
+func TestAct_TakesNoAdmittedStepWithStaleProbes(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	s := f.newScope(machines.Group{Cluster: f.cluster, ControlPlane: f.controlPlane})
+	require.NoError(t, f.loadRecords(t.Context(), s))
+	s.remote = slowDeletion{s: s}
+
+	creation := &plan{disrupts: true, deleteNodes: []*corev1.Node{{}}, machineChange: machineChange{create: &machines.Creation{}}}
+	require.ErrorIs(t, f.act(t.Context(), s, creation), errStaleHealth)
+	assert.Empty(t, f.listMachines(t))
+
+	restart := &plan{disrupts: true, update: inplace.Plan{Action: inplace.Switch}}
+	require.ErrorIs(t, f.act(t.Context(), s, restart), errStaleHealth)
+
+	removal := &plan{disrupts: true, placeholder: &k3s.Member{Name: "m"}}
+	require.ErrorIs(t, f.changeMembers(t.Context(), s, removal), errStaleHealth)
 }
 
 func TestEtcdCondition_ReportsTheProbes(t *testing.T) {
