@@ -143,12 +143,8 @@ func (s *Supervisor) verifyingConfig(roots *x509.CertPool) *tls.Config {
 		MinVersion:         tls.VersionTLS12,
 		InsecureSkipVerify: true, //nolint:gosec // VerifyConnection verifies the server.
 		VerifyConnection: func(state tls.ConnectionState) error {
-			intermediates := x509.NewCertPool()
-			for _, certificate := range state.PeerCertificates[1:] {
-				intermediates.AddCert(certificate)
-			}
 			server := state.PeerCertificates[0]
-			if _, err := server.Verify(x509.VerifyOptions{Roots: roots, Intermediates: intermediates}); err != nil {
+			if err := verifyChain(server, state.PeerCertificates[1:], roots); err != nil {
 				return err
 			}
 			if !slices.Contains(server.Subject.Organization, servingOrganization) {
@@ -162,6 +158,20 @@ func (s *Supervisor) verifyingConfig(roots *x509.CertPool) *tls.Config {
 			return nil
 		},
 	}
+}
+
+// verifyChain verifies a server's certificate. It tries the roots alone first: K3s also sends its CA, which would cause further
+// signature checks in each handshake.
+func verifyChain(server *x509.Certificate, intermediates []*x509.Certificate, roots *x509.CertPool) error {
+	options := x509.VerifyOptions{Roots: roots, Intermediates: x509.NewCertPool()}
+	if _, err := server.Verify(options); err == nil {
+		return nil
+	}
+	for _, certificate := range intermediates {
+		options.Intermediates.AddCert(certificate)
+	}
+	_, err := server.Verify(options)
+	return err
 }
 
 // HasEndpointName reports whether the responding server's certificate includes the endpoint's host. This client also accepts
