@@ -188,8 +188,7 @@ func (r *Reconciler) run(ctx context.Context, s *scope, do steps) (plan, error) 
 	r.readTokenRotation(ctx, s)
 	s.readInPlaceUpdate(ctx)
 	r.readRestartingWorkers(ctx, s)
-	s.readMemberHealth(ctx)
-	p := decide(s)
+	p := s.probeAndDecide(ctx)
 	err = errors.Join(err, do.sync(ctx, s), do.act(ctx, s, &p), do.report(ctx, s, &p))
 	return p, err
 }

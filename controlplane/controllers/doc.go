@@ -11,7 +11,7 @@
 //
 //	scope.go           reads the management cluster
 //	workload.go        reads the workload cluster
-//	etcd_health.go     probes the etcd members, and reports their health
+//	etcd_health.go     probes the etcd members
 //	credentials.go     reconciles the token, the CAs and the kubeconfig, and plans CA rotations
 //	spec_check.go      validates the spec
 //
@@ -33,6 +33,7 @@
 //	act.go             writes the plan
 //	status.go          reports the status and events
 //	conditions.go      computes the conditions
+//	etcd_status.go     reports the health of etcd
 //	etcd_metrics.go    exports the size and the alarms of etcd
 //	delete.go          deletes a control plane
 //

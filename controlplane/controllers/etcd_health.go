@@ -7,17 +7,10 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
-	"sigs.k8s.io/cluster-api/util/conditions"
-
-	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/operation"
-	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
 const (
@@ -32,14 +25,58 @@ const (
 
 	// fallbackConfirmations is the number of further probes that must succeed to end a fallback to the Nodes.
 	fallbackConfirmations = 4
-
-	// etcdGracePeriod replaces the remote conditions grace period for EtcdClusterHealthy. A cluster without a quorum becomes
-	// unreachable, so the condition must not stay true for minutes.
-	etcdGracePeriod = 5 * time.Second
 )
 
-// readMemberHealth probes the etcd members. It must be the last read of a reconcile, so that its results are fresh. The earlier
-// reads lose nothing by that, because a probe can only make a check fail.
+// probeAndDecide reads the health of the etcd members, and returns the plan. It must follow all other reads of a reconcile, so that
+// the health is fresh. Those reads lose nothing by that, because a probe can only make a check fail.
+//
+// The periodic check of a cluster at rest probes the members in turn, because each probe costs two TLS handshakes. Any member shows
+// an alarm or a growing database, and the Node of a failed member starts a reconcile.
+func (s *scope) probeAndDecide(ctx context.Context) (p plan) {
+	periodic := s.memory.restingProbes != nil && s.now.Sub(s.memory.probedAt) >= token.CheckInterval
+	resting := false
+	if periodic {
+		s.refreshOldestProbe(ctx)
+		p = decide(s)
+		resting = etcdAtRest(s, &p)
+	}
+	if !resting {
+		s.readMemberHealth(ctx)
+		p = decide(s)
+		resting = etcdAtRest(s, &p)
+	}
+	s.memory.probedAt = s.now
+	s.memory.restingProbes = nil
+	if resting {
+		s.memory.restingProbes = s.probes
+	}
+	return p
+}
+
+// etcdAtRest reports whether each Machine has a healthy member, and the plan does not depend on that.
+func etcdAtRest(s *scope, p *plan) bool {
+	servers := len(s.Machines)
+	membersHealthy := len(s.workload.Members) == servers && s.probes.Count(etcdprobe.Healthy) == servers
+	nodesHealthy := len(s.Machines.Filter(s.etcd().IsHealthy)) == servers
+	return membersHealthy && nodesHealthy && !p.disrupts && healthInterval(s, p) == 0
+}
+
+// refreshOldestProbe probes one member, and takes the health of the others from the previous reconcile.
+func (s *scope) refreshOldestProbe(ctx context.Context) {
+	members := s.workload.Members
+	if len(members) == 0 || s.workload.MembersErr != nil {
+		return
+	}
+	s.probes = etcdprobe.Results{}
+	for _, member := range members {
+		s.probes[member.Name] = s.memory.restingProbes[member.Name]
+	}
+	oldest := slices.MinFunc(members, func(a, b k3s.Member) int { return s.probes[a.Name].At.Compare(s.probes[b.Name].At) })
+	s.probes[oldest.Name] = s.remote.ProbeMembers(ctx, []k3s.Member{oldest})[oldest.Name]
+	s.defaultQuotas()
+}
+
+// readMemberHealth probes all etcd members.
 func (s *scope) readMemberHealth(ctx context.Context) {
 	if !s.embeddedEtcd() || s.workload.MembersErr != nil {
 		s.memory.probesInterruptedSince = time.Time{}
@@ -50,10 +87,7 @@ func (s *scope) readMemberHealth(ctx context.Context) {
 	} else {
 		s.probes = s.probeMembers(ctx)
 	}
-	view := s.etcd()
-	for name, machine := range s.Machines {
-		s.probes.DefaultQuota(view.MemberNameOf(machine), func() k3s.Config { return s.serverConfig(name) })
-	}
+	s.defaultQuotas()
 	switch since := &s.memory.probesInterruptedSince; {
 	case s.probes.Count(etcdprobe.Interrupted) == 0:
 		*since = time.Time{}
@@ -61,6 +95,13 @@ func (s *scope) readMemberHealth(ctx context.Context) {
 		*since = s.now
 	}
 	s.probesInterruptedSince = s.memory.probesInterruptedSince
+}
+
+func (s *scope) defaultQuotas() {
+	view := s.etcd()
+	for name, machine := range s.Machines {
+		s.probes.DefaultQuota(view.MemberNameOf(machine), func() k3s.Config { return s.serverConfig(name) })
+	}
 }
 
 // probeMembers repeats the probes before it reports the end of a fallback. Behind a firewall, they all succeed if each happens to
@@ -121,65 +162,4 @@ func healthInterval(s *scope, p *plan) time.Duration {
 // serverOperations lists the operations that add, remove or restart servers.
 var serverOperations = []operation.Kind{
 	operation.Scaling, operation.Rollout, operation.Remediation, operation.CARotation, operation.TokenRotation, operation.ServerUpdate,
-}
-
-// etcdGraceLeft returns how much longer EtcdClusterHealthy may stay true although the members are unknown.
-func (s *scope) etcdGraceLeft() time.Duration {
-	if s.unreachableSince.IsZero() || !conditions.IsTrue(s.ControlPlane, controlplanev1.EtcdClusterHealthyCondition) {
-		return 0
-	}
-	grace := etcdGracePeriod
-	if errors.Is(s.workload.NodesErr, clustercache.ErrClusterNotConnected) {
-		// No request has failed. The operator has just started, and has not tried to connect yet.
-		grace = s.grace.remoteConditions
-	}
-	return max(0, grace-s.now.Sub(s.unreachableSince))
-}
-
-func etcdCondition(s *scope) metav1.Condition {
-	const healthy = controlplanev1.EtcdClusterHealthyCondition
-	view, last := s.etcd(), conditions.Get(s.ControlPlane, healthy)
-	unknown, alarm := view.MembersKnown(), view.NoAlarm()
-	switch {
-	case view.External:
-		return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "The servers use an external datastore")
-	case !view.Initialized:
-		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason, notInitializedMessage(s))
-	case alarm != nil:
-		return condition(healthy, metav1.ConditionFalse, controlplanev1.EtcdAlarmReason, alarm.Message)
-	case s.alarmMayPersist(), unknown != nil && s.etcdGraceLeft() > 0:
-		return *last
-	case unknown != nil:
-		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason,
-			unknown.Message+". If this persists, see "+etcd.Runbook+"#diagnose-an-unreachable-cluster")
-	}
-	problems, almostFull, fallback := view.Problems(), view.AlmostFull(), view.Fallback()
-	message := text.Bullets(slices.DeleteFunc(append(problems, almostFull, fallback), func(line string) bool { return line == "" }))
-	switch {
-	case len(problems) > 0:
-		return condition(healthy, metav1.ConditionFalse, controlplanev1.EtcdNotHealthyReason, message)
-	case almostFull != "":
-		return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdAlmostFullReason, message)
-	case fallback != "":
-		return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, fallback)
-	}
-	return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "")
-}
-
-// alarmMayPersist reports whether the status has an alarm that no member can confirm or clear. K3s exits when it cannot write, so
-// the alarm is the likely cause of the outage.
-func (s *scope) alarmMayPersist() bool {
-	reported := conditions.GetReason(s.ControlPlane, controlplanev1.EtcdClusterHealthyCondition) == controlplanev1.EtcdAlarmReason
-	return reported && s.probes.Count(etcdprobe.Healthy) == 0 && s.etcd().Fallback() == ""
-}
-
-// reportEtcd exports the metrics of etcd, and records a warning event when its database becomes almost full or has an alarm. Call
-// it before the conditions are set.
-func (r *Reconciler) reportEtcd(s *scope) {
-	updateEtcdMetrics(s)
-	c := etcdCondition(s)
-	warns := c.Reason == controlplanev1.EtcdAlarmReason || c.Reason == controlplanev1.EtcdAlmostFullReason
-	if warns && conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
-		r.event(s, corev1.EventTypeWarning, c.Reason, "Wait", "%s", c.Message)
-	}
 }

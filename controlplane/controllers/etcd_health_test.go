@@ -21,6 +21,7 @@ import (
 	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/token"
 )
 
 var (
@@ -238,5 +239,54 @@ func TestReadMemberHealth_EndsAFallbackOnlyAfterSeveralProbes(t *testing.T) {
 		s.readMemberHealth(t.Context())
 		assert.Empty(t, remote.states)
 		assert.Equal(t, states[len(states)-1], s.probes[memberOf("m0")].State)
+	}
+}
+
+// recordedProbes returns the same result for each member, and records the members that were probed.
+type recordedProbes struct {
+	workload.Cluster
+	result etcdprobe.Result
+	probed []string
+}
+
+func (p *recordedProbes) ProbeMembers(_ context.Context, members []k3s.Member) etcdprobe.Results {
+	results := etcdprobe.Results{}
+	for _, member := range members {
+		p.probed = append(p.probed, member.Name)
+		p.result.At = time.Unix(int64(len(p.probed)), 0)
+		results[member.Name] = p.result
+	}
+	return results
+}
+
+func TestProbeAndDecide_ProbesTheMembersInTurnAtRest(t *testing.T) {
+	s, remote := testScope(3), &recordedProbes{result: healthyMember}
+	s.remote = remote
+	for range 4 {
+		s.memory.probedAt = s.now.Add(-token.CheckInterval)
+		s.probeAndDecide(t.Context())
+		assert.Equal(t, 3, s.probes.Count(etcdprobe.Healthy))
+	}
+	assert.Equal(t, slices.Repeat([]string{memberOf("m0"), memberOf("m1"), memberOf("m2")}, 2), remote.probed)
+}
+
+func TestProbeAndDecide_ProbesAllMembersWhenTheRestEnds(t *testing.T) {
+	for name, change := range map[string]func(*scope, *recordedProbes){
+		"a watch event":      func(s *scope, _ *recordedProbes) { s.memory.probedAt = s.now.Add(-time.Minute) },
+		"an operation":       func(s *scope, _ *recordedProbes) { *s.ControlPlane.Spec.Replicas = 5 },
+		"a silent Node":      func(s *scope, _ *recordedProbes) { setNode(s, "m2", corev1.NodeReady, corev1.ConditionUnknown) },
+		"a failed member":    func(_ *scope, remote *recordedProbes) { remote.result = downMember },
+		"a failed probe":     func(_ *scope, remote *recordedProbes) { remote.result.State = etcdprobe.Unsupported },
+		"a filling database": func(_ *scope, remote *recordedProbes) { remote.result = fillingMember },
+	} {
+		s, remote := testScope(3), &recordedProbes{result: healthyMember}
+		s.remote = remote
+		s.probeAndDecide(t.Context())
+		remote.probed = nil
+		s.memory.probedAt = s.now.Add(-token.CheckInterval)
+
+		change(s, remote)
+		s.probeAndDecide(t.Context())
+		assert.Subset(t, remote.probed, []string{memberOf("m0"), memberOf("m1"), memberOf("m2")}, name)
 	}
 }

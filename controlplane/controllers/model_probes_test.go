@@ -26,7 +26,8 @@ func (w modelWorkload) ProbeMembers(_ context.Context, members []k3s.Member) etc
 	}
 	results := etcdprobe.Results{}
 	for _, s := range m.servers {
-		if s.membership != voter {
+		requested := slices.ContainsFunc(members, func(member k3s.Member) bool { return member.Name == s.memberName() })
+		if s.membership != voter || !requested {
 			continue
 		}
 		result := etcdprobe.Result{State: etcdprobe.Down}

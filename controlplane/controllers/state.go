@@ -9,6 +9,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
+	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
@@ -66,6 +67,10 @@ type clusterState struct {
 
 	// probesInterruptedSince is the time since which every reconcile had an interrupted probe of an etcd member, or zero.
 	probesInterruptedSince time.Time
+
+	// restingProbes holds the health of the etcd members in the reconcile at probedAt. It is nil unless etcd was at rest.
+	restingProbes etcdprobe.Results
+	probedAt      time.Time
 
 	// probesUnsupported is true if some member could not be probed at the last attempt.
 	probesUnsupported bool

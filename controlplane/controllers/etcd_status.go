@@ -1,0 +1,82 @@
+package controllers
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/internal/etcdprobe"
+	"github.com/capk3s/capk3s/internal/text"
+)
+
+// etcdGracePeriod replaces the remote conditions grace period for EtcdClusterHealthy. A cluster without a quorum becomes
+// unreachable, so the condition must not stay true for minutes.
+const etcdGracePeriod = 5 * time.Second
+
+// etcdGraceLeft returns how much longer EtcdClusterHealthy may stay true although the members are unknown.
+func (s *scope) etcdGraceLeft() time.Duration {
+	if s.unreachableSince.IsZero() || !conditions.IsTrue(s.ControlPlane, controlplanev1.EtcdClusterHealthyCondition) {
+		return 0
+	}
+	grace := etcdGracePeriod
+	if errors.Is(s.workload.NodesErr, clustercache.ErrClusterNotConnected) {
+		// No request has failed. The operator has just started, and has not tried to connect yet.
+		grace = s.grace.remoteConditions
+	}
+	return max(0, grace-s.now.Sub(s.unreachableSince))
+}
+
+func etcdCondition(s *scope) metav1.Condition {
+	const healthy = controlplanev1.EtcdClusterHealthyCondition
+	view, last := s.etcd(), conditions.Get(s.ControlPlane, healthy)
+	unknown, alarm := view.MembersKnown(), view.NoAlarm()
+	switch {
+	case view.External:
+		return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "The servers use an external datastore")
+	case !view.Initialized:
+		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason, notInitializedMessage(s))
+	case alarm != nil:
+		return condition(healthy, metav1.ConditionFalse, controlplanev1.EtcdAlarmReason, alarm.Message)
+	case s.alarmMayPersist(), unknown != nil && s.etcdGraceLeft() > 0:
+		return *last
+	case unknown != nil:
+		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason,
+			unknown.Message+". If this persists, see "+etcd.Runbook+"#diagnose-an-unreachable-cluster")
+	}
+	problems, almostFull, fallback := view.Problems(), view.AlmostFull(), view.Fallback()
+	message := text.Bullets(slices.DeleteFunc(append(problems, almostFull, fallback), func(line string) bool { return line == "" }))
+	switch {
+	case len(problems) > 0:
+		return condition(healthy, metav1.ConditionFalse, controlplanev1.EtcdNotHealthyReason, message)
+	case almostFull != "":
+		return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdAlmostFullReason, message)
+	case fallback != "":
+		return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, fallback)
+	}
+	return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "")
+}
+
+// alarmMayPersist reports whether the status has an alarm that no member can confirm or clear. K3s exits when it cannot write, so
+// the alarm is the likely cause of the outage.
+func (s *scope) alarmMayPersist() bool {
+	reported := conditions.GetReason(s.ControlPlane, controlplanev1.EtcdClusterHealthyCondition) == controlplanev1.EtcdAlarmReason
+	return reported && s.probes.Count(etcdprobe.Healthy) == 0 && s.etcd().Fallback() == ""
+}
+
+// reportEtcd exports the metrics of etcd, and records a warning event when its database becomes almost full or has an alarm. Call
+// it before the conditions are set.
+func (r *Reconciler) reportEtcd(s *scope) {
+	updateEtcdMetrics(s)
+	c := etcdCondition(s)
+	warns := c.Reason == controlplanev1.EtcdAlarmReason || c.Reason == controlplanev1.EtcdAlmostFullReason
+	if warns && conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
+		r.event(s, corev1.EventTypeWarning, c.Reason, "Wait", "%s", c.Message)
+	}
+}
