@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -38,6 +39,19 @@ func (c *faultCluster) testFullDatabase() {
 	c.awaitMessage(controlplanev1.EtcdClusterHealthyCondition, "alarm NOSPACE")
 	assert.True(c.t, conditions.IsFalse(c.controlPlane(), controlplanev1.AvailableCondition))
 	c.clusterctl("status", c.name)
+}
+
+// testCorruptionAlarm raises the alarm through etcd's API, and clears it before K3s loses its Leases.
+func (c *faultCluster) testCorruptionAlarm() {
+	maintenance := etcdserverpb.NewMaintenanceClient(c.etcd.member(c.serverNames()[0]))
+	setAlarm := func(action etcdserverpb.AlarmRequest_AlarmAction) {
+		_, err := maintenance.Alarm(c.t.Context(), &etcdserverpb.AlarmRequest{Action: action, Alarm: etcdserverpb.AlarmType_CORRUPT})
+		require.NoError(c.t, err)
+	}
+	setAlarm(etcdserverpb.AlarmRequest_ACTIVATE)
+	c.triggerCheck()
+	c.awaitMessage(controlplanev1.EtcdClusterHealthyCondition, "alarm CORRUPT")
+	setAlarm(etcdserverpb.AlarmRequest_DEACTIVATE)
 }
 
 // testCutOffServer partitions the server at which the operator's connection ends, and lets a health check replace it.
@@ -193,7 +207,7 @@ func (c *faultCluster) triggerCheck() {
 	c.patch(c.controlPlane(), fmt.Sprintf(`{"metadata":{"annotations":{"example.com/check":%q}}}`, time.Now().Format(time.RFC3339Nano)))
 }
 
-func (c *faultCluster) awaitMessage(conditionType, part string) {
+func (c *dockerCluster) awaitMessage(conditionType, part string) {
 	c.t.Helper()
 	c.eventually(fmt.Sprintf("%q in %s", part, conditionType), func(context.Context) error {
 		if controlPlane := c.controlPlane(); !strings.Contains(conditions.GetMessage(controlPlane, conditionType), part) {

@@ -49,10 +49,12 @@ func TestFaults(t *testing.T) {
 	defer func() { totals.Print("faults", "SEED=%d\n%s", seed, strings.Join(c.results, "\n")) }()
 
 	c.observed(t, "full-database", wrongOnAlarm, c.testFullDatabase)
+	c.observed(t, "corruption-alarm", wrongOnAlarm, c.testCorruptionAlarm)
 	c.observed(t, "cut-off-operator", wrongAtRest, func() { c.testCutOffServer(false) })
 	c.observed(t, "cut-off-cluster-api", wrongAtRest, func() { c.testCutOffServer(true) })
 	c.observed(t, "failing-member", wrongInOperation, c.testFailingMemberInRollout)
 	c.observed(t, "leftover-node", wrongInOperation, c.testLeftoverNode)
+	c.observed(t, "orphaned-learner", wrongAtRest, c.testOrphanedLearner)
 	c.observed(t, "firewall", wrongInOperation, c.testFirewall)
 	for i, round := range faults.Rounds(seed, int(*faultRounds)) { //nolint:gosec // The number is small.
 		c.observed(t, fmt.Sprintf("round-%d %s", i+1, round), wrongInOperation, func() { c.play(round) })
