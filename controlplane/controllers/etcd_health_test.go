@@ -263,7 +263,7 @@ func TestProbeAndDecide_ProbesTheMembersInTurnAtRest(t *testing.T) {
 	s, remote := testScope(3), &recordedProbes{result: healthyMember}
 	s.remote = remote
 	for range 4 {
-		s.memory.probedAt = s.now.Add(-token.CheckInterval)
+		s.memory.probedAt = s.memory.probedAt.Add(-token.CheckInterval)
 		s.probeAndDecide(t.Context())
 		assert.Equal(t, 3, s.probes.Count(etcdprobe.Healthy))
 	}
@@ -272,7 +272,7 @@ func TestProbeAndDecide_ProbesTheMembersInTurnAtRest(t *testing.T) {
 
 func TestProbeAndDecide_ProbesAllMembersWhenTheRestEnds(t *testing.T) {
 	for name, change := range map[string]func(*scope, *recordedProbes){
-		"a watch event":      func(s *scope, _ *recordedProbes) { s.memory.probedAt = s.now.Add(-time.Minute) },
+		"a watch event":      func(s *scope, _ *recordedProbes) { s.memory.probedAt = s.memory.probedAt.Add(time.Minute) },
 		"an operation":       func(s *scope, _ *recordedProbes) { *s.ControlPlane.Spec.Replicas = 5 },
 		"a silent Node":      func(s *scope, _ *recordedProbes) { setNode(s, "m2", corev1.NodeReady, corev1.ConditionUnknown) },
 		"a failed member":    func(_ *scope, remote *recordedProbes) { remote.result = downMember },
@@ -283,7 +283,7 @@ func TestProbeAndDecide_ProbesAllMembersWhenTheRestEnds(t *testing.T) {
 		s.remote = remote
 		s.probeAndDecide(t.Context())
 		remote.probed = nil
-		s.memory.probedAt = s.now.Add(-token.CheckInterval)
+		s.memory.probedAt = s.memory.probedAt.Add(-token.CheckInterval)
 
 		change(s, remote)
 		s.probeAndDecide(t.Context())
