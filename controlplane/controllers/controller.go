@@ -21,6 +21,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
+	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
@@ -101,6 +102,7 @@ type Reconciler struct {
 	controller     capicontrollerutil.Controller
 	announcements  controller.Controller
 	machineDeleter capicontrollerutil.ClientWithDeleteResponse
+	probeTurns     *isolation.Turns
 	states         lifecycle.Memories[clusterState, *clusterState]
 }
 

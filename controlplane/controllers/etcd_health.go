@@ -25,6 +25,11 @@ const (
 
 	// fallbackConfirmations is the number of further probes that must succeed to end a fallback to the Nodes.
 	fallbackConfirmations = 4
+
+	// concurrentProbes limits the clusters at rest that are probed at once, and probeTurn how long each counts. All clusters are
+	// due after a start or an outage, and hundreds of concurrent TLS handshakes would make healthy members time out.
+	concurrentProbes = 16
+	probeTurn        = 2 * time.Second
 )
 
 // probeAndDecide reads the health of the etcd members, and returns the plan. It must follow all other reads of a reconcile, so that
@@ -33,6 +38,9 @@ const (
 // The periodic check of a cluster at rest probes the members in turn, because each probe costs two TLS handshakes. Any member shows
 // an alarm or a growing database, and the Node of a failed member starts a reconcile.
 func (s *scope) probeAndDecide(ctx context.Context) (p plan) {
+	if s.probesCanWait() {
+		defer s.probeTurns.Take(ctx)()
+	}
 	periodic := s.memory.restingProbes != nil && s.now.Sub(s.memory.probedAt) >= token.CheckInterval
 	resting := false
 	if periodic {
@@ -46,11 +54,18 @@ func (s *scope) probeAndDecide(ctx context.Context) (p plan) {
 		resting = etcdAtRest(s, &p)
 	}
 	s.memory.probedAt = s.now
+	s.memory.probesUrgent = p.disrupts || healthInterval(s, &p) == healthPoll
 	s.memory.restingProbes = nil
 	if resting {
 		s.memory.restingProbes = s.probes
 	}
 	return p
+}
+
+// probesCanWait reports whether there are members to probe, and no changed spec, operation or known problem needs the result.
+func (s *scope) probesCanWait() bool {
+	specChanged := s.ControlPlane.Generation != s.ControlPlane.Status.ObservedGeneration
+	return len(s.workload.Members) > 0 && !specChanged && !s.memory.probesUrgent
 }
 
 // etcdAtRest reports whether each Machine has a healthy member, and the plan does not depend on that.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus/testutil"
@@ -20,6 +21,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -288,5 +290,31 @@ func TestProbeAndDecide_ProbesAllMembersWhenTheRestEnds(t *testing.T) {
 		change(s, remote)
 		s.probeAndDecide(t.Context())
 		assert.Subset(t, remote.probed, []string{memberOf("m0"), memberOf("m1"), memberOf("m2")}, name)
+	}
+}
+
+func TestProbeAndDecide_WaitsForATurnOnlyAtRest(t *testing.T) {
+	for name, tt := range map[string]struct {
+		change func(*scope, *recordedProbes)
+		wait   time.Duration
+	}{
+		"at rest":         {func(*scope, *recordedProbes) {}, probeTurn},
+		"a changed spec":  {func(s *scope, _ *recordedProbes) { s.ControlPlane.Generation++ }, 0},
+		"an operation":    {func(s *scope, _ *recordedProbes) { *s.ControlPlane.Spec.Replicas = 5 }, 0},
+		"a failed member": {func(_ *scope, remote *recordedProbes) { remote.result = downMember }, 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s, remote := testScope(3), &recordedProbes{result: healthyMember}
+			s.remote = remote
+			s.ControlPlane.Status.ObservedGeneration = s.ControlPlane.Generation
+			tt.change(s, remote)
+			s.probeAndDecide(t.Context())
+
+			s.probeTurns = isolation.NewTurns(1, probeTurn)
+			s.probeTurns.Take(t.Context())
+			start := time.Now()
+			s.probeAndDecide(t.Context())
+			assert.Equal(t, tt.wait, time.Since(start), name)
+		})
 	}
 }

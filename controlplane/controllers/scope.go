@@ -19,6 +19,7 @@ import (
 	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/internal/speccheck"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
@@ -32,9 +33,10 @@ type scope struct {
 	now   time.Time
 	grace gracePeriods
 
-	// The memory and remote fields are only for code that performs I/O. Planning functions must be pure and must not use them.
-	memory *clusterState
-	remote workload.Cluster
+	// These fields are only for code that performs I/O. Planning functions must be pure and must not use them.
+	memory     *clusterState
+	remote     workload.Cluster
+	probeTurns *isolation.Turns
 
 	// records saves the control plane's state annotations and backs them up to a Secret. It is nil until loadRecords has run.
 	records *records.Store
@@ -93,7 +95,7 @@ type scope struct {
 // newScope returns a scope for a control plane and its Machines. It loads the cluster's in-memory state and decodes the
 // annotations that record the initialization, the token rotation and the in-place update.
 func (r *Reconciler) newScope(group machines.Group) *scope {
-	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.Of(group.Cluster, group.ControlPlane)}
+	s := &scope{Group: group, now: r.now(), grace: r.gracePeriods(), memory: r.states.Of(group.Cluster, group.ControlPlane), probeTurns: r.probeTurns}
 	// Read savingSnapshot before retries. The goroutine that saves a snapshot stores its outcome in retries and then clears
 	// savingSnapshot. If this reconcile read retries first, it could miss the outcome and still see the flag cleared.
 	s.savingSnapshot = s.memory.savingSnapshot.Load()

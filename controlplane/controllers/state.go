@@ -72,6 +72,9 @@ type clusterState struct {
 	restingProbes etcdprobe.Results
 	probedAt      time.Time
 
+	// probesUrgent is true if that reconcile found an operation or a problem of etcd.
+	probesUrgent bool
+
 	// probesUnsupported is true if some member could not be probed at the last attempt.
 	probesUnsupported bool
 

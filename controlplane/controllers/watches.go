@@ -41,6 +41,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		return err
 	}
 	r.Client = clusterindex.Client(r.Client, mgr.GetFieldIndexer())
+	r.probeTurns = isolation.NewTurns(concurrentProbes, probeTurn)
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	toControlPlane := handler.EnqueueRequestsFromMapFunc(r.labelledToControlPlane)
 	changedSnapshots, err := r.watchSnapshots(mgr, options)
