@@ -3,7 +3,7 @@
 # The script has the cluster's keys, which must not stay on a host that is refused.
 rm -f "$0"
 [ "$(id -u)" = 0 ] || fail "the bootstrap needs root. Set useSudo, or connect as root"
-for tool in awk base64 cmp find flock gzip ip timeout; do
+for tool in awk base64 cmp find flock gzip ip timeout umount; do
 	command -v $tool >/dev/null || fail "the host has no $tool. Install it"
 done
 
@@ -25,6 +25,7 @@ claim() {
 	rm -rf "$state" "$sentinel"
 	mkdir -m 700 "$state" "$state/files"
 	printf %s "$1" | base64 -d >"$state/cleanup.sh"
+	awk '{ print $2 }' /proc/self/mounts >"$state/mounts"
 	[ -n "$(endpoint_addresses)" ] || : >"$state/virtual-ip"
 	echo "$machine" >"$state/machine.new"
 	sync

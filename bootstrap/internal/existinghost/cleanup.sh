@@ -19,11 +19,71 @@ if [ -e "$units/capk3s-task.service" ]; then
 	rm "$units/capk3s-task.service"
 fi
 
-# The uninstall script removes a symbolic link, but not the data behind it.
-directories="$directories $(readlink -f "$data" | grep -Ex '(/[A-Za-z0-9_.-]+)+' || true)"
-for script in "$bin/k3s-uninstall.sh" "$bin/k3s-agent-uninstall.sh" /opt/bin/k3s-uninstall.sh /opt/bin/k3s-agent-uninstall.sh; do
-	# The script ignores most errors, so its status means nothing.
-	[ ! -e "$script" ] || K3S_DATA_DIR=$data sh "$script" >"$state/uninstall.log" 2>&1 9<&- || true
+# The scripts of K3s delete these directories too, and descend into any mount below them.
+cleaned="$directories /var/log/pods /var/log/containers /run/containerd/runc/k8s.io /run/k3s /run/flannel /var/lib/cni"
+
+# machine_mounts prints the mounts to detach: all but the host's own, which predate the claim or are in /etc/fstab.
+machine_mounts() {
+	mounts_below "$cleaned" | while read -r point; do
+		case $point in
+		# The killall script unmounts or deletes these, so they cannot stay.
+		/run/* | /var/lib/cni/* | /var/lib/kubelet/pods* | /var/lib/kubelet/plugins*) ;;
+		*) ! { cat "$state/mounts" || true; awk '$1 !~ /^#/ { print $2 }' /etc/fstab; } 2>/dev/null | grep -qxF "$point" || continue ;;
+		esac
+		printf '%s\n' "$point"
+	done
+}
+
+# A lazy unmount also succeeds while a process has a file open.
+detach_mounts() {
+	machine_mounts | while read -r point; do
+		umount -l "$(unescape "$point")" 2>/dev/null || true
+	done
+}
+
+require_detached() {
+	# One mount can hide a different one from the first pass.
+	detach_mounts
+	detach_mounts
+	remaining=$(machine_mounts | sed -n 1p)
+	[ -z "$remaining" ] || fail "K3s was not uninstalled, because $remaining could not be unmounted. Unmount it, and run: sh $state/cleanup.sh --force"
+}
+
+# hide_mounts SCRIPT MOUNT-POINT... runs shell commands in a mount namespace in which the mounts look empty.
+hide_mounts() {
+	if [ $# = 1 ]; then
+		sh -c "$1"
+	else
+		# shellcheck disable=SC2016 # The inner shell expands the variables.
+		unshare -m sh -c 'for point; do [ ! -d "$point" ] || mount -t tmpfs tmpfs "$point" || exit; done; sh -c "$0"' "$@"
+	fi
+}
+
+# The uninstall script deletes a directory that is a symbolic link. The next Machine would then use the root disk.
+restore_links() {
+	while read -r link target; do
+		mkdir -p "$target" "${link%/*}/"
+		[ -e "$link" ] || ln -s "$target" "$link"
+	done <"$state/links"
+}
+
+for directory in $cleaned; do
+	[ ! -L "$directory" ] || [ ! -d "$directory" ] || printf '%s %s\n' "$directory" "$(readlink -f "$directory")"
+done >>"$state/links"
+restore_links
+
+# The kubelet would mount the volumes again.
+for service in k3s k3s-agent; do
+	systemctl stop $service || rc-service $service stop || true
+done >"$state/uninstall.log" 2>&1 9<&-
+for name in k3s-killall.sh k3s-uninstall.sh k3s-agent-uninstall.sh; do
+	require_detached
+	for script in "$bin/$name" "/opt/bin/$name"; do
+		# The scripts ignore most errors, so their status means nothing.
+		# shellcheck disable=SC2016 # The inner shell expands the variable.
+		[ ! -e "$script" ] || (export script K3S_DATA_DIR="$data" && with_mounts "$cleaned" hide_mounts 'sh "$script"') >>"$state/uninstall.log" 2>&1 9<&- || true
+		restore_links
+	done
 done
 [ -z "$(first_service)" ] || fail "K3s was not uninstalled: $(first_service) still exists. Stop and remove that service, and run: sh $state/cleanup.sh --force"
 
@@ -45,12 +105,10 @@ for record in $(find "$state/files" -mindepth 1 -maxdepth 1 | sort -r); do
 	fi
 done
 
-# A directory may be a mount point, which stays. A volume that is still mounted below it keeps its files, and fails the cleanup.
-for directory in $directories /var/log/pods /var/log/containers /run/containerd/runc/k8s.io; do
-	find -H "$directory" -xdev -mindepth 1 -delete 2>/dev/null || true
-	rmdir "$directory" 2>/dev/null || true
-done
-[ -z "$(first_trace)" ] || fail "the file $(first_trace) could not be removed. Remove it, and run: sh $state/cleanup.sh --force"
+# A directory that is a mount point or a link is emptied, and stays.
+with_mounts "$cleaned" hide_mounts "find -H $cleaned -xdev -mindepth 1 -delete; rmdir $cleaned" 2>/dev/null || true
+restore_links
+[ -z "$(first_trace)" ] || fail "the file $(first_trace) is on a mounted volume, or could not be removed. Remove it, and run: sh $state/cleanup.sh --force"
 rm -f "$sentinel"
 sync
 rm -rf "$state"

@@ -5,6 +5,8 @@
 #   machine        the Machine that has claimed the host
 #   files/N        a file that the bootstrap writes: its path, and its content before (previous) and after (written)
 #   written        exists once all files are written
+#   mounts         the mounts that the host had before the claim
+#   links          the cleaned directories that are symbolic links, and their targets
 #   virtual-ip     exists if the endpoint is not one of the host's own addresses
 #   refused        the last Machine that was refused because of this claim
 #   cleanup.sh     releases the host
@@ -36,10 +38,50 @@ first_service() {
 	first_file "$units"/k3s*.service /etc/init.d/k3s*
 }
 
-# first_trace prints a file of a K3s or kubelet installation, or nothing.
+# mounts_below DIRECTORIES prints the mount points below a list of directories, children first. It omits those directories themselves.
+# The paths are escaped as in /etc/fstab.
+mounts_below() {
+	for directory in $1; do
+		readlink -f "$directory" || echo "$directory"
+	done | sed 's/\\/\\134/g; s/ /\\040/g' | awk '
+		NR == FNR { roots[$0]; next }
+		!($2 in roots) { for (root in roots) if (index($2, root "/") == 1) { print $2; next } }
+	' - /proc/self/mounts | LC_ALL=C sort -r
+}
+
+unescape() {
+	printf %b "$(printf %s "$1" | sed 's/\\/\\0/g')"
+}
+
+# with_mounts DIRECTORIES COMMAND... runs a command, and appends the mount points below the directories to its arguments.
+with_mounts() {
+	escaped=$(mounts_below "$1")
+	shift
+	set -f
+	for point in $escaped; do
+		set -- "$@" "$(unescape "$point")"
+	done
+	set +f
+	"$@"
+}
+
+# files_outside MOUNT-POINT... prints a file of each directory of K3s, and skips the mounts.
+files_outside() {
+	for point; do
+		shift
+		set -- "$@" -path "$point" -prune -o
+	done
+	for directory in $directories; do
+		find "$(readlink -f "$directory")" "$@" ! -type d -print 2>/dev/null | head -n 1
+	done
+}
+
+# first_trace prints a file of a K3s or kubelet installation, or nothing. A mount may have any files but the state of K3s.
 first_trace() {
-	# shellcheck disable=SC2086 # The paths have no special characters.
-	first_file "$(first_service)" $directories
+	{
+		first_file "$(first_service)" "$data/server/db/etcd" "$data/server/db/state.db" "$data/server/token" "$data/server/tls" "$data/agent/client-kubelet.key"
+		with_mounts "$directories" files_outside
+	} | sed -n 1p
 }
 
 # endpoint_addresses prints the interface and the prefix of each of the host's addresses that is the endpoint.
