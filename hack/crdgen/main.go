@@ -61,13 +61,22 @@ func rewrite(path string) error {
 	if err != nil {
 		return err
 	}
-	// Only the storage version gets rules. The API versions of cluster-api-k3s must keep accepting the same objects.
+	for _, version := range versions {
+		err := editSchema(version.(map[string]any), func(schema *apiextensionsv1.JSONSchemaProps) error {
+			requireDecodable("", schema)
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	// Only the storage version gets further rules. The API versions of cluster-api-k3s must keep accepting the same objects.
 	index := slices.IndexFunc(versions, func(version any) bool { return version.(map[string]any)["storage"] == true })
 	if index < 0 {
 		return fmt.Errorf("kind %s has no storage version", kind)
 	}
 	storage := versions[index].(map[string]any)
-	if err := addRules(kind, storage); err != nil {
+	if err := editSchema(storage, func(schema *apiextensionsv1.JSONSchemaProps) error { return addRules(kind, schema) }); err != nil {
 		return fmt.Errorf("kind %s: %w", kind, err)
 	}
 	// The hosted kinds did not exist in v1beta3.
@@ -87,8 +96,8 @@ func rewrite(path string) error {
 	return os.WriteFile(path, append([]byte("---\n"), data...), 0o644)
 }
 
-// addRules adds the rules to the schema of one version of a kind.
-func addRules(kind string, version map[string]any) error {
+// editSchema changes the schema of one version of a kind.
+func editSchema(version map[string]any, edit func(*apiextensionsv1.JSONSchemaProps) error) error {
 	raw, found, err := unstructured.NestedMap(version, "schema", "openAPIV3Schema")
 	if err != nil || !found {
 		return fmt.Errorf("no schema: %w", err)
@@ -97,6 +106,17 @@ func addRules(kind string, version map[string]any) error {
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(raw, schema); err != nil {
 		return err
 	}
+	if err := edit(schema); err != nil {
+		return err
+	}
+	if raw, err = runtime.DefaultUnstructuredConverter.ToUnstructured(schema); err != nil {
+		return err
+	}
+	return unstructured.SetNestedMap(version, raw, "schema", "openAPIV3Schema")
+}
+
+// addRules adds the rules to the schema of the storage version.
+func addRules(kind string, schema *apiextensionsv1.JSONSchemaProps) error {
 	forbidKeys(schema)
 	if isHosted(kind) {
 		forbidMachineSettings(schema)
@@ -104,17 +124,11 @@ func addRules(kind string, version map[string]any) error {
 	switch kind {
 	case controlplanev1.KThreesControlPlaneKind:
 		orderVersions(schema)
-		err = keepCriticalSettings(schema, machineServers)
+		return keepCriticalSettings(schema, machineServers)
 	case controlplanev1.KThreesHostedControlPlaneKind:
 		orderVersions(schema)
 		keepHostedFields(schema)
-		err = keepCriticalSettings(schema, hostedServers)
+		return keepCriticalSettings(schema, hostedServers)
 	}
-	if err != nil {
-		return err
-	}
-	if raw, err = runtime.DefaultUnstructuredConverter.ToUnstructured(schema); err != nil {
-		return err
-	}
-	return unstructured.SetNestedMap(version, raw, "schema", "openAPIV3Schema")
+	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/cluster-api/feature"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -45,7 +46,10 @@ func addHostedController(mgr ctrl.Manager, o *options) error {
 func waitForHostedRole(ctx context.Context, reader client.Reader, namespace string, interval time.Duration) error {
 	logged := ""
 	return wait.PollUntilContextCancel(ctx, interval, true, func(ctx context.Context) (bool, error) {
-		for _, list := range []client.ObjectList{&controlplanev1.KThreesHostedControlPlaneList{}, &appsv1.StatefulSetList{}} {
+		// Read only the metadata, because the first object may be undecodable.
+		hosted := &metav1.PartialObjectMetadataList{}
+		hosted.SetGroupVersionKind(controlplanev1.GroupVersion.WithKind(controlplanev1.KThreesHostedControlPlaneKind + "List"))
+		for _, list := range []client.ObjectList{hosted, &appsv1.StatefulSetList{}} {
 			if err := reader.List(ctx, list, client.InNamespace(namespace), client.Limit(1)); err != nil {
 				if err.Error() != logged {
 					logged = err.Error()

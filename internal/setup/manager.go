@@ -24,6 +24,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/pkg/eventlog"
 )
 
 // managerName identifies the manager in logs, events and user agents.
@@ -93,6 +94,7 @@ func newManager(o *options) (ctrl.Manager, error) {
 	config := ctrl.GetConfigOrDie()
 	config.QPS, config.Burst, config.UserAgent = o.qps, o.burst, managerName
 	webhookServer := newWebhookServer(o, tlsOptions)
+	tolerant := &tolerantCache{namespace: o.namespace}
 	mgr, err := ctrl.NewManager(config, ctrl.Options{
 		Scheme:                     scheme,
 		LeaderElection:             o.leaderElect,
@@ -105,6 +107,7 @@ func newManager(o *options) (ctrl.Manager, error) {
 		Metrics:                    *diagnostics,
 		WebhookServer:              webhookServer,
 		Cache:                      cacheOptions,
+		NewCache:                   tolerant.create,
 		Client: client.Options{Cache: &client.CacheOptions{
 			DisableFor: []client.Object{&corev1.ConfigMap{}},
 			// Cache unstructured objects, because infrastructure machines and templates are read as unstructured.
@@ -114,6 +117,7 @@ func newManager(o *options) (ctrl.Manager, error) {
 	if err != nil {
 		return nil, fmt.Errorf("creating the manager: %w", err)
 	}
+	tolerant.recorder = eventlog.Recorder(mgr.GetEventRecorder("cache"), mgr.GetLogger())
 	webhookServer.crds = mgr.GetAPIReader()
 	for _, add := range []func(string, healthz.Checker) error{mgr.AddHealthzCheck, mgr.AddReadyzCheck} {
 		if err := add("ping", healthz.Ping); err != nil {

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -67,6 +68,18 @@ func (f *findings) compareElements(path string, old, now *schema) {
 func (f *findings) compareValidation(path string, old, now schema) {
 	for _, name := range without(now.Required, old.Required) {
 		f.add(path+"."+name, "now required")
+	}
+	// No release could decode a value outside its format. TestCRDs_AcceptExactlyTheValuesThatGoDecodes checks the pattern of times.
+	switch old.Format {
+	case "int32":
+		if ptr.Deref(now.Minimum, 0) == math.MinInt32 {
+			now.Minimum = nil
+		}
+		if ptr.Deref(now.Maximum, 0) == math.MaxInt32 {
+			now.Maximum = nil
+		}
+	case "date-time":
+		now.Pattern = ""
 	}
 	compareLimit(f, path, "maximum", old.Maximum, now.Maximum, -1)
 	compareLimit(f, path, "minimum", old.Minimum, now.Minimum, +1)

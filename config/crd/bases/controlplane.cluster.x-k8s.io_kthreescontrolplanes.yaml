@@ -322,6 +322,8 @@ spec:
                     description: maxRetry is the maximum number of retries when a
                       replacement Machine also fails. Defaults to no limit.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   minHealthyPeriod:
                     description: |-
@@ -336,6 +338,8 @@ spec:
               replicas:
                 description: replicas is the number of servers. Defaults to 1.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               upgradeAfter:
                 description: upgradeAfter schedules a rollout. Once this time has
@@ -363,6 +367,7 @@ spec:
                       description: lastTransitionTime is the time of the last status
                         change.
                       format: date-time
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: message is a human-readable description of the
@@ -410,11 +415,14 @@ spec:
                       retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
                       minimum healthy period.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   timestamp:
                     description: timestamp is the time when the unhealthy Machine
                       was remediated.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - machine
@@ -432,10 +440,14 @@ spec:
               readyReplicas:
                 description: readyReplicas is the number of ready servers.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               replicas:
                 description: replicas is the number of Machines.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               selector:
                 description: selector is the label selector for the control plane
@@ -445,11 +457,15 @@ spec:
                 description: unavailableReplicas is the number of Machines that aren't
                   available.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               updatedReplicas:
                 description: updatedReplicas is the number of Machines that match
                   the spec.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
             type: object
         type: object
@@ -794,6 +810,8 @@ spec:
                     description: maxRetry is the maximum number of retries when a
                       replacement Machine also fails. Defaults to no limit.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   minHealthyPeriod:
                     description: |-
@@ -808,6 +826,8 @@ spec:
               replicas:
                 description: replicas is the number of servers. Defaults to 1.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               rolloutAfter:
                 description: rolloutAfter schedules a rollout. Once this time has
@@ -834,6 +854,7 @@ spec:
                       description: lastTransitionTime is the time of the last status
                         change.
                       format: date-time
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: message is a human-readable description of the
@@ -881,11 +902,14 @@ spec:
                       retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
                       minimum healthy period.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   timestamp:
                     description: timestamp is the time when the unhealthy Machine
                       was remediated.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - machine
@@ -903,10 +927,14 @@ spec:
               readyReplicas:
                 description: readyReplicas is the number of ready servers.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               replicas:
                 description: replicas is the number of Machines.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               selector:
                 description: selector is the label selector for the control plane
@@ -916,11 +944,15 @@ spec:
                 description: unavailableReplicas is the number of Machines that aren't
                   available.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               updatedReplicas:
                 description: updatedReplicas is the number of Machines that match
                   the spec.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               version:
                 description: version is the lowest K3s version that any server runs.
@@ -2898,14 +2930,17 @@ spec:
                         properties:
                           nodeDeletionTimeoutSeconds:
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           nodeDrainTimeoutSeconds:
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           nodeVolumeDetachTimeoutSeconds:
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -3051,14 +3086,17 @@ spec:
                 properties:
                   maxRetry:
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   minHealthyPeriodSeconds:
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   retryPeriodSeconds:
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -3073,6 +3111,8 @@ spec:
               replicas:
                 default: 1
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
                 x-kubernetes-validations:
                 - message: replicas must be 1 or more; to remove all servers, delete
@@ -3086,6 +3126,7 @@ spec:
                     type: boolean
                   requestedAt:
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   snapshot:
                     maxLength: 512
@@ -3104,11 +3145,13 @@ spec:
                 properties:
                   after:
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   before:
                     properties:
                       certificatesExpiryDays:
                         format: int32
+                        maximum: 2147483647
                         minimum: 7
                         type: integer
                       validation:
@@ -3119,9 +3162,11 @@ spec:
                     type: object
                   rotateCAsAfter:
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   rotateTokensAfter:
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   snapshotPolicy:
                     enum:
@@ -3234,12 +3279,15 @@ spec:
             properties:
               availableReplicas:
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               conditions:
                 items:
                   properties:
                     lastTransitionTime:
                       format: date-time
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       maxLength: 32768
@@ -3320,10 +3368,12 @@ spec:
                     type: string
                   retryCount:
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   time:
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   timestamp:
                     type: string
@@ -3343,9 +3393,13 @@ spec:
                 type: integer
               readyReplicas:
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               replicas:
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               selector:
                 maxLength: 4096
@@ -3356,6 +3410,7 @@ spec:
                 properties:
                   createdAt:
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   rotation:
                     minProperties: 1
@@ -3380,6 +3435,7 @@ spec:
                         type: string
                       requestedAt:
                         format: date-time
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - phase
@@ -3387,6 +3443,8 @@ spec:
                 type: object
               upToDateReplicas:
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               version:
                 maxLength: 256
@@ -3397,6 +3455,7 @@ spec:
                   properties:
                     replicas:
                       format: int32
+                      maximum: 2147483647
                       minimum: 1
                       type: integer
                     version:
@@ -6000,12 +6059,14 @@ spec:
                             description: nodeDeletionTimeoutSeconds is the maximum
                               time to retry deleting the Node. 0 means no limit.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           nodeDrainTimeoutSeconds:
                             description: nodeDrainTimeoutSeconds is the maximum time
                               to drain the Node. 0 means no limit.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           nodeVolumeDetachTimeoutSeconds:
@@ -6013,6 +6074,7 @@ spec:
                               time to wait for the Node's volumes to detach. 0 means
                               no limit.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -6230,6 +6292,7 @@ spec:
                     description: maxRetry is the maximum number of retries when a
                       replacement Machine also fails. Defaults to no limit.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   minHealthyPeriodSeconds:
@@ -6237,12 +6300,14 @@ spec:
                       minHealthyPeriodSeconds is how long a replacement Machine must stay healthy before the remediation retry count is reset.
                       Defaults to one hour.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   retryPeriodSeconds:
                     description: retryPeriodSeconds is the minimum time between two
                       remediation retries. Defaults to 0.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -6251,6 +6316,8 @@ spec:
                 description: replicas is the number of servers. With the embedded
                   etcd it must be odd. Defaults to 1.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
                 x-kubernetes-validations:
                 - message: replicas must be 1 or more; to remove all servers, delete
@@ -6277,6 +6344,7 @@ spec:
                       requestedAt is a timestamp that identifies the restore request. The operator handles each request only once, so spec.restore
                       can safely stay in place afterwards. To request another restore, set a later time.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   snapshot:
                     description: |-
@@ -6303,6 +6371,7 @@ spec:
                     description: after schedules a rollout. Once this time has passed,
                       all Machines that were created before it are replaced.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   before:
                     description: before triggers a rollout before the Machines' certificates
@@ -6314,6 +6383,7 @@ spec:
                           expire one year after the Machine was created, and K3s renews them only at startup. The maximum is 300, unless the validation
                           field is Relaxed. The InPlace strategy restarts K3s instead, and treats values above 90 as 90.
                         format: int32
+                        maximum: 2147483647
                         minimum: 7
                         type: integer
                       validation:
@@ -6339,12 +6409,14 @@ spec:
                       the servers are rolled out. The join token and existing nodes keep working. The new CAs do not share a root CA, even if the
                       old ones did.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   rotateTokensAfter:
                     description: |-
                       rotateTokensAfter schedules a token rotation. Once this time has passed, the server and agent tokens are replaced if they were
                       created before it. K3s restarts on each server, and no Machine is replaced. The feature gate TokenRotation must be enabled.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   snapshotPolicy:
                     description: |-
@@ -6490,6 +6562,8 @@ spec:
                 description: availableReplicas is the number of Machines whose Available
                   condition is true.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               conditions:
                 description: conditions represent the observations of the control
@@ -6503,6 +6577,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -6610,11 +6685,13 @@ spec:
                       retryCount is the number of consecutive remediation retries. It is reset when a replacement Machine stays healthy for the
                       minimum healthy period.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   time:
                     description: time is the time when the unhealthy Machine was remediated.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - machine
@@ -6631,10 +6708,14 @@ spec:
                 description: readyReplicas is the number of Machines whose Ready condition
                   is true.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               replicas:
                 description: replicas is the number of Machines.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               selector:
                 description: selector is the label selector for the control plane
@@ -6652,6 +6733,7 @@ spec:
                       createdAt is when the operator generated the current tokens in a rotation. For all other tokens, it is the time when the
                       cluster was created.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   rotation:
                     description: rotation describes the requested, running or most
@@ -6684,6 +6766,7 @@ spec:
                         description: requestedAt is the value of spec.rollout.rotateTokensAfter
                           that requested the rotation.
                         format: date-time
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - phase
@@ -6693,6 +6776,8 @@ spec:
                 description: upToDateReplicas is the number of Machines whose UpToDate
                   condition is true.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               version:
                 description: version is the lowest K3s version that any server runs.
@@ -6708,6 +6793,7 @@ spec:
                     replicas:
                       description: replicas is the number of replicas at this version.
                       format: int32
+                      maximum: 2147483647
                       minimum: 1
                       type: integer
                     version:

@@ -364,6 +364,8 @@ spec:
                               when a replacement Machine also fails. Defaults to no
                               limit.
                             format: int32
+                            maximum: 2147483647
+                            minimum: -2147483648
                             type: integer
                           minHealthyPeriod:
                             description: |-
@@ -2405,14 +2407,17 @@ spec:
                                 properties:
                                   nodeDeletionTimeoutSeconds:
                                     format: int32
+                                    maximum: 2147483647
                                     minimum: 0
                                     type: integer
                                   nodeDrainTimeoutSeconds:
                                     format: int32
+                                    maximum: 2147483647
                                     minimum: 0
                                     type: integer
                                   nodeVolumeDetachTimeoutSeconds:
                                     format: int32
+                                    maximum: 2147483647
                                     minimum: 0
                                     type: integer
                                 type: object
@@ -2540,14 +2545,17 @@ spec:
                         properties:
                           maxRetry:
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           minHealthyPeriodSeconds:
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           retryPeriodSeconds:
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -2563,11 +2571,13 @@ spec:
                         properties:
                           after:
                             format: date-time
+                            pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                             type: string
                           before:
                             properties:
                               certificatesExpiryDays:
                                 format: int32
+                                maximum: 2147483647
                                 minimum: 7
                                 type: integer
                               validation:
@@ -2578,9 +2588,11 @@ spec:
                             type: object
                           rotateCAsAfter:
                             format: date-time
+                            pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                             type: string
                           rotateTokensAfter:
                             format: date-time
+                            pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                             type: string
                           snapshotPolicy:
                             enum:
@@ -5041,12 +5053,14 @@ spec:
                                       maximum time to retry deleting the Node. 0 means
                                       no limit.
                                     format: int32
+                                    maximum: 2147483647
                                     minimum: 0
                                     type: integer
                                   nodeDrainTimeoutSeconds:
                                     description: nodeDrainTimeoutSeconds is the maximum
                                       time to drain the Node. 0 means no limit.
                                     format: int32
+                                    maximum: 2147483647
                                     minimum: 0
                                     type: integer
                                   nodeVolumeDetachTimeoutSeconds:
@@ -5054,6 +5068,7 @@ spec:
                                       the maximum time to wait for the Node's volumes
                                       to detach. 0 means no limit.
                                     format: int32
+                                    maximum: 2147483647
                                     minimum: 0
                                     type: integer
                                 type: object
@@ -5240,6 +5255,7 @@ spec:
                               when a replacement Machine also fails. Defaults to no
                               limit.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           minHealthyPeriodSeconds:
@@ -5247,12 +5263,14 @@ spec:
                               minHealthyPeriodSeconds is how long a replacement Machine must stay healthy before the remediation retry count is reset.
                               Defaults to one hour.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           retryPeriodSeconds:
                             description: retryPeriodSeconds is the minimum time between
                               two remediation retries. Defaults to 0.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -5264,6 +5282,7 @@ spec:
                               has passed, all Machines that were created before it
                               are replaced.
                             format: date-time
+                            pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                             type: string
                           before:
                             description: before triggers a rollout before the Machines'
@@ -5275,6 +5294,7 @@ spec:
                                   expire one year after the Machine was created, and K3s renews them only at startup. The maximum is 300, unless the validation
                                   field is Relaxed. The InPlace strategy restarts K3s instead, and treats values above 90 as 90.
                                 format: int32
+                                maximum: 2147483647
                                 minimum: 7
                                 type: integer
                               validation:
@@ -5301,12 +5321,14 @@ spec:
                               the servers are rolled out. The join token and existing nodes keep working. The new CAs do not share a root CA, even if the
                               old ones did.
                             format: date-time
+                            pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                             type: string
                           rotateTokensAfter:
                             description: |-
                               rotateTokensAfter schedules a token rotation. Once this time has passed, the server and agent tokens are replaced if they were
                               created before it. K3s restarts on each server, and no Machine is replaced. The feature gate TokenRotation must be enabled.
                             format: date-time
+                            pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                             type: string
                           snapshotPolicy:
                             description: |-

@@ -206,7 +206,7 @@ spec:
                       anyOf:
                       - type: integer
                       - type: string
-                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?0*[0-9]{1,5})?$
                       x-kubernetes-int-or-string: true
                     description: limits sets the highest amounts of cpu, memory and
                       ephemeral-storage that the server may use.
@@ -221,7 +221,7 @@ spec:
                       anyOf:
                       - type: integer
                       - type: string
-                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?0*[0-9]{1,5})?$
                       x-kubernetes-int-or-string: true
                     description: requests sets the amounts of cpu, memory and ephemeral-storage
                       that are reserved for the server.
@@ -240,12 +240,14 @@ spec:
                       all Pods that were created before it are replaced, one at a
                       time.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   rotateCAsAfter:
                     description: |-
                       rotateCAsAfter schedules a CA rotation. Once this time has passed, all CAs that were created before it are replaced, and then
                       the servers are restarted. The join token and existing nodes keep working.
                     format: date-time
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 type: object
               serverConfig:
@@ -1565,6 +1567,8 @@ spec:
                 description: availableReplicas is the number of ready Pods while the
                   cluster is reachable at its endpoint, and otherwise 0.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               conditions:
                 description: conditions represent the observations of the control
@@ -1578,6 +1582,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -1682,10 +1687,14 @@ spec:
               readyReplicas:
                 description: readyReplicas is the number of ready Pods.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               replicas:
                 description: replicas is the number of Pods.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               selector:
                 description: selector is the label selector for the servers' Pods,
@@ -1696,6 +1705,8 @@ spec:
               upToDateReplicas:
                 description: upToDateReplicas is the number of Pods that need no restart.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               version:
                 description: version is the lowest K3s version in versions.
@@ -1711,6 +1722,7 @@ spec:
                     replicas:
                       description: replicas is the number of replicas at this version.
                       format: int32
+                      maximum: 2147483647
                       minimum: 1
                       type: integer
                     version:

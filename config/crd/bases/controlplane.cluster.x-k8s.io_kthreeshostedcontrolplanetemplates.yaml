@@ -195,7 +195,7 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?0*[0-9]{1,5})?$
                               x-kubernetes-int-or-string: true
                             description: limits sets the highest amounts of cpu, memory
                               and ephemeral-storage that the server may use.
@@ -210,7 +210,7 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?0*[0-9]{1,5})?$
                               x-kubernetes-int-or-string: true
                             description: requests sets the amounts of cpu, memory
                               and ephemeral-storage that are reserved for the server.
@@ -229,12 +229,14 @@ spec:
                               has passed, all Pods that were created before it are
                               replaced, one at a time.
                             format: date-time
+                            pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                             type: string
                           rotateCAsAfter:
                             description: |-
                               rotateCAsAfter schedules a CA rotation. Once this time has passed, all CAs that were created before it are replaced, and then
                               the servers are restarted. The join token and existing nodes keep working.
                             format: date-time
+                            pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                             type: string
                         type: object
                       serverConfig:

@@ -90,7 +90,9 @@ func (r *Reconciler) verifiedCAHash(ctx context.Context, cluster *clusterv1.Clus
 	controlPlane, reader := client.Object(&controlplanev1.KThreesControlPlane{}), client.Reader(r.Client)
 	if controlplanev1.IsKThreesHostedControlPlane(ref) {
 		// Bypass the cache, whose informer would block forever in an installation without the permissions for this kind.
-		controlPlane, reader = &controlplanev1.KThreesHostedControlPlane{}, r.APIReader
+		// Read only the metadata, because the spec may be undecodable.
+		controlPlane, reader = &metav1.PartialObjectMetadata{}, r.APIReader
+		controlPlane.GetObjectKind().SetGroupVersionKind(controlplanev1.GroupVersion.WithKind(ref.Kind))
 	}
 	if err := reader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, controlPlane); client.IgnoreNotFound(err) != nil {
 		return "", fmt.Errorf("reading %s %s: %w", ref.Kind, ref.Name, err)
