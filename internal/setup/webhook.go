@@ -24,6 +24,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/webhooklimit"
+	"github.com/capk3s/capk3s/pkg/conversion"
 )
 
 // certificatePoll is the interval between checks for a missing webhook certificate.
@@ -49,6 +50,9 @@ func newWebhookServer(o *options, tlsOptions []func(*tls.Config)) *webhookServer
 
 // Register serves a handler within limits that all handlers share.
 func (s *webhookServer) Register(path string, handler http.Handler) {
+	if path != conversion.Path {
+		handler = webhooklimit.OneObject(handler)
+	}
 	s.Server.Register(path, s.limits.Handler(handler))
 }
 

@@ -13,6 +13,9 @@ const (
 	// maxBody limits a request. The API server converts a whole list in one request, so it fits 10,000 objects of 12 KiB.
 	maxBody = 128 << 20
 
+	// maxResponse leaves room for the annotations that a conversion adds.
+	maxResponse = 160 << 20
+
 	// maxBytes limits the bodies of all running requests together. The first freeBytes of each body do not count, so that large
 	// requests cannot keep single objects from being converted.
 	maxBytes  = 256 << 20
@@ -65,12 +68,30 @@ type body struct {
 
 func (b *body) counted() int64 { return max(b.size-freeBytes, 0) }
 
+func (b *body) grow(bytes int) error {
+	before := b.counted()
+	b.size += int64(bytes)
+	if added := b.counted() - before; added > 0 && b.limits.bytes.Add(added) > maxBytes {
+		return errBusy
+	}
+	if b.size > maxResponse {
+		return errors.New("the response is too large: list the objects in pages")
+	}
+	return nil
+}
+
+// Grow counts the bytes by which a response exceeds its request. It does nothing outside [Limits.Handler].
+func Grow(r *http.Request, bytes int) error {
+	if b, limited := r.Body.(*body); limited && bytes > 0 {
+		return b.grow(bytes)
+	}
+	return nil
+}
+
 func (b *body) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
-	before := b.counted()
-	b.size += int64(n)
-	if added := b.counted() - before; added > 0 && b.limits.bytes.Add(added) > maxBytes {
-		return 0, errBusy
+	if err := b.grow(n); err != nil {
+		return 0, err
 	}
 	return n, err
 }

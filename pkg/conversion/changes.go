@@ -29,13 +29,35 @@ type change struct {
 	Original any `json:"original,omitempty"`
 }
 
+const (
+	// maxChanges limits the changes below one field. More would not fit into an object's annotations.
+	maxChanges = 5000
+
+	// maxPathLength limits the depth at which changes are recorded, and maxPathBytes the names, because each change repeats its path.
+	maxPathLength = 16
+	maxPathBytes  = 512
+)
+
 // changes compares an original value with the result of converting it to a different API version and back. It returns the fields
 // that differ.
 func changes(original, returned any, path ...string) []change {
 	if reflect.DeepEqual(original, returned) {
 		return nil
 	}
-	var found []change
+	if len(path) < maxPathLength && len(strings.Join(path, "")) < maxPathBytes {
+		if found, ok := changesBelow(original, returned, path); ok {
+			return found
+		}
+	}
+	return []change{{Path: path, Converted: checksum(returned), Original: original}}
+}
+
+// changesBelow compares the fields or items of a value. It returns false if the value must be recorded as a whole.
+func changesBelow(original, returned any, path []string) (found []change, ok bool) {
+	add := func(before, after any, name string) bool {
+		found = append(found, changes(before, after, append(slices.Clone(path), name)...)...)
+		return len(found) <= maxChanges || len(path) == 0
+	}
 	switch before := original.(type) {
 	case map[string]any:
 		after, same := returned.(map[string]any)
@@ -45,20 +67,24 @@ func changes(original, returned any, path ...string) []change {
 		names := maps.Clone(before)
 		maps.Copy(names, after)
 		for _, name := range slices.Sorted(maps.Keys(names)) {
-			found = append(found, changes(before[name], after[name], append(slices.Clone(path), name)...)...)
+			if !add(before[name], after[name], name) {
+				return nil, false
+			}
 		}
-		return found
+		return found, true
 	case []any:
 		after, same := returned.([]any)
 		if !same || len(before) != len(after) {
 			break
 		}
 		for i := range before {
-			found = append(found, changes(before[i], after[i], append(slices.Clone(path), itemName(i, after[i]))...)...)
+			if !add(before[i], after[i], itemName(i, after[i])) {
+				return nil, false
+			}
 		}
-		return found
+		return found, true
 	}
-	return []change{{Path: path, Converted: checksum(returned), Original: original}}
+	return nil, false
 }
 
 // undo restores the original values of the fields that an earlier conversion changed. It skips fields that were modified after
@@ -123,7 +149,7 @@ func itemName(index int, item any) string { return strconv.Itoa(index) + ":" + c
 // tries that index first, and then searches the whole list for the checksum in case the item has moved.
 func findItem(list []any, name string) int {
 	index, sum, _ := strings.Cut(name, ":")
-	if i, err := strconv.Atoi(index); err == nil && i < len(list) && checksum(list[i]) == sum {
+	if i, err := strconv.Atoi(index); err == nil && i >= 0 && i < len(list) && checksum(list[i]) == sum {
 		return i
 	}
 	return slices.IndexFunc(list, func(item any) bool { return checksum(item) == sum })
@@ -144,7 +170,7 @@ func checksum(value any) string {
 // annotation is ignored, because one object that fails to convert would break every list request.
 func readChanges(object *unstructured.Unstructured) map[string][]change {
 	lost := map[string][]change{}
-	if err := json.Unmarshal([]byte(object.GetAnnotations()[bootstrapv1.ConversionAnnotation]), &lost); err != nil {
+	if err := json.Unmarshal([]byte(object.GetAnnotations()[bootstrapv1.ConversionAnnotation]), &lost); err != nil || lost == nil {
 		return map[string][]change{}
 	}
 	return lost

@@ -184,7 +184,8 @@ func secondsTo(seconds *int32) string {
 // timeFrom parses an RFC 3339 time. It returns the zero time if text is invalid.
 func timeFrom(text string) metav1.Time {
 	parsed, err := time.Parse(time.RFC3339, text)
-	if err != nil {
+	// An offset can move the time into a year that RFC 3339 cannot express in UTC.
+	if year := parsed.UTC().Year(); err != nil || year < 0 || year > 9999 {
 		return metav1.Time{}
 	}
 	return metav1.Time{Time: parsed}

@@ -1,6 +1,7 @@
 package conversion
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 
@@ -66,10 +67,10 @@ func Convert(object *unstructured.Unstructured, version string) (*unstructured.U
 		}
 		return Convert(stored, version)
 	}
+	namespace, name := object.GetNamespace(), object.GetName()
 	converted, err := convert(object, from, version)
 	if err != nil {
-		return nil, fmt.Errorf("converting %s %s/%s from %s to %s: %w",
-			from.Kind, object.GetNamespace(), object.GetName(), from.Version, version, err)
+		return nil, fmt.Errorf("converting %s %s/%s from %s to %s: %w", from.Kind, namespace, name, from.Version, version, err)
 	}
 	return converted, nil
 }
@@ -85,11 +86,17 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 	if err != nil {
 		return nil, err
 	}
+	// The object is not used below, so that a large one can be freed.
+	converted := (&unstructured.Unstructured{Object: map[string]any{"metadata": object.Object["metadata"]}}).DeepCopy()
 	fields, err := forward(original)
+	if errors.Is(err, errUndecodable) {
+		dropUndecodable(original, func(part map[string]any) bool { _, err := forward(part); return err == nil })
+		fields, err = forward(original)
+	}
 	if err != nil {
 		return nil, err
 	}
-	lost := readChanges(object)
+	lost := readChanges(converted)
 	undo(fields, lost[version])
 	delete(lost, version)
 	returned, err := backward(fields)
@@ -111,7 +118,6 @@ func convert(object *unstructured.Unstructured, from schema.GroupVersionKind, ve
 	}
 	lost[from.Version] = changes(original, returned)
 
-	converted := (&unstructured.Unstructured{Object: map[string]any{"metadata": object.Object["metadata"]}}).DeepCopy()
 	converted.SetGroupVersionKind(schema.GroupVersionKind{Group: from.Group, Version: version, Kind: from.Kind})
 	maps.Copy(converted.Object, fields)
 	return converted, writeChanges(converted, lost)
@@ -157,7 +163,7 @@ func typed[From, To any](convert func(*From, *To)) func(map[string]any) (map[str
 		}
 		from, to := new(From), new(To)
 		if err := json.Unmarshal(data, from); err != nil {
-			return nil, err
+			return nil, fmt.Errorf("%w: %w", errUndecodable, err)
 		}
 		convert(from, to)
 		return fieldsOf(to)

@@ -1,40 +1,132 @@
 package conversion
 
 import (
+	"bufio"
 	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
 	"net/http"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/webhook/conversion"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/jsonstream"
+	"github.com/capk3s/capk3s/internal/webhooklimit"
 )
 
 // Path is the URL path of the conversion webhook.
 const Path = "/convert"
 
-// Webhook returns the conversion webhook handler for all kinds and versions.
+// minObject is less than the size of any object with an apiVersion and a kind. Smaller items would cost more memory than they count.
+const minObject = 64
+
+// Webhook returns the conversion webhook handler for all kinds and versions. Unlike controller-runtime's, it decodes one object of
+// a list at a time, so its memory does not grow with the decoded size of the list.
 func Webhook() http.Handler {
-	scheme, registry := runtime.NewScheme(), conversion.NewRegistry()
-	for kind, versions := range kinds {
-		utilruntime.Must(registry.RegisterConverter(kind, converter{}))
-		scheme.AddKnownTypeWithName(kind.WithVersion(hub), &unstructured.Unstructured{})
-		for version := range versions {
-			scheme.AddKnownTypeWithName(kind.WithVersion(version), &unstructured.Unstructured{})
+	return http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
+		logger := log.Log.WithName("conversion-webhook")
+		r := &review{}
+		if err := r.read(request.Body); err != nil {
+			logger.Error(err, "Failed to read a conversion request")
+			http.Error(w, "Cannot read the ConversionReview: "+err.Error(), http.StatusBadRequest)
+			return
 		}
-	}
-	return conversion.NewWebhookHandler(scheme, registry)
+		result := metav1.Status{Status: metav1.StatusSuccess}
+		if err := isolation.Recover(log.IntoContext(request.Context(), logger), func() error { return r.convert(request) }); err != nil {
+			result = metav1.Status{Status: metav1.StatusFailure, Message: fmt.Sprintf("%.2000s", err.Error())}
+			r.objects = nil
+			logger.Error(nil, "Failed to convert an object", "cause", result.Message)
+		}
+		w.Header().Set("Content-Type", "application/json")
+		if err := r.write(w, result); err != nil {
+			logger.Error(err, "Failed to write a conversion response")
+		}
+	})
 }
 
-type converter struct{}
+// review is a ConversionReview whose objects are converted in place.
+type review struct {
+	apiVersion, uid, desiredAPIVersion string
+	objects                            []json.RawMessage
+}
 
-// ConvertObject converts src to the API version of dst, using [Convert].
-func (converter) ConvertObject(_ context.Context, src, dst runtime.Object) error {
-	from, to := src.(*unstructured.Unstructured), dst.(*unstructured.Unstructured)
-	converted, err := Convert(from, to.GroupVersionKind().Version)
+func (r *review) read(body io.Reader) error {
+	request := jsonstream.Fields{
+		"uid":               jsonstream.Into(&r.uid),
+		"desiredAPIVersion": jsonstream.Into(&r.desiredAPIVersion),
+		"objects": jsonstream.Items(func(object json.RawMessage) error {
+			if len(object) < minObject {
+				return errors.New("an item of request.objects is not a Kubernetes object")
+			}
+			r.objects = append(r.objects, object)
+			return nil
+		}),
+	}
+	err := jsonstream.Fields{"apiVersion": jsonstream.Into(&r.apiVersion), "request": request.Read}.Read(webhooklimit.NewDecoder(body))
+	if err == nil && r.desiredAPIVersion == "" {
+		return errors.New("request.desiredAPIVersion is missing")
+	}
+	return err
+}
+
+func (r *review) convert(request *http.Request) error {
+	desired, err := schema.ParseGroupVersion(r.desiredAPIVersion)
 	if err != nil {
 		return err
 	}
-	to.Object = converted.Object
+	for i, object := range r.objects {
+		if r.objects[i], err = convertJSON(request.Context(), object, desired); err != nil {
+			return err
+		}
+		if err := webhooklimit.Grow(request, len(r.objects[i])-len(object)); err != nil {
+			return err
+		}
+	}
 	return nil
+}
+
+func convertJSON(ctx context.Context, data []byte, desired schema.GroupVersion) ([]byte, error) {
+	done, err := webhooklimit.Admit(ctx, data)
+	if err != nil {
+		return nil, err
+	}
+	defer done()
+	object := &unstructured.Unstructured{}
+	if err := utiljson.Unmarshal(data, &object.Object); err != nil {
+		return nil, err
+	}
+	if kind := object.GroupVersionKind().GroupKind(); kinds[kind] == nil || kind.Group != desired.Group {
+		return nil, fmt.Errorf("%s cannot be converted to %s", kind, desired)
+	}
+	if object, err = Convert(object, desired.Version); err != nil {
+		return nil, err
+	}
+	return json.Marshal(object.Object)
+}
+
+// write sends the response in parts, because an encoder would copy all objects.
+func (r *review) write(w io.Writer, result metav1.Status) error {
+	apiVersion, apiVersionErr := json.Marshal(r.apiVersion)
+	uid, uidErr := json.Marshal(r.uid)
+	status, statusErr := json.Marshal(result)
+	if err := errors.Join(apiVersionErr, uidErr, statusErr); err != nil {
+		return err
+	}
+	// Flush returns the first error of any write.
+	out := bufio.NewWriter(w)
+	_, _ = fmt.Fprintf(out, `{"apiVersion":%s,"kind":"ConversionReview","response":{"uid":%s,"result":%s,"convertedObjects":[`, apiVersion, uid, status)
+	for i, object := range r.objects {
+		if i > 0 {
+			_ = out.WriteByte(',')
+		}
+		_, _ = out.Write(object)
+	}
+	_, _ = out.WriteString("]}}\n")
+	return out.Flush()
 }
