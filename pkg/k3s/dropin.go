@@ -17,6 +17,7 @@ import (
 	yamlv2 "go.yaml.in/yaml/v2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/nesting"
 )
 
 // DropInDir is the directory whose files K3s merges into config.yaml.
@@ -129,6 +130,9 @@ var yamlLine = regexp.MustCompile(`line [0-9]+`)
 // content.
 func parseDropIn(content string) ([]dropInSetting, error) {
 	masked, unmask := maskExpressions(content)
+	if err := nesting.Check([]byte(masked)); err != nil {
+		return nil, err
+	}
 	var document yamlv2.MapSlice
 	if err := yamlv2.Unmarshal([]byte(masked), &document); err != nil {
 		where := ""
@@ -195,7 +199,8 @@ func hasExpression(text string) bool { return expression.MatchString(text) }
 func maskExpressions(text string) (masked string, unmask func(string) string) {
 	var pairs []string
 	masked = expression.ReplaceAllStringFunc(text, func(found string) string {
-		word := "capk3sExpression" + strconv.Itoa(len(pairs)) + "x"
+		// A long expression gets a long word, so that repeating the word cannot multiply the size of the restored text.
+		word := "capk3sExpression" + strconv.Itoa(len(pairs)) + strings.Repeat("x", max(1, len(found)/16))
 		pairs = append(pairs, word, found)
 		return word
 	})

@@ -9,6 +9,7 @@ import (
 	// Use yaml.v2, because K3s parses registries.yaml with that library version.
 	yamlv2 "go.yaml.in/yaml/v2"
 
+	"github.com/capk3s/capk3s/internal/nesting"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -51,6 +52,9 @@ func lineOf(err error) string { return cmp.Or(lineNumber.FindString(err.Error())
 // registriesFile returns the registries.yaml file, placed at the path given by the private-registry setting. It returns an error
 // if K3s would be unable to parse the content.
 func registriesFile(config k3s.Config, content []byte) (File, error) {
+	if err := nesting.Check(content); err != nil {
+		return File{}, fmt.Errorf("agentConfig.registries %w. Simplify it", err)
+	}
 	if err := yamlv2.Unmarshal(content, &registries{}); err != nil {
 		return File{}, fmt.Errorf("agentConfig.registries: %s is not valid in a K3s registries file. The supported keys are %s", lineOf(err), registriesKeys)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path"
 
+	"github.com/capk3s/capk3s/internal/nesting"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -43,6 +44,9 @@ func KubeletPath(config k3s.Config) string {
 // kubeletFile converts a JSON KubeletConfiguration to a file in the kubelet's drop-in directory.
 func kubeletFile(config k3s.Config, raw []byte) (File, error) {
 	const field = "agentConfig.kubeletConfiguration"
+	if err := nesting.CheckJSON(raw); err != nil {
+		return File{}, fmt.Errorf("%s %w. Simplify it", field, err)
+	}
 	fields := map[string]any{}
 	decoder := json.NewDecoder(bytes.NewReader(raw))
 	decoder.UseNumber()

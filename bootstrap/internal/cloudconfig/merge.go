@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/capk3s/capk3s/internal/nesting"
 )
 
 // generatedKeys lists the cloud-config keys that additionalConfig must not contain because the operator generates them. Each
@@ -23,6 +25,9 @@ var lineNumber = regexp.MustCompile(`line [0-9]+`)
 // Parse parses cloudConfig.additionalConfig and returns its top-level YAML nodes, in the order key, value, key, value. Errors
 // never include the config's content.
 func Parse(additional string) ([]*yaml.Node, error) {
+	if err := nesting.Check([]byte(additional)); err != nil {
+		return nil, fmt.Errorf("cloudConfig.additionalConfig %w. Simplify it", err)
+	}
 	decoder := yaml.NewDecoder(strings.NewReader(additional))
 	var userConfig yaml.Node
 	err := decoder.Decode(&userConfig)

@@ -13,6 +13,7 @@ import (
 	"github.com/coreos/vcontext/report"
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/nesting"
 )
 
 // merge adds ignition.additionalConfig to the generated config. It rejects entries that would replace a generated file or unit.
@@ -38,6 +39,9 @@ func merge(config types.Config, additional string) (types.Config, error) {
 // the config.
 func Parse(additional string) (types.Config, error) {
 	data, translation := []byte(additional), report.Report{}
+	if err := nesting.Check(data); err != nil {
+		return types.Config{}, fmt.Errorf("ignition.additionalConfig %w. Simplify it", err)
+	}
 	if !json.Valid(data) {
 		var err error
 		// Leave FilesDir unset, so that a Butane config cannot embed files from the controller's file system.
