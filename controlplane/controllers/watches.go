@@ -25,6 +25,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/remotehosts"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/internal/clusterindex"
 	"github.com/capk3s/capk3s/internal/isolation"
@@ -46,6 +47,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	toControlPlane := handler.EnqueueRequestsFromMapFunc(r.labelledToControlPlane)
 	changedSnapshots, err := r.watchSnapshots(mgr, options)
 	if err != nil {
+		return err
+	}
+	hosts := &remotehosts.Reconciler{Client: r.Client, APIReader: r.APIReader, WatchFilterValue: r.WatchFilterValue}
+	if err := hosts.SetupWithManager(mgr, controller.Options{SkipNameValidation: options.SkipNameValidation}); err != nil {
 		return err
 	}
 	options, reconciler := isolation.Workers(mgr.GetLogger(), options, r)

@@ -18,6 +18,7 @@ const (
 // These files are for users; clusterctl does not read them.
 const (
 	MonitoringFile    = "monitoring.yaml"
+	K0smotronRBACFile = "k0smotron-rbac.yaml"
 	Metal3RBACFile    = "metal3-rbac.yaml"
 	HostedRBACFile    = "hosted-control-plane-rbac.yaml"
 	NetworkPolicyFile = "network-policy.yaml"
@@ -50,6 +51,9 @@ func Build(o Options) (Files, error) {
 		return nil, err
 	}
 	if files[Metal3RBACFile], err = components("metal3", o); err != nil {
+		return nil, err
+	}
+	if files[K0smotronRBACFile], err = components("k0smotron", o); err != nil {
 		return nil, err
 	}
 	if files[HostedRBACFile], err = HostedRBAC(); err != nil {

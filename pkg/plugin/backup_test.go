@@ -332,3 +332,14 @@ func TestBackup_NeedsTheTokenAndAllCertificateAuthorities(t *testing.T) {
 		})
 	}
 }
+
+func TestBackup_WarnsThatItLacksTheReservationsOfExistingHosts(t *testing.T) {
+	t.Parallel()
+	b, remote := newBackupFixture(t), &unstructured.Unstructured{}
+	require.NoError(t, remote.UnmarshalJSON([]byte(`{"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"RemoteMachine",
+		"metadata":{"namespace":"`+b.cluster.Namespace+`","name":"m0","labels":{"cluster.x-k8s.io/cluster-name":"c"}}}`)))
+	env.Create(t, remote)
+	r := b.run(t, "backup", "c", "--file", b.file+".new", "--recipient", b.recipient)
+	assert.Zero(t, r.code)
+	assert.Contains(t, r.err, "nor their reservations")
+}

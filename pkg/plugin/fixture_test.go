@@ -33,7 +33,7 @@ import (
 var env *envtest.Env
 
 func TestMain(m *testing.M) {
-	envtest.Main(m, &env, envtest.WithCRDs(builder.GenericInfrastructureMachineCRD.DeepCopy(), hostCRD()))
+	envtest.Main(m, &env, envtest.WithCRDs(builder.GenericInfrastructureMachineCRD.DeepCopy(), hostCRD(), remoteMachineCRD()))
 }
 
 // hostCRD defines Metal3's BareMetalHost, with Metal3's provider label.
@@ -43,6 +43,14 @@ func hostCRD() *apiextensionsv1.CustomResourceDefinition {
 	crd.Spec.Group = "metal3.io"
 	crd.Spec.Names = apiextensionsv1.CustomResourceDefinitionNames{Kind: "BareMetalHost", ListKind: "BareMetalHostList", Plural: "baremetalhosts", Singular: "baremetalhost"}
 	crd.Spec.Versions[0].Name = "v1alpha1"
+	return crd
+}
+
+// remoteMachineCRD defines k0smotron's RemoteMachine.
+func remoteMachineCRD() *apiextensionsv1.CustomResourceDefinition {
+	crd := builder.GenericInfrastructureMachineCRD.DeepCopy()
+	crd.Name, crd.Labels = "remotemachines."+crd.Spec.Group, map[string]string{clusterv1.ProviderNameLabel: "k0sproject-k0smotron"}
+	crd.Spec.Names = apiextensionsv1.CustomResourceDefinitionNames{Kind: "RemoteMachine", Plural: "remotemachines"}
 	return crd
 }
 

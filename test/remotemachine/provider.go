@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/capk3s/capk3s/test/environment"
@@ -108,31 +109,38 @@ func (p *provider) patch(ctx context.Context, o object, patch string) error {
 }
 
 func (p *provider) reconcile(ctx context.Context, remote object) error {
+	deleted := remote.raw.GetDeletionTimestamp() != nil
+	if !deleted && len(remote.raw.GetFinalizers()) == 0 {
+		return p.patch(ctx, remote, `{"metadata":{"finalizers":["remotemachine.k0smotron.io/finalizer"]}}`)
+	}
 	machine := &clusterv1.Machine{}
-	if err := p.at.Client.Get(ctx, client.ObjectKeyFromObject(remote.raw), machine); err != nil || machine.Spec.Bootstrap.DataSecretName == nil {
+	err := p.at.Client.Get(ctx, client.ObjectKeyFromObject(remote.raw), machine)
+	if err != nil || machine.Spec.Bootstrap.DataSecretName == nil || annotations.HasPaused(remote.raw) {
 		return err
 	}
-	deleted := remote.raw.GetDeletionTimestamp() != nil
 	pooled := p.hostOf(ctx, remote, !deleted)
-	switch {
-	case deleted:
-		if pooled != nil {
-			_ = p.run(ctx, pooled.Spec.Machine, nil, pooled.Spec.Machine.CleanUpCommands) // k0smotron only logs the error.
-			p.reserved.Delete(pooled.raw.GetName())
-		}
+	if pooled == nil {
+		// k0smotron also fails a deletion, because it reads the host's SSH key first.
+		return errors.New("the RemoteMachine has no host")
+	}
+	target := pooled.Spec.Machine
+	if deleted {
+		_ = p.run(ctx, target, nil, target.CleanUpCommands) // k0smotron only logs the error.
+		p.reserved.Delete(pooled.raw.GetName())
 		return p.patch(ctx, remote, `{"metadata":{"finalizers":null}}`)
-	case pooled == nil:
-		return errors.New("the pool has no free host")
-	case remote.Spec.ProviderID != "":
+	}
+	// k0smotron copies the address in every reconcile, but sets the provider ID only once.
+	if err := p.patch(ctx, remote, fmt.Sprintf(`{"spec":{"address":%q,"port":%d}}`, target.Address, target.Port)); err != nil {
+		return err
+	}
+	if remote.Spec.ProviderID != "" {
 		return p.setProviderID(ctx, machine)
 	}
-	if err := p.patch(ctx, remote, `{"metadata":{"finalizers":["`+group+`/host"]}}`); err != nil {
+	if err := p.provision(ctx, target, *machine.Spec.Bootstrap.DataSecretName); err != nil {
 		return err
 	}
-	if err := p.provision(ctx, pooled.Spec.Machine, *machine.Spec.Bootstrap.DataSecretName); err != nil {
-		return err
-	}
-	return p.patch(ctx, remote, `{"spec":{"providerID":"remote-machine://`+pooled.Spec.Machine.String()+`"},`+provisioned[1:])
+	return p.patch(ctx, remote, fmt.Sprintf(`{"spec":{"providerID":"remote-machine://%s"},`+
+		`"status":{"initialization":{"provisioned":true},"addresses":[{"type":"ExternalIP","address":%q}]}}`, target, target.Address))
 }
 
 // hostOf returns the PooledRemoteMachine of a RemoteMachine, or nil. If reserve is true, it may reserve a free one.

@@ -1,0 +1,3 @@
+# This kustomization is released as k0smotron-rbac.yaml.
+resources:
+- rbac.yaml
