@@ -3,6 +3,7 @@ package isolation
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -26,12 +27,18 @@ type page[T any] struct {
 	Items    []T             `json:"items"`
 }
 
-// EachItem lists the objects of a kind in pages, decodes each into a T, and calls visit. A page must fit the limits of [Body], and
-// visit must keep only a bounded part of an object. EachItem returns [ErrTooLarge] if the list has more than 10,000 objects.
+// EachItem lists the objects of a kind in pages, decodes each into a T, and calls visit. A page beyond the limits of [Body] is halved
+// up to three times. visit must keep only a bounded part of an object. EachItem returns [ErrTooLarge] if the list has more than 10,000 objects.
 func EachItem[T any](ctx context.Context, reader client.Reader, kind schema.GroupVersionKind, pageSize int, visit func(*T) error, opts ...client.ListOption) error {
+	smallest := max(pageSize/8, 1)
 	for next, items := "", 0; items < maxItems; {
 		var p page[T]
-		if err := p.read(ctx, reader, kind, append(slices.Clip(opts), client.Limit(pageSize), client.Continue(next))); err != nil {
+		err := p.read(ctx, reader, kind, append(slices.Clip(opts), client.Limit(pageSize), client.Continue(next)))
+		if errors.Is(err, ErrTooLarge) && pageSize/2 >= smallest {
+			pageSize /= 2
+			continue
+		}
+		if err != nil {
 			return err
 		}
 		// A short page counts as a full one, so that a server cannot send empty pages forever.

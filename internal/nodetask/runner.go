@@ -15,9 +15,10 @@ import (
 	"github.com/capk3s/capk3s/internal/isolation"
 )
 
-// These limits keep each call of a Runner below about 10 seconds.
 const (
-	callTimeout   = 8 * time.Second
+	// callTimeout limits each call of a Runner. The first call to a host opens two streams, each with about ten round trips of up to
+	// 700 ms, and the host waits three seconds for its task.
+	callTimeout   = 20 * time.Second
 	deleteTimeout = 2 * time.Second
 	// podWait is the part of callTimeout in which a call waits for its Pod to start.
 	podWait      = 5 * time.Second

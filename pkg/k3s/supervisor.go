@@ -26,8 +26,12 @@ import (
 )
 
 const (
-	// supervisorTimeout limits each request. It is longer than the 2 s timeout that K3s itself applies to /db/info.
-	supervisorTimeout = 4 * time.Second
+	// supervisorTimeout limits each request. A new connection needs three round trips, or up to six through a proxy. At 700 ms each,
+	// that leaves about the 2 s that K3s itself allows for /db/info.
+	supervisorTimeout = 6 * time.Second
+
+	// tunnelTimeout limits a request to one server, which needs two more round trips. K3s may also hash a token.
+	tunnelTimeout = 10 * time.Second
 
 	// supervisorAttempts is the number of attempts for a read. The endpoint may route to a server that is starting or was removed, and a new
 	// connection can reach a different one.

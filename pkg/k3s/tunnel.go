@@ -46,7 +46,9 @@ func (s *Supervisor) newTunnelClient(tlsConfig *tls.Config) *http.Client {
 	// The proxy applies to the connection to the endpoint, which dialTunnel opens.
 	transport.Proxy = nil
 	transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) { return s.dialTunnel(ctx) }
-	return newClientWith(transport)
+	client := newClientWith(transport)
+	client.Timeout = tunnelTimeout
+	return client
 }
 
 // dialTunnel opens a connection to s.address through the control plane endpoint.

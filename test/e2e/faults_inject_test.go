@@ -37,7 +37,7 @@ func (c *faultCluster) inject(fault faults.Fault, server string) (end func()) {
 	case faults.EndpointOutage:
 		return c.dropAtEndpoint()
 	case faults.SlowLink:
-		c.link.SetRoundTrip(600 * time.Millisecond)
+		c.link.SetRoundTrip(700 * time.Millisecond)
 		return func() { c.link.SetRoundTrip(0) }
 	case faults.OperatorRestart:
 		c.etcd.operatorDown.Store(true)

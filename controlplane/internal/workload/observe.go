@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -15,10 +14,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
-
-// probeTimeout limits each probe of a server that may not be running yet. It is short because probes are frequent, and many
-// load balancers drop packets until they have a backend.
-const probeTimeout = time.Second
 
 // Query selects what [Observe] reads.
 type Query struct {
@@ -124,8 +119,6 @@ var errPreviousServers = errors.New("the control plane endpoint routes to a serv
 
 // probe returns nil if the first server, or the server that restores a snapshot, accepts requests.
 func probe(ctx context.Context, supervisor Supervisor, q Query) error {
-	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
-	defer cancel()
 	if q.Phase == initialization.Starting {
 		return supervisor.HasNode(ctx)
 	}
@@ -178,8 +171,6 @@ func (o *Observation) readSupervisor(ctx context.Context, supervisor Supervisor,
 
 // EndpointResponds reports whether any K3s server responds at the endpoint, even one without an etcd quorum.
 func EndpointResponds(ctx context.Context, c Cluster) bool {
-	ctx, cancel := context.WithTimeout(ctx, 2*probeTimeout)
-	defer cancel()
 	_, err := c.CACerts(ctx)
 	return err == nil
 }
