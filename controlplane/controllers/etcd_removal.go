@@ -2,6 +2,8 @@ package controllers
 
 import (
 	"cmp"
+	"net/netip"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -15,6 +17,9 @@ import (
 // planEtcdRemoval plans to remove the etcd members of deleted Machines one at a time, and then their pre-terminate hooks. A
 // member that is needed for quorum is skipped for now, so that a dead member can be removed first.
 func planEtcdRemoval(s *scope, p *plan) {
+	for _, machine := range s.Deleting().SortedByDeletionTimestamp() {
+		p.waitFor(removeMember, hostBlocksDeletion(machine))
+	}
 	var drained []*clusterv1.Machine
 	for _, machine := range s.Deleting().Filter(etcd.HasHook).SortedByDeletionTimestamp() {
 		switch {
@@ -56,7 +61,7 @@ func planEtcdRemoval(s *scope, p *plan) {
 		p.withdraw = &removal{machine: machine, node: node, member: view.MemberNameOf(machine)}
 	}
 	for _, machine := range drained {
-		if p.waitFor(removeMember, cmp.Or(view.CannotJoinLate(machine, s.BootStart(machine)), mayRequestRemoval(s, machine))) {
+		if p.waitFor(removeMember, cmp.Or(endpointOutlives(s, machine), view.CannotJoinLate(machine, s.BootStart(machine)), mayRequestRemoval(s, machine))) {
 			continue
 		}
 		rm := &removal{machine: machine, node: view.NodeOf(machine), member: view.PresumedMemberOf(machine).Name}
@@ -70,6 +75,18 @@ func planEtcdRemoval(s *scope, p *plan) {
 		}
 		return
 	}
+}
+
+// endpointOutlives returns an error if the control plane endpoint is a server's own address. It compares the address of the etcd
+// member, because a Machine's addresses can include a virtual IP.
+func endpointOutlives(s *scope, machine *clusterv1.Machine) *refusal.Error {
+	endpoint, err := netip.ParseAddr(s.Cluster.Spec.ControlPlaneEndpoint.Host)
+	member := s.etcd().MemberOf(machine)
+	if err != nil || endpoint.IsLoopback() || member == nil || !slices.Contains(member.PeerURLs, "https://"+netip.AddrPortFrom(endpoint, 2380).String()) {
+		return nil
+	}
+	return refusal.New(heldServerReason, "Keeping Machine %s, because its address %s is the control plane endpoint. Change the endpoint first. See "+
+		"https://github.com/capk3s/capk3s/blob/main/docs/deletion.md#delete-a-server", machine.Name, endpoint)
 }
 
 // removalRequested reports whether K3s has a request to remove a Node's member, even if the cached Node does not show it yet.

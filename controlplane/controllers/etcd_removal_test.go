@@ -399,3 +399,13 @@ func readLeaseHolder(t *testing.T, s *scope) string {
 	require.NoError(t, observed.NodesErr)
 	return observed.LeaseHolder
 }
+
+func TestDecide_KeepsTheMemberWhoseAddressIsTheEndpoint(t *testing.T) {
+	for endpoint, removed := range map[string]bool{"192.0.2.1": true, "192.0.2.11": false} {
+		s := testScope(3)
+		s.Cluster.Spec.ControlPlaneEndpoint.Host = endpoint
+		s.workload.Members[0].PeerURLs = []string{"https://192.0.2.11:2380"}
+		markDeleting(s, "m0")
+		assert.Equal(t, removed, decide(s).remove != nil, endpoint)
+	}
+}
