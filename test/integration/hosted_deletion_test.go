@@ -26,6 +26,15 @@ func (h *hostedCluster) stepConfined() {
 }
 
 // Argo CD deletes with foreground propagation.
+func TestHosted_AForegroundDeletionDoesNotWaitForWorkersWithoutServers(t *testing.T) {
+	t.Parallel()
+	h := runningHostedCluster(t)
+	cp := h.controlPlane()
+	h.addWorker(h.name + "-worker")
+	require.NoError(t, h.env.Client.Delete(background, cp, client.PropagationPolicy(metav1.DeletePropagationForeground)))
+	h.await("the deletion of the control plane", h.stepConfined, func() error { return errorUnlessGone(cp) })
+}
+
 func TestHosted_DeletingOnlyTheControlPlaneKeepsTheDataAndItsKeys(t *testing.T) {
 	t.Parallel()
 	for _, propagation := range []metav1.DeletionPropagation{metav1.DeletePropagationForeground, metav1.DeletePropagationBackground} {

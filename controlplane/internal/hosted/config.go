@@ -63,8 +63,8 @@ func (f *facts) k3sSpec() *bootstrapv1.KThreesConfigSpec {
 	return speccheck.HostedSpec(f.spec(), f.network())
 }
 
-// runningServers returns the flags, ranges and files in the config Secret, with the version of a ready server. It returns nil if no
-// server is ready.
+// runningServers returns the flags, ranges and files in the config Secret, with the version of a ready server. Without one, as after
+// scaling to zero, it uses the last version that was ready. It returns nil if no server has ever been ready.
 func (f *facts) runningServers(stored map[string][]byte) *speccheck.Hosted {
 	var config struct {
 		APIServer         []string `json:"kube-apiserver-arg"`
@@ -73,8 +73,13 @@ func (f *facts) runningServers(stored map[string][]byte) *speccheck.Hosted {
 		Pods              []string `json:"cluster-cidr"`
 		Services          []string `json:"service-cidr"`
 	}
-	i := slices.IndexFunc(f.pods, server.ready)
-	if i < 0 || yaml.Unmarshal(stored["config.yaml"], &config) != nil {
+	running := &speccheck.Hosted{Version: f.controlPlane.Status.Version}
+	if i := slices.IndexFunc(f.pods, server.ready); i >= 0 {
+		running.Version, running.Addresses = f.pods[i].version(), []string{f.pods[i].address()}
+	} else if f.statefulSet != nil {
+		running.Addresses = strings.Fields(env(&f.statefulSet.Spec.Template.Spec, addressesVariable))
+	}
+	if running.Version == "" || yaml.Unmarshal(stored["config.yaml"], &config) != nil {
 		return nil
 	}
 	spec := &bootstrapv1.KThreesConfigSpec{ServerConfig: bootstrapv1.ServerConfig{
@@ -86,7 +91,8 @@ func (f *facts) runningServers(stored map[string][]byte) *speccheck.Hosted {
 			spec.Files = append(spec.Files, bootstrapv1.File{Path: path.Join(hostedserver.FilesDir, name)})
 		}
 	}
-	return &speccheck.Hosted{Spec: spec, Version: f.pods[i].version(), Addresses: []string{f.pods[i].address()}}
+	running.Spec = spec
+	return running
 }
 
 // allowsServices reports whether the Services may be changed. A wrong address does not prevent that, because a change of the

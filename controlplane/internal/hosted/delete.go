@@ -38,7 +38,10 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) error {
 			"without the token and the CAs, which are deleted with the Cluster. To keep them, back up the Secrets with the label %s=%s now",
 			clusterv1.ClusterNameLabel, s.cluster.Name)
 	}
-	if referenced || live.record.Served {
+	// A foreground deletion removes the servers first. The workers then need a new control plane, which this one must not block.
+	serversGone := !withCluster && live.statefulSet == nil && len(live.pods) == 0
+	mayHaveWorkers := referenced || live.record.Served
+	if mayHaveWorkers && !serversGone {
 		workers, err := (&machines.Group{Cluster: s.cluster}).Workers(ctx, r.APIReader)
 		if err != nil {
 			return err
