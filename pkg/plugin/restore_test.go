@@ -229,6 +229,7 @@ func TestRestore_RerunFollowsTheRestoreWithoutRepeatingIt(t *testing.T) {
 	r = f.runWatched(t, "no such text", nil, append(command, "--yes")...)
 	assert.Equal(t, 2, r.code)
 	assert.Contains(t, r.err, "an identical restore already finished")
+	assert.Contains(t, r.err, "--yes does not repeat")
 	assert.Contains(t, r.err, "[y/N]")
 	env.Refresh(t, f.controlPlane)
 	assert.Equal(t, last.RequestedAt.UTC(), f.controlPlane.Spec.Restore.RequestedAt.UTC())

@@ -11,6 +11,9 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// ErrNoInput is the cause if the standard input has ended before a confirmation.
+var ErrNoInput = errors.New("nothing was changed, because the confirmation prompt received no input")
+
 // Confirm prompts the user to continue, and returns an error unless the user enters y or yes.
 func Confirm(ctx context.Context, cmd *cobra.Command) error {
 	fmt.Fprint(cmd.ErrOrStderr(), "Continue? [y/N] ")
@@ -19,7 +22,7 @@ func Confirm(ctx context.Context, cmd *cobra.Command) error {
 		return fmt.Errorf("reading the confirmation: %w", err)
 	}
 	if answer == "" {
-		return errors.New("nothing was changed, because the confirmation prompt received no input. To run without a prompt, see the --yes flag in " + cmd.CommandPath() + " --help")
+		return fmt.Errorf("%w. To run without a prompt, see the --yes flag in %s --help", ErrNoInput, cmd.CommandPath())
 	}
 	if answer = strings.ToLower(strings.TrimSpace(answer)); answer != "y" && answer != "yes" {
 		return errors.New("nothing was changed, because you did not confirm with y")

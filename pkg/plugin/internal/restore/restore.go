@@ -13,7 +13,9 @@ import (
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -21,10 +23,9 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
-
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/snapshot"
@@ -131,7 +132,10 @@ func restoreSnapshots(ctx context.Context, c *cli.Env, cmd *cobra.Command, f *re
 		fmt.Fprintf(cmd.ErrOrStderr(), "Not restored:\n%v\n", failed)
 	}
 	if prompt && len(wanted) > 0 {
-		if err := confirmRestore(ctx, c, cmd, f, wanted); err != nil {
+		switch err := confirmRestore(ctx, c, cmd, f, wanted); {
+		case f.yes && errors.Is(err, cli.ErrNoInput):
+			return fmt.Errorf("%w. --yes does not repeat a restore that finished within the last hour: enter y at the prompt", cli.ErrNoInput)
+		case err != nil:
 			return err
 		}
 	}
@@ -204,9 +208,9 @@ func findUnavailable(ctx context.Context, a target.Access, selector string, allN
 	if err != nil {
 		return nil, err
 	}
-	controlPlanes := &controlplanev1.KThreesControlPlaneList{}
-	if err := m.List(ctx, controlPlanes, client.InNamespace(m.Namespace)); err != nil {
-		return nil, fmt.Errorf("listing the KThreesControlPlanes: %w", err)
+	controlPlanes, err := listControlPlanes(ctx, m, errOut)
+	if err != nil {
+		return nil, err
 	}
 	var found []*target.Scope
 	for i := range clusters {
@@ -219,17 +223,17 @@ func findUnavailable(ctx context.Context, a target.Access, selector string, allN
 			}
 			continue
 		}
-		at := slices.IndexFunc(controlPlanes.Items, func(cp controlplanev1.KThreesControlPlane) bool {
+		at := slices.IndexFunc(controlPlanes, func(cp controlplanev1.KThreesControlPlane) bool {
 			return cp.Name == cluster.Spec.ControlPlaneRef.Name && cp.Namespace == cluster.Namespace
 		})
-		if at < 0 || conditions.IsTrue(&controlPlanes.Items[at], controlplanev1.AvailableCondition) {
+		if at < 0 || conditions.IsTrue(&controlPlanes[at], controlplanev1.AvailableCondition) {
 			continue
 		}
-		record, err := initialization.RecordOf(&controlPlanes.Items[at])
+		record, err := initialization.RecordOf(&controlPlanes[at])
 		// Skip control planes that were never initialized. record.Served is true after initialization, but the operator resets it
 		// while it restores a snapshot. A recorded restore (record.Restore) therefore also counts as initialized.
 		if err != nil || record != nil && (record.Served || record.Restore != nil) {
-			found = append(found, &target.Scope{Client: m, Cluster: cluster, ControlPlane: target.WithMachines{Object: &controlPlanes.Items[at]}})
+			found = append(found, &target.Scope{Client: m, Cluster: cluster, ControlPlane: target.WithMachines{Object: &controlPlanes[at]}})
 		}
 	}
 	if len(found) == 0 {
@@ -331,3 +335,22 @@ func snapshotNames(ctx context.Context, m *target.Management, args []string, _ s
 // hostedRestore says why the command does not apply to a hosted cluster.
 const hostedRestore = `Hosted servers have no etcd snapshots. Set spec.replicas to 0, restore the volume or the external database, and scale up again; ` +
 	`see https://github.com/capk3s/capk3s/blob/main/docs/hosted.md#back-up-and-restore`
+
+// listControlPlanes reports an undecodable control plane to errOut and omits it, so that the others can be restored.
+func listControlPlanes(ctx context.Context, m *target.Management, errOut io.Writer) ([]controlplanev1.KThreesControlPlane, error) {
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(controlplanev1.GroupVersion.WithKind(controlplanev1.KThreesControlPlaneKind + "List"))
+	if err := m.List(ctx, list, client.InNamespace(m.Namespace)); err != nil {
+		return nil, fmt.Errorf("listing the KThreesControlPlanes: %w", err)
+	}
+	var controlPlanes []controlplanev1.KThreesControlPlane
+	for _, item := range list.Items {
+		var controlPlane controlplanev1.KThreesControlPlane
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(item.Object, &controlPlane); err != nil {
+			fmt.Fprintf(errOut, "Skipped: KThreesControlPlane %s/%s cannot be decoded: %v\n", item.GetNamespace(), item.GetName(), err)
+			continue
+		}
+		controlPlanes = append(controlPlanes, controlPlane)
+	}
+	return controlPlanes, nil
+}
