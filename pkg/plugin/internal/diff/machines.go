@@ -171,6 +171,9 @@ func (c *comparison) skipNewDeployment(ctx context.Context, source manifest.Obje
 
 func (c *comparison) addWithTemplates(ctx context.Context, o objectDiff, templates ...clusterv1.ContractVersionedObjectReference) (err error) {
 	o.Warnings, err = c.useTemplates(ctx, templates...)
+	if len(o.Replaced) > 0 || o.Deleted > 0 {
+		o.Warnings = append(o.Warnings, c.VolumeWarnings(ctx, o.mayRemove)...)
+	}
 	c.result.Objects = append(c.result.Objects, o)
 	return err
 }

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 
 	"github.com/capk3s/capk3s/pkg/outdated"
 )
@@ -180,6 +181,17 @@ func (d *specDiff) removes() bool {
 
 func (d *specDiff) undetermined() []skippedObject {
 	return slices.DeleteFunc(slices.Clone(d.Skipped), func(o skippedObject) bool { return !o.Undetermined })
+}
+
+// mayRemove reports whether the change may replace or delete a Machine. Scaling down can select any Machine of the object.
+func (o *objectDiff) mayRemove(machine *clusterv1.Machine) bool {
+	switch {
+	case o.Deleted == 0:
+		return slices.ContainsFunc(o.Replaced, func(replaced affectedMachine) bool { return replaced.Machine == machine.Name })
+	case o.Kind == controlPlaneKind.Kind:
+		return util.IsControlPlaneMachine(machine)
+	}
+	return machine.Labels[clusterv1.MachineDeploymentNameLabel] == o.Name
 }
 
 func (o *objectDiff) replace(machine *clusterv1.Machine, reasons []string) {

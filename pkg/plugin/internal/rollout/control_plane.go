@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
@@ -18,6 +19,10 @@ import (
 
 // serverGroup is a control plane that a rollout command operates on.
 type serverGroup struct{ *target.Scope }
+
+func (s serverGroup) volumeWarnings(ctx context.Context) []string {
+	return s.VolumeWarnings(ctx, util.IsControlPlaneMachine)
+}
 
 func (s serverGroup) restart(ctx context.Context, now time.Time) (*output.Change, error) {
 	if err := s.checkRestart(now); err != nil {

@@ -4,13 +4,13 @@ package rollout
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
-
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
@@ -21,6 +21,9 @@ type rollable interface {
 	restart(ctx context.Context, now time.Time) (*output.Change, error)
 	pause(ctx context.Context) (*output.Change, error)
 	resume(ctx context.Context) (*output.Change, error)
+
+	// volumeWarnings names the volumes that a restart deletes.
+	volumeWarnings(ctx context.Context) []string
 
 	// readRollout returns the current state of the rollout. It reads the object before its Machines or Pods, so that those are at
 	// least as new as the object's status. In the opposite order, a rollout that has just started could look complete.
@@ -57,7 +60,7 @@ func Command(c *cli.Env) *cobra.Command {
 }
 
 func restartCommand(c *cli.Env) *cobra.Command {
-	return changeRollouts(c, &cobra.Command{
+	cmd := &cobra.Command{
 		Use: "restart", Short: "Replace every Machine in a rolling update",
 		Long: `Replace every Machine of a control plane or a MachineDeployment in a rolling update, by setting spec.rollout.after to the
 current time. Servers are replaced one at a time, and workers according to their rollout strategy. The join token and the
@@ -83,7 +86,13 @@ If the Cluster uses a ClusterClass, rollout.after is set where the topology cont
 
   # Replace the workers of all MachineDeployments of a cluster
   ROLLOUT restart md -l cluster.x-k8s.io/cluster-name=my-cluster`,
-	}, func(ctx context.Context, r rollable) (*output.Change, error) { return r.restart(ctx, c.Now()) })
+	}
+	return changeRollouts(c, cmd, func(ctx context.Context, r rollable) (*output.Change, error) {
+		for _, warning := range r.volumeWarnings(ctx) {
+			fmt.Fprintf(cmd.ErrOrStderr(), "Warning: %s.\n", warning)
+		}
+		return r.restart(ctx, c.Now())
+	})
 }
 
 func pauseCommand(c *cli.Env) *cobra.Command {

@@ -192,3 +192,9 @@ func (g *workerGroup) readRollout(ctx context.Context) (*rolloutState, error) {
 	}
 	return state, nil
 }
+
+func (g *workerGroup) volumeWarnings(ctx context.Context) []string {
+	return (&target.Scope{Client: g.client, Cluster: g.cluster}).VolumeWarnings(ctx, func(machine *clusterv1.Machine) bool {
+		return machine.Labels[clusterv1.MachineDeploymentNameLabel] == g.deployment.Name
+	})
+}

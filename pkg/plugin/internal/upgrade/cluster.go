@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -162,6 +163,12 @@ func planClusterUpgrade(ctx context.Context, m *target.Management, key client.Ob
 		}
 		if err = checkUpgrade(ctx, s, steps, version, false); err == nil {
 			plan.Warnings, err = checkSettings(ctx, s, steps, version)
+		}
+		if err == nil {
+			plan.Warnings = append(plan.Warnings, s.VolumeWarnings(ctx, func(machine *clusterv1.Machine) bool {
+				inPlace := util.IsControlPlaneMachine(machine) && upgradesInPlace(s)
+				return machine.Spec.Version != version && !inPlace
+			})...)
 		}
 	}
 	if refused := refusal.In(err); refused != nil {

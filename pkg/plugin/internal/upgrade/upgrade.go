@@ -55,7 +55,7 @@ type clusterUpgrade struct {
 	// they need no upgrade.
 	Note string `json:"note,omitempty"`
 
-	// Warnings lists the settings that may not work in the new version.
+	// Warnings lists the settings that may not work in the new version, and the volumes that the upgrade deletes.
 	Warnings []string `json:"warnings,omitempty"`
 }
 
@@ -200,6 +200,12 @@ func runUpgrade(ctx context.Context, c *cli.Env, progress io.Writer, o upgradeOp
 		result.Clusters = append(result.Clusters, planClusterUpgrade(ctx, m, client.ObjectKeyFromObject(&clusters[i]), o.version))
 	}
 	if !o.dryRun {
+		// The result repeats the warnings, but only when it is too late to interrupt the command.
+		for _, cluster := range result.Clusters {
+			for _, warning := range cluster.Warnings {
+				fmt.Fprintf(progress, "Warning: %s/%s: %s.\n", cluster.Namespace, cluster.Cluster, output.OneLine(warning))
+			}
+		}
 		upgradeFleet(ctx, m, result, o, progress)
 	}
 	if err := c.Print(result); err != nil {

@@ -1,0 +1,53 @@
+package plugin_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/capk3s/capk3s/test/envtest"
+)
+
+// volume returns a PersistentVolume as local-path-provisioner creates it.
+func volume(claim, node string, replacements ...string) string {
+	return strings.NewReplacer(replacements...).Replace(`{"metadata":{"name":"pvc-1","annotations":{"pv.kubernetes.io/provisioned-by":"rancher.io/local-path"}},
+		"spec":{"claimRef":{"namespace":"shop","name":"` + claim + `"},"nodeAffinity":{"required":{"nodeSelectorTerms":[
+		{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["` + node + `"]}]}]}}},"status":{"phase":"Bound"}}`)
+}
+
+func TestReplacement_NamesTheLocalVolumesThatItDeletes(t *testing.T) {
+	t.Parallel()
+	volumes := []string{
+		volume("orders", "m0-node"), volume("kept", "a-worker"), volume("kept", "m0-node", "Bound", "Released"),
+		volume("kept", "m0-node", "rancher.io/local-path", "driver.longhorn.io"),
+	}
+	workload := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		_, _ = w.Write([]byte(`{"apiVersion":"v1","kind":"PersistentVolumeList","items":[` + strings.Join(volumes, ",") + `]}`))
+	}))
+	defer workload.Close()
+	fleet := newFleet(t, "c1")
+	f, upgraded := fleet.fixture, &fixture{cluster: fleet.members["c1"].cluster, controlPlane: fleet.members["c1"].controlPlane}
+	env.Create(t, envtest.Config(f.server(t, "m0", nil)), envtest.Config(upgraded.server(t, "m1", nil)))
+	volumes = append(volumes, volume("orders", "m1-node"))
+	kubeconfig := map[string]string{"value": `{current-context: a, contexts: [{name: a, context: {cluster: a}}], clusters: [{name: a, cluster: {server: "` + workload.URL + `"}}]}`}
+	env.Create(t, envtest.Secret(f.cluster, "c-kubeconfig", kubeconfig), envtest.Secret(upgraded.cluster, "c1-kubeconfig", kubeconfig))
+
+	assert.NotContains(t, f.run(t, "diff", "c", "-f", changedFile(t, envtest.Version, "")).out, "local-path")
+	for _, want := range []string{"deletes the data of claim shop/orders, in the local-path volume pvc-1", "could not be listed"} {
+		for command, code := range map[string]int{
+			"diff c -f " + changedFile(t, "v1.36.4+k3s1", ""): 1,
+			"rollout restart c":                           0,
+			"upgrade c1 --dry-run --version v1.36.4+k3s1": 0,
+		} {
+			r := f.run(t, strings.Fields(command)...)
+			assert.Equal(t, code, r.code, "%s: %+v", command, r)
+			assert.Equal(t, 1, strings.Count(r.out+r.err, want), "%s: %+v", command, r)
+			assert.NotContains(t, r.out+r.err, "shop/kept")
+		}
+		workload.Close()
+	}
+}
