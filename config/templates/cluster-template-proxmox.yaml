@@ -74,7 +74,7 @@ spec:
           - operator: Exists
           containers:
           - name: kube-vip
-            image: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.0.1}
+            image: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
             args: [manager]
             env:
             - {name: cp_enable, value: "true"}
@@ -84,6 +84,9 @@ spec:
             - {name: vip_subnet, value: "32"}
             - {name: vip_interface, value: ${VIP_NETWORK_INTERFACE:=""}} # Empty: the one of the default route.
             - {name: vip_leaderelection, value: "true"}
+            - {name: vip_leaseduration, value: "15"}
+            - {name: vip_renewdeadline, value: "10"}
+            - {name: vip_retryperiod, value: "2"}
             - {name: cp_namespace, value: kube-system}
             securityContext:
               capabilities:
@@ -93,11 +96,18 @@ spec:
             - name: kubeconfig
               mountPath: /etc/kubernetes/admin.conf
               readOnly: true
+            - name: certificates
+              mountPath: /var/lib/rancher/k3s/server/tls
+              readOnly: true
           volumes:
-          - name: kubeconfig
+          - name: kubeconfig # It names the certificate's files, which kube-vip reloads after a renewal.
             hostPath:
-              path: /etc/rancher/k3s/k3s.yaml
+              path: /var/lib/rancher/k3s/server/cred/admin.kubeconfig
               type: File
+          - name: certificates
+            hostPath:
+              path: /var/lib/rancher/k3s/server/tls
+              type: Directory
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1alpha2
 kind: ProxmoxMachineTemplate

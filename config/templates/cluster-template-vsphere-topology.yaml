@@ -28,7 +28,7 @@ spec:
     - name: controlPlaneEndpointIP
       value: ${CONTROL_PLANE_ENDPOINT_IP}
     - name: kubeVipImage
-      value: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.0.1}
+      value: ${KUBE_VIP_IMAGE:=ghcr.io/kube-vip/kube-vip:v1.2.3}
     - name: vipNetworkInterface
       value: ${VIP_NETWORK_INTERFACE:=""}
     - name: datacenter

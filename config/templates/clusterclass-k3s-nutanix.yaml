@@ -76,7 +76,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: string
-        default: ghcr.io/kube-vip/kube-vip:v1.0.1
+        default: ghcr.io/kube-vip/kube-vip:v1.2.3
   - name: vipNetworkInterface
     required: true
     schema:
@@ -242,6 +242,9 @@ spec:
                     - {name: vip_subnet, value: "32"}
                     - {name: vip_interface, value: "{{ .vipNetworkInterface }}"} # Empty: the one of the default route.
                     - {name: vip_leaderelection, value: "true"}
+                    - {name: vip_leaseduration, value: "15"}
+                    - {name: vip_renewdeadline, value: "10"}
+                    - {name: vip_retryperiod, value: "2"}
                     - {name: cp_namespace, value: kube-system}
                     securityContext:
                       capabilities:
@@ -251,11 +254,18 @@ spec:
                     - name: kubeconfig
                       mountPath: /etc/kubernetes/admin.conf
                       readOnly: true
+                    - name: certificates
+                      mountPath: /var/lib/rancher/k3s/server/tls
+                      readOnly: true
                   volumes:
-                  - name: kubeconfig
+                  - name: kubeconfig # It names the certificate's files, which kube-vip reloads after a renewal.
                     hostPath:
-                      path: /etc/rancher/k3s/k3s.yaml
+                      path: /var/lib/rancher/k3s/server/cred/admin.kubeconfig
                       type: File
+                  - name: certificates
+                    hostPath:
+                      path: /var/lib/rancher/k3s/server/tls
+                      type: Directory
             # K3s installs the cloud controller manager. It sets the provider ids, and removes the taint from the Nodes.
             - path: /var/lib/rancher/k3s/server/manifests/cloud-controller-manager.yaml
               content: |

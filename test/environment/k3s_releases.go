@@ -69,6 +69,13 @@ func (r *K3sReleases) serve(mux *http.ServeMux) error {
 		return err
 	}
 	images := registry{cri.PauseRepository: cri.Pause(busybox), VirtualIPImage: {Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", virtualIPScript}}}
+	if dir := os.Getenv("KUBE_VIP_DIR"); dir != "" {
+		layer, err := cri.NewLayer(cri.Entry{Name: "kube-vip", Source: filepath.Join(dir, "kube-vip")})
+		if err != nil {
+			return err
+		}
+		images[VirtualIPImage] = cri.Image{Layers: []*cri.Layer{layer}, Entrypoint: []string{"/kube-vip"}}
+	}
 	images["alpine/socat"] = cri.Image{Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", `exec nc -ll -p 2379 -e nc "$HOSTIP" 2379`}}
 	mux.Handle("GET "+registryHost+"/v2/{owner}/{name}/{kind}/{reference}", images)
 

@@ -7,7 +7,7 @@ import (
 )
 
 const (
-	// VirtualIPImage stands in for the image of kube-vip.
+	// VirtualIPImage has the kube-vip in KUBE_VIP_DIR, or else a stand-in.
 	VirtualIPImage = "test/virtual-ip"
 
 	// BastionAddress is the address of a site's bastion, in the network of the management clusters.
