@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -48,15 +47,12 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope, role bootdata.Role)
 		}
 		s.tokenWasRotated = len(history.ByHash) > 1
 	}
-	switch {
-	case role == bootdata.JoiningServer:
-		node.Peers, err = r.readPeers(ctx, s)
-	case role == bootdata.RestoredServer && s.config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] != "true":
-		// A load balancer does not forward to these servers, so a silent endpoint does not show that they are down.
-		node.Peers, err = r.readPeers(ctx, s, collections.HasDeletionTimestamp)
-	}
-	if err != nil {
-		return nil, err
+	// A silent endpoint does not show that the previous servers are down, so a restored server checks each of them.
+	checksPeers := role == bootdata.RestoredServer && s.config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] != "true"
+	if role == bootdata.JoiningServer || checksPeers {
+		if node.Peers, err = r.readPeers(ctx, s); err != nil {
+			return nil, err
+		}
 	}
 	if node.Content, err = nodeconfig.ReadContent(&s.config.Spec, role, r.secretGetter(ctx, s)); err != nil {
 		return nil, specRefusal(err)

@@ -11,16 +11,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// readPeers returns the IP addresses of the cluster's other servers that match all filters. Internal addresses come first, and
+// readPeers returns the IP addresses of the cluster's other servers. Internal addresses come first, and
 // older Machines come before newer ones.
-func (r *Reconciler) readPeers(ctx context.Context, s *scope, filters ...collections.Func) ([]netip.Addr, error) {
+func (r *Reconciler) readPeers(ctx context.Context, s *scope) ([]netip.Addr, error) {
 	// Include Machines that are being deleted, because a new server may need to copy the etcd data from them. A pre-terminate
 	// hook keeps each of those Machines running until its etcd member is removed.
 	list, err := r.listServers(ctx, s.cluster)
 	if err != nil {
 		return nil, err
 	}
-	servers := collections.FromMachineList(list).Filter(filters...)
+	servers := collections.FromMachineList(list)
 	delete(servers, s.owner.GetName())
 	var peers []netip.Addr
 	for _, addressType := range []clusterv1.MachineAddressType{clusterv1.MachineInternalIP, clusterv1.MachineExternalIP} {

@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -42,10 +43,11 @@ func TestReconcile_ARestoredServerStartsFromItsSnapshot(t *testing.T) {
 	require.Equal(t, "https://10.0.0.1:6443", data.config["server"], "with an empty disk it joins, and never begins a new cluster")
 }
 
-func TestReconcile_ARestoredServerChecksHeldServersUnlessItDiscardsThem(t *testing.T) {
+func TestReconcile_ARestoredServerChecksPreviousServersUnlessItDiscardsThem(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).complete().initialize()
-	for name, address := range map[string]string{"active": "192.0.2.1", "held": "192.0.2.2"} {
+	for i, name := range []string{"active", "held"} {
+		address := fmt.Sprint("192.0.2.", i+1)
 		f.machine(name, bootstrapv1.RoleJoin, func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) { m.Finalizers = []string{"example.com/hold"} })
 		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: f.cluster.Namespace, Name: name}}
 		env.Refresh(t, machine)
@@ -55,7 +57,7 @@ func TestReconcile_ARestoredServerChecksHeldServersUnlessItDiscardsThem(t *testi
 			require.NoError(t, env.Client.Delete(t.Context(), machine))
 		}
 	}
-	for discards, arguments := range map[string]string{"false": ` https://10.0.0.1:6443 'https://192.0.2.2:6443'"`, "true": ` https://10.0.0.1:6443"`} {
+	for discards, arguments := range map[string]string{"false": ` https://10.0.0.1:6443 'https://192.0.2.1:6443' 'https://192.0.2.2:6443'"`, "true": ` https://10.0.0.1:6443"`} {
 		config := f.machine("discards-"+discards, bootstrapv1.RoleRestore, restores("/snapshot"), func(_ *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
 			config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] = discards
 		})

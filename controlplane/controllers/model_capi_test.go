@@ -80,7 +80,7 @@ func (m *model) provision(s *modelServer) {
 		s.machine.Spec.Bootstrap.DataSecretName = ptr.To(s.name)
 		s.peers = slices.DeleteFunc(slices.Clone(m.servers), func(peer *modelServer) bool {
 			return peer.machine == nil || len(peer.machine.Status.Addresses) == 0 ||
-				role == restores && (peer.isActive() || s.config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] == "true")
+				role == restores && s.config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] == "true"
 		})
 		if m.pki != nil {
 			s.bootstrapCAs = m.pki.inSecrets

@@ -44,11 +44,13 @@ func (m *model) restoreRunningCluster() {
 	m.restoreSnapshot()
 }
 
-// checkHeldServersDown checks that a restore does not replace a running server whose Machine was deleted before the restore began.
+// checkHeldServersDown checks that a restore replaces no running server, unless the user has deleted it during the restore.
 func (m *model) checkHeldServersDown() {
 	for _, s := range m.servers {
-		if s.machine != nil && m.runsWithData(s) && len(s.machine.Status.Addresses) > 0 && s.machine.DeletionTimestamp.Before(new(m.record().Time)) &&
-			!ptr.Deref(m.controlPlane.Spec.Restore.DiscardCurrentData, false) {
+		if s.machine == nil || new(m.record().Time).Before(s.machine.DeletionTimestamp) {
+			continue
+		}
+		if m.runsWithData(s) && len(s.machine.Status.Addresses) > 0 && !ptr.Deref(m.controlPlane.Spec.Restore.DiscardCurrentData, false) {
 			m.fail(heldServerLost)
 		}
 	}

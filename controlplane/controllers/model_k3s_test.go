@@ -171,7 +171,7 @@ func (m *model) initializeDatastore(s *modelServer) {
 	m.logf("%s initializes %s", s.name, m.uid)
 }
 
-// startFromSnapshot restores the snapshot, unless the endpoint or a held server responds. The snapshot contains
+// startFromSnapshot restores the snapshot, unless the endpoint or a previous server responds. The snapshot contains
 // the Nodes of all servers.
 func (m *model) startFromSnapshot(s *modelServer) {
 	if slices.ContainsFunc(m.servers, m.responds) {
@@ -197,8 +197,11 @@ func (m *model) startFromSnapshot(s *modelServer) {
 	}
 }
 
-// responds reports whether a server responds at the endpoint, with or without quorum.
-func (m *model) responds(s *modelServer) bool { return m.runsWithData(s) && m.isBackend(s) }
+// responds reports whether a server responds at the endpoint. kube-vip releases its address if it cannot renew its Lease.
+func (m *model) responds(s *modelServer) bool {
+	hasAddress := !m.virtualIP || m.serves()
+	return hasAddress && m.runsWithData(s) && m.isBackend(s)
+}
 
 // advanceLearner promotes or evicts a learner, as K3s does on the etcd leader.
 func (m *model) advanceLearner(s *modelServer) {

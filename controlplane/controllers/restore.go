@@ -19,14 +19,7 @@ import (
 // A restore replaces all servers with a single new server that starts from a snapshot. Two constraints determine the order of the
 // steps. The old and the restored cluster have the same keys, so they must never be behind the endpoint at the same time. In
 // addition, the old servers' disks may hold the only copy of the data until the snapshot has proven to work.
-//
-//   - Unreachable old servers are kept until the restored server is ready, and are deleted before the control plane scales up. If
-//     they come back before it is ready, the restored server is deleted instead. The restored server does not start K3s while a
-//     different server responds at the endpoint.
-//   - Held servers are unreachable even if they run. Without spec.restore.discardCurrentData, their replacement gets its chance
-//     first, and the restored server does not start K3s while one of them responds at its own address.
-//   - Reachable old servers are deleted first, because the load balancer would keep forwarding to them. This requires
-//     spec.restore.discardCurrentData.
+// restore_guard.go decides when they may be deleted. If they come back before the restored server is ready, that server is deleted instead.
 //
 // Each step is saved in the initialization record annotation before it is carried out.
 
@@ -50,6 +43,8 @@ func (s *scope) requestedRestore() *controlplanev1.RestoreSpec {
 func planRestore(s *scope, p *plan) (exclusive bool) {
 	requested, first := s.requestedRestore(), s.Machines[s.record.Machine]
 	switch continues := s.record.Restores() && (requested == nil || s.restore.endpointResponds); {
+	case s.trialPassed() && (requested == nil || len(s.Machines) > 0):
+		planEndOfTrial(s, p)
 	case continues && s.record.Served:
 		planRestoreCleanup(s, p)
 	case continues:
@@ -60,11 +55,14 @@ func planRestore(s *scope, p *plan) (exclusive bool) {
 		return planDiscardOfRunningServers(s, p, requested)
 	case p.waitFor(restoreSnapshot, heldServersGivenUp(s)):
 		return false
+	case s.respondsOnConnection() && !s.discardsPreviousServers() && !s.discardHasBegun():
+		p.rejectRequest(s, stillConnectedMessage)
+		return false
 	case !s.record.Served && first != nil:
-		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Deleting Machine %s, which never accepted requests", first.Name))
+		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Deleting Machine %s, which never accepted requests", first.Name), hostBlocksDeletion(first))
 		p.abandon(first, s.draftRecord())
 	case !p.waitFor(restoreSnapshot, append(failed(s, mayRestore...), previousServersGone(s))...):
-		p.startRestore(s, initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.catalog().Requested().Name})
+		p.startRestore(s, initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.catalog().Requested().Name, Trial: s.needsTrial()})
 	case len(s.Machines) == 0 && !s.record.Served:
 		p.waitFor(restoreSnapshot, refusal.New(clusterLostReason, "To create a new cluster instead, remove spec.restore"))
 	}
@@ -86,14 +84,14 @@ func planDiscardOfRunningServers(s *scope, p *plan, requested *controlplanev1.Re
 		rejection = strings.Join(messagesOf(failures), ". ") + ". No server was deleted. To request the restore again, set " +
 			"spec.restore.requestedAt to the current time"
 	}
-	record := s.draftRecord()
 	if rejection != "" {
-		record.Restore = &initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: requested.Snapshot, Message: rejection}
-		p.rejectRestore(s, record)
+		p.rejectRequest(s, rejection)
 		return false
 	}
 	if verifies && s.catalog().Verified() == "" {
+		record := s.draftRecord()
 		markInitialized(record)
+		record.Tolerated = s.toleratedProblems()
 		record.Verified = &initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.catalog().Requested().Name}
 		p.record = record
 	}
@@ -112,24 +110,13 @@ func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
 		return fmt.Sprintf("A K3s server responds at the control plane endpoint %s, but this cluster has no Machines. Restore the Machines from a "+
 			"backup, or stop that server. Then set spec.restore.requestedAt to the current time", endpoint)
 	case !discard:
-		return fmt.Sprintf("The control plane is still reachable at %s. To replace its servers and lose all data written since the snapshot, "+
-			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time", endpoint)
+		return fmt.Sprintf("The control plane is still reachable at %s. %s. To replace its servers and lose all data written since the snapshot, %s",
+			endpoint, saveFirst, howToDiscard)
 	case expired && len(s.Active()) > 0:
 		return "The control plane is reachable, and the request in spec.restore is over an hour old, or older than this object. " +
 			"Such an old request may already have been processed. To replace the servers anyway, set spec.restore.requestedAt to the current time"
 	}
 	return ""
-}
-
-// discardExpired reports whether a request is too old to discard servers that may be running.
-func (s *scope) discardExpired(requested *controlplanev1.RestoreSpec) bool {
-	return requested.RequestedAt.Before(&s.ControlPlane.CreationTimestamp) || s.now.Sub(requested.RequestedAt.Time) > discardPeriod
-}
-
-// discardsHeldServers reports whether spec.restore allows a restore although held servers may be running.
-func (s *scope) discardsHeldServers() bool {
-	request := &s.ControlPlane.Spec.Restore
-	return ptr.Deref(request.DiscardCurrentData, false) && !s.discardExpired(request)
 }
 
 // startRestore chooses a name for the Machine that will restore the snapshot, and plans to save it in the initialization record
@@ -140,7 +127,7 @@ func (p *plan) startRestore(s *scope, restore initialization.Restore) {
 	// progress continues after the restore.
 	p.record = &initialization.Record{
 		Time: restore.DecidedAt, FirstTime: s.firstTime(), Machine: s.NewName(), ClusterUID: s.record.ClusterUID, Network: s.network(),
-		Certificates: s.activeFingerprints(), FormerCAs: s.record.FormerCAs, Restore: &restore,
+		Certificates: s.activeFingerprints(), FormerCAs: s.record.FormerCAs, Restore: &restore, Tolerated: s.toleratedProblems(),
 	}
 	p.endReinit = initialization.ReinitAllowed(s.ControlPlane)
 }
@@ -151,6 +138,13 @@ func markInitialized(record *initialization.Record) {
 		record.Machine, record.Abandoned = "", false
 	}
 	record.Served = true
+}
+
+// rejectRequest rejects a request that has not started.
+func (p *plan) rejectRequest(s *scope, message string) {
+	requested, record := s.requestedRestore(), s.draftRecord()
+	record.Restore = &initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: requested.Snapshot, Message: message}
+	p.rejectRestore(s, record)
 }
 
 // rejectRestore marks the restore request as rejected in the initialization record. The existing servers are kept.
@@ -183,7 +177,8 @@ func planRestoredServer(s *scope, p *plan) {
 	for _, machine := range s.Machines.SortedByCreationTimestamp() {
 		// Let the user delete an old server's Machine during the restore. With a fixed pool of hosts, that is the only way to
 		// free a host for the restored server.
-		if machine.Name != record.Machine && !canceled && record.Time.Before(machine.DeletionTimestamp) {
+		if machine.Name != record.Machine && !canceled && record.Time.Before(machine.DeletionTimestamp) &&
+			!p.waitFor(restoreSnapshot, snapshotSurvivesCleanup(s)) {
 			p.discard = append(p.discard, machine)
 		}
 	}
@@ -192,13 +187,17 @@ func planRestoredServer(s *scope, p *plan) {
 	case canceled && server == nil:
 		p.rejectRestore(s, record)
 	case canceled:
-		p.waitFor(restoreSnapshot, refusal.New(controlplanev1.RestoreRefusedReason, "%s", record.Restore.Message))
+		p.waitFor(restoreSnapshot, refusal.New(controlplanev1.RestoreRefusedReason, "%s", record.Restore.Message), hostBlocksDeletion(server))
 		p.abandon(server, record)
+	case s.workload.Ready && record.Restore.Trial:
+		record.Restore.TrialPassed = true
+		record.Abandoned = true
+		p.record = record
 	case s.workload.Ready:
 		record.Served, record.Abandoned = true, false
 		p.record = record
 	case server == nil && !record.Abandoned:
-		p.planCreate(s, restoreSnapshot, machines.Creation{Name: record.Machine, Snapshot: record.Restore.Snapshot, Discards: s.discardsHeldServers()}, checks...)
+		p.planCreate(s, restoreSnapshot, machines.Creation{Name: record.Machine, Snapshot: record.Restore.Snapshot, Discards: s.discardsPreviousServers()}, checks...)
 	case server == nil:
 		// Read the snapshot name from the spec again, because the user may have corrected it since the failed attempt.
 		if name := s.catalog().Requested().Name; name != "" && s.ControlPlane.Spec.Restore.RequestedAt.Equal(&record.Restore.RequestedAt) {
@@ -208,34 +207,44 @@ func planRestoredServer(s *scope, p *plan) {
 			p.startRestore(s, *record.Restore)
 		}
 	case !server.DeletionTimestamp.IsZero():
-		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name))
+		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name), hostBlocksDeletion(server))
 		p.abandon(server, record)
 	case !p.waitFor(restoreSnapshot, hasBootstrapData(s, server.Name)):
-		// The operator never deletes this Machine on a timeout, because its server may be serving clients even though the
-		// operator cannot reach it. The user has to decide.
-		p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "%s", notInitializedMessage(s)), endpointForwards(s, server))
-		if s.isOverdue(server, record.Time.Time) && !s.refusedByServer() {
-			p.waitFor(restoreSnapshot,
-				refusal.New(serverOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),
-				refusal.New(previousServersReason, "The restored server will not start while a different server responds at %s. "+
-					"Stop that server yourself, or let the operator delete the previous servers and their data: "+
-					"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time", k3s.EndpointOf(s.Cluster)),
-				heldServersDown(s))
-		}
+		explainRestoredServer(s, p, server)
+	}
+}
+
+// explainRestoredServer reports why the restored server may not be ready. The operator never deletes its Machine on a timeout,
+// because the server may be serving clients although the operator cannot reach it.
+func explainRestoredServer(s *scope, p *plan, server *clusterv1.Machine) {
+	p.waitFor(restoreSnapshot, refusal.New(serverNotReadyReason, "%s", notInitializedMessage(s)))
+	if s.refusedByServer() {
+		return
+	}
+	if s.restoredServerIsLate() {
+		p.waitFor(restoreSnapshot, previousServersDown(s), endpointForwards(s, server))
+	}
+	if s.isOverdue(server, s.record.Time.Time) {
+		p.waitFor(restoreSnapshot,
+			refusal.New(serverOverdueReason, "If Machine %s cannot start, correct the spec and delete that Machine to get a new one", server.Name),
+			refusal.New(previousServersReason, "The restored server will not start while a different server responds at %s. %s. Then stop that server "+
+				"yourself, or let the operator delete the previous servers and their data: %s", k3s.EndpointOf(s.Cluster), saveFirst, howToDiscard))
 	}
 }
 
 // whyCancelRestore returns the reason to cancel a restore in progress, or "" to continue. It is called only until the restored
 // server accepts requests.
 func whyCancelRestore(s *scope) string {
+	// A server that is still booting is not canceled, because a GitOps tool may have removed the request.
+	guarded := previousServersDown(s) != nil && s.restoredServerIsLate()
 	switch requested := s.requestedRestore(); {
 	case s.workload.PreviousServers:
-		return "The restore was canceled because the previous servers came back before the restored server was ready. To replace them, " +
-			"set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the current time"
+		return "The restore was canceled because the previous servers came back before the restored server was ready. " +
+			saveFirst + ". To replace them, " + howToDiscard
 	case requested != nil && ptr.Deref(requested.DiscardCurrentData, false):
 		return "The restore was canceled by a newer request"
-	case s.ControlPlane.Spec.Restore.Snapshot == "" && heldServersDown(s) != nil && s.isOverdue(s.Machines[s.record.Machine], s.record.Time.Time):
-		return "The restore was canceled because spec.restore was removed while deleted servers may still be running"
+	case s.ControlPlane.Spec.Restore.Snapshot == "" && guarded:
+		return "The restore was canceled because spec.restore was removed while previous servers may still be running"
 	case s.ControlPlane.Spec.Restore.Snapshot == "" && initialization.ReinitAllowed(s.ControlPlane):
 		return "The restore was canceled because spec.restore was removed and the k3s-allow-init annotation was set"
 	}
@@ -268,6 +277,7 @@ func planRestoreCleanup(s *scope, p *plan) {
 	}
 	p.record = s.draftRecord()
 	p.record.Restore.Result = initialization.RestoreCompleted
+	p.record.Tolerated = nil
 	if s.workload.PreviousCAs {
 		// The snapshot was taken before a CA rotation and has brought back the previous CAs, so upload the current ones again.
 		p.planCAUpload(s, p.record)

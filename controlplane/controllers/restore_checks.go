@@ -4,16 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -21,12 +18,9 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
-	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/remotehosts"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
-	"github.com/capk3s/capk3s/internal/text"
-	"github.com/capk3s/capk3s/pkg/initialization"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -84,7 +78,7 @@ var mayRestore = []check{
 	topologyVersionSettled,
 	func(s *scope) *refusal.Error { return s.catalog().CheckRequest() },
 	func(s *scope) *refusal.Error { return s.catalog().CheckCAs(s.credentials.Certificates) },
-	tokenOpensSnapshot,
+	tokenOpensSnapshot, snapshotSurvivesCleanup,
 }
 
 // mayDiscardServers lists the checks that must pass before a restore deletes running servers.
@@ -95,16 +89,6 @@ var mayDiscardServers = append(slices.Clone(mayRestore), specFitsServers, snapsh
 func (s *scope) discardHasBegun() bool {
 	released := len(s.Deleting().Filter(collections.Not(etcd.HasHook)))
 	return released == len(s.Machines) || released > 0 && s.catalog().Verified() != ""
-}
-
-// previousServersGone returns an error until the servers that a restore replaces have been unreachable for the restore grace
-// period.
-func previousServersGone(s *scope) *refusal.Error {
-	if !s.restore.connected && s.now.Sub(s.unreachableSince) >= s.grace.restore {
-		return nil
-	}
-	return refusal.New(previousServersReason, "Waiting for the restore grace period to end. The servers that the restore "+
-		"replaces must be unreachable for %s, so that all connections to them have closed", s.grace.restore)
 }
 
 // tokenExists fails if the cluster has no join token. Unlike tokenAvailable, it passes if the token exists but could not be
@@ -169,75 +153,14 @@ func hasBootstrapData(s *scope, machine string) *refusal.Error {
 	return nil
 }
 
-// silentEndpointDelay is how long after the start of the restored server's boot a silent endpoint is reported.
-const silentEndpointDelay = 2 * time.Minute
-
-// previousMachines returns the Machines that a restore keeps until the restored server is ready.
-func (s *scope) previousMachines() collections.Machines {
-	return s.Machines.Filter(func(m *clusterv1.Machine) bool {
-		return m.Name != s.record.Machine && (m.DeletionTimestamp.IsZero() || etcd.HasHook(m))
-	})
-}
-
-// readSilentEndpoint finds out whether no server responds at the endpoint although the restored server has had time to boot. It sends
-// a request only if a previous Machine could be the cause.
-func (s *scope) readSilentEndpoint(ctx context.Context) {
-	server := s.Machines[s.record.Machine]
-	if !s.record.Restores() || s.record.Served || s.workload.Ready || server == nil || len(s.previousMachines()) == 0 {
-		return
-	}
-	start := s.BootStart(server)
-	s.restore.endpointSilent = !start.IsZero() && s.now.Sub(start) > silentEndpointDelay && !workload.EndpointResponds(ctx, s.remote)
-}
-
-// endpointForwards returns an error if the previous Machines may keep the endpoint from forwarding to the restored server. Some
-// infrastructure providers cannot configure their load balancer while a stopped machine is one of its backends.
-//
-// The operator cannot distinguish that from a slow boot, and the previous disks may hold the last copy of the data. The user must
-// therefore check the restored server, and decide.
-func endpointForwards(s *scope, server *clusterv1.Machine) *refusal.Error {
-	if !s.restore.endpointSilent {
+// snapshotSurvivesCleanup fails for a file in the data directory of an existing host. The restored server can get only a host whose
+// cleanup has deleted that directory.
+func snapshotSurvivesCleanup(s *scope) *refusal.Error {
+	spec, dataDir := &s.ControlPlane.Spec, s.serverConfig("").DataDir()
+	existingHosts := spec.MachineTemplate.Spec.InfrastructureRef.Kind == remotehosts.Kind+"Template"
+	if !existingHosts || !strings.HasPrefix(path.Clean(spec.Restore.Snapshot), dataDir+"/") || len(s.Machines) == 0 {
 		return nil
 	}
-	previous, evidence := s.previousMachines(), ""
-	for _, name := range machines.Names(previous) {
-		c := conditions.Get(previous[name], clusterv1.MachineInfrastructureReadyCondition)
-		if c != nil && c.Status == metav1.ConditionFalse {
-			detail := strings.Join(strings.Fields(cmp.Or(c.Message, c.Reason)), " ")
-			evidence = fmt.Sprintf(" The infrastructure of Machine %s is not ready (%s).", name, text.Truncate(detail, 200))
-			break
-		}
-	}
-	var actions []string
-	if held := previous.Filter(collections.HasDeletionTimestamp); len(held) > 0 {
-		actions = append(actions, fmt.Sprintf("remove the annotation %s from %s", controlplanev1.PreTerminateHookAnnotation, text.Machines(held)))
-	}
-	if active := previous.Filter(collections.ActiveMachines); len(active) > 0 {
-		actions = append(actions, fmt.Sprintf("run kubectl delete machine -n %s %s", s.Cluster.Namespace, strings.Join(machines.Names(active), " ")))
-	}
-	return refusal.New(silentEndpointReason, "No server responds at the control plane endpoint %s. Its load balancer may not forward to the "+
-		"restored server while it still lists the lost %s.%s If K3s is running on Machine %s, repair the load balancer, or delete the lost "+
-		"servers and the data on their disks: %s", k3s.EndpointOf(s.Cluster), text.Machines(previous), evidence, server.Name, strings.Join(actions, ", and "))
-}
-
-// heldServersGivenUp returns an error while a replacement may still recover a cluster of held servers with all its data.
-func heldServersGivenUp(s *scope) *refusal.Error {
-	replacement := s.Active().Oldest()
-	if !s.onlyHeldServers() || s.discardsHeldServers() || initialization.ReinitAllowed(s.ControlPlane) ||
-		replacement != nil && s.isOverdue(replacement, replacement.CreationTimestamp.Time) {
-		return nil
-	}
-	return refusal.New(heldServerReason, "Waiting for a replacement to join the deleted %s, which may still be running with the current data. To restore "+
-		"now and lose all data written since the snapshot, set spec.restore.discardCurrentData to true and spec.restore.requestedAt to the "+
-		"current time", text.Machines(s.unreachableHeld()))
-}
-
-// heldServersDown returns an error if the restored server exists, and may be waiting for held servers to stop.
-func heldServersDown(s *scope) *refusal.Error {
-	held, config := s.previousMachines().Filter(collections.HasDeletionTimestamp, s.hasJoined), s.Configs[s.record.Machine]
-	if len(held) == 0 || s.Machines[s.record.Machine] == nil || config != nil && config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] == "true" {
-		return nil
-	}
-	return refusal.New(heldServerReason, "The restored server also does not start while K3s is running on the deleted %s. To keep the data "+
-		"of a running server, remove spec.restore", text.Machines(held))
+	return refusal.New(snapshots.UnavailableReason, "Snapshot %s is in %s, which the cleanup of a host deletes. Copy the file to a different "+
+		"directory, and request the restore with that path. %s", spec.Restore.Snapshot, dataDir, saveFirst)
 }

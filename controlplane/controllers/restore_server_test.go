@@ -86,7 +86,15 @@ func TestDecide_CancelsRestoreOnlyAtTheUsersRequest(t *testing.T) {
 		change func(*scope)
 		ends   bool
 	}{
-		"spec.restore is removed": {func(s *scope) { s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{} }, false},
+		"spec.restore is removed while the server boots": {func(s *scope) {
+			s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
+			startBoot(s.Machines["mr"], s.now)
+		}, false},
+		"spec.restore is removed, and no previous Machine exists": {func(s *scope) {
+			s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
+			s.Machines = s.Machines.Difference(s.previousMachines())
+		}, false},
+		"spec.restore is removed while the server may wait for a previous one": {func(s *scope) { s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{} }, true},
 		"spec.restore is removed, and allow-init is set": {func(s *scope) {
 			s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
 			s.ControlPlane.Annotations[controlplanev1.AllowInitAnnotation] = "true"

@@ -99,6 +99,7 @@ func (s *scope) specInput(network clusternetwork.Network) speccheck.Input {
 	spec := &s.ControlPlane.Spec
 	in := speccheck.Input{Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: s.Cluster, Network: network, DropIns: s.dropIns}
 	in.TemplateKind = spec.MachineTemplate.Spec.InfrastructureRef.Kind
+	in.Tolerated = s.record.Tolerated
 	// The spec must be compatible with the existing servers, except while the first server is still starting. That server has no
 	// data yet and can simply be replaced.
 	if s.state().Phase != initialization.Starting {
@@ -106,6 +107,10 @@ func (s *scope) specInput(network clusternetwork.Network) speccheck.Input {
 	}
 	return in
 }
+
+// toleratedProblems returns the problems of the spec that are only warnings. A restore records them before it deletes the servers that
+// excuse them.
+func (s *scope) toleratedProblems() []string { return speccheck.Tolerated(s.specInput(s.network())) }
 
 // replicasProblem returns a message if spec.replicas is not positive, or is an even number while embedded etcd is used. Only
 // older API versions accept such values.

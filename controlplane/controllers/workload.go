@@ -49,7 +49,7 @@ func (r *Reconciler) remote(s *scope) workload.Cluster {
 // readWorkload reads the workload cluster into the scope. It returns no error, because an unreachable cluster is normal.
 func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 	hasEndpoint := s.Cluster.Spec.ControlPlaneEndpoint.IsValid()
-	if hasEndpoint && s.requestedRestore() != nil {
+	if hasEndpoint && (s.requestedRestore() != nil || s.trialPassed()) {
 		r.readRestoreFacts(ctx, s)
 	}
 	if hasEndpoint && len(s.Machines) > 0 && !s.record.GaveUp(s.Machines[s.record.Machine]) {
@@ -58,10 +58,12 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 	} else {
 		s.workload = workload.Unreachable(errNoServerYet)
 	}
+	// After a trial, the previous servers run until their Machines are gone.
+	serversRun := s.trialPassed() && len(s.Machines) > 0
 	switch since := &s.memory.unreachableSince; {
 	case s.workload.NodesErr == nil && membersKnown(s) == nil:
 		*since = time.Time{}
-	case since.IsZero() || s.restore.endpointResponds:
+	case since.IsZero(), s.restore.endpointResponds, serversRun:
 		// The restore grace period measures how long the servers have been continuously unreachable, so restart it whenever the
 		// endpoint responds.
 		*since = s.now

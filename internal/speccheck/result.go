@@ -1,6 +1,8 @@
 package speccheck
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -31,10 +33,14 @@ func (r *Result) add(message string, fatal bool) {
 // fileIndex matches the index in files[N], which may differ between two specs with the same file.
 var fileIndex = regexp.MustCompile(`files\[\d+\]`)
 
+// checksum identifies a problem across specs.
+func checksum(problem k3s.Problem) string {
+	return fmt.Sprintf("%.6x", sha256.Sum256([]byte(fileIndex.ReplaceAllString(problem.Message, ""))))
+}
+
 func hasProblem(problems []k3s.Problem, problem k3s.Problem) bool {
-	return slices.ContainsFunc(problems, func(other k3s.Problem) bool {
-		return fileIndex.ReplaceAllString(other.Message, "") == fileIndex.ReplaceAllString(problem.Message, "")
-	})
+	wanted := checksum(problem)
+	return slices.ContainsFunc(problems, func(other k3s.Problem) bool { return checksum(other) == wanted })
 }
 
 // Upgrade returns the problems that check finds in the version to, but not in the version from.

@@ -32,6 +32,9 @@ type Input struct {
 	// Servers lists the servers that have joined the cluster, oldest first.
 	Servers []Server
 
+	// Tolerated is an earlier result of [Tolerated], for servers that may no longer exist.
+	Tolerated []string
+
 	// DropIns holds the content of the K3s drop-in files that come from Secrets. Validation skips such a file if its content is
 	// missing from this map.
 	DropIns DropIns
@@ -84,7 +87,7 @@ func Check(in Input) Result {
 	}
 	spec := in.effectiveSpec()
 	for _, problem := range k3s.CheckServer(spec, k3s.EndpointOf(in.Cluster), in.Version) {
-		fatal := problem.Fatal && !slices.ContainsFunc(in.Servers, func(server Server) bool { return in.serverHasProblem(server, problem) })
+		fatal := problem.Fatal && !in.tolerates(problem)
 		result.add(problem.Message+in.inheritedHint(problem.Message, spec), fatal)
 	}
 	result.Warnings = append(result.Warnings, clusternetwork.Differences(clusternetwork.OfCluster(in.Cluster), spec)...)
@@ -97,6 +100,21 @@ func Check(in Input) Result {
 		result.Warnings = append(result.Warnings, message)
 	}
 	return result
+}
+
+// Tolerated returns a checksum of each problem that [Check] reports as a warning only because a server runs or ran with it.
+func Tolerated(in Input) (checksums []string) {
+	for _, problem := range k3s.CheckServer(in.effectiveSpec(), k3s.EndpointOf(in.Cluster), in.Version) {
+		if problem.Fatal && in.tolerates(problem) {
+			checksums = append(checksums, checksum(problem))
+		}
+	}
+	return checksums
+}
+
+func (in Input) tolerates(problem k3s.Problem) bool {
+	return slices.Contains(in.Tolerated, checksum(problem)) ||
+		slices.ContainsFunc(in.Servers, func(server Server) bool { return in.serverHasProblem(server, problem) })
 }
 
 // Conflict returns a message if the spec changes a setting that must be the same on all servers, which would prevent a new server

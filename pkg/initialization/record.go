@@ -62,6 +62,10 @@ type Record struct {
 	// there is no such request. Saving the request avoids repeating the checks: once a server is deleted, the remaining servers
 	// may be unable to list the snapshot.
 	Verified *Restore `json:"verified,omitempty"`
+
+	// Tolerated holds checksums of the spec's problems with which the servers ran before a restore. They stay warnings until the
+	// restore has completed.
+	Tolerated []string `json:"tolerated,omitempty"`
 }
 
 var errInvalidRecord = errors.New("annotation " + controlplanev1.InitializedAnnotation + " is not a valid initialization record")

@@ -17,6 +17,11 @@ type Restore struct {
 	// Snapshot is the name or path of the snapshot to restore.
 	Snapshot string `json:"snapshot"`
 
+	// Trial is true if the restoring Machine only proves that the snapshot works. TrialPassed is true once it has done so. All
+	// Machines are then deleted, and the snapshot is restored again.
+	Trial       bool `json:"trial,omitempty"`
+	TrialPassed bool `json:"trialPassed,omitempty"`
+
 	// Result is empty while the restore is in progress.
 	Result RestoreResult `json:"result,omitempty"`
 

@@ -28,8 +28,8 @@ const ConversionAnnotation = "cluster.x-k8s.io/k3s-conversion"
 // value is the name of a snapshot in the S3 bucket (serverConfig.etcdSnapshots.s3), or an absolute file path on the machine.
 const RestoreSnapshotAnnotation = "bootstrap.cluster.x-k8s.io/k3s-restore-snapshot"
 
-// RestoreDiscardsAnnotation on a KThreesConfig with the role RoleRestore lets the machine restore its snapshot although the server
-// of a Machine that is being deleted still responds. The control plane sets it to "true" for spec.restore.discardCurrentData.
+// RestoreDiscardsAnnotation on a KThreesConfig with the role RoleRestore lets the machine restore its snapshot although a previous
+// server still responds. The control plane sets it to "true" for spec.restore.discardCurrentData.
 const RestoreDiscardsAnnotation = "bootstrap.cluster.x-k8s.io/k3s-restore-discards"
 
 // ClusterNetworkAnnotation holds a JSON copy of the Cluster's spec.clusterNetwork values, taken when the cluster was created. The

@@ -1,4 +1,4 @@
-# Restores the snapshot before K3s starts for the first time: restore.sh DATA-DIR SNAPSHOT SERVER-URL [HELD-SERVER-URL]...
+# Restores the snapshot before K3s starts for the first time: restore.sh DATA-DIR SNAPSHOT SERVER-URL [PREVIOUS-SERVER-URL]...
 # systemd runs this script before each start, so K3s never starts with an empty or partly restored datastore, even after
 # a reboot or a failure. K3s would otherwise initialize a new cluster.
 set -e
@@ -16,32 +16,36 @@ say() {
 	echo "k3s-restore: $*"
 }
 
+# K3s responds with "pong", or with status 503 while it waits for its quorum. A proxy would hide both.
 ping_server() {
 	if command -v curl >/dev/null; then
-		curl -sfk --connect-timeout 5 --max-time 10 "$1/ping"
+		curl -sSfk --noproxy '*' --max-time 5 "$1/ping"
 	else
-		$(! command -v timeout >/dev/null || echo timeout 10) wget -q -t 1 -O - --no-check-certificate "$1/ping"
-	fi 2>/dev/null
+		https_proxy= $(! command -v timeout >/dev/null || echo timeout 5) wget -t 1 -O - --no-check-certificate "$1/ping"
+	fi 2>&1
 }
 
 # Two clusters with the same keys must never share an endpoint. The check is repeated, because a load balancer may route to this
 # machine or to a dead server. Once a server has responded, the endpoint must stay silent for a minute: systemd keeps restarting this
 # script, so a short check would eventually pass by chance. After a reboot the period is ten minutes, since other servers may be booting.
-# The servers of deleted Machines are checked directly, because the endpoint no longer forwards to them.
+# The previous servers are checked directly, because the endpoint may not forward to them. That check lasts longer than a restart of K3s.
 boot=/proc/sys/kernel/random/boot_id
 answered=${0%/*}/answered
 other_answers() {
-	tries=5 pause=0
+	tries=5 pause=$(($# ? 6 : 0))
 	if [ -e "$answered" ]; then
 		tries=30 pause=2
 		[ "$(cat "$answered")" = "$(cat $boot)" ] || pause=20
 	fi
 	while [ $tries -gt 0 ]; do
+		# At the endpoint, an error may come from the load balancer.
+		sign=^pong
 		for url in "$server" "$@"; do
-			if ping_server "$url" | grep -q pong; then
+			if ping_server "$url" | grep -Eq "$sign"; then
 				cat $boot >"$answered"
 				return 0
 			fi
+			sign='pong| 503( S|$)'
 		done
 		tries=$((tries - 1))
 		sleep $pause
@@ -49,7 +53,7 @@ other_answers() {
 	return 1
 }
 if ! command -v curl >/dev/null && ! command -v wget >/dev/null; then
-	say "install curl or wget: without them this machine can't find out whether another server answers at $server" >&2
+	say "install curl or wget to check whether a server answers at $server" >&2
 	exit 1
 fi
 
@@ -76,7 +80,7 @@ unpack() {
 }
 
 if other_answers "$@"; then
-	say "a server answers at $url: this one waits until no other does" >&2
+	say "a server answers at $url. Waiting for it to stop" >&2
 	exit 1
 fi
 rm -rf "$data/server/db/etcd" "$data"/server/db/etcd-old-* "$data/server/db/reset-flag"

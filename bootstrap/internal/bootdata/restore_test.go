@@ -131,6 +131,24 @@ func TestRestore_WaitsWhileAHeldServerResponds(t *testing.T) {
 	require.False(t, c.Exists("/root/calls"), "K3s was not started")
 }
 
+func TestRestore_WaitsForAStartingServerButNotForALoadBalancer(t *testing.T) {
+	t.Parallel()
+	for program, direct := range map[string]string{
+		"curl": `case $* in *'--noproxy *'*) echo 'curl: (22) The requested URL returned error: 503' >&2;; esac`,
+		"wget": `[ -n "$https_proxy" ] || echo 'HTTP request sent, awaiting response... 503 Service Unavailable' >&2`,
+	} {
+		c, m := computer.New(t), testMachine(RestoredServer)
+		m.Snapshot, m.Peers = "s", []netip.Addr{netip.MustParseAddr("192.0.2.1")}
+		write(t, c, m)
+		c.Command("k3s", resets)
+		c.Hide("curl")
+		c.Command(program, direct)
+		out, err := restore(c, m, "https_proxy=http://proxy:3128")
+		require.Error(t, err, program)
+		require.Contains(t, out, "a server answers at https://192.0.2.1:6443")
+	}
+}
+
 // K3s' unit has the proxy as a command of the user's exported it; the spec names it without the password.
 func TestRestore_KeepsTheProxyOfTheUnit(t *testing.T) {
 	t.Parallel()

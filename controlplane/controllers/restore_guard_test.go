@@ -1,0 +1,113 @@
+package controllers
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/capk3s/capk3s/pkg/initialization"
+)
+
+func stayConnected(s *scope) {
+	s.restore.connected, s.workload.NodesErr = true, nil
+	s.now = s.now.Add(s.grace.restore)
+}
+
+func TestDecide_RejectsARestoreWhileAServerRespondsOnAConnection(t *testing.T) {
+	s := newLostCluster(3)
+	stayConnected(s)
+	p := decide(s)
+	require.NotNil(t, p.record)
+	assert.Equal(t, initialization.RestoreRefused, p.record.Restore.Result)
+	assert.Empty(t, p.discard)
+
+	requestRestore(s, s.now)
+	assert.Nil(t, decide(s).record, "the connection to a lost server fails only at its next probe")
+}
+
+func TestDecide_DeletesAConnectedServerOnlyAfterATrial(t *testing.T) {
+	for name, connect := range map[string]func(*scope){
+		"the operator": stayConnected,
+		"the operator, after a failed attempt": func(s *scope) {
+			s.restore.connected = true
+			s.now = s.now.Add(s.grace.restore)
+			setRecord(t, s, &initialization.Record{Machine: "failed", Abandoned: true, Restore: &initialization.Restore{}})
+		},
+		"Cluster API": func(s *scope) {
+			conditions.Set(s.Cluster, metav1.Condition{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionTrue})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newHeldCluster()
+			s.ControlPlane.Spec.Restore.DiscardCurrentData = new(true)
+			connect(s)
+			record := func() {
+				p := decide(s)
+				require.NotNil(t, p.record)
+				require.Empty(t, p.discard)
+				setRecord(t, s, p.record)
+			}
+			record()
+			trial := addServer(s, decide(s).create.Name)
+			assert.Empty(t, decide(s).discard)
+
+			s.workload.Ready = true
+			record()
+			assert.Len(t, decide(s).discard, 4)
+
+			clear(s.Machines)
+			loseAPI(s)
+			s.restore.connected, s.unreachableSince = false, s.now
+			assert.Nil(t, decide(s).record, "the clients need an outage")
+			s.now = s.now.Add(2 * discardPeriod)
+			record()
+			assert.False(t, s.record.Restore.Trial)
+			assert.NotEqual(t, trial.Name, decide(s).create.Name)
+		})
+	}
+}
+
+func TestDecide_KeepsTheHostThatHasTheOnlyCopyOfTheSnapshot(t *testing.T) {
+	for file, accepted := range map[string]bool{"/var/lib/rancher//k3s/server/db/snapshots/a": false, "/var/k3s-saved/server/db/snapshots/a": true} {
+		s := newLostCluster(1)
+		s.ControlPlane.Spec.MachineTemplate.Spec.InfrastructureRef.Kind = "RemoteMachineTemplate"
+		s.ControlPlane.Spec.Restore.Snapshot = file
+		if p := decide(s); p.record != nil {
+			setRecord(t, s, p.record)
+		}
+		assert.Equal(t, accepted, s.record.Restores(), file)
+
+		s.now = s.now.Add(time.Minute)
+		markDeleting(s, "m0").DeletionTimestamp = new(metav1.NewTime(s.now))
+		p := decide(s)
+		assert.Equal(t, accepted, len(p.discard)+len(p.release) > 0, file)
+	}
+}
+
+func TestDecide_RollbackAcceptsItsSpecAfterDeletingTheServers(t *testing.T) {
+	s := newDiscardingCluster()
+	server := &s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig
+	server.ClusterCidr = []string{"10.0.0.0/8"} // It contains the default Service range.
+	for _, config := range s.Configs {
+		config.Spec = *s.ControlPlane.Spec.KThreesConfigSpec.DeepCopy()
+	}
+	for range 2 {
+		p := decide(s)
+		require.NotNil(t, p.record)
+		setRecord(t, s, p.record)
+		clear(s.Machines)
+		s.restore.endpointResponds = false
+		conditions.Set(s.ControlPlane, specValidCondition(s, nil))
+		require.Nil(t, specAccepted(s))
+	}
+	assert.NotNil(t, decide(s).create)
+
+	server.ClusterCidr = []string{"not a range"}
+	conditions.Set(s.ControlPlane, specValidCondition(s, nil))
+	assert.NotNil(t, specAccepted(s), "no server ran with this problem")
+}
