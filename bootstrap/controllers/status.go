@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -17,6 +18,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/cachetrim"
+	"github.com/capk3s/capk3s/internal/renewal"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
@@ -123,6 +125,7 @@ func (r *Reconciler) annotateExpiry(ctx context.Context, s *scope) error {
 	base := s.config.DeepCopy()
 	metav1.SetMetaDataAnnotation(&s.config.ObjectMeta, clusterv1.MachineCertificatesExpiryDateAnnotation,
 		time.Now().Add(k3s.CertificateLifetime).UTC().Format(time.RFC3339))
+	metav1.SetMetaDataAnnotation(&s.config.ObjectMeta, renewal.Annotation, strconv.FormatBool(renewal.EnabledBy(&s.config.Spec)))
 	status := s.config.Status.DeepCopy()
 	if err := r.Client.Patch(ctx, s.config, client.MergeFrom(base)); err != nil {
 		return fmt.Errorf("annotating KThreesConfig %s: %w", s.config.Name, err)

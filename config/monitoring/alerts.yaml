@@ -90,7 +90,9 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3scertificateauthorityexpiressoon
     - alert: CAPK3sServerCertificatesExpireSoon
       expr: |
-        min by (namespace, cluster_name) (capi_kthreesconfig_annotation_certificates_expiry) - time() < 30 * 24 * 3600
+        min by (namespace, cluster_name) (capi_kthreesconfig_annotation_certificates_expiry{renews!="true"}) - time() < 30 * 24 * 3600
+        or
+        sum by (namespace, cluster_name) (capi_kthreescontrolplane_status_condition{type="CertificatesAvailable", status="True", reason="MachineCertificatesExpireSoon"}) == 1
       labels: {severity: warning}
       annotations:
         summary: The certificates of a machine in cluster {{ $labels.namespace }}/{{ $labels.cluster_name }} expire within 30 days, unless K3s was restarted on it.

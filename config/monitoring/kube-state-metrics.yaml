@@ -153,7 +153,9 @@ spec:
       cluster_name: [metadata, labels, cluster.x-k8s.io/cluster-name]
     metrics:
     - name: annotation_certificates_expiry
-      help: The expiry time of the certificates issued at a machine's first boot, as a Unix timestamp.
+      help: The last known expiry time of a machine's certificates, as a Unix timestamp.
+      labelsFromPath:
+        renews: [metadata, annotations, bootstrap.cluster.x-k8s.io/k3s-renews-certificates]
       errorLogV: 4 # Some KThreesConfigs do not have this annotation, so do not log its absence.
       each:
         type: Gauge

@@ -154,6 +154,9 @@ func (r *Reconciler) reconcile(ctx context.Context, cluster *clusterv1.Cluster, 
 		r.reportOwnershipConflict(s, conflict.Reason, conflict.Message)
 		return ctrl.Result{}, nil
 	}
+	if err := r.readExpiring(ctx, s); err != nil {
+		return ctrl.Result{}, err
+	}
 	p, err := r.run(ctx, s, r)
 	// A token rotation on the servers causes no watch event, so the token is verified periodically.
 	p.requeue(token.CheckInterval)

@@ -91,7 +91,7 @@ func (s *scope) credentialsReport() *credentials.Report {
 	report := &credentials.Report{
 		Result: s.credentials, Cluster: s.Cluster, Record: s.record, Now: s.now, EmbeddedEtcd: s.embeddedEtcd(),
 		EndpointErr: endpointInCertificates(s), UploadErr: noRecentUploadFailure(s), Rotation: s.ControlPlane.Status.Token.Rotation,
-		ServesPreviousCAs: s.workload.PreviousCAs,
+		ServesPreviousCAs: s.workload.PreviousCAs, MachineExpiry: s.expiryWarning(),
 	}
 	if previous := s.withPreviousCAs(); len(previous) > 0 {
 		report.WithPreviousCAs = text.Machines(previous)

@@ -38,6 +38,9 @@ type scope struct {
 	remote     workload.Cluster
 	probeTurns *isolation.Turns
 
+	// expiring maps each server and worker whose recorded certificates expire soon to whether it renews them by itself.
+	expiring map[string]bool
+
 	// records saves the control plane's state annotations and backs them up to a Secret. It is nil until loadRecords has run.
 	records *records.Store
 

@@ -48,7 +48,11 @@ func (p *Prober) query(ctx context.Context, tunnel net.Conn, id uint64, address 
 		return interrupted
 	}
 	defer client.Close()
-	return readHealth(ctx, client, id, timeout)
+	result := readHealth(ctx, client, id, timeout)
+	if result.State == Healthy {
+		result.CertificateExpiry = conn.ConnectionState().PeerCertificates[0].NotAfter
+	}
+	return result
 }
 
 func readHealth(ctx context.Context, client *grpc.ClientConn, id uint64, timeout time.Duration) Result {

@@ -43,6 +43,9 @@ type Result struct {
 	// At is when a healthy member responded, by the system clock.
 	At time.Time
 
+	// CertificateExpiry is when the certificate of a healthy member expires.
+	CertificateExpiry time.Time
+
 	// The remaining fields are zero unless the member is Healthy or CutOff.
 	Leader bool
 

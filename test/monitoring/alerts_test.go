@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/renewal"
 )
 
 func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
@@ -74,6 +75,16 @@ func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {
 			is: func(s *state) {
 				s.config.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation] = now.Add(20 * 24 * time.Hour).Format(time.RFC3339)
 			},
+			want: []string{"CAPK3sServerCertificatesExpireSoon"},
+		},
+		"a worker renews its certificates": {
+			is: func(s *state) {
+				s.config.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation] = now.Format(time.RFC3339)
+				s.config.Annotations[renewal.Annotation] = "true"
+			},
+		},
+		"the renewal of a server has failed": {
+			is:   condition(controlplanev1.CertificatesAvailableCondition, metav1.ConditionTrue, controlplanev1.MachineCertificatesExpireSoonReason),
 			want: []string{"CAPK3sServerCertificatesExpireSoon"},
 		},
 		"no snapshot was taken": {

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/renewal"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -223,11 +224,11 @@ func (m Machine) generatedFiles() ([]File, error) {
 	}
 	// Delay K3s until its data directory is mounted, because cloud-init may mount disks late in the boot. Otherwise K3s would start
 	// with an empty data directory.
-	afterMounts := "[Unit]\nRequiresMountsFor=" + m.Config.DataDir() + "\n"
+	dependencies := "[Unit]\nRequiresMountsFor=" + m.Config.DataDir() + "\nWants=" + renewal.Timer + "\n"
 	if m.Role == Worker {
-		files = append(files, File{Path: agentDropInPath, Content: []byte(afterMounts)})
+		files = append(files, File{Path: agentDropInPath, Content: []byte(dependencies)})
 	} else {
-		files = append(files, File{Path: dropInPath, Content: []byte(afterMounts + noRejoin(m.Config.DataDir()))})
+		files = append(files, File{Path: dropInPath, Content: []byte(dependencies + noRejoin(m.Config.DataDir()))})
 	}
 	if m.Role == FirstServer {
 		join, err := k3s.Config{"server": m.Endpoint.URL()}.YAML()
@@ -244,6 +245,7 @@ func (m Machine) generatedFiles() ([]File, error) {
 	if m.Role == FirstServer || m.Role == RestoredServer {
 		files = append(files, m.CAFiles...)
 	}
+	files = append(files, m.renewFiles()...)
 	files = append(files, m.backdateFiles()...)
 	files = append(files, m.joinFiles()...)
 	files = append(files, m.unlockFiles()...)

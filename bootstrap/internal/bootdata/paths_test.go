@@ -30,7 +30,7 @@ func TestPlan_RejectsFileAtPathOfDirectory(t *testing.T) {
 		want  string
 	}{
 		"of the user":     {[]string{"/opt/a/b/c", "/opt/a"}, "files[1].path: /opt/a is a parent directory of /opt/a/b/c, so it cannot also be a file"},
-		"of the operator": {[]string{"/etc/rancher"}, "files[0].path: /etc/rancher is a parent directory of /etc/rancher/k3s/config.yaml"},
+		"of the operator": {[]string{"/etc/rancher"}, "files[0].path: /etc/rancher is a parent directory of /etc/rancher/k3s/renew-capk3s.sh"},
 	} {
 		t.Run(name, func(t *testing.T) { require.ErrorContains(t, planError(tt.paths...), tt.want) })
 	}

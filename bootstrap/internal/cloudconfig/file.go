@@ -64,7 +64,7 @@ func (d document) mustStayUnencoded(f file) bool {
 }
 
 // minCompressionSaving is the minimum number of bytes that compression must save. For smaller savings, the file is kept readable.
-const minCompressionSaving = 256
+const minCompressionSaving = 64
 
 // textSize estimates how many bytes text takes up in the cloud-config, including the indentation of each line.
 func textSize(text string) int {

@@ -171,6 +171,9 @@ const (
 	// CertificatesExpireSoonReason means that a CA, or a kubeconfig that the operator cannot renew, expires within 90 days.
 	CertificatesExpireSoonReason = "CertificatesExpireSoon"
 
+	// MachineCertificatesExpireSoonReason means that the certificates of a server or a worker expire within 30 days.
+	MachineCertificatesExpireSoonReason = "MachineCertificatesExpireSoon"
+
 	// CertificatesRotatingReason means that a CA rotation is in progress. All CAs remain usable.
 	CertificatesRotatingReason = "CertificatesRotating"
 

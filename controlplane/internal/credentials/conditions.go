@@ -43,6 +43,9 @@ type Report struct {
 
 	// ServesPreviousCAs is true if the server at the endpoint was seen to use the old CAs.
 	ServesPreviousCAs bool
+
+	// MachineExpiry is the warning about Machines whose certificates expire soon, or empty.
+	MachineExpiry string
 }
 
 // Conditions returns the TokenAvailable, CertificatesAvailable and CertificatesIsolated conditions.
@@ -54,7 +57,7 @@ func (r *Report) Conditions() []metav1.Condition {
 // certificates that expire soon, which is otherwise easy to miss.
 func Warns(c metav1.Condition) bool {
 	return c.Status == metav1.ConditionFalse || c.Reason == controlplanev1.CertificatesExpireSoonReason ||
-		c.Reason == controlplanev1.TokenRotationRefusedReason
+		c.Reason == controlplanev1.MachineCertificatesExpireSoonReason || c.Reason == controlplanev1.TokenRotationRefusedReason
 }
 
 // TokenCondition returns the TokenAvailable condition. It stays true during a token rotation, and reports the progress.
@@ -89,6 +92,8 @@ func (r *Report) CertificatesCondition() metav1.Condition {
 		c.Reason, c.Message = controlplanev1.CertificatesRotatingReason, progress
 	} else if expiring := r.expiring(); len(expiring) > 0 {
 		c.Reason, c.Message = controlplanev1.CertificatesExpireSoonReason, text.Bullets(expiring)
+	} else if r.MachineExpiry != "" {
+		c.Reason, c.Message = controlplanev1.MachineCertificatesExpireSoonReason, r.MachineExpiry
 	} else if r.Certificates != nil && lostRoot(r.Certificates, r.Record) != "" {
 		c.Message = fmt.Sprintf("Secret %s with the root CA is missing, and the servers have no copy of its key. The CAs cannot be rotated until you restore the Secret from a backup",
 			certs.Root.SecretName(r.Cluster.Name))

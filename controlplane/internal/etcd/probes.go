@@ -127,3 +127,9 @@ func (v *View) AlmostFull() string {
 	}
 	return fmt.Sprintf("The etcd database has reached %d%% of its quota. At 100%%, the cluster rejects all writes. See %s#raise-the-quota", fullPercent, Runbook)
 }
+
+// CertificateExpiry returns when a server's certificates expire, or zero if its member was not probed successfully. K3s issues them
+// together. That of port 6443 is no evidence, because the servers share it and renew it while they run.
+func (v *View) CertificateExpiry(machine *clusterv1.Machine) time.Time {
+	return v.Probes[v.MemberNameOf(machine)].CertificateExpiry
+}

@@ -116,17 +116,30 @@ func metadataOwner(object client.Object) string {
 	return metadataManager
 }
 
-// annotateExpiry adds the certificate expiry annotation to a KThreesConfig that lacks it because cluster-api-k3s created it.
-func (w *Writer) annotateExpiry(ctx context.Context, machine *clusterv1.Machine, config *bootstrapv1.KThreesConfig) error {
-	node := w.Etcd.NodeOf(machine)
-	if config.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation] != "" || node == nil {
-		return nil
+// newExpiry returns the date for the certificate expiry annotation of a server's KThreesConfig, or zero to leave it unchanged.
+func (w *Writer) newExpiry(machine *clusterv1.Machine, config *bootstrapv1.KThreesConfig) time.Time {
+	annotation := config.Annotations[clusterv1.MachineCertificatesExpiryDateAnnotation]
+	if annotation != "" {
+		// The estimate precedes the boot, so a small difference is no renewal. An earlier date is ignored, because short-lived
+		// certificates would cause an endless rollout.
+		recorded, _ := time.Parse(time.RFC3339, annotation)
+		if seen := w.Etcd.CertificateExpiry(machine); seen.Sub(recorded) > 24*time.Hour {
+			return seen
+		}
+		return time.Time{}
 	}
-	// K3s issues its certificates just before it registers the Node, so the Node's creation time gives their expiry date.
-	expiry := node.CreationTimestamp.Add(k3s.CertificateLifetime)
-	if expiry.Before(w.Etcd.Now) {
-		// The original certificates have expired, so K3s has presumably renewed them during a restart. The expiry date of the
-		// renewed certificates is unknown.
+	// cluster-api-k3s sets no annotation. K3s issues its certificates just before it registers the Node. If those have expired, it
+	// has renewed them during a restart.
+	if node := w.Etcd.NodeOf(machine); node != nil && w.Etcd.Now.Sub(node.CreationTimestamp.Time) <= k3s.CertificateLifetime {
+		return node.CreationTimestamp.Add(k3s.CertificateLifetime)
+	}
+	return w.Etcd.CertificateExpiry(machine)
+}
+
+// annotateExpiry keeps the certificate expiry annotation of a KThreesConfig current.
+func (w *Writer) annotateExpiry(ctx context.Context, machine *clusterv1.Machine, config *bootstrapv1.KThreesConfig) error {
+	expiry := w.newExpiry(machine, config)
+	if expiry.IsZero() {
 		return nil
 	}
 	patch := client.MergeFrom(config.DeepCopy())

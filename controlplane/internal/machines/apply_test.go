@@ -14,22 +14,27 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/etcdprobe"
 )
 
 // Cluster API reads the expiry date from the KThreesConfig, and cluster-api-k3s does not set it.
-func TestAnnotateExpiry_DerivesAMissingDateFromTheNode(t *testing.T) {
+func TestAnnotateExpiry_DerivesTheDateFromTheCertificateOrTheNode(t *testing.T) {
 	for name, tc := range map[string]struct {
-		node  time.Time
-		known string
-		want  string
+		node, seen time.Time
+		known      string
+		want       string
 	}{
 		"a year after the Node was created": {node: testTime.AddDate(0, 0, -100), want: "2027-08-23T12:00:00Z"},
 		"already set":                       {node: testTime, known: "2027-01-01T00:00:00Z", want: "2027-01-01T00:00:00Z"},
+		"a renewed certificate":             {seen: testTime.AddDate(1, 0, 0), known: "2027-01-01T00:00:00Z", want: "2027-12-01T12:00:00Z"},
+		"the first certificate":             {seen: testTime.AddDate(1, 0, 0), known: "2027-12-01T11:00:00Z", want: "2027-12-01T11:00:00Z"},
+		"a short-lived certificate":         {seen: testTime, known: "2027-01-01T00:00:00Z", want: "2027-01-01T00:00:00Z"},
 		"a date in the past":                {node: testTime.AddDate(-2, 0, 0)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newDesired(1)
 			d.Etcd.Nodes["m0"].CreationTimestamp = metav1.NewTime(tc.node)
+			d.Etcd.Probes = etcdprobe.Results{d.Etcd.Members[0].Name: {CertificateExpiry: tc.seen}}
 			config := d.Configs["m0"]
 			if tc.known != "" {
 				config.Annotations = map[string]string{clusterv1.MachineCertificatesExpiryDateAnnotation: tc.known}
