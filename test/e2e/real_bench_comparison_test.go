@@ -28,7 +28,7 @@ func (s *dockerSuite) compareWithClusterAPIK3s(t *testing.T) {
 	}
 	other := startManagement(t, 7, "cluster-api-k3s", func(o *environment.ManagementOptions) { o.ClusterAPIK3s, o.Docker = true, s.engine })
 	for _, binary := range []string{"bootstrap", "controlplane"} {
-		s.runManager(t, other, dir, binary, "cluster-api-k3s-"+binary, "--env=ENABLE_WEBHOOKS=false")
+		s.runManager(t, other.Kubeconfig, dir, binary, "cluster-api-k3s-"+binary, "--env=ENABLE_WEBHOOKS=false")
 	}
 	var creations, upgrades [2][]time.Duration
 	eachRun(t, "comparison", func(t *testing.T, name string) {

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -80,8 +79,7 @@ func testRestoreBesideStoppedServer(t *testing.T, c *dockerCluster) {
 		c.mark("stopped")
 		snapshot := c.saveSnapshot()
 		c.docker("kill", lost.Name)
-		c.patch(c.controlPlane(), fmt.Sprintf(`{"spec":{"restore":{"snapshot":%q,"discardCurrentData":null,"requestedAt":%q}}}`,
-			snapshot, time.Now().UTC().Format(time.RFC3339)))
+		c.requestRestore(snapshot, false)
 		c.eventually("advice that names the lost Machine", func(context.Context) error {
 			message := conditions.GetMessage(c.controlPlane(), controlplanev1.RestoredCondition)
 			if !strings.Contains(message, "load balancer") || !strings.Contains(message, lost.Name) {

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/ssh"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/util/cert"
 
 	"github.com/capk3s/capk3s/test/environment"
@@ -31,6 +32,7 @@ type siteCluster struct {
 	site *environment.Site
 	// key is the private SSH key, and pristine lists the files of an unused host.
 	key, pristine string
+	hasKeySecret  bool
 }
 
 func (s *dockerSuite) prepareSite(t *testing.T, name string, hosts int) *siteCluster {
@@ -82,17 +84,28 @@ func (s *dockerSuite) startRemoteMachines(t *testing.T, namespace string) {
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(certificates, "tls.crt"), chain, 0o600))
 	require.NoError(t, os.WriteFile(filepath.Join(certificates, "tls.key"), key, 0o600))
-	s.runManager(t, at, dir, "manager --enable-controller=infrastructure", "k0smotron", "--volume="+certificates+":/tmp/k8s-webhook-server/serving-certs")
+
+	// The manager has only its own role, and the role that docs/ssh.md adds.
+	s.user.Run(t, "kubectl apply -f "+filepath.Join(dir, "rbac.yaml")+"\n"+readSection(t, "ssh.md", "Install the provider").sh[0])
+	config, err := clientcmd.LoadFromFile(at.Kubeconfig)
+	require.NoError(t, err)
+	for _, user := range config.AuthInfos {
+		user.Impersonate = "system:serviceaccount:k0smotron:k0smotron-controller-manager-infrastructure"
+	}
+	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
+	require.NoError(t, clientcmd.WriteToFile(*config, kubeconfig))
+	s.runManager(t, kubeconfig, dir, "manager --enable-controller=infrastructure", "k0smotron", "--volume="+certificates+":/tmp/k8s-webhook-server/serving-certs")
 }
 
-// addHosts adds hosts to the pool "servers" or "workers", as docs/ssh.md describes. The servers come first.
+// addHosts adds hosts to the pool "servers" or "workers", as docs/ssh.md describes.
 func (c *siteCluster) addHosts(pool, addresses string) {
 	c.t.Helper()
 	doc := readSection(c.t, "ssh.md", "Add the hosts")
 	commands := doc.sh[0]
-	if pool == "workers" {
+	if c.hasKeySecret {
 		_, commands, _ = strings.Cut(commands, "\n")
 	}
+	c.hasKeySecret = true
 	c.runAsUser(saveAs("id_ed25519", c.key)+saveAs("host.yaml", doc.yaml[0])+commands, documentedHosts, addresses, "-servers", "-"+pool)
 }
 

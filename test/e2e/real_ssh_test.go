@@ -26,7 +26,11 @@ func (s *dockerSuite) testOneExistingHost(t *testing.T) {
 
 	c.scenario(t, "cleanup of a worker", func() {
 		scale(1)
+		c.runOn("host-2", `mkdir /srv/share; echo kept >/srv/share/file
+for target in rancher/k3s/storage kubelet/plugins/busy; do mount --mkdir --bind /srv/share /var/lib/$target; done
+systemd-run --working-directory=/var/lib/kubelet/plugins/busy sleep infinity`)
 		scale(0)
+		assert.Equal(c.t, "kept", c.runOn("host-2", "cat /srv/share/file"))
 		c.requirePristine("host-2")
 	})
 	c.scenario(t, "failed cleanup", func() {
@@ -54,11 +58,37 @@ find /etc/rancher /etc/systemd /usr/local /var/lib/rancher/k3s/server/token /var
 		scale(0)
 		assert.Equal(c.t, before, c.runOn("host-2", installation))
 	})
+	c.scenario(t, "release without a cleanup", func() {
+		c.runOn("host-2", "k3s-uninstall.sh; rm -rf /etc/rancher")
+		scale(1)
+		// k0smotron copies the pool's address to the RemoteMachine, as it does after a lost reservation.
+		worker := c.onlyWorker()
+		c.runAsUser(`kubectl patch pooledremotemachine 192.0.2.12-22 --type=merge --patch='{"spec":{"machine":{"address":"192.0.2.11"}}}'
+kubectl annotate remotemachine REMOTE example.com/reconcile=now
+kubectl wait remotemachine REMOTE --for=jsonpath='{.spec.address}'=192.0.2.11`, "REMOTE", worker.Spec.InfrastructureRef.Name)
+		c.releaseWorker("WrongHost")
+		assert.Equal(c.t, "active", c.runOn("host-1", "systemctl is-active k3s"))
+
+		// The pool's only host is still reserved.
+		c.scale(1, 1)
+		c.runAsUser(`until kubectl get remotemachine --selector=cluster.x-k8s.io/deployment-name --output=yaml | grep k0smotron.io/finalizer; do sleep 1; done`)
+		c.releaseWorker("NoHost")
+	})
 	c.scenario(t, "deletion", func() {
 		c.remove()
 		c.requirePristine("host-1")
 		assert.Contains(c.t, c.runOn("host-1", "ip address"), "192.0.2.11/24")
 	})
+}
+
+// releaseWorker deletes the only worker, expects its deletion to be blocked, and follows docs/ssh.md.
+func (c *siteCluster) releaseWorker(reason string) {
+	c.t.Helper()
+	name := c.onlyWorker().Name
+	c.scale(1, 0)
+	c.runAsUser(`kubectl wait machine ` + name + ` --timeout=5m --for=jsonpath='{.status.conditions[?(@.type=="HostReleaseBlocked")].reason}'=` + reason)
+	c.followPage("ssh.md", "Release a Machine without a cleanup", name)
+	c.awaitMachineGone(name)
 }
 
 // testExistingHosts follows docs/ssh.md with three hosts and no spare one.

@@ -23,6 +23,7 @@ func TestReal(t *testing.T) {
 	t.Run("class", func(t *testing.T) { s.testClusterClass(t, testOneServerRotations, testRestoreBesideStoppedServer) })
 	t.Run("rotations", s.testRotations)
 	t.Run("failures", s.testServerFailures)
+	t.Run("held", s.testRestoreOverHeldServer)
 	t.Run("in-place", s.testOneServerInPlace)
 	t.Run("own-host", s.testOwnHost)
 	t.Run("settings", s.testSettings)
@@ -31,6 +32,7 @@ func TestReal(t *testing.T) {
 	t.Run("hosted", s.testHosted)
 	t.Run("ssh-one", s.testOneExistingHost)
 	t.Run("ssh", s.testExistingHosts)
+	t.Run("virtual-ip", s.testVirtualIP)
 	t.Run("nat", s.testSiteBehindNAT)
 }
 
@@ -50,12 +52,12 @@ func newRealSuite(t *testing.T) *dockerSuite {
 	return newDockerSuite(t, startDocker(t, releases), newest[0], newest[len(newest)-1])
 }
 
-// runManager runs a third-party controller in a container, as the administrator of a management cluster. command begins with the
+// runManager runs a third-party controller in a container, with a kubeconfig file for a management cluster. command begins with the
 // name of a binary in dir, and log is the name for [environment.Engine.MachineLog].
-func (s *dockerSuite) runManager(t *testing.T, at *environment.Management, dir, command, log, dockerOption string) {
+func (s *dockerSuite) runManager(t *testing.T, kubeconfig, dir, command, log, dockerOption string) {
 	t.Helper()
 	container, err := s.engine.Docker(t.Context(), "run", "--detach", "--network="+environment.DockerNetwork, "--env=KUBECONFIG=/kubeconfig",
-		"--volume="+at.Kubeconfig+":/kubeconfig:ro", "--volume="+dir+":/binaries:ro", "--volume="+filepath.Join(here.LogDir, "docker")+":/logs",
+		"--volume="+kubeconfig+":/kubeconfig:ro", "--volume="+dir+":/binaries:ro", "--volume="+filepath.Join(here.LogDir, "docker")+":/logs",
 		dockerOption, "rootfs", "sh", "-c", "exec /binaries/"+command+" >>/logs/"+log+".log 2>&1")
 	require.NoError(t, err)
 	t.Cleanup(func() {

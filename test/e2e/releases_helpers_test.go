@@ -59,14 +59,9 @@ func (c *cluster) makeBinaryReadOnly(m *clusterv1.Machine) (undo func()) {
 // ageCertificates signs a server's leaf certificates again with the given time left, and returns their expiry. K3s is not restarted.
 func (c *cluster) ageCertificates(m *clusterv1.Machine, left time.Duration) time.Time {
 	c.t.Helper()
-	dir := c.sandboxOf(m).Path(serverTLSDir)
+	dir := c.hostOf(m).Path(serverTLSDir)
 	expiry := time.Now().Add(left).Truncate(time.Second).UTC()
-	var authorities []tls.Certificate
-	for _, name := range []string{"server-ca", "client-ca", "request-header-ca", "etcd/server-ca", "etcd/peer-ca"} {
-		ca, err := tls.LoadX509KeyPair(filepath.Join(dir, name+".crt"), filepath.Join(dir, name+".key"))
-		require.NoError(c.t, err)
-		authorities = append(authorities, ca)
-	}
+	authorities := c.authoritiesOf(m)
 	for _, pattern := range []string{"*.crt", "etcd/*.crt"} {
 		paths, err := filepath.Glob(filepath.Join(dir, pattern))
 		require.NoError(c.t, err)
@@ -104,9 +99,22 @@ func (c *cluster) certificatesExpiry(m *clusterv1.Machine) time.Time {
 	c.t.Helper()
 	var expiries []time.Time
 	for _, name := range []string{"client-admin.crt", "serving-kube-apiserver.crt"} {
-		chain, err := cert.CertsFromFile(c.sandboxOf(m).Path(filepath.Join(serverTLSDir, name)))
+		chain, err := cert.CertsFromFile(c.hostOf(m).Path(filepath.Join(serverTLSDir, name)))
 		require.NoError(c.t, err)
 		expiries = append(expiries, chain[0].NotAfter)
 	}
 	return slices.MinFunc(expiries, time.Time.Compare)
+}
+
+// authoritiesOf returns the CAs on a server.
+func (c *cluster) authoritiesOf(m *clusterv1.Machine) []tls.Certificate {
+	c.t.Helper()
+	dir := c.hostOf(m).Path(serverTLSDir)
+	var authorities []tls.Certificate
+	for _, name := range []string{"server-ca", "client-ca", "request-header-ca", "etcd/server-ca", "etcd/peer-ca"} {
+		ca, err := tls.LoadX509KeyPair(filepath.Join(dir, name+".crt"), filepath.Join(dir, name+".key"))
+		require.NoError(c.t, err)
+		authorities = append(authorities, ca)
+	}
+	return authorities
 }
