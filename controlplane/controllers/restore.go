@@ -151,6 +151,7 @@ func (p *plan) rejectRequest(s *scope, message string) {
 func (p *plan) rejectRestore(s *scope, record *initialization.Record) {
 	markInitialized(record)
 	record.Verified = nil
+	record.Tolerated = nil
 	record.Restore.Result, record.Restore.DecidedAt = initialization.RestoreRefused, metav1.NewTime(s.now.Truncate(time.Second))
 	p.record = record
 }
@@ -190,9 +191,7 @@ func planRestoredServer(s *scope, p *plan) {
 		p.waitFor(restoreSnapshot, refusal.New(controlplanev1.RestoreRefusedReason, "%s", record.Restore.Message), hostBlocksDeletion(server))
 		p.abandon(server, record)
 	case s.workload.Ready && record.Restore.Trial:
-		record.Restore.TrialPassed = true
-		record.Abandoned = true
-		p.record = record
+		p.passTrial(s, record)
 	case s.workload.Ready:
 		record.Served, record.Abandoned = true, false
 		p.record = record

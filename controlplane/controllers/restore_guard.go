@@ -68,6 +68,17 @@ func (s *scope) needsTrial() bool {
 	return connected && !s.discardHasBegun() && s.discardsPreviousServers()
 }
 
+// passTrial records that the server of a trial is ready, which starts the deletion of all servers. It first repeats the checks for
+// the final server, because the spec and the Secrets may have changed during the trial.
+func (p *plan) passTrial(s *scope, record *initialization.Record) {
+	if p.waitFor(restoreSnapshot, failed(s, tokenExists, certificatesAvailable, templateExists, specRenders)...) {
+		return
+	}
+	record.Restore.TrialPassed = true
+	record.Abandoned = true
+	p.record = record
+}
+
 // planEndOfTrial deletes all servers after a successful trial, including that of the trial, and then starts the final restore.
 func planEndOfTrial(s *scope, p *plan) {
 	if len(s.Machines) > 0 {
@@ -79,6 +90,9 @@ func planEndOfTrial(s *scope, p *plan) {
 		p.startRestore(s, initialization.Restore{RequestedAt: s.record.Restore.RequestedAt, Snapshot: s.record.Restore.Snapshot})
 	}
 }
+
+// inTrial reports whether a restore has started a trial, and not yet its final server.
+func (s *scope) inTrial() bool { return s.record.Restores() && s.record.Restore.Trial }
 
 // trialPassed reports whether a restore is between its trial and its final server.
 func (s *scope) trialPassed() bool { return s.record.Restores() && s.record.Restore.TrialPassed }

@@ -111,3 +111,46 @@ func TestDecide_RollbackAcceptsItsSpecAfterDeletingTheServers(t *testing.T) {
 	conditions.Set(s.ControlPlane, specValidCondition(s, nil))
 	assert.NotNil(t, specAccepted(s), "no server ran with this problem")
 }
+
+func TestDecide_EndsATrialOnlyIfTheFinalServerCanBeCreated(t *testing.T) {
+	for name, lose := range map[string]func(*scope){
+		"the template": func(s *scope) { s.Template = nil },
+		"the token":    func(s *scope) { s.credentials.Token = nil },
+		"the CAs":      func(s *scope) { s.credentials.Certificates = nil },
+		"a Secret":     func(s *scope) { s.restore.specProblem = assert.AnError },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newClusterInTrial(t)
+			s.workload.Ready = true
+			lose(s)
+			p := decide(s)
+			assert.Nil(t, p.record)
+			assert.Empty(t, p.discard)
+		})
+	}
+}
+
+func TestDecide_RepeatsATrialWhoseServerIsDeleted(t *testing.T) {
+	s := newClusterInTrial(t)
+	trial := s.Machines[s.record.Machine]
+	trial.DeletionTimestamp = new(metav1.NewTime(s.now))
+	p := decide(s)
+	assert.Equal(t, []*clusterv1.Machine{trial}, p.discard)
+	setRecord(t, s, p.record)
+
+	delete(s.Machines, trial.Name)
+	p = decide(s)
+	assert.Empty(t, p.discard)
+	assert.True(t, p.record.Restore.Trial)
+	assert.False(t, p.record.Restore.TrialPassed)
+}
+
+func newClusterInTrial(t *testing.T) *scope {
+	t.Helper()
+	s := newHeldCluster()
+	s.ControlPlane.Spec.Restore.DiscardCurrentData = new(true)
+	stayConnected(s)
+	setRecord(t, s, decide(s).record)
+	addServer(s, decide(s).create.Name)
+	return s
+}

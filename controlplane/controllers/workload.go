@@ -49,7 +49,7 @@ func (r *Reconciler) remote(s *scope) workload.Cluster {
 // readWorkload reads the workload cluster into the scope. It returns no error, because an unreachable cluster is normal.
 func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 	hasEndpoint := s.Cluster.Spec.ControlPlaneEndpoint.IsValid()
-	if hasEndpoint && (s.requestedRestore() != nil || s.trialPassed()) {
+	if hasEndpoint && (s.requestedRestore() != nil || s.inTrial()) {
 		r.readRestoreFacts(ctx, s)
 	}
 	if hasEndpoint && len(s.Machines) > 0 && !s.record.GaveUp(s.Machines[s.record.Machine]) {
