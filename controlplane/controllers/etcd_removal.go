@@ -2,8 +2,6 @@ package controllers
 
 import (
 	"cmp"
-	"net/netip"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -61,7 +59,7 @@ func planEtcdRemoval(s *scope, p *plan) {
 		p.withdraw = &removal{machine: machine, node: node, member: view.MemberNameOf(machine)}
 	}
 	for _, machine := range drained {
-		if p.waitFor(removeMember, cmp.Or(endpointOutlives(s, machine), view.CannotJoinLate(machine, s.BootStart(machine)), mayRequestRemoval(s, machine))) {
+		if p.waitFor(removeMember, cmp.Or(view.CannotJoinLate(machine, s.BootStart(machine)), mayRequestRemoval(s, machine))) {
 			continue
 		}
 		rm := &removal{machine: machine, node: view.NodeOf(machine), member: view.PresumedMemberOf(machine).Name}
@@ -75,18 +73,6 @@ func planEtcdRemoval(s *scope, p *plan) {
 		}
 		return
 	}
-}
-
-// endpointOutlives returns an error if the control plane endpoint is a server's own address. It compares the address of the etcd
-// member, because a Machine's addresses can include a virtual IP.
-func endpointOutlives(s *scope, machine *clusterv1.Machine) *refusal.Error {
-	endpoint, err := netip.ParseAddr(s.Cluster.Spec.ControlPlaneEndpoint.Host)
-	member := s.etcd().MemberOf(machine)
-	if err != nil || endpoint.IsLoopback() || member == nil || !slices.Contains(member.PeerURLs, "https://"+netip.AddrPortFrom(endpoint, 2380).String()) {
-		return nil
-	}
-	return refusal.New(heldServerReason, "Keeping Machine %s, because its address %s is the control plane endpoint. Change the endpoint first. See "+
-		"https://github.com/capk3s/capk3s/blob/main/docs/deletion.md#delete-a-server", machine.Name, endpoint)
 }
 
 // removalRequested reports whether K3s has a request to remove a Node's member, even if the cached Node does not show it yet.

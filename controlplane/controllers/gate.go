@@ -2,6 +2,8 @@ package controllers
 
 import (
 	"cmp"
+	"net/netip"
+	"slices"
 	"strings"
 	"time"
 
@@ -48,7 +50,14 @@ type removal struct {
 // Snapshot restores and control plane deletion bypass admit, because they discard the whole etcd cluster.
 func (p *plan) admit(s *scope, d disruption) *refusal.Error {
 	view := s.etcd()
-	if blocked := cmp.Or(view.NoAlarm(), p.mayChangeMachines(s, d), p.quorumKnown(s, d), keepsQuorum(s, d), view.HealthKnown()); blocked != nil {
+	if blocked := cmp.Or(
+		keepsEndpoint(s, d),
+		view.NoAlarm(),
+		p.mayChangeMachines(s, d),
+		p.quorumKnown(s, d),
+		keepsQuorum(s, d),
+		view.HealthKnown(),
+	); blocked != nil {
 		return blocked
 	}
 	if blocked := p.requireSnapshot(s, d); blocked != nil {
@@ -77,7 +86,7 @@ func (p *plan) planCreate(s *scope, c change, creation machines.Creation, checks
 
 // planDelete adds the deletion of a Machine to the plan if [plan.admit] allows it, and reports whether it did.
 func (p *plan) planDelete(s *scope, machine *clusterv1.Machine) bool {
-	return !p.waitFor(scaleDown, endpointOutlives(s, machine)) && !p.waitFor(scaleDown, p.admit(s, disruption{machineChange: machineChange{delete: machine}}))
+	return !p.waitFor(scaleDown, p.admit(s, disruption{machineChange: machineChange{delete: machine}}))
 }
 
 // mayChangeMachines returns an error if the creation or deletion of a Machine must wait for a different operation.
@@ -131,6 +140,25 @@ func keepsQuorum(s *scope, d disruption) *refusal.Error {
 		return s.etcd().CanRemove(d.delete)
 	}
 	return nil
+}
+
+// keepsEndpoint returns an error if the change would remove the server whose own address is the control plane endpoint. It compares
+// the address of the etcd member, because a Machine's addresses can include a virtual IP.
+func keepsEndpoint(s *scope, d disruption) *refusal.Error {
+	machine := d.delete
+	if d.remove != nil {
+		machine = d.remove.machine
+	}
+	if machine == nil {
+		return nil
+	}
+	endpoint, err := netip.ParseAddr(s.Cluster.Spec.ControlPlaneEndpoint.Host)
+	member := s.etcd().MemberOf(machine)
+	if err != nil || endpoint.IsLoopback() || member == nil || !slices.Contains(member.PeerURLs, "https://"+netip.AddrPortFrom(endpoint, 2380).String()) {
+		return nil
+	}
+	return refusal.New(heldServerReason, "Keeping Machine %s, because its address %s is the control plane endpoint. Change the endpoint first. See "+
+		"https://github.com/capk3s/capk3s/blob/main/docs/deletion.md#delete-a-server", machine.Name, endpoint)
 }
 
 // requireSnapshot blocks the start of a rollout until a recent etcd snapshot exists, if spec.rollout.snapshotPolicy requires one.
