@@ -41,15 +41,15 @@ linters:
         # pkg imports these packages, so they may use only pkg/k3s and pkg/refusal. inplace and speccheck are above bootstrap/rendered.
         shared-internal:
           list-mode: lax
-          files: ["${base-path}/internal/**", "!${base-path}/internal/{inplace,setup,speccheck}/**", "!$test"]
+          files: ["${base-path}/internal/**", "!${base-path}/internal/{operation/inplace,setup,spec/speccheck}/**", "!$test"]
           allow:
             - github.com/capk3s/capk3s/pkg/k3s
             - github.com/capk3s/capk3s/pkg/refusal
           deny:
             - pkg: github.com/capk3s/capk3s/bootstrap/rendered
-            - pkg: github.com/capk3s/capk3s/internal/inplace
+            - pkg: github.com/capk3s/capk3s/internal/operation/inplace
             - pkg: github.com/capk3s/capk3s/internal/setup
-            - pkg: github.com/capk3s/capk3s/internal/speccheck
+            - pkg: github.com/capk3s/capk3s/internal/spec/speccheck
             - pkg: github.com/capk3s/capk3s/pkg/
         # The token and CA packages are below the code that renders bootstrap data.
         keys:
@@ -57,7 +57,7 @@ linters:
           files: ["${base-path}/pkg/certs/**", "${base-path}/pkg/clustersecret/**", "${base-path}/pkg/initialization/**", "${base-path}/pkg/k3s/**", "${base-path}/pkg/token/**", "!$test"]
           deny:
             - pkg: github.com/capk3s/capk3s/bootstrap/rendered
-            - pkg: github.com/capk3s/capk3s/internal/speccheck
+            - pkg: github.com/capk3s/capk3s/internal/spec/speccheck
             - pkg: github.com/capk3s/capk3s/pkg/outdated
             - pkg: github.com/capk3s/capk3s/pkg/plugin
         # These packages serve control planes with and without Machines.
@@ -92,7 +92,7 @@ linters:
           files: ["${base-path}/bootstrap/internal/**", "!$test"]
           deny:
             - pkg: github.com/capk3s/capk3s/bootstrap/rendered
-            - pkg: github.com/capk3s/capk3s/internal/speccheck
+            - pkg: github.com/capk3s/capk3s/internal/spec/speccheck
             - pkg: sigs.k8s.io/controller-runtime
         # nodeconfig does not depend on the format of the bootstrap data.
         nodeconfig:

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/joinsecret"
+	"github.com/capk3s/capk3s/internal/token/joinsecret"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 

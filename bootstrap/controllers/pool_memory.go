@@ -7,7 +7,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/internal/cachetrim"
+	"github.com/capk3s/capk3s/internal/cache/cachetrim"
 )
 
 // poolCheckLifetime is how long a MachinePool's bootstrap data counts as current while no input changes. It is limited because a CA

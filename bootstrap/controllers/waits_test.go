@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/cachetrim"
+	"github.com/capk3s/capk3s/internal/cache/cachetrim"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 

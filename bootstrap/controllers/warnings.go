@@ -12,8 +12,8 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/cloudconfig"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
-	"github.com/capk3s/capk3s/internal/clusternetwork"
-	"github.com/capk3s/capk3s/internal/speccheck"
+	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 

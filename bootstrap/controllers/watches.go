@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/clusterindex"
+	"github.com/capk3s/capk3s/internal/cache/clusterindex"
 )
 
 // SetupWithManager adds the controller to a manager. The manager should cache only Secrets with the cluster name label. It wraps

@@ -21,7 +21,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 

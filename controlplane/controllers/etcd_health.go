@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )

@@ -19,9 +19,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
-	"github.com/capk3s/capk3s/internal/etcdprobe"
-	"github.com/capk3s/capk3s/internal/inplace"
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
+	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )

@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/capk3s/capk3s/internal/etcdprobe"
+	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 )
 
 var (

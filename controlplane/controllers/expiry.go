@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/renewal"
+	"github.com/capk3s/capk3s/internal/spec/renewal"
 )
 
 // machineExpiryNotice is shorter than the 35 days before their expiry by which machines renew their certificates.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/capk3s/capk3s/internal/etcdprobe"
+	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 

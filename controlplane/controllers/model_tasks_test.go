@@ -7,13 +7,13 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
 	"github.com/capk3s/capk3s/internal/nodetask"
-	"github.com/capk3s/capk3s/internal/tokentask"
-	"github.com/capk3s/capk3s/internal/updatetask"
+	"github.com/capk3s/capk3s/internal/nodetask/tokentask"
+	"github.com/capk3s/capk3s/internal/nodetask/updatetask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 
-// This file models a server's host during a token rotation. It follows the scripts in internal/tokentask.
+// This file models a server's host during a token rotation. It follows the scripts in internal/nodetask/tokentask.
 
 // configCandidate is the name of the tokens in config.yaml. Every other candidate is named by its hash.
 const configCandidate = ""

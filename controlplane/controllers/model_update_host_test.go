@@ -16,11 +16,11 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
 	"github.com/capk3s/capk3s/internal/nodetask"
-	"github.com/capk3s/capk3s/internal/updatetask"
+	"github.com/capk3s/capk3s/internal/nodetask/updatetask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
-// This file models a server's host during an in-place update. It follows the scripts in internal/updatetask.
+// This file models a server's host during an in-place update. It follows the scripts in internal/nodetask/updatetask.
 
 const (
 	// stableTime is how long K3s must keep its process before the switch accepts it.

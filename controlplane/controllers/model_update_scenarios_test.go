@@ -12,7 +12,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 )
 
 // The tests in this file run one in-place update with chosen faults, and check the simulation's invariants at every step. Like the

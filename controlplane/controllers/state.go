@@ -9,8 +9,8 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
-	"github.com/capk3s/capk3s/internal/etcdprobe"
-	"github.com/capk3s/capk3s/internal/inplace"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
+	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/initialization"
 )
 

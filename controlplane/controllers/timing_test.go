@@ -15,8 +15,8 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
-	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 )
 
 func TestSetupWithManager_RejectsUnsafeGracePeriods(t *testing.T) {

@@ -27,8 +27,8 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/remotehosts"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
-	"github.com/capk3s/capk3s/internal/clusterindex"
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/cache/clusterindex"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
 )
 
 // controllerName identifies the controller in logs, metrics and watches.

@@ -1,4 +1,4 @@
-// Command componentflags generates internal/componentflags/table.txt from Kubernetes' real components.
+// Command componentflags generates internal/spec/componentflags/table.txt from Kubernetes' real components.
 //
 //	go run ./hack/componentflags -oldest 33 DIRECTORY...
 //
@@ -16,7 +16,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/capk3s/capk3s/internal/componentflags"
+	"github.com/capk3s/capk3s/internal/spec/componentflags"
 )
 
 func main() {
@@ -24,7 +24,7 @@ func main() {
 	flag.Parse()
 	table, err := generate(*oldest, flag.Args())
 	if err == nil {
-		err = os.WriteFile("internal/componentflags/table.txt", table, 0o644)
+		err = os.WriteFile("internal/spec/componentflags/table.txt", table, 0o644)
 	}
 	if err != nil {
 		log.Fatal(err)

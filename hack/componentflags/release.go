@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/capk3s/capk3s/internal/componentflags"
+	"github.com/capk3s/capk3s/internal/spec/componentflags"
 )
 
 const apiServer = "kube-apiserver"

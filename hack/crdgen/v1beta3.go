@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 
-	"github.com/capk3s/capk3s/internal/v1beta3"
+	"github.com/capk3s/capk3s/internal/legacy/v1beta3"
 )
 
 // v1beta3Of returns the deprecated version v1beta3 of a kind: a copy of the storage version with the validation of v0.1.0.

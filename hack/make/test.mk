@@ -104,7 +104,7 @@ test-e2e-core: test-deps demo-binaries ## Run the core end-to-end scenarios
 
 test-e2e: ENVIRONMENT_INPUTS += $(PODS_DIR)
 test-e2e: deps test-binaries pod-binaries ## Run all end-to-end tests (K3S_BINARY=/path/to/k3s uses a real K3s)
-	$(GO_TEST_E2E) $(GO_TEST_FLAGS) ./internal/updatetask
+	$(GO_TEST_E2E) $(GO_TEST_FLAGS) ./internal/nodetask/updatetask
 	$(call e2e)
 	$(show_totals)
 
@@ -149,6 +149,6 @@ conformance: deps test-binaries ## Run the conformance cases against the K3s emu
 
 .PHONY: bench
 bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory, one reconcile and latency (also with 1,000 offline clusters)
-	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/connections ./pkg/conversion
+	go test -run '^$$' -bench . -benchtime 1x ./bootstrap/... ./internal/remote/connections ./pkg/conversion
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration
 	go test -tags e2e -run '^$$' -bench . -benchtime 1x -timeout 45m ./test/e2e/...

@@ -19,7 +19,7 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
 )
 
 const (

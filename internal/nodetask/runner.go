@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
 )
 
 const (

@@ -20,7 +20,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
-	"github.com/capk3s/capk3s/internal/cachetrim"
+	"github.com/capk3s/capk3s/internal/cache/cachetrim"
 )
 
 // managementCacheOptions limits the management cluster cache to the objects and fields that the controllers read, to save memory.

@@ -14,7 +14,7 @@ import (
 	bootstrapcontrollers "github.com/capk3s/capk3s/bootstrap/controllers"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
-	"github.com/capk3s/capk3s/internal/connections"
+	"github.com/capk3s/capk3s/internal/remote/connections"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/eventlog"
 )

@@ -16,7 +16,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/undecodable"
+	"github.com/capk3s/capk3s/internal/cache/undecodable"
 )
 
 // tolerantCache creates a cache that omits the undecodable objects of this project's kinds.

@@ -23,7 +23,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/webhooklimit"
+	"github.com/capk3s/capk3s/internal/setup/webhooklimit"
 	"github.com/capk3s/capk3s/pkg/conversion"
 )
 

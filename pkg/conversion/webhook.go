@@ -15,9 +15,9 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/capk3s/capk3s/internal/isolation"
-	"github.com/capk3s/capk3s/internal/jsonstream"
-	"github.com/capk3s/capk3s/internal/webhooklimit"
+	"github.com/capk3s/capk3s/internal/input/jsonstream"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
+	"github.com/capk3s/capk3s/internal/setup/webhooklimit"
 )
 
 // Path is the URL path of the conversion webhook.

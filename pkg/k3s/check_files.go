@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/addons"
+	"github.com/capk3s/capk3s/internal/spec/addons"
 )
 
 // readDirs lists the directories, relative to the data directory, in which K3s looks for the user's files.

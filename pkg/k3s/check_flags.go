@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/capk3s/capk3s/internal/componentflags"
+	"github.com/capk3s/capk3s/internal/spec/componentflags"
 )
 
 // forkFlags lists the flags that K3s' fork of Kubernetes may accept although upstream does not.

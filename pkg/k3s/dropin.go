@@ -17,7 +17,7 @@ import (
 	yamlv2 "go.yaml.in/yaml/v2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/nesting"
+	"github.com/capk3s/capk3s/internal/input/nesting"
 )
 
 // DropInDir is the directory whose files K3s merges into config.yaml.

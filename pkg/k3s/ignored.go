@@ -5,7 +5,7 @@ import (
 	"maps"
 	"strings"
 
-	"github.com/capk3s/capk3s/internal/addons"
+	"github.com/capk3s/capk3s/internal/spec/addons"
 )
 
 // WithoutIgnored returns a copy of the server config without the settings that the given K3s version would ignore, and a warning

@@ -17,8 +17,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/internal/clusterproxy"
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/remote/clusterproxy"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
 )
 
 // connectTimeout limits the dial and the TLS handshake. They need their own limit, because Go continues them after the request

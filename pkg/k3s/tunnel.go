@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/net/proxy"
 
-	"github.com/capk3s/capk3s/internal/tunnel"
+	"github.com/capk3s/capk3s/internal/remote/tunnel"
 )
 
 // Server returns a client for the one server that listens at address. The caller must close it.

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/internal/nodetask"
-	"github.com/capk3s/capk3s/internal/tokentask"
+	"github.com/capk3s/capk3s/internal/nodetask/tokentask"
 	"github.com/capk3s/capk3s/test/environment"
 )
 

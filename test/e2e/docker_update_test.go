@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/internal/nodetask"
-	"github.com/capk3s/capk3s/internal/updatetask"
+	"github.com/capk3s/capk3s/internal/nodetask/updatetask"
 	"github.com/capk3s/capk3s/test/environment"
 )
 

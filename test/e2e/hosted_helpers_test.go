@@ -31,7 +31,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/programs"
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"

@@ -18,8 +18,8 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/hack/checkout"
+	"github.com/capk3s/capk3s/internal/hosted/servicelb"
 	"github.com/capk3s/capk3s/internal/nodetask"
-	"github.com/capk3s/capk3s/internal/servicelb"
 )
 
 // requireOnlyServerAuthenticates reads a file from the worker as if it were a server, and then from the server. It returns the digest

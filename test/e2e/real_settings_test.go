@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/etcdprobe"
+	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 )
 
 const withoutMetricsServer = `"serverConfig":{"disableComponents":["traefik","metrics-server"]}`

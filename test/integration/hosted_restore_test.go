@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/test/builder"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 )
 
 var (

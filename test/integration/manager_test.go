@@ -24,8 +24,8 @@ import (
 
 	bootstrapcontrollers "github.com/capk3s/capk3s/bootstrap/controllers"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
-	"github.com/capk3s/capk3s/internal/cachetrim"
-	workloadconnections "github.com/capk3s/capk3s/internal/connections"
+	"github.com/capk3s/capk3s/internal/cache/cachetrim"
+	workloadconnections "github.com/capk3s/capk3s/internal/remote/connections"
 	"github.com/capk3s/capk3s/pkg/certs"
 )
 

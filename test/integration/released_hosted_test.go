@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 	"github.com/capk3s/capk3s/test/fakek3s"
 	"github.com/capk3s/capk3s/test/releases"
 )

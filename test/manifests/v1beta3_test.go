@@ -22,7 +22,7 @@ import (
 	"github.com/capk3s/capk3s/config/crd"
 	"github.com/capk3s/capk3s/hack/checkout"
 	"github.com/capk3s/capk3s/hack/release"
-	"github.com/capk3s/capk3s/internal/v1beta3"
+	"github.com/capk3s/capk3s/internal/legacy/v1beta3"
 )
 
 // v1beta3Kinds are the kinds that v1beta3 has. The hosted kinds exist only in later versions.

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/renewal"
+	"github.com/capk3s/capk3s/internal/spec/renewal"
 )
 
 func TestAlerts_FireForWhatTheyAreAbout(t *testing.T) {

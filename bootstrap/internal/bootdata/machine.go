@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/renewal"
+	"github.com/capk3s/capk3s/internal/spec/renewal"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 

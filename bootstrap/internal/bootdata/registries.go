@@ -9,7 +9,7 @@ import (
 	// Use yaml.v2, because K3s parses registries.yaml with that library version.
 	yamlv2 "go.yaml.in/yaml/v2"
 
-	"github.com/capk3s/capk3s/internal/nesting"
+	"github.com/capk3s/capk3s/internal/input/nesting"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 

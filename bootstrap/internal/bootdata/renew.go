@@ -3,7 +3,7 @@ package bootdata
 import (
 	_ "embed"
 
-	"github.com/capk3s/capk3s/internal/renewal"
+	"github.com/capk3s/capk3s/internal/spec/renewal"
 )
 
 //go:embed renew.sh

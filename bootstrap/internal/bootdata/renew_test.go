@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/capk3s/capk3s/internal/renewal"
+	"github.com/capk3s/capk3s/internal/spec/renewal"
 	"github.com/capk3s/capk3s/test/envtest/authority"
 	"github.com/capk3s/capk3s/test/taskhost"
 )

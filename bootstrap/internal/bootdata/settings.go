@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"path"
 
-	"github.com/capk3s/capk3s/internal/nesting"
+	"github.com/capk3s/capk3s/internal/input/nesting"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 

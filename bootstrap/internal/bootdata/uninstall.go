@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/capk3s/capk3s/internal/addons"
+	"github.com/capk3s/capk3s/internal/spec/addons"
 )
 
 // uninstallFiles returns a script that creates empty manifests for [Machine.Disabled], so that K3s uninstalls the components that

@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/capk3s/capk3s/internal/nesting"
+	"github.com/capk3s/capk3s/internal/input/nesting"
 )
 
 // generatedKeys lists the cloud-config keys that additionalConfig must not contain because the operator generates them. Each

@@ -13,7 +13,7 @@ import (
 	"github.com/coreos/vcontext/report"
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
-	"github.com/capk3s/capk3s/internal/nesting"
+	"github.com/capk3s/capk3s/internal/input/nesting"
 )
 
 // merge adds ignition.additionalConfig to the generated config. It rejects entries that would replace a generated file or unit.

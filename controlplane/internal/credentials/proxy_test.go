@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/clusterproxy"
+	"github.com/capk3s/capk3s/internal/remote/clusterproxy"
 )
 
 // A move or a restore can bring either Secret without the other.

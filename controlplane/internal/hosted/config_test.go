@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/speccheck"
+	"github.com/capk3s/capk3s/internal/spec/speccheck"
 )
 
 func TestDecide_CreatesNoServerWithAnAddressOfTheWrongFamily(t *testing.T) {

@@ -28,9 +28,9 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
-	"github.com/capk3s/capk3s/internal/clusterindex"
-	"github.com/capk3s/capk3s/internal/hostedserver"
-	"github.com/capk3s/capk3s/internal/isolation"
+	"github.com/capk3s/capk3s/internal/cache/clusterindex"
+	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/backoff"
-	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/initialization"

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/hostedserver"
+	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 )
 
 func TestReconcile_FromAStaleCacheLeavesTheCopiesToTheGarbageCollector(t *testing.T) {

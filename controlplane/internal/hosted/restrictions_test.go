@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/servicelb"
+	"github.com/capk3s/capk3s/internal/hosted/servicelb"
 	"github.com/capk3s/capk3s/pkg/refusal"
 )
 

@@ -1,6 +1,6 @@
 package machines
 
-import "github.com/capk3s/capk3s/internal/machinename"
+import "github.com/capk3s/capk3s/internal/spec/machinename"
 
 // NewName generates a Machine name from spec.machineNaming.template.
 func (g *Group) NewName() string { return g.naming().New() }

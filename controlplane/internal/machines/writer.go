@@ -18,7 +18,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
-	"github.com/capk3s/capk3s/internal/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 )
 
 // Writer creates, updates and deletes the objects of a Group.

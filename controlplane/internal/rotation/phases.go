@@ -8,8 +8,8 @@ import (
 
 	"github.com/capk3s/capk3s/internal/backoff"
 	"github.com/capk3s/capk3s/internal/nodetask"
+	"github.com/capk3s/capk3s/internal/nodetask/tokentask"
 	"github.com/capk3s/capk3s/internal/text"
-	"github.com/capk3s/capk3s/internal/tokentask"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 )

@@ -7,9 +7,9 @@ import (
 	"sync"
 
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
-	"github.com/capk3s/capk3s/internal/isolation"
 	"github.com/capk3s/capk3s/internal/nodetask"
-	"github.com/capk3s/capk3s/internal/tokenprobe"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
+	"github.com/capk3s/capk3s/internal/token/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/token"
 )
 

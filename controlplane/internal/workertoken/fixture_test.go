@@ -18,7 +18,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/joinsecret"
+	"github.com/capk3s/capk3s/internal/token/joinsecret"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 

@@ -18,9 +18,9 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/clusterindex"
-	"github.com/capk3s/capk3s/internal/isolation"
-	"github.com/capk3s/capk3s/internal/joinsecret"
+	"github.com/capk3s/capk3s/internal/cache/clusterindex"
+	"github.com/capk3s/capk3s/internal/remote/isolation"
+	"github.com/capk3s/capk3s/internal/token/joinsecret"
 )
 
 // controllerName identifies the controller in logs, metrics and watches.

@@ -11,9 +11,9 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/inplace"
 	"github.com/capk3s/capk3s/internal/nodetask"
-	"github.com/capk3s/capk3s/internal/updatetask"
+	"github.com/capk3s/capk3s/internal/nodetask/updatetask"
+	"github.com/capk3s/capk3s/internal/operation/inplace"
 )
 
 var rolledBack = nodetask.Status{State: nodetask.Failed, Reason: updatetask.RolledBackReason, Message: "K3s exited"}

@@ -22,7 +22,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/nodetask"
-	"github.com/capk3s/capk3s/internal/updatetask"
+	"github.com/capk3s/capk3s/internal/nodetask/updatetask"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 

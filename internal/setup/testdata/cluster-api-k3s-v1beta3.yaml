@@ -1,4 +1,4 @@
-# Objects in the unreleased v1beta3 of cluster-api-k3s, written from its Go types (see ForeignFields in internal/v1beta3) and
+# Objects in the unreleased v1beta3 of cluster-api-k3s, written from its Go types (see ForeignFields in internal/legacy/v1beta3) and
 # the defaults of its webhooks. Each but the last has a field that only that version has.
 apiVersion: controlplane.cluster.x-k8s.io/v1beta3
 kind: KThreesControlPlane

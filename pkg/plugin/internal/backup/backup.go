@@ -18,8 +18,8 @@ import (
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 
-	"github.com/capk3s/capk3s/internal/backupfile"
 	"github.com/capk3s/capk3s/internal/input"
+	"github.com/capk3s/capk3s/internal/input/backupfile"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/token"

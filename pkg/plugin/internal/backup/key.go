@@ -14,8 +14,8 @@ import (
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 
-	"github.com/capk3s/capk3s/internal/backupfile"
 	"github.com/capk3s/capk3s/internal/input"
+	"github.com/capk3s/capk3s/internal/input/backupfile"
 )
 
 // backupKey holds the age keys or the passphrase that encrypt or decrypt a backup. If no age key is specified, a passphrase is

@@ -22,9 +22,9 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/backupfile"
-	"github.com/capk3s/capk3s/internal/manifest"
-	"github.com/capk3s/capk3s/internal/tokentext"
+	"github.com/capk3s/capk3s/internal/input/backupfile"
+	"github.com/capk3s/capk3s/internal/input/manifest"
+	"github.com/capk3s/capk3s/internal/token/tokentext"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/token"

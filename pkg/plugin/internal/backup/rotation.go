@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/manifest"
-	"github.com/capk3s/capk3s/internal/tokentext"
+	"github.com/capk3s/capk3s/internal/input/manifest"
+	"github.com/capk3s/capk3s/internal/token/tokentext"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 	"github.com/capk3s/capk3s/pkg/token"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 
-	"github.com/capk3s/capk3s/internal/manifest"
+	"github.com/capk3s/capk3s/internal/input/manifest"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 

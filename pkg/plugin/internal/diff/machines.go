@@ -18,8 +18,8 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/manifest"
-	"github.com/capk3s/capk3s/internal/speccheck"
+	"github.com/capk3s/capk3s/internal/input/manifest"
+	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/conversion"
 	"github.com/capk3s/capk3s/pkg/outdated"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"

@@ -21,8 +21,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/manifest"
-	"github.com/capk3s/capk3s/internal/speccheck"
+	"github.com/capk3s/capk3s/internal/input/manifest"
+	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 

@@ -12,9 +12,9 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/capk3s/capk3s/internal/etcdprobe"
 	"github.com/capk3s/capk3s/internal/operation"
-	"github.com/capk3s/capk3s/internal/speccheck"
+	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
+	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"

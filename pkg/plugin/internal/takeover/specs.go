@@ -16,7 +16,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
-	"github.com/capk3s/capk3s/internal/crdschema"
+	"github.com/capk3s/capk3s/internal/spec/crdschema"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/capk3s/capk3s/internal/manifest"
+	"github.com/capk3s/capk3s/internal/input/manifest"
 )
 
 type reference struct{ Kind, Namespace, Name string }

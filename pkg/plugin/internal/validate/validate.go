@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/capk3s/capk3s/internal/manifest"
+	"github.com/capk3s/capk3s/internal/input/manifest"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 )
 
