@@ -213,7 +213,8 @@ func (r *Reconciler) changeMembers(ctx context.Context, s *scope, p *plan) error
 	if rm := p.remove; rm != nil {
 		if removeErr = workload.RequestRemoval(ctx, s.remote, rm.node, s.etcd().Member(rm.member)); removeErr == nil {
 			s.memory.Retries.Add(rm.member, "", s.now)
-			s.memory.removalBase, s.memory.lastRemoval = rm.node.ResourceVersion, s.now
+			s.memory.removalBase = rm.node.ResourceVersion
+			s.memory.lastRemoval = s.now
 			r.writer(s).Event(rm.machine.Name, corev1.EventTypeNormal, "RemovingEtcdMember", "Delete", "Removing etcd member %s of Machine %s", rm.member, rm.machine.Name)
 		}
 	} else if p.placeholder != nil {
@@ -277,7 +278,8 @@ func (r *Reconciler) createMachine(ctx context.Context, s *scope, c *machines.Cr
 			return client.IgnoreNotFound(err)
 		}
 	}
-	w, name := r.writer(s), cmp.Or(c.Name, s.NewName())
+	w := r.writer(s)
+	name := cmp.Or(c.Name, s.NewName())
 	if err := w.Create(ctx, c, name, s.network()); err != nil {
 		s.memory.Retries.Add(createMachineOperation, text.APIError(err), s.now)
 		w.Event(name, corev1.EventTypeWarning, "FailedScaleUp", "Create", "Failed to create Machine %s: %v", name, err)

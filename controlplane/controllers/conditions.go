@@ -45,7 +45,8 @@ func computeConditions(s *scope, p *plan) []metav1.Condition {
 }
 
 func initializedCondition(s *scope) metav1.Condition {
-	if s.initialized() || s.state().Phase == initialization.Restoring && s.initializedInStatus() {
+	wasInitialized := s.state().Phase == initialization.Restoring && s.initializedInStatus()
+	if s.initialized() || wasInitialized {
 		return condition(controlplanev1.InitializedCondition, metav1.ConditionTrue, controlplanev1.InitializedReason, "")
 	}
 	return condition(controlplanev1.InitializedCondition, metav1.ConditionFalse, controlplanev1.NotInitializedReason, notInitializedMessage(s))
@@ -84,7 +85,8 @@ func machinesCondition(s *scope, from, to, issue, unknown, good string) metav1.C
 }
 
 func rollingOutCondition(s *scope, p *plan) metav1.Condition {
-	outdated, updating := s.outdated(), s.inPlace.record.Active() && p.update.Status.Message != ""
+	outdated := s.outdated()
+	updating := s.inPlace.record.Active() && p.update.Status.Message != ""
 	if len(outdated) == 0 && updating {
 		return condition(controlplanev1.RollingOutCondition, metav1.ConditionTrue, clusterv1.RollingOutReason, p.update.Status.Message)
 	}
@@ -180,10 +182,11 @@ func availableCondition(s *scope) metav1.Condition {
 		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason, etcdCondition(s).Message)
 	}
 	failures := failed(s, tokenIntact, certificatesAvailable, dataKept, anyServerReady, func(*scope) *refusal.Error { return view.HasQuorum() })
+	onlyMembersUnknown := view.MembersKnown() != nil && tokenIntact(s) == nil && s.credentials.Certificates != nil
 	switch message := text.Bullets(messagesOf(failures)); {
 	case len(failures) == 0:
 		return condition(available, metav1.ConditionTrue, clusterv1.AvailableReason, "")
-	case view.NodesErr != nil || view.MembersKnown() != nil && tokenIntact(s) == nil && s.credentials.Certificates != nil:
+	case view.NodesErr != nil || onlyMembersUnknown:
 		return condition(available, metav1.ConditionUnknown, controlplanev1.ConnectionDownReason, message)
 	default:
 		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason, message)
@@ -209,7 +212,8 @@ func messagesOf(failures []*refusal.Error) []string {
 // false if there is no restore to report.
 func restoredCondition(s *scope, p *plan) (metav1.Condition, bool) {
 	const restored = controlplanev1.RestoredCondition
-	record, requested := s.record, &s.ControlPlane.Spec.Restore
+	record := s.record
+	requested := &s.ControlPlane.Spec.Restore
 	if p.record != nil {
 		record = p.record
 	}
@@ -219,7 +223,7 @@ func restoredCondition(s *scope, p *plan) (metav1.Condition, bool) {
 	switch last := record.Restore; {
 	case requested.Snapshot == "" && !record.Restores():
 		return metav1.Condition{}, false
-	case last == nil || requested.Snapshot != "" && !last.Settles(requested.RequestedAt):
+	case last == nil, requested.Snapshot != "" && !last.Settles(requested.RequestedAt):
 		return restoring(requested.Snapshot), true
 	case last.Result == "":
 		return restoring(last.Snapshot), true
@@ -232,7 +236,8 @@ func restoredCondition(s *scope, p *plan) (metav1.Condition, bool) {
 
 // machineConditions returns the conditions that the control plane sets on a Machine.
 func machineConditions(s *scope, p *plan, machine *clusterv1.Machine) []metav1.Condition {
-	view, reasons := s.etcd(), s.outdatedReasons(machine)
+	view := s.etcd()
+	reasons := s.outdatedReasons(machine)
 	if running := view.RunningVersion(machine); running != "" && running != machine.Spec.Version {
 		reasons = append(reasons, fmt.Sprintf("The Node runs version %s, but the Machine specifies %s", running, machine.Spec.Version))
 	}
@@ -240,7 +245,9 @@ func machineConditions(s *scope, p *plan, machine *clusterv1.Machine) []metav1.C
 	if len(reasons) > 0 {
 		upToDate = condition(upToDate.Type, metav1.ConditionFalse, clusterv1.MachineNotUpToDateReason, text.Bullets(reasons))
 	}
-	if update := s.inPlace.record; update.Machine == machine.Name && p.update.Status.Message != "" && (len(reasons) > 0 || update.Active()) {
+	update := s.inPlace.record
+	unfinished := len(reasons) > 0 || update.Active()
+	if update.Machine == machine.Name && p.update.Status.Message != "" && unfinished {
 		upToDate = condition(upToDate.Type, metav1.ConditionFalse, clusterv1.MachineNotUpToDateReason, text.Bullets(append(reasons, p.update.Status.Message)))
 		if update.Active() && p.update.Status.Reason == controlplanev1.UpdatingReason {
 			upToDate.Reason = clusterv1.MachineUpToDateUpdatingReason

@@ -184,18 +184,23 @@ func (r *Reconciler) run(ctx context.Context, s *scope, do steps) (plan, error) 
 	if err := do.adopt(ctx, s); err != nil {
 		return plan{}, err
 	}
-	err := r.confirmNotStarted(ctx, s)
-	if err == nil {
-		err = do.reconcileCredentials(ctx, s)
+
+	// From here on, a failed step does not end the reconcile. The plan's checks block the changes that need its result. Others, such
+	// as the removal of a dead etcd member, must continue, and the status must show the failure.
+	credentialsErr := r.confirmNotStarted(ctx, s)
+	if credentialsErr == nil {
+		credentialsErr = do.reconcileCredentials(ctx, s)
 	}
-	err = errors.Join(s.InfraErr, err, do.checkSpec(ctx, s))
+	specErr := do.checkSpec(ctx, s)
 	r.readWorkload(ctx, s)
 	r.readTokenRotation(ctx, s)
 	s.readInPlaceUpdate(ctx)
 	r.readRestartingWorkers(ctx, s)
 	p := s.probeAndDecide(ctx)
-	err = errors.Join(err, do.sync(ctx, s), do.act(ctx, s, &p), do.report(ctx, s, &p))
-	return p, err
+	syncErr := do.sync(ctx, s)
+	actErr := do.act(ctx, s, &p)
+	reportErr := do.report(ctx, s, &p)
+	return p, errors.Join(s.InfraErr, credentialsErr, specErr, syncErr, actErr, reportErr)
 }
 
 func (r *Reconciler) adopt(ctx context.Context, s *scope) error { return r.writer(s).Adopt(ctx) }

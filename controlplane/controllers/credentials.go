@@ -114,7 +114,8 @@ func (s *scope) activeFingerprints() map[string]string {
 // K3s, which stores them in the datastore for new servers to use. The upload triggers a rollout, and the rotation ends when no
 // server uses the previous CAs.
 func planCARotation(s *scope, p *plan) {
-	set, rotating := s.credentials.Certificates, len(s.record.FormerCAs) > 0
+	set := s.credentials.Certificates
+	rotating := len(s.record.FormerCAs) > 0
 	switch {
 	case p.record != nil || set == nil || !s.workload.Ready || p.operations(s).MayContinue(operation.CARotation) != nil:
 	case set.Rotates(s.record.Certificates):
@@ -148,5 +149,6 @@ func planCARotation(s *scope, p *plan) {
 func (p *plan) planCAUpload(s *scope, record *initialization.Record) {
 	record.Certificates = credentials.UploadedFingerprints(s.credentials.Certificates, s.record, s.workload.CAHash)
 	record.FormerCAs = machines.Names(s.Machines)
-	p.record, p.uploadCAs = record, true
+	p.record = record
+	p.uploadCAs = true
 }

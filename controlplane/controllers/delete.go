@@ -69,7 +69,9 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (ctrl.Result
 // if the Cluster was recreated, if this control plane was never initialized, or if a different control plane owns all servers.
 func (s *scope) workersDependOnControlPlane() bool {
 	sameCluster := slices.ContainsFunc(s.ControlPlane.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.UID == s.Cluster.UID })
-	return sameCluster && (s.record.Served || s.initializedInStatus()) && (len(s.Machines) > 0 || len(s.Foreign) == 0)
+	wasInitialized := s.record.Served || s.initializedInStatus()
+	notSuperseded := len(s.Machines) > 0 || len(s.Foreign) == 0
+	return sameCluster && wasInitialized && notSuperseded
 }
 
 // warnOfTokenDeletion records a warning event if deleting the token Secret would make S3 snapshots or an external datastore

@@ -77,7 +77,8 @@ func planEtcdRemoval(s *scope, p *plan) {
 
 // removalRequested reports whether K3s has a request to remove a Node's member, even if the cached Node does not show it yet.
 func (s *scope) removalRequested(node *corev1.Node) bool {
-	return node.Annotations[k3s.EtcdRemoveAnnotation] == "true" || s.removalBase != "" && node.ResourceVersion == s.removalBase
+	cacheIsStale := s.removalBase != "" && node.ResourceVersion == s.removalBase
+	return node.Annotations[k3s.EtcdRemoveAnnotation] == "true" || cacheIsStale
 }
 
 func waitingForRemoval(member string, machine *clusterv1.Machine) *refusal.Error {
@@ -106,7 +107,9 @@ func noRecentRemovalRequest(s *scope, member *k3s.Member) *refusal.Error {
 // hook is removed, Cluster API deletes the Machine's infrastructure.
 func mayRelease(s *scope, machine *clusterv1.Machine) bool {
 	view := s.etcd()
-	if view.External || !view.Initialized || initialization.ReinitAllowed(s.ControlPlane) && len(s.Active()) == 0 && !s.workload.Ready {
+	holdsNoData := view.External || !view.Initialized
+	dataGivenUp := initialization.ReinitAllowed(s.ControlPlane) && len(s.Active()) == 0 && !s.workload.Ready
+	if holdsNoData || dataGivenUp {
 		return true
 	}
 	// Trust the etcd member list only if the cluster UID is unchanged. A different cluster at the endpoint would not list this
@@ -117,7 +120,9 @@ func mayRelease(s *scope, machine *clusterv1.Machine) bool {
 	// Use the etcd member list to confirm the removal, because K3s does not always annotate the Node afterwards. A learner that
 	// never started counts as removed, because K3s will evict it.
 	member := view.PresumedMemberOf(machine)
-	return (member == nil || !member.Started() && member.IsLearner) && view.CannotJoinLate(machine, s.BootStart(machine)) == nil
+	neverStarted := member != nil && member.IsLearner && !member.Started()
+	removed := member == nil || neverStarted
+	return removed && view.CannotJoinLate(machine, s.BootStart(machine)) == nil
 }
 
 // planEtcdOrphans plans the removal of an etcd member that has neither a Machine nor a Node. Such a member remains if its Node was

@@ -35,8 +35,10 @@ func (s *scope) etcdGraceLeft() time.Duration {
 
 func etcdCondition(s *scope) metav1.Condition {
 	const healthy = controlplanev1.EtcdClusterHealthyCondition
-	view, last := s.etcd(), conditions.Get(s.ControlPlane, healthy)
-	unknown, alarm := view.MembersKnown(), view.NoAlarm()
+	view := s.etcd()
+	last := conditions.Get(s.ControlPlane, healthy)
+	unknown := view.MembersKnown()
+	alarm := view.NoAlarm()
 	switch {
 	case view.External:
 		return condition(healthy, metav1.ConditionTrue, controlplanev1.EtcdHealthyReason, "The servers use an external datastore")
@@ -50,7 +52,9 @@ func etcdCondition(s *scope) metav1.Condition {
 		return condition(healthy, metav1.ConditionUnknown, controlplanev1.EtcdUnknownReason,
 			unknown.Message+". If this persists, see "+etcd.Runbook+"#diagnose-an-unreachable-cluster")
 	}
-	problems, almostFull, fallback := view.Problems(), view.AlmostFull(), view.Fallback()
+	problems := view.Problems()
+	almostFull := view.AlmostFull()
+	fallback := view.Fallback()
 	message := text.Bullets(slices.DeleteFunc(append(problems, almostFull, fallback), func(line string) bool { return line == "" }))
 	switch {
 	case len(problems) > 0:

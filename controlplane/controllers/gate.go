@@ -108,11 +108,16 @@ func (p *plan) mayChangeMachines(s *scope, d disruption) *refusal.Error {
 // quorumKnown returns an error if [keepsQuorum] cannot be trusted, because K3s may be restarting on a server whose Node still looks
 // ready.
 func (p *plan) quorumKnown(s *scope, d disruption) *refusal.Error {
-	update, rotating := s.inPlace.record, s.rotation.record.Exclusive()
-	updated, restarting := s.Machines[update.Machine], s.Active()[s.rotation.record.Restarting]
+	update := s.inPlace.record
+	rotating := s.rotation.record.Exclusive()
+	updated := s.Machines[update.Machine]
+	restarting := s.Active()[s.rotation.record.Restarting]
+	restartsOther := d.restart != nil && d.restart != updated
+	removesOther := d.remove != nil && d.remove.machine != updated
+	disruptsOther := restartsOther || removesOther
 	switch {
 	case updated == nil:
-	case update.Exclusive(s.now) && (d.restart != nil && d.restart != updated || d.remove != nil && d.remove.machine != updated):
+	case update.Exclusive(s.now) && disruptsOther:
 		return update.Progress(s.now).Wait
 	case d.create != nil && d.create.Snapshot == "" && update.Rewind && update.Phase == inplace.Switching && updated.DeletionTimestamp.IsZero():
 		// Even an overdue host may still rewind its database, which would corrupt a cluster of several members.
@@ -182,7 +187,8 @@ func (p *plan) awaitSnapshot(s *scope, name string, since time.Time, purpose str
 	if _, saveFailed := s.retries[failedSnapshotOperation]; saveFailed {
 		// If the last snapshot request failed, accept any recent snapshot, such as a scheduled one. For a large cluster, every
 		// request may be cut off by the load balancer's idle timeout, while scheduled snapshots still succeed.
-		prefix, since = "", time.Time{}
+		prefix = ""
+		since = time.Time{}
 	}
 	if s.catalog().HasFresh(prefix, since) {
 		return nil

@@ -60,8 +60,10 @@ func planInPlaceUpdate(s *scope, p *plan) {
 	machine := s.Machines[record.Machine]
 	// A retry that is requested during the cleanup applies afterwards, because the failure is already visible.
 	p.endRetry = metav1.HasAnnotation(s.ControlPlane.ObjectMeta, controlplanev1.RetryInPlaceUpdateAnnotation) && record.Phase != inplace.CleaningUp
+	deletedBeforeStart := machine != nil && !machine.DeletionTimestamp.IsZero() && !record.Started()
+	obsolete := s.record.Restores() || machine == nil || deletedBeforeStart
 	switch {
-	case record.Phase != "" && (s.record.Restores() || machine == nil || !machine.DeletionTimestamp.IsZero() && !record.Started()):
+	case record.Phase != "" && obsolete:
 		// A deleted Machine keeps its record while K3s may be restarting, which its Node does not show, and until it reflects its host.
 		p.update = inplace.Plan{Record: &inplace.Record{}, RequeueAfter: fastPoll}
 	case record.Active():
@@ -74,14 +76,16 @@ func planInPlaceUpdate(s *scope, p *plan) {
 
 // planNextUpdate begins the update of the oldest outdated server, unless a failure has stopped the rollout.
 func (p *plan) planNextUpdate(s *scope) {
-	last, strategy := s.inPlace.record, &s.ControlPlane.Spec.Rollout.Strategy
+	last := s.inPlace.record
+	strategy := &s.ControlPlane.Spec.Rollout.Strategy
 	if last.Phase == inplace.Stopped {
 		retryAt := last.RetryAt()
 		retries := !retryAt.IsZero()
 		switch requested := s.ControlPlane.Annotations[controlplanev1.RetryInPlaceUpdateAnnotation] == "true"; {
 		case requested, strategy.Type != controlplanev1.InPlace, last.Target != inplace.Digest(&s.ControlPlane.Spec),
 			retries && !s.isOutdated(s.Machines[last.Machine]):
-			p.update.Record, last = &inplace.Record{}, inplace.Record{}
+			p.update.Record = &inplace.Record{}
+			last = inplace.Record{}
 		case !retries || s.now.Before(retryAt):
 			p.update.Status = last.Failure
 			p.requeue(retryAt.Sub(s.now))
@@ -145,10 +149,12 @@ func (s *scope) nodeVersion(machine *clusterv1.Machine) string {
 
 // describeUpdate returns the state of the cluster as the input for the running update.
 func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine) inplace.Input {
-	record, spec := s.inPlace.record, &s.ControlPlane.Spec
+	record := s.inPlace.record
+	spec := &s.ControlPlane.Spec
 	sameSpec := record.Target == inplace.Digest(spec)
 	in := inplace.Input{Now: s.now, Record: record, Result: s.inPlace.result, Committed: s.Reflects(machine, record)}
-	in.Deleted, in.Reconnecting = !machine.DeletionTimestamp.IsZero(), s.inGracePeriod() || clusterUIDKnown(s) != nil
+	in.Deleted = !machine.DeletionTimestamp.IsZero()
+	in.Reconnecting = s.inGracePeriod() || clusterUIDKnown(s) != nil
 	in.Misreported = s.settledVersion(machine) != s.etcd().RunningVersion(machine)
 	in.Wanted = sameSpec && s.inPlace.enabled && spec.Rollout.Strategy.Type == controlplanev1.InPlace && s.updatesInPlace(machine) &&
 		record.Rewind == s.mayRewind() && replacementBlocksUpdate(s) == nil && !p.changesServers(s)
@@ -158,7 +164,8 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine) inplace.Inpu
 	if in.Unreachable = cmp.Or(failed(s, mayReachHost...)...); in.Unreachable == nil && s.etcd().NodeOf(machine) == nil {
 		in.Unreachable = refusal.New(serverNotReadyReason, "Waiting for Machine %s to have a Node", machine.Name)
 	}
-	in.Unstable, in.Unverified = p.mayRestart(s, machine), updateVerified(s, machine)
+	in.Unstable = p.mayRestart(s, machine)
+	in.Unverified = updateVerified(s, machine)
 	if !annotations.HasSkipRemediation(machine) {
 		in.Unprotected = refusal.New(operation.WaitReason, "Waiting for the Machine to be excluded from remediation")
 	}
@@ -205,7 +212,8 @@ func replacementRequired(s *scope) *refusal.Error {
 	if blocked := replacementBlocksUpdate(s); blocked != nil {
 		return blocked
 	}
-	rollout, set := &s.ControlPlane.Spec.Rollout, s.credentials.Certificates
+	rollout := &s.ControlPlane.Spec.Rollout
+	set := s.credentials.Certificates
 	if after := rollout.RotateCAsAfter.Time; !rollout.Strategy.ReplacesMachines() && !after.After(s.now) && set != nil && set.CreatedBefore(after) &&
 		len(s.outdated()) == 0 {
 		return waitingForFallback(s.Active(), []string{outdated.CARotationField})

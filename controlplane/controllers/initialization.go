@@ -32,7 +32,8 @@ func (s *scope) state() initialization.State {
 	} else {
 		state = s.parsed.State(initialization.Facts{Cluster: s.Cluster, ControlPlane: s.ControlPlane, Machines: s.Machines})
 	}
-	if (state.Phase == initialization.Starting || state.Phase == initialization.Restoring) && s.workload.Ready {
+	awaitsServer := state.Phase == initialization.Starting || state.Phase == initialization.Restoring
+	if awaitsServer && s.workload.Ready {
 		return initialization.State{Phase: initialization.Served, Reason: "a server is reachable"}
 	}
 	return state
@@ -48,7 +49,9 @@ func (s *scope) initialized() bool {
 // a move resets it.
 func (s *scope) firstTime() metav1.Time {
 	first := cmp.Or(s.record.FirstTime, s.record.Time)
-	if created := s.Cluster.CreationTimestamp; first.IsZero() || !created.IsZero() && created.Before(&first) {
+	created := s.Cluster.CreationTimestamp
+	createdEarlier := !created.IsZero() && created.Before(&first)
+	if first.IsZero() || createdEarlier {
 		return created
 	}
 	return first
@@ -93,7 +96,8 @@ func planInitRole(s *scope, p *plan) {
 	switch state := s.state(); {
 	case state.Phase == initialization.NotStarted:
 		_, reinit := s.ControlPlane.Annotations[controlplanev1.InitializedAnnotation]
-		p.initialize, p.record = machine, &initialization.Record{
+		p.initialize = machine
+		p.record = &initialization.Record{
 			Time: metav1.NewTime(s.now.Truncate(time.Second)), FirstTime: s.firstTime(), Machine: machine.Name, Reinit: reinit,
 			Network: s.network(), Certificates: credentials.InitialFingerprints(s.credentials.Certificates),
 		}
@@ -174,33 +178,43 @@ func planRecord(s *scope, p *plan) {
 	// Cached Nodes remain readable for almost a minute after the last server has stopped. The etcd member list is not cached, so
 	// reading it successfully proves that a server is running.
 	running := s.workload.Ready && membersKnown(s) == nil
-	p.endReinit = initialization.ReinitAllowed(s.ControlPlane) && (running || p.initialize != nil)
+	hasCluster := running || p.initialize != nil
+	p.endReinit = initialization.ReinitAllowed(s.ControlPlane) && hasCluster
 	if p.record != nil {
 		return
 	}
-	state, record := s.state(), s.draftRecord()
+	state := s.state()
+	record := s.draftRecord()
 	// record.Abandoned means that the operator gave up on a first server that never started. Release v0.1.0 did not store
 	// Abandoned, so [legacy.RecordOf] infers it: Abandoned is true if the control plane's remediation-in-progress annotation
 	// names the first server's Machine. That annotation is temporary, so save the inferred value now.
 	changed := legacy.RecordOf(s.ControlPlane).Abandoned
-	switch first := s.Machines[state.Machine]; {
-	case first != nil && !record.Abandoned && (!first.DeletionTimestamp.IsZero() || p.delete == first):
-		record.Abandoned, changed = true, true
-	case state.Phase == initialization.Served && !record.Served && (s.workload.Ready || s.initializedInStatus() || s.onlyHeldServers()):
+	first := s.Machines[state.Machine]
+	isLeaving := func(m *clusterv1.Machine) bool { return !m.DeletionTimestamp.IsZero() || p.delete == m }
+	hasServed := s.workload.Ready || s.initializedInStatus() || s.onlyHeldServers()
+	switch {
+	case first != nil && !record.Abandoned && isLeaving(first):
+		record.Abandoned = true
+		changed = true
+	case state.Phase == initialization.Served && !record.Served && hasServed:
 		// Also mark the cluster as initialized if its first server is being deleted but is kept running by the pre-terminate
 		// hook. Otherwise the replacement server would never get bootstrap data.
-		record.Served, changed = true, true
+		record.Served = true
+		changed = true
 	}
 	if s.credentials.Certificates != nil && s.workload.Ready {
 		if active := s.activeFingerprints(); !maps.Equal(active, record.Certificates) {
-			record.Certificates, changed = active, true
+			record.Certificates = active
+			changed = true
 		}
 	}
-	if uid := s.workload.ClusterUID; uid != record.ClusterUID && (record.ClusterUID == "" || p.endReinit) {
+	mayRecordUID := record.ClusterUID == "" || p.endReinit
+	if uid := s.workload.ClusterUID; uid != record.ClusterUID && mayRecordUID {
 		// Record the UID of the workload cluster's kube-system Namespace, which identifies the cluster. Overwrite a recorded UID
 		// only if the user has set the k3s-allow-init annotation to accept a different cluster. If the Namespace could not be
 		// read, uid is empty, and a later reconcile records the new UID.
-		record.ClusterUID, changed = uid, true
+		record.ClusterUID = uid
+		changed = true
 	}
 	if changed {
 		p.record = record

@@ -45,7 +45,8 @@ func (p *plan) progress(s *scope, kind operation.Kind) operation.Progress {
 		return operation.StageIf(p.restoring, operation.Critical)
 	case operation.CARotation:
 		set := s.credentials.Certificates
-		return operation.StageIf(len(s.record.FormerCAs) > 0 || set != nil && set.Rotates(s.record.Certificates), operation.Running)
+		uploadPending := set != nil && set.Rotates(s.record.Certificates)
+		return operation.StageIf(len(s.record.FormerCAs) > 0 || uploadPending, operation.Running)
 	case operation.TokenRotation:
 		return operation.Progress{Stage: operation.RotationStage(s.rotation.record.Phase), Wait: waitingForTokenRotation()}
 	case operation.ServerUpdate:

@@ -226,7 +226,8 @@ func (p *plan) waitFor(c change, failures ...*refusal.Error) (blocked bool) {
 // requeue schedules the next reconcile after the given duration, unless an earlier one is already scheduled. Zero and negative
 // durations are ignored.
 func (p *plan) requeue(after time.Duration) {
-	if after > 0 && (p.requeueAfter == 0 || after < p.requeueAfter) {
+	earliest := p.requeueAfter == 0 || after < p.requeueAfter
+	if after > 0 && earliest {
 		p.requeueAfter = after
 	}
 }

@@ -42,8 +42,10 @@ func planRemediation(s *scope, p *plan) (exclusive bool) {
 		// A remediation is complete when its replacement Machine exists, or when no Machine is missing. Do not rely on the number
 		// of Machines during a rollout. The rollout's surge Machine can raise that number to spec.replicas although the unhealthy
 		// Machine has not been replaced yet.
-		pending := s.PendingRemediation()
-		p.remediated = pending != nil && (s.HasReplacement(pending) || !s.LacksServer() && len(s.toReplace()) == 0)
+		if pending := s.PendingRemediation(); pending != nil {
+			noneMissing := !s.LacksServer() && len(s.toReplace()) == 0
+			p.remediated = s.HasReplacement(pending) || noneMissing
+		}
 		return false
 	}
 	for _, machine := range byRemediationPriority(s.etcd(), unhealthy) {

@@ -41,9 +41,14 @@ func (s *scope) requestedRestore() *controlplanev1.RestoreSpec {
 // planRestore plans the next step of a snapshot restore. It returns true if the restore blocks all other changes, such as
 // scaling.
 func planRestore(s *scope, p *plan) (exclusive bool) {
-	requested, first := s.requestedRestore(), s.Machines[s.record.Machine]
-	switch continues := s.record.Restores() && (requested == nil || s.restore.endpointResponds); {
-	case s.trialPassed() && (requested == nil || len(s.Machines) > 0):
+	requested := s.requestedRestore()
+	first := s.Machines[s.record.Machine]
+	// A newer request takes over a restore while no server responds, and a trial once its servers are deleted.
+	superseded := requested != nil && !s.restore.endpointResponds
+	trialSuperseded := requested != nil && len(s.Machines) == 0
+	continues := s.record.Restores() && !superseded
+	switch {
+	case s.trialPassed() && !trialSuperseded:
 		planEndOfTrial(s, p)
 	case continues && s.record.Served:
 		planRestoreCleanup(s, p)
@@ -103,10 +108,11 @@ func planDiscardOfRunningServers(s *scope, p *plan, requested *controlplanev1.Re
 
 // whyKeepData returns a message that explains why a restore must not delete the running servers, or "" if it may delete them.
 func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
-	endpoint, discard := k3s.EndpointOf(s.Cluster), ptr.Deref(requested.DiscardCurrentData, false)
+	endpoint := k3s.EndpointOf(s.Cluster)
+	discard := ptr.Deref(requested.DiscardCurrentData, false)
 	expired := s.discardExpired(requested)
 	switch {
-	case len(s.Machines) == 0 && (!discard || expired):
+	case len(s.Machines) == 0 && !s.discardsPreviousServers():
 		return fmt.Sprintf("A K3s server responds at the control plane endpoint %s, but this cluster has no Machines. Restore the Machines from a "+
 			"backup, or stop that server. Then set spec.restore.requestedAt to the current time", endpoint)
 	case !discard:
@@ -135,14 +141,16 @@ func (p *plan) startRestore(s *scope, restore initialization.Restore) {
 // markInitialized updates the given initialization record to say that the cluster is initialized.
 func markInitialized(record *initialization.Record) {
 	if record.Abandoned {
-		record.Machine, record.Abandoned = "", false
+		record.Machine = ""
+		record.Abandoned = false
 	}
 	record.Served = true
 }
 
 // rejectRequest rejects a request that has not started.
 func (p *plan) rejectRequest(s *scope, message string) {
-	requested, record := s.requestedRestore(), s.draftRecord()
+	requested := s.requestedRestore()
+	record := s.draftRecord()
 	record.Restore = &initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: requested.Snapshot, Message: message}
 	p.rejectRestore(s, record)
 }
@@ -152,7 +160,8 @@ func (p *plan) rejectRestore(s *scope, record *initialization.Record) {
 	markInitialized(record)
 	record.Verified = nil
 	record.Tolerated = nil
-	record.Restore.Result, record.Restore.DecidedAt = initialization.RestoreRefused, metav1.NewTime(s.now.Truncate(time.Second))
+	record.Restore.Result = initialization.RestoreRefused
+	record.Restore.DecidedAt = metav1.NewTime(s.now.Truncate(time.Second))
 	p.record = record
 }
 
@@ -193,7 +202,8 @@ func planRestoredServer(s *scope, p *plan) {
 	case s.workload.Ready && record.Restore.Trial:
 		p.passTrial(s, record)
 	case s.workload.Ready:
-		record.Served, record.Abandoned = true, false
+		record.Served = true
+		record.Abandoned = false
 		p.record = record
 	case server == nil && !record.Abandoned:
 		p.planCreate(s, restoreSnapshot, machines.Creation{Name: record.Machine, Snapshot: record.Restore.Snapshot, Discards: s.discardsPreviousServers()}, checks...)

@@ -52,8 +52,10 @@ type restoreFacts struct {
 // servers, it also confirms that the snapshot is still in the bucket. K3s may have pruned the snapshot, or the S3 settings may
 // have changed.
 func (r *Reconciler) readRestoreFacts(ctx context.Context, s *scope) {
-	spec, facts := &s.ControlPlane.Spec, &s.restore
-	facts.endpointResponds, facts.connected = workload.EndpointResponds(ctx, s.remote), s.remote.Connected(ctx)
+	spec := &s.ControlPlane.Spec
+	facts := &s.restore
+	facts.endpointResponds = workload.EndpointResponds(ctx, s.remote)
+	facts.connected = s.remote.Connected(ctx)
 	if valid := conditions.Get(s.ControlPlane, controlplanev1.SpecValidCondition); valid == nil || valid.ObservedGeneration != s.ControlPlane.Generation {
 		facts.err = errors.New("the spec has not been validated yet")
 		return
@@ -88,7 +90,9 @@ var mayDiscardServers = append(slices.Clone(mayRestore), specFitsServers, snapsh
 // A deleted Machine that still has its pre-terminate hook does not count, because its server and data are intact.
 func (s *scope) discardHasBegun() bool {
 	released := len(s.Deleting().Filter(collections.Not(etcd.HasHook)))
-	return released == len(s.Machines) || released > 0 && s.catalog().Verified() != ""
+	allReleased := released == len(s.Machines)
+	releasedByRestore := released > 0 && s.catalog().Verified() != ""
+	return allReleased || releasedByRestore
 }
 
 // tokenExists fails if the cluster has no join token. Unlike tokenAvailable, it passes if the token exists but could not be
@@ -156,7 +160,8 @@ func hasBootstrapData(s *scope, machine string) *refusal.Error {
 // snapshotSurvivesCleanup fails for a file in the data directory of an existing host. The restored server can get only a host whose
 // cleanup has deleted that directory.
 func snapshotSurvivesCleanup(s *scope) *refusal.Error {
-	spec, dataDir := &s.ControlPlane.Spec, s.serverConfig("").DataDir()
+	spec := &s.ControlPlane.Spec
+	dataDir := s.serverConfig("").DataDir()
 	existingHosts := spec.MachineTemplate.Spec.InfrastructureRef.Kind == remotehosts.Kind+"Template"
 	if !existingHosts || !strings.HasPrefix(path.Clean(spec.Restore.Snapshot), dataDir+"/") || len(s.Machines) == 0 {
 		return nil

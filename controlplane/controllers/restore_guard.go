@@ -122,8 +122,9 @@ func previousServersGone(s *scope) *refusal.Error {
 // heldServersGivenUp returns an error while a replacement may still recover a cluster of held servers with all its data.
 func heldServersGivenUp(s *scope) *refusal.Error {
 	replacement := s.Active().Oldest()
-	if !s.onlyHeldServers() || s.discardsPreviousServers() || initialization.ReinitAllowed(s.ControlPlane) ||
-		replacement != nil && s.isOverdue(replacement, replacement.CreationTimestamp.Time) {
+	replacementOverdue := replacement != nil && s.isOverdue(replacement, replacement.CreationTimestamp.Time)
+	dataGivenUp := s.discardsPreviousServers() || initialization.ReinitAllowed(s.ControlPlane)
+	if !s.onlyHeldServers() || dataGivenUp || replacementOverdue {
 		return nil
 	}
 	return refusal.New(heldServerReason, "Waiting for a replacement to join the deleted %s, which may still be running with the current data. "+
@@ -133,13 +134,15 @@ func heldServersGivenUp(s *scope) *refusal.Error {
 // previousMachines returns the Machines that a restore keeps until the restored server is ready.
 func (s *scope) previousMachines() collections.Machines {
 	return s.Machines.Filter(func(m *clusterv1.Machine) bool {
-		return m.Name != s.record.Machine && (m.DeletionTimestamp.IsZero() || etcd.HasHook(m))
+		keepsDisk := m.DeletionTimestamp.IsZero() || etcd.HasHook(m)
+		return m.Name != s.record.Machine && keepsDisk
 	})
 }
 
 // previousServersDown returns an error if the restored server exists, and may be waiting for previous servers to stop.
 func previousServersDown(s *scope) *refusal.Error {
-	previous, config := s.previousMachines().Filter(s.hasJoined), s.Configs[s.record.Machine]
+	previous := s.previousMachines().Filter(s.hasJoined)
+	config := s.Configs[s.record.Machine]
 	discards := config != nil && config.Annotations[bootstrapv1.RestoreDiscardsAnnotation] == "true"
 	if len(previous) == 0 || s.Machines[s.record.Machine] == nil || discards {
 		return nil
@@ -177,7 +180,8 @@ func endpointForwards(s *scope, server *clusterv1.Machine) *refusal.Error {
 	if !s.restore.endpointSilent {
 		return nil
 	}
-	previous, evidence := s.previousMachines(), ""
+	previous := s.previousMachines()
+	evidence := ""
 	for _, name := range machines.Names(previous) {
 		c := conditions.Get(previous[name], clusterv1.MachineInfrastructureReadyCondition)
 		if c != nil && c.Status == metav1.ConditionFalse {

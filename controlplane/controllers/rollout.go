@@ -42,7 +42,8 @@ func (s *scope) server(machine *clusterv1.Machine) outdated.Server {
 // topologyVersionSettled fails while spec.version differs from the version in the Cluster's topology, because Cluster API is
 // about to update it.
 func topologyVersionSettled(s *scope) *refusal.Error {
-	want, version := s.Cluster.Spec.Topology.Version, s.ControlPlane.Spec.Version
+	want := s.Cluster.Spec.Topology.Version
+	version := s.ControlPlane.Spec.Version
 	// In an upgrade across several minor versions, Cluster API stores the next intermediate version in this annotation.
 	if step := s.Cluster.Annotations[clusterv1.ClusterTopologyUpgradeStepAnnotation]; want != "" && step != "" {
 		want = step

@@ -96,7 +96,8 @@ func (s *scope) held() collections.Machines { return s.Deleting().Filter(etcd.Ha
 
 // unreachableHeld returns the held Machines of an unreachable cluster, or nil if the cluster is reachable.
 func (s *scope) unreachableHeld() collections.Machines {
-	if s.workload.NodesErr == nil && s.workload.MembersErr == nil || !s.embeddedEtcd() || !s.initialized() {
+	reachable := s.workload.NodesErr == nil && s.workload.MembersErr == nil
+	if reachable || !s.embeddedEtcd() || !s.initialized() {
 		return nil
 	}
 	return s.held()

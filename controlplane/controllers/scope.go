@@ -102,9 +102,12 @@ func (r *Reconciler) newScope(group machines.Group) *scope {
 	// Read savingSnapshot before retries. The goroutine that saves a snapshot stores its outcome in retries and then clears
 	// savingSnapshot. If this reconcile read retries first, it could miss the outcome and still see the flag cleared.
 	s.savingSnapshot = s.memory.savingSnapshot.Load()
-	s.retries, s.removalBase = s.memory.Retries.All(s.now), s.memory.removalBase
-	s.rotation.enabled, s.rotation.results = r.TokenRotation, s.memory.rotationResults
-	s.inPlace.enabled, s.inPlace.result = r.InPlaceUpdates, s.memory.updateResult
+	s.retries = s.memory.Retries.All(s.now)
+	s.removalBase = s.memory.removalBase
+	s.rotation.enabled = r.TokenRotation
+	s.rotation.results = s.memory.rotationResults
+	s.inPlace.enabled = r.InPlaceUpdates
+	s.inPlace.result = s.memory.updateResult
 	s.setRecords(s.memory.record(s.ControlPlane))
 	return s
 }
@@ -170,7 +173,11 @@ func (r *Reconciler) loadRecords(ctx context.Context, s *scope) error {
 // embeddedEtcd reports whether the running servers use embedded etcd, even if the spec now selects a different datastore. CRD
 // validation cannot reject such a change if it is made in a K3s config drop-in file.
 func (s *scope) embeddedEtcd() bool {
-	return k3s.UsesDatastore(&s.ControlPlane.Spec.KThreesConfigSpec) == s.datastoreChanged
+	embeddedInSpec := !k3s.UsesDatastore(&s.ControlPlane.Spec.KThreesConfigSpec)
+	if s.datastoreChanged {
+		return !embeddedInSpec
+	}
+	return embeddedInSpec
 }
 
 // etcd returns an [etcd.View] of the Machines, Nodes and etcd members that this reconcile has observed.
@@ -186,10 +193,11 @@ func (s *scope) etcd() *etcd.View {
 // catalog returns a [snapshots.Catalog] of the cluster's known etcd snapshots.
 func (s *scope) catalog() *snapshots.Catalog {
 	request := s.rotationRequest()
+	restoreNotStarted := !s.record.Restores() || s.requestedRestore() != nil
 	return &snapshots.Catalog{
 		Group: &s.Group, Record: s.record, Now: s.now, Known: s.snapshots, Token: s.credentials.Token, TokenHashes: s.tokenHashes,
 		// Once a restore has started, the Secret must really hold the snapshot's token.
-		SwitchesToken: request.SwitchesToken() && (!s.record.Restores() || s.requestedRestore() != nil),
+		SwitchesToken: request.SwitchesToken() && restoreNotStarted,
 	}
 }
 

@@ -69,7 +69,8 @@ func enqueueAnnouncements(cluster client.ObjectKey) handler.Funcs {
 // snapshotsChanged reports whether a Cluster's snapshots differ from those that its control plane last listed. It returns true
 // after any error, which the reconcile of the control plane then reports.
 func (r *Reconciler) snapshotsChanged(ctx context.Context, key client.ObjectKey) bool {
-	cluster, controlPlane := &clusterv1.Cluster{}, &controlplanev1.KThreesControlPlane{}
+	cluster := &clusterv1.Cluster{}
+	controlPlane := &controlplanev1.KThreesControlPlane{}
 	if r.Client.Get(ctx, key, cluster) != nil {
 		return true
 	}

@@ -41,7 +41,8 @@ func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 		}
 	}
 	c := specValidCondition(s, rejected)
-	if c.Status == metav1.ConditionFalse && (last == nil || last.Message != c.Message) {
+	changed := last == nil || last.Message != c.Message
+	if c.Status == metav1.ConditionFalse && changed {
 		r.event(s, corev1.EventTypeWarning, c.Reason, "Validate", "%s", c.Message)
 	}
 	conditions.Set(s.ControlPlane, c)

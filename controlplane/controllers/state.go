@@ -92,7 +92,8 @@ type clusterState struct {
 // v0.1.0 also depends on other fields.
 func (c *clusterState) record(controlPlane *controlplanev1.KThreesControlPlane) initialization.Parsed {
 	if version := controlPlane.ResourceVersion; version != c.recordVersion || version == "" {
-		c.recordVersion, c.parsedRecord = version, initialization.Parse(controlPlane)
+		c.recordVersion = version
+		c.parsedRecord = initialization.Parse(controlPlane)
 	}
 	return c.parsedRecord
 }

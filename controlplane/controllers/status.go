@@ -78,7 +78,8 @@ func (r *Reconciler) writeStatus(ctx context.Context, before, controlPlane *cont
 	if !equality.Semantic.DeepEqual(before.Status, controlPlane.Status) {
 		written := controlPlane.DeepCopy()
 		errs = append(errs, r.patchStatus(ctx, before, written))
-		before.ResourceVersion, controlPlane.ResourceVersion = written.ResourceVersion, written.ResourceVersion
+		before.ResourceVersion = written.ResourceVersion
+		controlPlane.ResourceVersion = written.ResourceVersion
 	}
 	if controlPlane.ResourceVersion != read {
 		r.controller.DeferNextReconcileUntilCacheUpToDate(controlPlane, controlPlaneKind, controlPlane.ResourceVersion)
@@ -130,7 +131,11 @@ func reportReplicas(s *scope) {
 func reportVersions(s *scope) {
 	highest := ""
 	for _, machine := range s.Machines {
-		if version := s.settledVersion(machine); highest == "" || version != "" && k3s.Compare(version, highest) > 0 {
+		version := s.settledVersion(machine)
+		if version == "" {
+			continue
+		}
+		if highest == "" || k3s.Compare(version, highest) > 0 {
 			highest = version
 		}
 	}
@@ -148,7 +153,8 @@ func reportVersions(s *scope) {
 // settledVersion returns the K3s version that a Machine's server runs, but not the version of an in-place update that can still be
 // rolled back. Cluster API would otherwise start to upgrade the workers, and the user could not revert spec.version.
 func (s *scope) settledVersion(machine *clusterv1.Machine) string {
-	running, update := s.etcd().RunningVersion(machine), s.inPlace.record
+	running := s.etcd().RunningVersion(machine)
+	update := s.inPlace.record
 	if update.Machine == machine.Name && running == update.Version && machine.Spec.Version != update.Version {
 		return update.From
 	}
@@ -164,7 +170,8 @@ func reportLastRemediation(s *scope) {
 
 // reportInitialized sets status.initialization.controlPlaneInitialized once the initialization is recorded, and never clears it.
 func (r *Reconciler) reportInitialized(s *scope, p *plan) {
-	recorded := s.record.Served || p.record != nil && p.record.Served
+	justRecorded := p.record != nil && p.record.Served
+	recorded := s.record.Served || justRecorded
 	// clusterctl move clears the status, so controlPlaneInitialized must be set again after a move. Setting it starts the
 	// MachineHealthCheck timeouts, so normally wait until the cluster is reachable.
 	//

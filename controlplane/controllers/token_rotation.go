@@ -69,9 +69,11 @@ func (r *Reconciler) readTokenRotation(ctx context.Context, s *scope) {
 
 // rotationServers describes the servers for the rotation. A server that is being deleted takes part only if no other is left.
 func (s *scope) rotationServers() []rotation.Server {
-	view, servers := s.etcd(), make([]rotation.Server, 0, len(s.Machines))
+	view := s.etcd()
+	servers := make([]rotation.Server, 0, len(s.Machines))
 	for _, name := range machines.Names(s.Machines) {
-		machine, config := s.Machines[name], s.serverConfig(name)
+		machine := s.Machines[name]
+		config := s.serverConfig(name)
 		server := rotation.Server{Name: name}
 		if !machine.DeletionTimestamp.IsZero() {
 			server.Leaving = len(s.Active()) > 0 || !etcd.HasHook(machine) || view.MemberOf(machine) == nil
@@ -119,16 +121,19 @@ func planTokenRotation(s *scope, p *plan) {
 func (p *plan) describeCluster(s *scope, in *rotation.Input) {
 	in.Unreachable = cmp.Or(failed(s, mayRotateTokens...)...)
 	in.Unstable = p.mayStart(s, operation.TokenRotation, mayStartTokenRotation)
-	if in.Unstable == nil && (p.machineChange != machineChange{} || p.record != nil) {
+	changePlanned := p.machineChange != machineChange{} || p.record != nil
+	if in.Unstable == nil && changePlanned {
 		in.Unstable = refusal.New(operation.WaitReason, "Waiting for other changes to the control plane to finish")
 	}
-	in.Unknown, in.Joining = membersMatchMachines(s), noWorkerJoining(s)
+	in.Unknown = membersMatchMachines(s)
+	in.Joining = noWorkerJoining(s)
 	if replaced := s.Machines.Filter(func(m *clusterv1.Machine) bool { return !m.DeletionTimestamp.IsZero() || s.Unhealthy().Has(m) }); len(replaced) > 0 {
 		in.Replacing = refusal.New(machineDeletingReason, "%s must be replaced first", text.Machines(replaced))
 	} else if len(s.Machines) == 0 {
 		in.Replacing = refusal.New(clusterLostReason, "the cluster has no servers")
 	}
-	in.Stranded = len(s.Machines) == 0 || s.onlyHeldServers() && !s.inGracePeriod()
+	heldAndUnreachable := s.onlyHeldServers() && !s.inGracePeriod()
+	in.Stranded = len(s.Machines) == 0 || heldAndUnreachable
 	if set := s.credentials.Certificates; set != nil {
 		in.ServerCA = set.ServerCABundle()
 	}
@@ -169,8 +174,10 @@ func noLeavingVoterAtRisk(s *scope, p *plan) *refusal.Error {
 	view := s.etcd()
 	for _, server := range s.rotation.servers {
 		machine := s.Machines[server.Name]
-		if node := view.NodeOf(machine); server.Leaving && view.MemberOf(machine) != nil &&
-			(server.Err != nil || p.remove != nil || s.removalRequested(node)) {
+		if !server.Leaving || view.MemberOf(machine) == nil {
+			continue
+		}
+		if server.Err != nil || p.remove != nil || s.removalRequested(view.NodeOf(machine)) {
 			return waitingForRemoval(view.MemberNameOf(machine), machine)
 		}
 	}

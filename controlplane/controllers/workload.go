@@ -49,7 +49,8 @@ func (r *Reconciler) remote(s *scope) workload.Cluster {
 // readWorkload reads the workload cluster into the scope. It returns no error, because an unreachable cluster is normal.
 func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 	hasEndpoint := s.Cluster.Spec.ControlPlaneEndpoint.IsValid()
-	if hasEndpoint && (s.requestedRestore() != nil || s.inTrial()) {
+	checksRestore := s.requestedRestore() != nil || s.inTrial()
+	if hasEndpoint && checksRestore {
 		r.readRestoreFacts(ctx, s)
 	}
 	if hasEndpoint && len(s.Machines) > 0 && !s.record.GaveUp(s.Machines[s.record.Machine]) {
@@ -72,7 +73,8 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *scope) {
 }
 
 func (r *Reconciler) observe(ctx context.Context, s *scope) {
-	state, w := s.state(), &s.workload
+	state := s.state()
+	w := &s.workload
 	query := s.query(state.Phase)
 	*w = workload.Observe(ctx, s.remote, query)
 	if query.ServerCA != "" && w.NodesErr == nil && !s.record.Restores() && len(s.Machines) > 1 {
@@ -98,13 +100,15 @@ func (r *Reconciler) observe(ctx context.Context, s *scope) {
 
 // query returns the options that determine what this reconcile reads from the workload cluster.
 func (s *scope) query(phase initialization.Phase) workload.Query {
+	deletesBeforeCreating := s.MaxSurge() <= 0 && len(s.toReplace()) > 0
+	deletesNext := len(s.Active()) > s.Replicas() || deletesBeforeCreating
 	q := workload.Query{
 		Phase:             phase,
 		ExternalDatastore: !s.embeddedEtcd(),
 		// The CA hash has not been recorded yet after an operator upgrade or a migration from cluster-api-k3s. Fetch it from a
 		// running server, because the user may have changed the CA Secret since the servers started.
 		CAHash:      s.record.Certificates[certs.CAHashKey] == "",
-		LeaseHolder: !s.mayReachRemovedServer() && (len(s.Active()) > s.Replicas() || s.MaxSurge() <= 0 && len(s.toReplace()) > 0),
+		LeaseHolder: !s.mayReachRemovedServer() && deletesNext,
 	}
 	for name, machine := range s.Machines {
 		if member := machine.Annotations[controlplanev1.EtcdMemberAnnotation]; name != s.record.Machine && member != "" {
@@ -115,7 +119,8 @@ func (s *scope) query(phase initialization.Phase) workload.Query {
 	//   - During a restore, because the snapshot may contain the CAs from before a rotation.
 	//   - At the end of a rotation, because a server may still have the old CAs if it joined while the datastore was unavailable.
 	rotationEnds := len(s.record.FormerCAs) > 0 && len(s.withPreviousCAs()) == 0
-	if set := s.credentials.Certificates; set != nil && (s.record.Restores() || rotationEnds) {
+	mayUsePreviousCAs := s.record.Restores() || rotationEnds
+	if set := s.credentials.Certificates; set != nil && mayUsePreviousCAs {
 		q.ServerCA = set.Fingerprints()[string(certs.ServerCA)]
 	}
 	return q
@@ -187,9 +192,11 @@ func supervisorAddress(node *corev1.Node, config k3s.Config) (netip.AddrPort, er
 // readSnapshots reads the list of etcd snapshots from K3s. If the list is unchanged or cannot be read, the scope keeps the
 // snapshots from the snapshots annotation.
 func (s *scope) readSnapshots(ctx context.Context) {
-	catalog, saves := s.catalog(), s.memory.snapshotSaves.Load()
+	catalog := s.catalog()
+	saves := s.memory.snapshotSaves.Load()
 	current := catalog.Listing(s.workload.Nodes, s.ControlPlane.Annotations[controlplanev1.SnapshotsAnnotation], saves)
-	if s.mayReachRemovedServer() || s.memory.snapshotListing.Covers(current) && !s.needsAllSnapshots() {
+	upToDate := s.memory.snapshotListing.Covers(current) && !s.needsAllSnapshots()
+	if s.mayReachRemovedServer() || upToDate {
 		return
 	}
 	listed, err := s.remote.Snapshots(ctx, s.ControlPlane)
@@ -198,7 +205,8 @@ func (s *scope) readSnapshots(ctx context.Context) {
 		return
 	}
 	s.memory.snapshotDigest.Store(snapshots.Digest(listed))
-	s.snapshots, s.snapshotsListed = s.withoutMislabeled(catalog.Merge(listed, s.etcd())), true
+	s.snapshots = s.withoutMislabeled(catalog.Merge(listed, s.etcd()))
+	s.snapshotsListed = true
 	// The listing includes the annotation that this reconcile will save, so the snapshots are listed again if that write is lost.
 	if annotation, err := snapshot.Annotation(s.snapshots); err == nil {
 		s.memory.snapshotListing = catalog.Listing(s.workload.Nodes, annotation, saves)

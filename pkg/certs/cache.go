@@ -121,7 +121,8 @@ func (s *summary) setOf(secrets map[Purpose]*corev1.Secret) *Set {
 		}
 	}
 	if root := secrets[Root]; root != nil {
-		set.roots, set.managedRoot = rootsIn(root.Data), clustersecret.IsMarked(root)
+		set.roots = rootsIn(root.Data)
+		set.managedRoot = clustersecret.IsMarked(root)
 	}
 	return set
 }
@@ -132,7 +133,8 @@ func (c *Cache) kubeconfigSecretExpiry(secret *corev1.Secret) time.Time {
 		return KubeconfigSecretExpiry(secret)
 	}
 	if input := digestOf(secret.Data[kubeconfigKey]); input != c.expiryOf {
-		c.expiryOf, c.expiry = input, KubeconfigSecretExpiry(secret)
+		c.expiryOf = input
+		c.expiry = KubeconfigSecretExpiry(secret)
 	}
 	return c.expiry
 }

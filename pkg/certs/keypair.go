@@ -145,7 +145,8 @@ func checkPublic(bundle []byte) error {
 		if block, rest = pem.Decode(rest); block == nil {
 			return nil
 		}
-		if block.Type != cert.CertificateBlockType && block.Type != keyutil.PublicKeyBlockType || len(block.Headers) > 0 {
+		public := block.Type == cert.CertificateBlockType || block.Type == keyutil.PublicKeyBlockType
+		if !public || len(block.Headers) > 0 {
 			return errNotPublic
 		}
 	}

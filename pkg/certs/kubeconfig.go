@@ -83,13 +83,15 @@ func ReconcileKubeconfig(ctx context.Context, in KubeconfigInput) error {
 	if err != nil {
 		return err
 	}
-	keep, renew := k.Keeper.EnsureMetadata, clustersecret.IsMarked(secret)
+	keep := k.Keeper.EnsureMetadata
+	renew := clustersecret.IsMarked(secret)
 	if !clustersecret.Owned(secret) {
 		if !k.EffectiveOwner().Controls(secret) {
 			return cmp.Or(checkKubeconfig(secret), k.ProxyErr, k.checkSuppliedProxy(secret))
 		}
 		// The Secret is from cluster-api-k3s, which did not set the Cluster API type.
-		keep, renew = k.Keeper.Adopt, true
+		keep = k.Keeper.Adopt
+		renew = true
 	}
 	kept, err := keep(ctx, secret)
 	if err != nil {
@@ -132,11 +134,13 @@ func (k *kubeconfig) renew(ctx context.Context, secret *corev1.Secret) error {
 	if k.Cache != nil && k.Cache.kubeconfig.covers(input, k.Now) {
 		return nil
 	}
-	why, serverName := "the previous kubeconfig could not be parsed", ""
+	why := "the previous kubeconfig could not be parsed"
+	serverName := ""
 	var renewal time.Time
 	if config, err := clientcmd.Load(secret.Data[kubeconfigKey]); err == nil {
 		why, renewal = k.outdated(config)
-		serverName, current.url = currentCluster(config).TLSServerName, currentCluster(config).ProxyURL
+		serverName = currentCluster(config).TLSServerName
+		current.url = currentCluster(config).ProxyURL
 	}
 	if why == "" && k.wantedProxy(current) != current {
 		why = "the proxy changed"
@@ -191,7 +195,8 @@ func (k *kubeconfig) outdated(config *clientcmdapi.Config) (why string, renewal 
 	if current == nil || config.Clusters[current.Cluster] == nil || config.AuthInfos[current.AuthInfo] == nil {
 		return "the current context of the previous kubeconfig had no cluster or no user", renewal
 	}
-	cluster, user := config.Clusters[current.Cluster], config.AuthInfos[current.AuthInfo]
+	cluster := config.Clusters[current.Cluster]
+	user := config.AuthInfos[current.AuthInfo]
 	certificate, err := parseCertificate(user.ClientCertificateData)
 	if err != nil {
 		return "the previous kubeconfig had no client certificate", renewal
@@ -248,7 +253,8 @@ func (k *kubeconfig) generate(previous map[string][]byte, serverName string, via
 	}
 	data := map[string][]byte{}
 	maps.Copy(data, previous)
-	data[kubeconfigKey], data[managedProxyKey] = value, []byte("true")
+	data[kubeconfigKey] = value
+	data[managedProxyKey] = []byte("true")
 	if !via.managed {
 		delete(data, managedProxyKey)
 	}

@@ -87,12 +87,14 @@ func setOf(secrets map[Purpose]*corev1.Secret, now time.Time) (*Set, error) {
 	}
 	for purpose, secret := range secrets {
 		if previous, err := Fingerprint(secret.Data[previousCertKey]); err == nil {
-			set.previous[string(purpose)], set.previousBundles[purpose] = previous, secret.Data[previousCertKey]
+			set.previous[string(purpose)] = previous
+			set.previousBundles[purpose] = secret.Data[previousCertKey]
 			set.keepPreviousKey(purpose, secret)
 		}
 	}
 	if root := secrets[Root]; root != nil {
-		set.roots, set.managedRoot = rootsIn(root.Data), clustersecret.IsMarked(root)
+		set.roots = rootsIn(root.Data)
+		set.managedRoot = clustersecret.IsMarked(root)
 	}
 	return set, nil
 }

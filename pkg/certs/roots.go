@@ -106,7 +106,8 @@ func (r *reconciler) rootOf(secret *corev1.Secret, purpose Purpose) (KeyPair, er
 // ownRoot returns the dedicated root of the given CA. It returns false if the Secret <cluster>-root has no such root, for example
 // because the CA is still under the shared root of an earlier release.
 func (s *Set) ownRoot(purpose Purpose) (KeyPair, bool) {
-	ca, root := s.pairs[purpose], s.roots[purpose]
+	ca := s.pairs[purpose]
+	root := s.roots[purpose]
 	if purpose == ServerCA {
 		root = s.pairs[Root]
 	}
@@ -158,7 +159,8 @@ func asRoot(ca, previousRoot KeyPair) (KeyPair, error) {
 // issuers returns, for each CA that is due for rotation, the root CA that must sign its replacement. Any root CA that it creates
 // is first saved in the root CA Secret. It returns nil without an error if that write fails with a conflict.
 func (r *reconciler) issuers(ctx context.Context, rootSecret *corev1.Secret, set *Set, due []profile) (map[Purpose]KeyPair, error) {
-	issuers, added := map[Purpose]KeyPair{}, map[Purpose]KeyPair{}
+	issuers := map[Purpose]KeyPair{}
+	added := map[Purpose]KeyPair{}
 	for _, profile := range due {
 		purpose := profile.purpose
 		root, own := set.ownRoot(purpose)
@@ -194,7 +196,10 @@ func (r *reconciler) maySeparate(ctx context.Context, set *Set, purpose Purpose)
 		return set.managedRoot, nil
 	}
 	oldest, err := r.OldestWorker(ctx)
-	return err == nil && (oldest.IsZero() || oldest.After(limit)), err
+	if err != nil {
+		return false, err
+	}
+	return oldest.IsZero() || oldest.After(limit), nil
 }
 
 // RotationSeparates reports whether a rotation can separate CAs that share a root, by giving each CA a root of its own. The

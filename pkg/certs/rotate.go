@@ -52,7 +52,8 @@ func (s *Set) replaces(purpose string, installed map[string]string) bool {
 	previous := s.previous[purpose]
 	// Without an entry in installed, it is unknown which CA the servers have. Assume the previous CA, so that the caller installs
 	// the new CA, even if that repeats an earlier installation.
-	return previous != "" && (previous == installed[purpose] || installed[purpose] == "")
+	serversUsePrevious := previous == installed[purpose] || installed[purpose] == ""
+	return previous != "" && serversUsePrevious
 }
 
 // Bootstrap returns the CAs in the format of the supervisor's CA rotation request.
@@ -178,7 +179,8 @@ func (r *reconciler) renew(ctx context.Context, secrets map[Purpose]*corev1.Secr
 		if err != nil {
 			return fmt.Errorf("generating a new certificate authority for Secret %s: %w", r.name(profile.purpose), err)
 		}
-		data, previous := pair.data(), set.pairs[profile.purpose]
+		data := pair.data()
+		previous := set.pairs[profile.purpose]
 		data[previousCertKey], data[previousKeyKey] = previous.Cert, previous.Key
 		replaced, err := r.replace(ctx, secrets[profile.purpose], data)
 		if err != nil {

@@ -31,10 +31,13 @@ type verification struct {
 func (v *Verifications) Verify(cluster types.UID, now time.Time, verify VerifyFunc) VerifyFunc {
 	return func(ctx context.Context, set *Set) error {
 		cached, ok := v.results.Get(cluster, now)
-		if ok && (cached.err != nil || maps.Equal(cached.fingerprints, set.fingerprints) && cached.caHash == set.CAHash()) {
+		sameCAs := maps.Equal(cached.fingerprints, set.fingerprints) && cached.caHash == set.CAHash()
+		applies := cached.err != nil || sameCAs
+		if ok && applies {
 			return cached.err
 		}
-		err, lifetime := verify(ctx, set), verifiedLifetime
+		err := verify(ctx, set)
+		lifetime := verifiedLifetime
 		if err != nil {
 			lifetime = recoveryRetry
 		}

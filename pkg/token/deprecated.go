@@ -86,7 +86,8 @@ type verdictKey struct {
 // the servers recently accepted the same token for the same cluster and user.
 func (v *Verdicts) Judge(cluster types.UID, now func() time.Time, judge JudgeFunc) JudgeFunc {
 	return func(ctx context.Context, user, token string) (Verdict, error) {
-		key, sum := verdictKey{cluster, user}, sha256.Sum256([]byte(token))
+		key := verdictKey{cluster, user}
+		sum := sha256.Sum256([]byte(token))
 		if known, ok := v.accepted.Get(key, now()); ok && known == sum {
 			return Accepted, nil
 		}

@@ -120,7 +120,9 @@ func (r *reconciler) reconcileExisting(ctx context.Context, secret *corev1.Secre
 		// A Secret with a byte order mark yields several candidate tokens. Use the first candidate, unless the servers reject it
 		// and accept a later candidate.
 		if signed, refused := r.verify(ctx, candidate.token(), secret); i == 0 || refused == nil {
-			chosen, signature, unverified = candidate, signed, refused
+			chosen = candidate
+			signature = signed
+			unverified = refused
 		}
 		if unverified == nil || unverified.Reason != controlplanev1.TokenDriftedReason {
 			break
@@ -197,7 +199,8 @@ func (r *reconciler) verify(ctx context.Context, token *Token, secret *corev1.Se
 	if r.Rotating {
 		return "", refusal.New(controlplanev1.TokenRotatingReason, "Waiting for the token rotation to finish. See status.token.rotation")
 	}
-	signature, current := token.Signature(r.ServerCA), secret.Annotations[controlplanev1.TokenVerifiedAnnotation]
+	signature := token.Signature(r.ServerCA)
+	current := secret.Annotations[controlplanev1.TokenVerifiedAnnotation]
 	if signature == "" {
 		return current, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"Waiting for the server CA, which is needed to verify the join token in Secret %s. See the CertificatesAvailable condition", r.name())

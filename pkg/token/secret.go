@@ -99,7 +99,8 @@ func recordedIndex(ctx context.Context, interpretations []interpretation, secret
 	kept, err := ReadKept(ctx, cluster, reader)
 	return slices.IndexFunc(interpretations, func(r interpretation) bool {
 		copied, found := kept.ByHash[k3s.TokenHash(r.server.Password)]
-		return found && (copied.Agent == "" || r.agent.Password == "" || copied.Agent == r.agent.Password)
+		agentFits := copied.Agent == "" || r.agent.Password == "" || copied.Agent == r.agent.Password
+		return found && agentFits
 	}), err
 }
 
@@ -115,7 +116,8 @@ func (r interpretation) checkCA(secret *corev1.Secret, serverCA certs.KeyPair, c
 	if len(r.caHashes()) == 0 {
 		return nil
 	}
-	current, matched := caHash(serverCA), strings.Split(secret.Annotations[controlplanev1.TokenMatchedCAHashesAnnotation], ",")
+	current := caHash(serverCA)
+	matched := strings.Split(secret.Annotations[controlplanev1.TokenMatchedCAHashesAnnotation], ",")
 	for i, hash := range []string{r.server.CAHash, r.agent.CAHash} {
 		if hash == "" || current == "" || hash == current || slices.Contains(matched, hash) {
 			continue

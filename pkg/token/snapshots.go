@@ -44,7 +44,8 @@ func KeepForSnapshots(ctx context.Context, keeper clustersecret.Keeper, current 
 
 // updateHistory applies a change to the data of the Secret <cluster>-snapshot-tokens. It creates that Secret if secret is nil.
 func updateHistory(ctx context.Context, keeper clustersecret.Keeper, secret *corev1.Secret, change func(data map[string][]byte)) error {
-	name, data := SnapshotSecretName(keeper.Cluster.Name), map[string][]byte{}
+	name := SnapshotSecretName(keeper.Cluster.Name)
+	data := map[string][]byte{}
 	if secret == nil {
 		change(data)
 		existing, created, err := keeper.Create(ctx, name, data)

@@ -96,7 +96,9 @@ func lookup(ctx context.Context, reader client.Reader, cluster client.ObjectKey,
 	}
 	signed := signedIndex(interpretations, secret, serverCA)
 	// Accept a missing CA hash annotation, because earlier releases did not set it.
-	if hash := secret.Annotations[controlplanev1.TokenCAHashAnnotation]; signed < 0 || hash != "" && hash != caHash(serverCA) {
+	hash := secret.Annotations[controlplanev1.TokenCAHashAnnotation]
+	caChanged := hash != "" && hash != caHash(serverCA)
+	if signed < 0 || caChanged {
 		return nil, refusal.New(controlplanev1.TokenUnverifiedReason,
 			"Waiting for the control plane to verify the token in Secret %s. If this persists, see the control plane's TokenAvailable condition",
 			secret.Name)

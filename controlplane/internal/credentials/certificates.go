@@ -25,7 +25,8 @@ func (in *Input) CertificatesInput() certs.Input {
 		Verify:       in.Memory.verifications.Verify(in.Cluster.UID, in.Now, in.verifyCertificates),
 	}
 	if in.CACopies != nil {
-		input.Recover, input.RecoversFrom = in.CACopies, "a copy in the management cluster"
+		input.Recover = in.CACopies
+		input.RecoversFrom = "a copy in the management cluster"
 	}
 	if in.Phase == initialization.Served && !in.RotateCAsAfter.After(in.Now) {
 		input.RotateBefore = in.RotateCAsAfter

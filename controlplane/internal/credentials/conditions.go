@@ -163,10 +163,12 @@ func (r *Report) IsolationCondition() metav1.Condition {
 		c.Status, c.Reason = metav1.ConditionTrue, controlplanev1.CertificatesIsolatedReason
 		return c
 	}
-	names, exposure := make([]string, len(shared)), ""
+	names := make([]string, len(shared))
+	exposure := ""
 	for i, purpose := range shared {
 		names[i] = purpose.SecretName(r.Cluster.Name)
-		if r.EmbeddedEtcd && (purpose == certs.EtcdCA || purpose == certs.EtcdPeerCA) {
+		protectsEtcd := purpose == certs.EtcdCA || purpose == certs.EtcdPeerCA
+		if r.EmbeddedEtcd && protectsEtcd {
 			exposure = " A worker that can reach port 2379 or 2380 of a server may be able to read and write all data in etcd. Allow traffic on these ports only between servers."
 		}
 	}

@@ -38,7 +38,8 @@ func (m *Memory) Supervisor(cluster *clusterv1.Cluster, set *certs.Set, record *
 	if set == nil {
 		return nil, errors.New("the cluster's CAs are not available")
 	}
-	serverCAs, clientCA := trustedServerCAs(set, record), set.ClientCA()
+	serverCAs := trustedServerCAs(set, record)
+	clientCA := set.ClientCA()
 	identity := sha256.Sum256(slices.Concat([]byte(k3s.EndpointOf(cluster).String()), serverCAs, clientCA.Cert))
 	if m.supervisor != nil && m.identity == identity && now.Before(m.renewal) {
 		return m.supervisor, nil
@@ -49,7 +50,9 @@ func (m *Memory) Supervisor(cluster *clusterv1.Cluster, set *certs.Set, record *
 	}
 	m.Close()
 	m.prober = nil
-	m.supervisor, m.identity, m.renewal = supervisor, identity, now.Add(certs.SupervisorCertificateTTL/2)
+	m.supervisor = supervisor
+	m.identity = identity
+	m.renewal = now.Add(certs.SupervisorCertificateTTL / 2)
 	return supervisor, nil
 }
 
@@ -65,7 +68,8 @@ func (m *Memory) EtcdProber(cluster *clusterv1.Cluster, set *certs.Set, record *
 		if err != nil {
 			return nil, errors.New("the key of the etcd CA is not available")
 		}
-		m.prober, m.etcdCA = etcdprobe.New(supervisor, ca.Cert, certificate), hash
+		m.prober = etcdprobe.New(supervisor, ca.Cert, certificate)
+		m.etcdCA = hash
 	}
 	return m.prober, nil
 }

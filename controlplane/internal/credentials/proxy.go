@@ -32,7 +32,8 @@ func ReadProxy(ctx context.Context, namespace string, from bootstrapv1.FileSourc
 		return Proxy{}
 	}
 	secret, err := clustersecret.Read(ctx, client.ObjectKey{Namespace: namespace, Name: name}, readers...)
-	if apierrors.IsNotFound(err) || err == nil && secret.Data[key] == nil {
+	lacksKey := err == nil && secret.Data[key] == nil
+	if apierrors.IsNotFound(err) || lacksKey {
 		err = refusal.New(controlplanev1.KubeconfigInvalidReason, "Waiting for key %s of Secret %s, referenced by spec.proxyURLFrom", key, name).RetryIn(proxyRetry)
 	}
 	if err != nil {

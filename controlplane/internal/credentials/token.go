@@ -30,20 +30,26 @@ func (in *Input) tokenServers(set *certs.Set) (TokenServers, error) {
 
 // ReconcileToken is the part of [Reconcile] that sets the token fields of r. It needs r.Certificates.
 func (in *Input) ReconcileToken(ctx context.Context, r *Result) {
-	input, set := in.tokenInput(r.Certificates), r.Certificates
+	input := in.tokenInput(r.Certificates)
+	set := r.Certificates
+	uploadPending := set != nil && set.Rotates(in.Record.Certificates)
 	r.TokenSecrets = rotation.Sync(ctx, rotation.SyncInput{
 		Keeper: in.Keeper, Record: in.Rotation, ServerCA: input.ServerCA, Restoring: in.Phase == initialization.Restoring,
-		RotatingCAs: len(in.Record.FormerCAs) > 0 || set != nil && set.Rotates(in.Record.Certificates),
+		RotatingCAs: len(in.Record.FormerCAs) > 0 || uploadPending,
 	})
 	if err := r.TokenSecrets.Err; err != nil && !r.TokenSecrets.Rotating {
 		// The Secret may hold a token that the record has already replaced.
 		r.Token, r.TokenErr = nil, err
 		return
 	}
-	input.Rotating, input.Secret = r.TokenSecrets.Rotating, &r.TokenSecrets.Secret
-	input.Unverifiable = input.Unverifiable || in.NeedsNewServer && in.Reachable(ctx) != nil
+	input.Rotating = r.TokenSecrets.Rotating
+	input.Secret = &r.TokenSecrets.Secret
+	if !input.Unverifiable && in.NeedsNewServer {
+		input.Unverifiable = in.Reachable(ctx) != nil
+	}
 	r.Token, r.TokenErr = token.Reconcile(ctx, input)
-	if r.Token != nil && (in.Phase == initialization.Served || in.Phase == initialization.Lost) {
+	mayHaveSnapshots := in.Phase == initialization.Served || in.Phase == initialization.Lost
+	if r.Token != nil && mayHaveSnapshots {
 		r.TokenErr = cmp.Or(r.TokenErr, token.KeepForSnapshots(ctx, in.Keeper, r.Token))
 	}
 }

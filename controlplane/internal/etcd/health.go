@@ -102,7 +102,8 @@ func (v *View) NodeReady(machine *clusterv1.Machine) bool {
 
 // IsHealthy reports whether a Machine has a nodeRef, a ready Node and, with embedded etcd, a healthy voter.
 func (v *View) IsHealthy(machine *clusterv1.Machine) bool {
-	return machine.Status.NodeRef.IsDefined() && v.NodeReady(machine) && (v.External || v.IsHealthyVoter(machine))
+	datastoreHealthy := v.External || v.IsHealthyVoter(machine)
+	return machine.Status.NodeRef.IsDefined() && v.NodeReady(machine) && datastoreHealthy
 }
 
 // IsDead reports whether a server has no Node or has been down for longer than deadTimeout. For a server that is down but not
@@ -113,7 +114,8 @@ func (v *View) IsDead(machine *clusterv1.Machine) (dead bool, remaining time.Dur
 		return v.NodesErr == nil || !machine.Status.NodeRef.IsDefined(), 0
 	}
 	since, down := k3s.DownSince(node)
-	if !down || !v.External && v.MayBeHealthyVoter(machine) {
+	mayStillVote := !v.External && v.MayBeHealthyVoter(machine)
+	if !down || mayStillVote {
 		return false, 0
 	}
 	remaining = max(0, deadTimeout-v.Now.Sub(since))

@@ -20,7 +20,8 @@ import (
 // Orphans returns the etcd members and server Nodes that have no Machine. Each entry has the form "etcd member <name>" or
 // "Node <name>". A Node does not count as an orphan if its server has already left etcd.
 func (v *View) Orphans() []string {
-	members, nodes := map[*k3s.Member]bool{}, map[*corev1.Node]bool{}
+	members := map[*k3s.Member]bool{}
+	nodes := map[*corev1.Node]bool{}
 	for _, machine := range v.Machines {
 		members[v.MemberOf(machine)] = true
 		members[v.Member(machine.Annotations[controlplanev1.EtcdMemberAnnotation])] = true
@@ -38,7 +39,9 @@ func (v *View) Orphans() []string {
 		// check the member list as well.
 		_, down := k3s.DownSince(node)
 		member := k3s.EtcdMemberName(node)
-		leftover := k3s.LeftEtcd(node) || !v.External && v.Member(member) == nil && (member != "" || down)
+		notJoining := member != "" || down
+		lostMember := !v.External && v.Member(member) == nil && notJoining
+		leftover := k3s.LeftEtcd(node) || lostMember
 		if !nodes[node] && !leftover {
 			orphans = append(orphans, "Node "+name)
 		}

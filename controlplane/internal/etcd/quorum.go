@@ -51,7 +51,8 @@ func (v *View) healthyVoters(excluded *clusterv1.Machine) int {
 
 func (v *View) countVoters(healthy collections.Func, excluded *clusterv1.Machine) int {
 	return len(v.Machines.Filter(healthy, func(machine *clusterv1.Machine) bool {
-		return machine != excluded && (machine.DeletionTimestamp.IsZero() || HasHook(machine))
+		keepsRunning := machine.DeletionTimestamp.IsZero() || HasHook(machine)
+		return machine != excluded && keepsRunning
 	}))
 }
 
@@ -124,7 +125,8 @@ func (v *View) CanRestart(machine *clusterv1.Machine) *refusal.Error {
 	if v.External || v.MembersErr != nil {
 		return v.MembersKnown()
 	}
-	voters, healthy := v.Voters(), v.healthyVoters(machine)
+	voters := v.Voters()
+	healthy := v.healthyVoters(machine)
 	if healthy >= min(quorum(voters), voters-1) {
 		return nil
 	}
@@ -186,10 +188,13 @@ func (v *View) HasQuorum() *refusal.Error {
 // bootStart is when the server began to boot, or zero if it has no bootstrap data.
 func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *refusal.Error {
 	member := v.PresumedMemberOf(machine)
-	if machine.Status.NodeRef.IsDefined() || v.MemberNameOf(machine) != "" || member != nil && member.Started() || bootStart.IsZero() {
+	memberStarted := member != nil && member.Started()
+	hasJoined := machine.Status.NodeRef.IsDefined() || v.MemberNameOf(machine) != "" || memberStarted
+	if hasJoined || bootStart.IsZero() {
 		return nil
 	}
-	voters, healthy := v.Voters(), v.healthyVoters(machine)
+	voters := v.Voters()
+	healthy := v.healthyVoters(machine)
 	if orphans := v.Orphans(); len(orphans) > 0 && healthy < quorum(voters) {
 		return refusal.New(OrphanReason, "No Machine matches %s. This may be the server of Machine %s, which is being deleted. "+
 			"If it is, delete the server's Node so that K3s removes its etcd member",

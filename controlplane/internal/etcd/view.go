@@ -57,8 +57,9 @@ func (v *View) NodeOf(machine *clusterv1.Machine) *corev1.Node {
 	// the wrong provider ID, but its server can still be an etcd voter.
 	member := v.memberAt(addressesOf(machine))
 	for _, node := range v.Nodes {
-		if machine.Spec.ProviderID != "" && node.Spec.ProviderID == machine.Spec.ProviderID ||
-			member != nil && member.Started() && k3s.EtcdMemberName(node) == member.Name {
+		sameProviderID := machine.Spec.ProviderID != "" && node.Spec.ProviderID == machine.Spec.ProviderID
+		sameMember := member != nil && member.Started() && k3s.EtcdMemberName(node) == member.Name
+		if sameProviderID || sameMember {
 			return node
 		}
 	}

@@ -141,7 +141,8 @@ func (r *Reconciler) restart(ctx context.Context, s *scope, p *plan) error {
 		return err
 	}
 	serves := slices.ContainsFunc(live.pods, func(pod server) bool { return pod.UID == p.restart.UID && pod.ready() && !pod.seeds() })
-	if live.claimDeleting() != nil || serves && !allReady(live.pods, int(p.servers.replicas)) {
+	stillNeeded := serves && !allReady(live.pods, int(p.servers.replicas))
+	if live.claimDeleting() != nil || stillNeeded {
 		return errStale
 	}
 	if err := r.delete(ctx, p.restart.Pod); err != nil {

@@ -40,7 +40,8 @@ type serverConfig struct {
 // readConfig reads the Secrets that the spec references, and checks everything that the CRD cannot. stored is the data of the
 // config Secret, or nil.
 func (r *Reconciler) readConfig(ctx context.Context, s *scope, stored map[string][]byte) error {
-	spec, endpoint := s.k3sSpec(), k3s.EndpointOf(s.withEndpoint())
+	spec := s.k3sSpec()
+	endpoint := k3s.EndpointOf(s.withEndpoint())
 	server, problem, err := rendered.ReadServer(ctx, s.cluster.Namespace, spec, endpoint, r.Client, r.APIReader)
 	if err != nil {
 		return err
@@ -75,7 +76,8 @@ func (f *facts) runningServers(stored map[string][]byte) *speccheck.Hosted {
 	}
 	running := &speccheck.Hosted{Version: f.controlPlane.Status.Version}
 	if i := slices.IndexFunc(f.pods, server.ready); i >= 0 {
-		running.Version, running.Addresses = f.pods[i].version(), []string{f.pods[i].address()}
+		running.Version = f.pods[i].version()
+		running.Addresses = []string{f.pods[i].address()}
 	} else if f.statefulSet != nil {
 		running.Addresses = strings.Fields(env(&f.statefulSet.Spec.Template.Spec, addressesVariable))
 	}
@@ -116,7 +118,10 @@ func (f *facts) checkSpec(allowedAnnotations []string) (problems []string) {
 	for _, key := range slices.Sorted(maps.Keys(f.serviceAnnotations(f.name()))) {
 		if !slices.ContainsFunc(allowedAnnotations, func(allowed string) bool {
 			prefix, wildcard := strings.CutSuffix(allowed, "*")
-			return key == allowed || wildcard && strings.HasPrefix(key, prefix)
+			if wildcard {
+				return strings.HasPrefix(key, prefix)
+			}
+			return key == allowed
 		}) {
 			problems = append(problems, fmt.Sprintf("service: the annotation %s is not allowed. Remove it, or ask the management cluster's "+
 				"administrator to add it to the operator's flag --hosted-service-annotations", key))
@@ -127,7 +132,8 @@ func (f *facts) checkSpec(allowedAnnotations []string) (problems []string) {
 
 // secretData returns the data of the config Secret. port is the port at which workers reach the advertised addresses.
 func (c *serverConfig) secretData(port int32) (map[string][]byte, error) {
-	data, config := c.token.Copy(), maps.Clone(c.Config)
+	data := c.token.Copy()
+	config := maps.Clone(c.Config)
 	for at, content := range c.Files {
 		key := path.Base(at)
 		if path.Dir(at) == hostedserver.FilesDir {

@@ -154,7 +154,8 @@ func clusterToControlPlane(_ context.Context, o client.Object) []ctrl.Request {
 }
 
 func (r *Reconciler) secretToControlPlane(ctx context.Context, secret client.Object) []ctrl.Request {
-	cluster, key := &clusterv1.Cluster{}, client.ObjectKey{Namespace: secret.GetNamespace(), Name: secret.GetLabels()[clusterv1.ClusterNameLabel]}
+	cluster := &clusterv1.Cluster{}
+	key := client.ObjectKey{Namespace: secret.GetNamespace(), Name: secret.GetLabels()[clusterv1.ClusterNameLabel]}
 	if key.Name == "" || r.Client.Get(ctx, key, cluster) != nil {
 		return nil
 	}

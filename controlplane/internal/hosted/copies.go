@@ -63,7 +63,8 @@ func writeCopy(ctx context.Context, keeper clustersecret.Keeper, name string, da
 			"Secret %s was not created by the operator, which needs that name for the servers. Copy the Secret to a different name, then delete the original", name)
 	}
 	wanted := secret.DeepCopy()
-	wanted.Labels, wanted.Data = labels.Merge(secret.Labels, required), data
+	wanted.Labels = labels.Merge(secret.Labels, required)
+	wanted.Data = data
 	if err := keeper.Check(secret); err != nil || equality.Semantic.DeepEqual(secret, wanted) {
 		return err
 	}

@@ -50,7 +50,8 @@ func (r *Reconciler) keeper(s *scope) clustersecret.Keeper {
 // reconcileCredentials reconciles the token, the CAs and the kubeconfig, and stores the result in the scope.
 // stored is the data of the config Secret, or nil.
 func (r *Reconciler) reconcileCredentials(ctx context.Context, s *scope, stored map[string][]byte) (err error) {
-	keeper, copied := r.keeper(s), token.FromCopy(stored)
+	keeper := r.keeper(s)
+	copied := token.FromCopy(stored)
 	s.credentials, err = credentials.Reconcile(ctx, credentials.Input{
 		Keeper: keeper, Memory: &s.memory.Credentials, Phase: s.state().Phase, Record: s.record,
 		RotateCAsAfter: s.spec().Rollout.RotateCAsAfter.Time,

@@ -36,7 +36,8 @@ func (f *facts) findRestoredKey(ctx context.Context, reader client.Reader) (stri
 	cluster := f.cluster.Name
 	secrets, err := f.managedSecrets(ctx, reader, append(hostedserver.SecretNames(cluster), token.SecretName(cluster), certs.ServerCA.SecretName(cluster))...)
 	for _, secret := range secrets {
-		if metav1.GetControllerOf(secret) == nil || metav1.IsControlledBy(secret, f.controlPlane) && secret.GetAnnotations()[restoredKeyAnnotation] != "" {
+		adoptedAfterRestore := metav1.IsControlledBy(secret, f.controlPlane) && secret.GetAnnotations()[restoredKeyAnnotation] != ""
+		if metav1.GetControllerOf(secret) == nil || adoptedAfterRestore {
 			return secret.GetName(), nil
 		}
 	}
@@ -80,9 +81,12 @@ func (r *Reconciler) readLive(ctx context.Context, s *scope) (*facts, error) {
 
 // state returns the initialization state. A hosted cluster is never in the phases Restoring and Lost.
 func (f *facts) state() initialization.State {
-	stopped := len(f.pods) == 0 && (f.replicas() == 0 || f.mayBeEmpty() && f.statefulSet == nil)
+	neverStarted := f.mayBeEmpty() && f.statefulSet == nil
+	staysStopped := f.replicas() == 0 || neverStarted
+	stopped := len(f.pods) == 0 && staysStopped
+	servesNoData := f.dataLost() != nil || stopped
 	switch evidence := f.evidence(); {
-	case f.reinitAllowed() && (f.dataLost() != nil || stopped):
+	case f.reinitAllowed() && servesNoData:
 		return initialization.State{Phase: initialization.NotStarted}
 	case evidence != "":
 		return initialization.State{Phase: initialization.Served, Reason: evidence}
@@ -98,6 +102,7 @@ func (f *facts) reinitAllowed() bool {
 
 // evidence describes why workers may already trust the cluster's CAs, or returns "" if nothing suggests that.
 func (f *facts) evidence() string {
+	hasServerObjects := f.claim != nil || f.statefulSet != nil
 	switch recorded := !f.record.Time.IsZero(); {
 	case f.recordErr != nil:
 		return f.recordErr.Error()
@@ -110,7 +115,7 @@ func (f *facts) evidence() string {
 		return ""
 	case f.controlPlane.Status.Initialization.ControlPlaneInitialized != nil:
 		return "the status reports an initialized control plane"
-	case !recorded && (f.claim != nil || f.statefulSet != nil):
+	case !recorded && hasServerObjects:
 		return "the control plane's claim or StatefulSet exists"
 	case !recorded && f.restoredKey != "":
 		return "Secret " + f.restoredKey + " holds the keys of an earlier control plane"
@@ -159,7 +164,9 @@ func (f *facts) network() clusternetwork.Network {
 
 // nextRecord returns the initialization record with the facts that this reconcile has observed.
 func (s *scope) nextRecord() *initialization.Record {
-	next, set, phase := *s.record, s.credentials.Certificates, s.state().Phase
+	next := *s.record
+	set := s.credentials.Certificates
+	phase := s.state().Phase
 	// The time must not precede the control plane's creation or the previous record, even if the operator's clock is behind.
 	now := metav1.NewTime(slices.MaxFunc([]time.Time{s.now, s.controlPlane.CreationTimestamp.Time, next.Time.Add(time.Second)},
 		time.Time.Compare).Truncate(time.Second))
@@ -175,14 +182,19 @@ func (s *scope) nextRecord() *initialization.Record {
 		next.ClusterUID = types.UID(env(&s.statefulSet.Spec.Template.Spec, clusterUIDVariable))
 	}
 	// A Pod that still has the CAs mounted may have started an empty cluster with them, so its response proves nothing.
-	if s.servedUID == "" || s.servedUID != cmp.Or(next.ClusterUID, s.servedUID) || !s.mayBeEmpty() && slices.ContainsFunc(s.pods, server.seeds) {
+	mayServeEmptyCluster := !s.mayBeEmpty() && slices.ContainsFunc(s.pods, server.seeds)
+	differentCluster := s.servedUID != cmp.Or(next.ClusterUID, s.servedUID)
+	if s.servedUID == "" || differentCluster || mayServeEmptyCluster {
 		return &next
 	}
 	if next.Time.IsZero() {
-		next.Time, next.Network = now, s.network()
+		next.Time = now
+		next.Network = s.network()
 	}
-	next.Served = !s.mayBeEmpty() && (phase == initialization.Served || !s.templateSeeds())
-	next.ClusterUID, next.Certificates = s.servedUID, credentials.ActiveFingerprints(set, s.record, set.CAHash())
+	seedingEnded := phase == initialization.Served || !s.templateSeeds()
+	next.Served = !s.mayBeEmpty() && seedingEnded
+	next.ClusterUID = s.servedUID
+	next.Certificates = credentials.ActiveFingerprints(set, s.record, set.CAHash())
 	return &next
 }
 

@@ -21,8 +21,10 @@ func (r *Reconciler) guardMove(ctx context.Context, cluster *clusterv1.Cluster, 
 	record, _ := initialization.Decode(controlPlane)
 	moved := record != nil && controlPlane.Status.Selector == "" && record.Time.Before(&controlPlane.CreationTimestamp) &&
 		!annotations.IsPaused(cluster, controlPlane)
+	permissionUsed := allowed && moved
+	blockMissing := !allowed && !blocked
 	switch {
-	case allowed && moved || !allowed && !blocked:
+	case permissionUsed || blockMissing:
 		return true, r.patch(ctx, controlPlane, func(c *controlplanev1.KThreesHostedControlPlane) {
 			delete(c.Annotations, controlplanev1.AllowMoveAnnotation)
 			metav1.SetMetaDataAnnotation(&c.ObjectMeta, clusterctlv1.BlockMoveAnnotation,

@@ -65,14 +65,18 @@ type servers struct {
 // decide returns the changes that the scope calls for.
 func decide(s *scope) plan {
 	p := plan{record: s.nextRecord()}
-	set, phase := s.credentials.Certificates, s.state().Phase
+	set := s.credentials.Certificates
+	phase := s.state().Phase
 	started := phase != initialization.NotStarted || !p.record.Time.Equal(&s.record.Time)
 	serving := p.record.Served && s.servedUID != "" && s.servedUID == p.record.ClusterUID
-	p.endReinit = s.reinitAllowed() && (serving || started && phase == initialization.NotStarted)
+	startsNow := started && phase == initialization.NotStarted
+	hasCluster := serving || startsNow
+	p.endReinit = s.reinitAllowed() && hasCluster
 
 	// Wait for the kubeconfig, because servers with the new CAs may reject the previous one.
 	if serving && set.Rotates(p.record.Certificates) && !set.Renewing() && s.credentials.KubeconfigErr == nil && s.uploadFailure == nil {
-		p.uploadCAs, p.record.FormerCAs = true, names(s.pods)
+		p.uploadCAs = true
+		p.record.FormerCAs = names(s.pods)
 		p.record.Certificates = credentials.UploadedFingerprints(set, s.record, "")
 	}
 	if set != nil && started && maps.Equal(keyFingerprints(set.Fingerprints()), keyFingerprints(p.record.Certificates)) {
@@ -110,7 +114,8 @@ func (c *serverConfig) invalid() *refusal.Error {
 // claimDeleting fails if a restart would complete the deletion of the claim.
 func (f *facts) claimDeleting() *refusal.Error {
 	holdsData := func(pod server) bool {
-		return pod.Spec.NodeName != "" && !pod.deleting() && !pod.seeds() && (pod.ready() || !pod.refusedDatastore())
+		acceptsDatastore := pod.ready() || !pod.refusedDatastore()
+		return pod.Spec.NodeName != "" && !pod.deleting() && !pod.seeds() && acceptsDatastore
 	}
 	if f.claim == nil || f.claim.DeletionTimestamp.IsZero() || !slices.ContainsFunc(f.pods, holdsData) {
 		return nil
@@ -125,7 +130,9 @@ func (f *facts) claimDeleting() *refusal.Error {
 // running servers are left alone until a lost record has their fingerprints again, which are part of the revision.
 func (s *scope) lacksCredentials(p *plan, started, seeds bool) *refusal.Error {
 	running := slices.ContainsFunc(s.pods, func(pod server) bool { return pod.ready() && !pod.seeds() })
-	if started && s.config.token != nil && (!seeds || p.seed != nil) && (len(p.record.Certificates) > 0 || !running) {
+	seedAvailable := !seeds || p.seed != nil
+	keepsRevision := len(p.record.Certificates) > 0 || !running
+	if started && s.config.token != nil && seedAvailable && keepsRevision {
 		return nil
 	}
 	return refusal.Wait(controlplanev1.WaitingForCredentialsReason, "Waiting for the token and the CAs. See the %s and %s conditions",
@@ -134,7 +141,8 @@ func (s *scope) lacksCredentials(p *plan, started, seeds bool) *refusal.Error {
 
 // planRollout sets the number of replicas, and selects the Pod to restart.
 func (p *plan) planRollout(s *scope, initialized bool) {
-	want, replicas := p.servers, s.replicas()
+	want := p.servers
+	replicas := s.replicas()
 	for _, pod := range s.pods {
 		if pod.ordinal < replicas && !pod.deleting() && s.isOutdated(pod, want) {
 			p.outdated = append(p.outdated, pod)
@@ -162,8 +170,10 @@ func (p *plan) planRollout(s *scope, initialized bool) {
 
 func (s *scope) isOutdated(pod server, want *servers) bool {
 	after := s.spec().Rollout.After
-	return pod.Annotations[controlplanev1.RevisionAnnotation] != want.revision || pod.address() != want.addresses[pod.ordinal] ||
-		!after.After(s.now) && pod.CreationTimestamp.Before(&after) || s.now.Sub(pod.CreationTimestamp.Time) > maxPodAge
+	changed := pod.Annotations[controlplanev1.RevisionAnnotation] != want.revision || pod.address() != want.addresses[pod.ordinal]
+	restartRequested := !after.After(s.now) && pod.CreationTimestamp.Before(&after)
+	tooOld := s.now.Sub(pod.CreationTimestamp.Time) > maxPodAge
+	return changed || restartRequested || tooOld
 }
 
 func allReady(pods []server, replicas int) bool {
@@ -232,7 +242,8 @@ func (s *scope) requeueAfter() time.Duration {
 	for _, refused := range s.credentials.Refusals() {
 		delays = append(delays, refused.RetryAfter)
 	}
-	if s.foreign != nil || len(s.config.problems) > 0 || s.uploadFailure != nil || s.servedUID != "" && !infrastructureProvisioned(s.cluster) {
+	awaitsInfrastructure := s.servedUID != "" && !infrastructureProvisioned(s.cluster)
+	if s.foreign != nil || len(s.config.problems) > 0 || s.uploadFailure != nil || awaitsInfrastructure {
 		delays = append(delays, poll)
 	}
 	return slices.Min(slices.DeleteFunc(delays, func(delay time.Duration) bool { return delay <= 0 }))

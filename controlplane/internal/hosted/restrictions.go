@@ -50,8 +50,11 @@ func (s *scope) restrict(options *PodOptions, stored map[string][]byte) {
 	required := labels.Set(options.NodeSelector)
 	isMetBy := func(selector map[string]string) bool { return required.AsSelector().Matches(labels.Set(selector)) }
 	_, wasRestricted := stored[restrictedNodesKey]
-	isNew := stored == nil && (s.statefulSet == nil || isMetBy(s.statefulSet.Spec.Template.Spec.NodeSelector))
-	switch c.restrictedNodes = len(required) > 0 && (wasRestricted || isNew || isMetBy(s.spec().NodeSelector)); {
+	movesNoServer := s.statefulSet == nil || isMetBy(s.statefulSet.Spec.Template.Spec.NodeSelector)
+	isNew := stored == nil && movesNoServer
+	applies := wasRestricted || isNew || isMetBy(s.spec().NodeSelector)
+	c.restrictedNodes = len(required) > 0 && applies
+	switch {
 	case c.restrictedNodes && labels.Conflicts(required, s.spec().NodeSelector):
 		c.problems = append(c.problems, fmt.Sprintf("nodeSelector conflicts with %s, which the operator's flag --hosted-node-selector requires. "+
 			"Remove the conflicting labels", required))
@@ -91,7 +94,8 @@ func (f *facts) hasUsedPort(stored map[string][]byte) bool {
 		Port int32 `json:"advertise-port"`
 	}
 	_, differentType := stored[noLoadBalancerKey]
-	return f.hasLoadBalancer(f.name()) || !differentType && yaml.Unmarshal(stored["config.yaml"], &config) == nil && config.Port == f.servicePort()
+	usedPortBefore := !differentType && yaml.Unmarshal(stored["config.yaml"], &config) == nil && config.Port == f.servicePort()
+	return f.hasLoadBalancer(f.name()) || usedPortBefore
 }
 
 // hasLoadBalancer reports whether a Service exists as a load balancer with the spec's port.
@@ -132,7 +136,8 @@ func (r *Reconciler) checkCollision(ctx context.Context, s *scope) error {
 	}
 	ports, err := servicelb.Read(ctx, r.APIReader, version)
 	user := ports.User(s.servicePort())
-	if err != nil || user == "" || ports.Assumed && r.PodOptions.listsPort(s.servicePort()) {
+	allowedByAdmin := ports.Assumed && r.PodOptions.listsPort(s.servicePort())
+	if err != nil || user == "" || allowedByAdmin {
 		return err
 	}
 	action := "Set spec.controlPlaneEndpoint.port to a free port, such as 7443; the host may stay unset"

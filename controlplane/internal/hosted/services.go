@@ -29,7 +29,8 @@ func (f *facts) serviceNames() []string {
 	names := []string{f.name()}
 	for ordinal := range cmp.Or(f.replicas(), maxReplicas) {
 		existing := f.services[f.serverName(ordinal)]
-		if f.replicas() <= 1 && (existing == nil || !existing.DeletionTimestamp.IsZero()) {
+		deleted := existing == nil || !existing.DeletionTimestamp.IsZero()
+		if f.replicas() <= 1 && deleted {
 			break
 		}
 		names = append(names, f.serverName(ordinal))
@@ -108,7 +109,8 @@ func (f *facts) addressOf(name string) (ip, hostname string) {
 
 // addresses returns the IP address that each server advertises, or why an address is not known.
 func (f *facts) addresses() ([]string, *refusal.Error) {
-	names, count := f.serviceNames(), max(f.replicas(), 1)
+	names := f.serviceNames()
+	count := max(f.replicas(), 1)
 	if given := f.spec().Service.AdvertiseAddresses; len(given) >= count {
 		return given[:count], nil
 	}

@@ -73,7 +73,9 @@ func (r *Reconciler) report(s *scope, p *plan, actErr error) {
 		status.Initialization.ControlPlaneInitialized = new(true)
 		r.Recorder.Eventf(s.controlPlane, nil, corev1.EventTypeNormal, "Initialized", "Create", "The control plane is initialized and accepts requests")
 	}
-	status.ExternalManagedControlPlane, status.Selector, status.InheritedNetwork = new(true), labels.Set(s.labels()).String(), s.network()
+	status.ExternalManagedControlPlane = new(true)
+	status.Selector = labels.Set(s.labels()).String()
+	status.InheritedNetwork = s.network()
 	status.ObservedGeneration = s.controlPlane.Generation
 	s.reportServers(p)
 
@@ -108,7 +110,8 @@ func (r *Reconciler) report(s *scope, p *plan, actErr error) {
 // reportServers sets the replica counters and the versions.
 func (s *scope) reportServers(p *plan) {
 	var all, ready, available, upToDate int32
-	versions, highest := map[string]int32{}, ""
+	versions := map[string]int32{}
+	highest := ""
 	for _, pod := range s.pods {
 		all++
 		if pod.ready() {
@@ -125,7 +128,10 @@ func (s *scope) reportServers(p *plan) {
 		available = ready
 	}
 	status := &s.controlPlane.Status
-	status.Replicas, status.ReadyReplicas, status.AvailableReplicas, status.UpToDateReplicas = &all, &ready, &available, &upToDate
+	status.Replicas = &all
+	status.ReadyReplicas = &ready
+	status.AvailableReplicas = &available
+	status.UpToDateReplicas = &upToDate
 	if ready > 0 {
 		// A version counts only once a server is ready with it. Until then, the user can revert it, and Cluster API does not
 		// upgrade the workers.

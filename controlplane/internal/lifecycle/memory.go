@@ -50,7 +50,8 @@ func (m *Memories[T, P]) Of(cluster, controlPlane client.Object) P {
 		m.Drop(key)
 	}
 	state := P(new(T))
-	state.shared().cluster, state.shared().controlPlane = cluster.GetUID(), controlPlane.GetUID()
+	state.shared().cluster = cluster.GetUID()
+	state.shared().controlPlane = controlPlane.GetUID()
 	m.all.Store(key, state)
 	return state
 }

@@ -82,7 +82,8 @@ func (w *Writer) syncMachine(ctx context.Context, machine *clusterv1.Machine) er
 
 // applyMetadata applies the labels and annotations in spec.machineTemplate to a KThreesConfig or an infrastructure machine.
 func (w *Writer) applyMetadata(ctx context.Context, current client.Object) error {
-	labels, annotations := w.machineLabels(), copyMap(w.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
+	labels := w.machineLabels()
+	annotations := copyMap(w.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
 	manager := metadataOwner(current)
 	if metadataApplied(current, manager, labels, annotations) {
 		return nil

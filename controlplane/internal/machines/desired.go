@@ -134,7 +134,9 @@ func (d *Desired) Annotations(machine *clusterv1.Machine) map[string]string {
 		delete(annotations, controlplanev1.PreTerminateHookAnnotation)
 	}
 	// The annotation also stops external remediation, such as a reboot. One that the user has set is left to the user.
-	if value, set := machine.Annotations[clusterv1.MachineSkipRemediationAnnotation]; machine.Name == d.Updating && (!set || value == inplace.SkipRemediationValue) {
+	value, set := machine.Annotations[clusterv1.MachineSkipRemediationAnnotation]
+	setByUser := set && value != inplace.SkipRemediationValue
+	if machine.Name == d.Updating && !setByUser {
 		annotations[clusterv1.MachineSkipRemediationAnnotation] = inplace.SkipRemediationValue
 	}
 	member := d.Etcd.MemberNameOf(machine)
@@ -167,7 +169,8 @@ func (d *Desired) readinessGates() []clusterv1.MachineReadinessGate {
 // ownerReference returns a non-controller owner reference to the control plane.
 func ownerReference(controlPlane *controlplanev1.KThreesControlPlane) metav1.OwnerReference {
 	reference := clustersecret.Reference(controlPlane)
-	reference.Controller, reference.BlockOwnerDeletion = nil, nil
+	reference.Controller = nil
+	reference.BlockOwnerDeletion = nil
 	return reference
 }
 

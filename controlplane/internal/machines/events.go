@@ -30,7 +30,8 @@ func IgnoreWorkerUpdates() predicate.Predicate {
 func isServer(machine client.Object) bool {
 	_, labeled := machine.GetLabels()[clusterv1.MachineControlPlaneLabel]
 	owner := metav1.GetControllerOfNoCopy(machine)
-	return labeled || owner != nil && owner.Kind == controlplanev1.KThreesControlPlaneKind
+	owned := owner != nil && owner.Kind == controlplanev1.KThreesControlPlaneKind
+	return labeled || owned
 }
 
 // workerConditions lists the conditions of a Cluster that Cluster API computes wholly or partly from the workers. No control plane
@@ -45,7 +46,9 @@ var workerConditions = []string{
 // withoutWorkers returns a shallow copy of a Cluster without the fields that change when a worker's status changes.
 func withoutWorkers(cluster *clusterv1.Cluster) *clusterv1.Cluster {
 	c := *cluster
-	c.ResourceVersion, c.ManagedFields, c.Status.Workers = "", nil, nil
+	c.ResourceVersion = ""
+	c.ManagedFields = nil
+	c.Status.Workers = nil
 	c.Status.Conditions = slices.DeleteFunc(slices.Clone(c.Status.Conditions), func(condition metav1.Condition) bool {
 		return slices.Contains(workerConditions, condition.Type)
 	})

@@ -87,7 +87,8 @@ func (g *Group) List(ctx context.Context, reader client.Reader) (own, foreign co
 		return nil, nil, fmt.Errorf("listing the control plane Machines of Cluster %s: %w", g.Cluster.Name, err)
 	}
 	all := collections.FromMachineList(list)
-	own, foreign = all.Filter(collections.Not(g.hasOtherController)), all.Filter(g.hasOtherController)
+	own = all.Filter(collections.Not(g.hasOtherController))
+	foreign = all.Filter(g.hasOtherController)
 	if !g.ControlPlane.DeletionTimestamp.IsZero() {
 		// A control plane that is being deleted adopts no Machines, so keep only those that are labeled with its name.
 		own = own.Filter(g.hasControlPlaneLabel)

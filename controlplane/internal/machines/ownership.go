@@ -36,7 +36,8 @@ func (g *Group) hasOtherController(machine *clusterv1.Machine) bool {
 func (g *Group) hasControlPlaneLabel(machine *clusterv1.Machine) bool {
 	name, ok := machine.Labels[clusterv1.MachineControlPlaneNameLabel]
 	// cluster-api-k3s sets the label to an empty value, so accept that too.
-	return ok && (name == "" || format.MustEqualValue(g.ControlPlane.Name, name))
+	matches := name == "" || format.MustEqualValue(g.ControlPlane.Name, name)
+	return ok && matches
 }
 
 func (g *Group) noForeignMachines() *refusal.Error {
@@ -66,7 +67,9 @@ func (g *Group) allAdoptable() *refusal.Error {
 
 // adoptionObstacle returns the reason why a control plane with the given K3s version cannot adopt a Machine, or "" if it can.
 func adoptionObstacle(machine *clusterv1.Machine, version string) string {
-	if ref := machine.Spec.Bootstrap.ConfigRef; ref.IsDefined() && (ref.APIGroup != bootstrapv1.GroupVersion.Group || ref.Kind != bootstrapv1.KThreesConfigKind) {
+	ref := machine.Spec.Bootstrap.ConfigRef
+	isK3s := ref.APIGroup == bootstrapv1.GroupVersion.Group && ref.Kind == bootstrapv1.KThreesConfigKind
+	if ref.IsDefined() && !isK3s {
 		return fmt.Sprintf("its bootstrap configuration is a %s, not a KThreesConfig", ref.Kind)
 	}
 	if _, err := k3s.ParseVersion(machine.Spec.Version); err != nil {

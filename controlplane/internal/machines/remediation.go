@@ -55,7 +55,11 @@ func (g *Group) PendingRemediation() *Remediation {
 func (g *Group) LastRemediation() *Remediation {
 	last := g.PendingRemediation()
 	for _, machine := range g.Machines {
-		if record := RemediationFor(machine); record != nil && (last == nil || record.Timestamp.After(last.Timestamp.Time)) {
+		record := RemediationFor(machine)
+		if record == nil {
+			continue
+		}
+		if last == nil || record.Timestamp.After(last.Timestamp.Time) {
 			last = record
 		}
 	}
@@ -87,7 +91,8 @@ func (g *Group) NextRemediation(machine *clusterv1.Machine, outdated bool, now t
 		// a different Machine. Copy that remediation's retry count into the new record, so that the count is not lost.
 		record.RetryCount = pending.RetryCount
 	}
-	last, spec := RemediationFor(machine), g.ControlPlane.Spec.Remediation
+	last := RemediationFor(machine)
+	spec := g.ControlPlane.Spec.Remediation
 	if last == nil || outdated {
 		return record, 0
 	}

@@ -19,7 +19,8 @@ import (
 // Machine. It deletes only objects whose owner reference has this control plane's UID. That spares objects restored from a
 // backup, which have no owner references and whose Machine may not be restored yet.
 func (w *Writer) DeleteUnclaimed(ctx context.Context) error {
-	inNamespace, ours := client.InNamespace(w.ControlPlane.Namespace), client.MatchingLabels(w.Labels())
+	inNamespace := client.InNamespace(w.ControlPlane.Namespace)
+	ours := client.MatchingLabels(w.Labels())
 	configs := &bootstrapv1.KThreesConfigList{}
 	if err := w.Client.List(ctx, configs, inNamespace, ours); err != nil {
 		return fmt.Errorf("listing KThreesConfigs: %w", err)

@@ -17,7 +17,8 @@ import (
 // Reflects reports whether [Writer.Commit] has written an in-place update to a Machine and its KThreesConfig.
 func (g *Group) Reflects(machine *clusterv1.Machine, update inplace.Record) bool {
 	config := g.Configs[machine.Name]
-	return machine.Spec.Version == update.Version && (config == nil || config.Annotations[controlplanev1.LastInPlaceUpdateAnnotation] == update.ID)
+	configUpdated := config == nil || config.Annotations[controlplanev1.LastInPlaceUpdateAnnotation] == update.ID
+	return machine.Spec.Version == update.Version && configUpdated
 }
 
 // Commit writes the settings and the certificate expiry of an in-place update to a Machine's KThreesConfig, and then the version to

@@ -108,7 +108,8 @@ func (w *Writer) DryRunConfig(ctx context.Context, network clusternetwork.Networ
 	// Use a fixed name instead of a generated one. Errors include the name and are shown in a condition, whose message must stay
 	// the same between reconciles.
 	config := w.Config(&Creation{}, w.ControlPlane.Name, network)
-	config.Labels, config.Annotations = w.machineLabels(), copyMap(w.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
+	config.Labels = w.machineLabels()
+	config.Annotations = copyMap(w.ControlPlane.Spec.MachineTemplate.ObjectMeta.Annotations)
 	return w.Client.Create(ctx, config, client.DryRunAll, client.FieldOwner(fieldManager))
 }
 

@@ -89,7 +89,8 @@ func Merge(annotations map[string]string, stored Data) map[string]string {
 	// release of the operator may also have changed the annotations without updating the Secret.
 	replaced := stored.revision() > revisionOf(annotations)
 	for _, k := range kinds {
-		value, useStored := string(stored[k.key]), replaced
+		value := string(stored[k.key])
+		useStored := replaced
 		// Some values, such as the initialization record, can be ordered by their content. That order overrides the revision
 		// numbers.
 		if k.compare != nil && value != annotations[k.annotation] {

@@ -56,11 +56,14 @@ func (p *planner) stage() bool {
 	done := true
 	for _, server := range p.participants() {
 		step := taskStep(server, task)
-		switch result := p.Results[step.ID]; {
+		result := p.Results[step.ID]
+		unsupported := result.Reason == nodetask.UnsupportedHostReason || result.Reason == tokentask.UnsupportedConfigReason
+		switch {
 		case result.State != nodetask.Failed:
 			done = p.await(step, "Machine "+server.Name+" to store the new tokens") && done
-		case p.Record.Phase == staging && (result.Reason == nodetask.UnsupportedHostReason || result.Reason == tokentask.UnsupportedConfigReason):
-			p.Record.Unsupported, p.plan = true, Plan{}
+		case p.Record.Phase == staging && unsupported:
+			p.Record.Unsupported = true
+			p.plan = Plan{}
 			p.enter(canceling, fmt.Sprintf("The tokens cannot be rotated on Machine %s: %s", server.Name, result.Message))
 			return false
 		default:
@@ -74,7 +77,8 @@ func (p *planner) stage() bool {
 // planRestarting restarts one server at a time, and then stores the agent token. It decides from the tokens that the servers
 // accept, so a server that has rebooted by itself is not restarted again.
 func (p *planner) planRestarting() {
-	r, servers := &p.Record, p.participants()
+	r := &p.Record
+	servers := p.participants()
 	i := slices.IndexFunc(servers, func(s Server) bool { return s.Name == r.Restarting && !s.UsesNext })
 	if i < 0 {
 		r.Restarting = ""
@@ -90,7 +94,8 @@ func (p *planner) planRestarting() {
 }
 
 func (p *planner) planRestart(server Server) {
-	step, awaited := taskStep(server, tokentask.Restart(p.Record.stepID("restart"), p.pair(p.next))), "Machine "+server.Name+" to restart K3s"
+	step := taskStep(server, tokentask.Restart(p.Record.stepID("restart"), p.pair(p.next)))
+	awaited := "Machine " + server.Name + " to restart K3s"
 	switch result := p.Results[step.ID]; {
 	case server.Err != nil && !server.Unrecognized && p.Now.Sub(p.Record.Since.Time) < maxErrorDelay:
 		p.wait("Waiting for %s", awaited)
@@ -125,7 +130,8 @@ func (p *planner) planCommitting() {
 }
 
 func (p *planner) planCleaningUp() {
-	task, done := tokentask.Finish(p.Record.stepID("finish"), p.pair(p.next)), true
+	task := tokentask.Finish(p.Record.stepID("finish"), p.pair(p.next))
+	done := true
 	for _, server := range p.participants() {
 		step := taskStep(server, task)
 		step.Last = true
@@ -160,13 +166,16 @@ func (p *planner) planCanceling() {
 		for _, server := range p.Servers {
 			step := taskStep(server, task)
 			step.Last = true
-			switch result := p.Results[step.ID]; {
+			result := p.Results[step.ID]
+			reachable := server.Err == nil || server.Unrecognized
+			ended := result.State == nodetask.Succeeded || result.State == nodetask.Failed
+			switch {
 			case result.Reason == tokentask.InUseReason:
 				p.Record.Unsupported = false
 				p.Record.Failures++
 				p.enter(reencrypting, "")
 				return
-			case (server.Err == nil || server.Unrecognized) && result.Err == nil && result.State != nodetask.Succeeded && result.State != nodetask.Failed:
+			case reachable && result.Err == nil && !ended:
 				p.plan.Steps = []Step{step}
 				return
 			}

@@ -127,7 +127,8 @@ func (r *Request) refusal() string {
 
 // NeedsServers reports whether [Decide] will look at the servers.
 func (r *Request) NeedsServers() bool {
-	return r.Record.Active() || r.requested() && r.refusal() == ""
+	mayStart := r.requested() && r.refusal() == ""
+	return r.Record.Active() || mayStart
 }
 
 // Status returns the token status. wait is [Plan.Wait].
@@ -164,7 +165,8 @@ func Decide(in Input) Plan {
 	}
 	if p.Record != in.Record {
 		// The serial is based on the time, so that it keeps increasing even if the record was lost.
-		p.Record.Serial, p.Record.Since = max(in.Record.Serial+1, in.Now.Unix()), p.timestamp()
+		p.Record.Serial = max(in.Record.Serial+1, in.Now.Unix())
+		p.Record.Since = p.timestamp()
 		p.plan.Record = &p.Record
 	}
 	switch {
@@ -220,7 +222,8 @@ func (p *planner) planPhase() {
 
 // planStart starts a rotation that is due, or resumes one whose record was lost.
 func (p *planner) planStart() {
-	current, found := p.Secrets.Current, p.Secrets.uncommitted()
+	current := p.Secrets.Current
+	found := p.Secrets.uncommitted()
 	started := Record{
 		RequestedAt: metav1.NewTime(p.After), Previous: current.Hash(), PreviousCreatedAt: metav1.NewTime(p.createdAt()), NextCreatedAt: p.timestamp(),
 	}
@@ -252,6 +255,7 @@ func (p *planner) planPreparing() {
 
 // cancelCause returns why a rotation that has not changed the datastore must be canceled, or "".
 func (p *planner) cancelCause() string {
+	nextLost := p.Record.Phase == staging && p.next == nil
 	switch {
 	case !p.Enabled:
 		return "the feature gate TokenRotation was disabled"
@@ -261,7 +265,7 @@ func (p *planner) cancelCause() string {
 		return p.Replacing.Message
 	case p.Secrets.Err != nil:
 		return ""
-	case p.Secrets.UserSupplied() || p.Secrets.Current.Hash() != p.Record.Previous || p.Record.Phase == staging && p.next == nil:
+	case p.Secrets.UserSupplied() || p.Secrets.Current.Hash() != p.Record.Previous || nextLost:
 		return "Secret " + token.SecretName(p.Cluster) + " was lost or replaced"
 	}
 	return ""
@@ -286,12 +290,15 @@ func (p *planner) enter(phase controlplanev1.TokenRotationPhase, message string)
 	r := &p.Record
 	switch {
 	case phase == reencrypting:
-		r.ReencryptedFrom, r.ReencryptedUntil = cmp.Or(r.ReencryptedFrom, p.timestamp()), metav1.Time{}
+		r.ReencryptedFrom = cmp.Or(r.ReencryptedFrom, p.timestamp())
+		r.ReencryptedUntil = metav1.Time{}
 	case r.Phase == reencrypting:
 		r.ReencryptedUntil = p.timestamp()
 	}
 	r.Stranded = r.Stranded && phase == r.Phase
-	r.Phase, r.Message, r.Restarting = phase, message, ""
+	r.Phase = phase
+	r.Message = message
+	r.Restarting = ""
 }
 
 func (p *planner) timestamp() metav1.Time { return metav1.NewTime(p.Now.Truncate(time.Second)) }

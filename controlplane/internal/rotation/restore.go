@@ -26,7 +26,10 @@ func (r *Request) SwitchesToken() bool { return r.Record.Exists() && !r.Secrets.
 // It returns true if the rotation must wait. The rotation is only suspended until the restored server is ready, because the
 // restore is canceled if the previous servers come back first.
 func (p *planner) planRestore() (blocks bool) {
-	r, restore, current := &p.Record, p.Restore, p.Secrets.Current.Hash()
+	r := &p.Record
+	restore := p.Restore
+	current := p.Secrets.Current.Hash()
+	needsSwitch := r.SwitchedFrom != "" || restore.TokenHash != current
 	switch {
 	case restore.Served:
 		r.SwitchedTo, r.SwitchedFrom = "", ""
@@ -35,7 +38,7 @@ func (p *planner) planRestore() (blocks bool) {
 			p.enter(canceled, "The rotation ended early, because the cluster was restored from a snapshot")
 		}
 	case restore.Started && restore.HasServer:
-	case restore.Started && p.SwitchesToken() && restore.TokenHash != "" && (r.SwitchedFrom != "" || restore.TokenHash != current):
+	case restore.Started && p.SwitchesToken() && restore.TokenHash != "" && needsSwitch:
 		r.SwitchedTo, r.SwitchedFrom = restore.TokenHash, cmp.Or(r.SwitchedFrom, current, r.current())
 	case r.SwitchedTo != "":
 		r.SwitchedTo = ""

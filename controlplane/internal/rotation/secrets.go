@@ -49,13 +49,16 @@ type Secrets struct {
 func Sync(ctx context.Context, in SyncInput) Secrets {
 	var s Secrets
 	s.Err = s.sync(ctx, in)
+	changesServers := in.Record.Exclusive() && in.Record.Phase != preparing
+	hasTwoTokens := s.uncommitted() != nil || changesServers
 	// The restored server needs a token, and the previous servers are gone.
-	s.Rotating = !in.Restoring && (s.uncommitted() != nil || in.Record.Exclusive() && in.Record.Phase != preparing)
+	s.Rotating = !in.Restoring && hasTwoTokens
 	return s
 }
 
 func (s *Secrets) sync(ctx context.Context, in SyncInput) error {
-	r, key := in.Record, client.ObjectKeyFromObject(in.Cluster)
+	r := in.Record
+	key := client.ObjectKeyFromObject(in.Cluster)
 	if !r.Active() && r.SwitchedFrom == "" && !(in.Restoring && r.Exists()) {
 		if err := s.read(ctx, in.Client, key); err != nil || s.uncommitted() == nil {
 			return err
@@ -101,16 +104,22 @@ func (s *Secrets) read(ctx context.Context, reader client.Reader, cluster client
 func (s *Secrets) wanted(in SyncInput) (current, next *token.Token, ends bool) {
 	r := in.Record
 	current, next = s.Current, s.Next
-	switch recorded := next != nil && next.Hash() == r.Next; {
-	case r.Exclusive() && (!in.Restoring || current == nil):
-		// During a restore the user may choose the token, because the operator does not know the token of every snapshot.
+	recorded := next != nil && next.Hash() == r.Next
+	// During a restore the user may choose the token, because the operator does not know the token of every snapshot.
+	chosenByUser := in.Restoring && current != nil
+	contradictsRecord := r.Exists() && current.Hash() != r.current()
+	switch {
+	case r.Exclusive() && !chosenByUser:
 		current, next = s.find(r.Previous), s.find(r.Next)
 	case r.Exclusive():
 	case r.committed() && recorded, r.Phase == cleaningUp && current == nil:
-		current, next, ends = s.find(r.Next), nil, true
+		current = s.find(r.Next)
+		next = nil
+		ends = true
 	case recorded:
-		next, ends = nil, true
-	case in.RotatingCAs || r.Exists() && current.Hash() != r.current():
+		next = nil
+		ends = true
+	case in.RotatingCAs || contradictsRecord:
 		// The Secret comes from a backup that was taken during an earlier rotation. In other cases, an unrecorded next token
 		// means that the record was lost, and the planner resumes the rotation.
 		next = nil
@@ -125,12 +134,14 @@ func (s *Secrets) wanted(in SyncInput) (current, next *token.Token, ends bool) {
 // find returns the stored token with the given hash, or nil.
 func (s *Secrets) find(hash string) *token.Token {
 	kept, found := s.History[hash]
+	// The history may lack the agent token of the current pair.
+	incomplete := kept.Agent == "" && s.Current.Hash() == hash
 	switch {
 	case hash == "":
 		return nil
 	case s.Next.Hash() == hash:
 		return s.Next
-	case found && (kept.Agent != "" || s.Current.Hash() != hash):
+	case found && !incomplete:
 		return &kept
 	case s.Current.Hash() == hash:
 		return s.Current

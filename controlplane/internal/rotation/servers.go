@@ -83,7 +83,8 @@ func observe(ctx context.Context, cluster workload.Cluster, servers []Server, re
 			return err
 		}
 		defer func() { server.Unrecognized = tokenprobe.IsUnrecognized(err) }()
-		if err := server.checkTokens(ctx, client, previous, next); err != nil || record.Active() && record.Phase != staging {
+		needsOnlyTokens := record.Active() && record.Phase != staging
+		if err := server.checkTokens(ctx, client, previous, next); err != nil || needsOnlyTokens {
 			return err
 		}
 		return tokenprobe.CheckRejection(ctx, client)
@@ -116,7 +117,10 @@ func (s *Server) checkTokens(ctx context.Context, client workload.Server, previo
 				return err
 			}
 			usesPrevious = usesPrevious && accepted
-			usesNext = usesNext && (!accepted || previous.Of(user) == next.Of(user))
+			acceptsReplacedToken := usesNext && accepted && previous.Of(user) != next.Of(user)
+			if acceptsReplacedToken {
+				usesNext = false
+			}
 		}
 		if usesNext {
 			accepted, err := client.AcceptsToken(ctx, user, next.Of(user))

@@ -98,7 +98,8 @@ func (s Step) run(ctx context.Context, cluster workload.Cluster) (nodetask.Statu
 		return succeeded, runner.DeletePods(ctx)
 	}
 	status, err := runner.Run(ctx, s.Host, *s.Task)
-	if err != nil || !s.Last || status.State != nodetask.Succeeded && status.State != nodetask.Failed {
+	running := status.State != nodetask.Succeeded && status.State != nodetask.Failed
+	if err != nil || !s.Last || running {
 		return status, err
 	}
 	if cleaned, err := runner.Clean(ctx, s.Host); !cleaned {

@@ -52,7 +52,8 @@ func (c *Catalog) HasFresh(prefix string, since time.Time) bool {
 		// Compare the token hashes to exclude the snapshots of a deleted cluster that used the same bucket.
 		own := s.TokenHash == "" || c.Token == nil || s.TokenHash == k3s.TokenHash(c.Token.Server)
 		fresh := c.Now.Sub(s.Created.Time) < maxFreshAge && !s.Created.Time.Before(since)
-		return own && fresh && strings.HasPrefix(s.Name, prefix) && (s.InBucket() || !c.HasBucket())
+		stored := s.InBucket() || !c.HasBucket()
+		return own && fresh && strings.HasPrefix(s.Name, prefix) && stored
 	})
 }
 

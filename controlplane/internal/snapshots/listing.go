@@ -48,7 +48,8 @@ type Listing struct {
 // Listing returns the Listing for the given server Nodes and value of the snapshots annotation. saves counts the snapshot requests
 // that the operator has finished. The result is zero if K3s does not announce changes on the Nodes, or if the token is unknown.
 func (c *Catalog) Listing(nodes map[string]*corev1.Node, annotation string, saves int64) Listing {
-	hash, announced := sha256.New(), false
+	hash := sha256.New()
+	announced := false
 	for _, name := range slices.Sorted(maps.Keys(nodes)) {
 		node := nodes[name]
 		announced = announced || node.Annotations[localListedAnnotation] != ""

@@ -32,9 +32,12 @@ const maxClockSkew = 5 * time.Minute
 // Verified returns the name of the snapshot that has passed validation for the current spec.restore, or "" if none has. The name
 // is recorded before the restore deletes any server.
 func (c *Catalog) Verified() string {
-	requested, verified := &c.ControlPlane.Spec.Restore, c.Record.Verified
-	if verified == nil || !verified.RequestedAt.Equal(&requested.RequestedAt) ||
-		requested.Snapshot != controlplanev1.LatestSnapshot && requested.Snapshot != verified.Snapshot {
+	requested := &c.ControlPlane.Spec.Restore
+	verified := c.Record.Verified
+	if verified == nil || !verified.RequestedAt.Equal(&requested.RequestedAt) {
+		return ""
+	}
+	if requested.Snapshot != controlplanev1.LatestSnapshot && requested.Snapshot != verified.Snapshot {
 		return ""
 	}
 	return verified.Snapshot
@@ -120,7 +123,9 @@ func (c *Catalog) CheckToken(name string) *refusal.Error {
 
 // opens reports whether a restore would use the token with the given hash.
 func (c *Catalog) opens(hash string) bool {
-	return c.Token != nil && hash == c.Token.Hash() || c.SwitchesToken && slices.Contains(c.TokenHashes, hash)
+	isCurrent := c.Token != nil && hash == c.Token.Hash()
+	canSwitch := c.SwitchesToken && slices.Contains(c.TokenHashes, hash)
+	return isCurrent || canSwitch
 }
 
 func (c *Catalog) wrongToken(name, hash string) *refusal.Error {
@@ -147,7 +152,8 @@ type BucketEntry struct {
 //
 // If the bucket lookup failed, pass a nil entry and report the lookup error separately.
 func (c *Catalog) CheckOutlivesServers(entry *BucketEntry) *refusal.Error {
-	name, bucket := c.ControlPlane.Spec.Restore.Snapshot, snapshot.SettingsOf(c.ControlPlane).Bucket
+	name := c.ControlPlane.Spec.Restore.Snapshot
+	bucket := snapshot.SettingsOf(c.ControlPlane).Bucket
 	list := fmt.Sprintf("To list this cluster's snapshots, run clusterctl k3s snapshots %s -n %s", c.Cluster.Name, c.Cluster.Namespace)
 	if path.IsAbs(name) {
 		return refusal.New(UnavailableReason, "Snapshot %s is a file on a server's disk, and the restore would delete the running servers first. "+

@@ -30,7 +30,9 @@ func (c *Catalog) Condition(view *etcd.View, isOutdated collections.Func, notIni
 		return condition(metav1.ConditionFalse, controlplanev1.SnapshotSettingsInvalidReason,
 			"K3s cannot save or upload snapshots. Correct these settings in spec.kthreesConfigSpec:\n"+text.Bullets(problems))
 	}
-	settings, last, known := snapshot.SettingsOf(c.ControlPlane), c.last(), "No snapshot is known"
+	settings := snapshot.SettingsOf(c.ControlPlane)
+	last := c.last()
+	known := "No snapshot is known"
 	if last != nil {
 		known = fmt.Sprintf("The last known snapshot is %s, taken at %s", last.Name, text.Time(last.Created.Time))
 	}
@@ -112,7 +114,8 @@ func (c *Catalog) retentionDifference(isOutdated collections.Func) string {
 			spec.Version, kept, requested, restart)
 	}
 	for _, name := range machines.Names(c.Active()) {
-		machine, config := c.Machines[name], c.Configs[name]
+		machine := c.Machines[name]
+		config := c.Configs[name]
 		if config == nil {
 			continue
 		}

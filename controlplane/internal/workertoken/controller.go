@@ -125,9 +125,9 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*scope, er
 	if err := r.Client.Get(ctx, named(s.machine.Spec.ClusterName), s.cluster); err != nil {
 		return nil, fmt.Errorf("reading Cluster %s: %w", s.machine.Spec.ClusterName, err)
 	}
+	otherShard := r.WatchFilterValue != "" && !labels.HasWatchLabel(s.cluster, r.WatchFilterValue)
 	// The pause check also keeps tokens valid while clusterctl move deletes the Machines from the source cluster.
-	if !controlplanev1.IsK3sControlPlane(s.cluster.Spec.ControlPlaneRef) || annotations.IsPaused(s.cluster, s.machine) ||
-		r.WatchFilterValue != "" && !labels.HasWatchLabel(s.cluster, r.WatchFilterValue) {
+	if !controlplanev1.IsK3sControlPlane(s.cluster.Spec.ControlPlaneRef) || annotations.IsPaused(s.cluster, s.machine) || otherShard {
 		return nil, nil
 	}
 	config := s.machine.Spec.Bootstrap.ConfigRef.Name

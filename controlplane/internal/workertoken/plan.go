@@ -46,7 +46,8 @@ type state struct {
 // observe returns the state after recording whether the Machine has a Node.
 func (s state) observe(machine *clusterv1.Machine) state {
 	if !s.Joined && machine.Status.NodeRef.IsDefined() {
-		s.Joined, s.Fulfilled = true, machine.Annotations[bootstrapv1.ReopenJoinTokenAnnotation]
+		s.Joined = true
+		s.Fulfilled = machine.Annotations[bootstrapv1.ReopenJoinTokenAnnotation]
 	}
 	return s
 }

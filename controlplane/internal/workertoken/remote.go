@@ -53,7 +53,8 @@ func (r *Reconciler) readRemoteToken(ctx context.Context, s *scope, token joinse
 	if err != nil {
 		return nil, errUnreachable
 	}
-	remote, secret := &remoteToken{client: uncached, token: token}, &corev1.Secret{}
+	remote := &remoteToken{client: uncached, token: token}
+	secret := &corev1.Secret{}
 	if err = uncached.Get(ctx, remote.key(), secret); err == nil {
 		remote.secret = secret
 	}

@@ -87,11 +87,13 @@ func (r *Reconciler) prepareSecret(ctx context.Context, s *scope) (outcome, erro
 // record. It returns "" if the control plane has not recorded the hash.
 func (r *Reconciler) verifiedCAHash(ctx context.Context, cluster *clusterv1.Cluster) (string, error) {
 	ref := cluster.Spec.ControlPlaneRef
-	controlPlane, reader := client.Object(&controlplanev1.KThreesControlPlane{}), client.Reader(r.Client)
+	controlPlane := client.Object(&controlplanev1.KThreesControlPlane{})
+	reader := client.Reader(r.Client)
 	if controlplanev1.IsKThreesHostedControlPlane(ref) {
 		// Bypass the cache, whose informer would block forever in an installation without the permissions for this kind.
 		// Read only the metadata, because the spec may be undecodable.
-		controlPlane, reader = &metav1.PartialObjectMetadata{}, r.APIReader
+		controlPlane = &metav1.PartialObjectMetadata{}
+		reader = r.APIReader
 		controlPlane.GetObjectKind().SetGroupVersionKind(controlplanev1.GroupVersion.WithKind(ref.Kind))
 	}
 	if err := reader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, controlPlane); client.IgnoreNotFound(err) != nil {

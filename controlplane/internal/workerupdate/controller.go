@@ -131,7 +131,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // readMachine returns a Machine and its Cluster, or nil if there is nothing to do. The Machine comes from the API server, because
 // a stale record could repeat an action of an earlier phase.
 func (r *Reconciler) readMachine(ctx context.Context, key client.ObjectKey) (*clusterv1.Machine, *clusterv1.Cluster, error) {
-	cached, cluster := &clusterv1.Machine{}, &clusterv1.Cluster{}
+	cached := &clusterv1.Machine{}
+	cluster := &clusterv1.Cluster{}
 	if err := r.Client.Get(ctx, key, cached); err != nil || !hasWork(cached) {
 		return nil, nil, client.IgnoreNotFound(err)
 	}
@@ -162,7 +163,8 @@ func (r *Reconciler) read(ctx context.Context, s *scope) error {
 	named := func(name string) client.ObjectKey {
 		return client.ObjectKey{Namespace: s.machine.Namespace, Name: name}
 	}
-	s.controlPlane, s.config = &controlplanev1.KThreesControlPlane{}, &bootstrapv1.KThreesConfig{}
+	s.controlPlane = &controlplanev1.KThreesControlPlane{}
+	s.config = &bootstrapv1.KThreesConfig{}
 	if err := r.Client.Get(ctx, named(s.cluster.Spec.ControlPlaneRef.Name), s.controlPlane); err != nil {
 		return fmt.Errorf("reading KThreesControlPlane %s: %w", s.cluster.Spec.ControlPlaneRef.Name, err)
 	}
@@ -196,7 +198,8 @@ func (r *Reconciler) readNode(ctx context.Context, s *scope) (*corev1.Node, *ref
 	}
 	ctx, cancel := context.WithTimeout(ctx, nodeTimeout)
 	defer cancel()
-	cluster, node := client.ObjectKeyFromObject(s.cluster), &corev1.Node{}
+	cluster := client.ObjectKeyFromObject(s.cluster)
+	node := &corev1.Node{}
 	c, err := workload.HealthyClient(ctx, r.ClusterCache, cluster)
 	if err == nil {
 		c, err = r.ClusterCache.GetUncachedClient(ctx, cluster)
@@ -227,17 +230,20 @@ func (r *Reconciler) run(ctx context.Context, s *scope, action inplace.Action) {
 
 // readSettings reads the K3s settings that a task on the worker depends on.
 func (r *Reconciler) readSettings(ctx context.Context, s *scope) error {
-	serverSpec, agentSpec := &s.controlPlane.Spec.KThreesConfigSpec, &s.config.Spec
+	serverSpec := &s.controlPlane.Spec.KThreesConfigSpec
+	agentSpec := &s.config.Spec
 	dropIns, err := speccheck.ReadDropIns(ctx, s.machine.Namespace, []*bootstrapv1.KThreesConfigSpec{serverSpec, agentSpec}, r.Client, r.APIReader)
 	if err != nil {
 		return err
 	}
-	s.dropIns, agentSpec = dropIns, dropIns.Resolve(agentSpec)
+	s.dropIns = dropIns
+	agentSpec = dropIns.Resolve(agentSpec)
 	// An invalid spec yields the defaults. The host refuses the update if the data directory is then wrong.
 	agent, err := k3s.AgentConfig(k3s.Agent{Endpoint: k3s.EndpointOf(s.cluster)}, agentSpec)
 	if err != nil {
 		agent = k3s.Config{}
 	}
-	s.serverConfig, s.dataDir = dropIns.ServerSettings(s.cluster, serverSpec), agent.WithDropIns(agentSpec).DataDir()
+	s.serverConfig = dropIns.ServerSettings(s.cluster, serverSpec)
+	s.dataDir = agent.WithDropIns(agentSpec).DataDir()
 	return nil
 }

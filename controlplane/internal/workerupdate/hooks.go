@@ -95,7 +95,8 @@ func versionPatch(version string) ([]byte, error) {
 // MachineSets from the request, because the desired one may not have been created yet. An error means that it is too early to tell.
 func (h *Hooks) canChangeVersion(ctx context.Context, req *runtimehooksv1.CanUpdateMachineSetRequest) (bool, error) {
 	set := &req.Current.MachineSet
-	current, desired := set.Spec.Template.Spec.Version, req.Desired.MachineSet.Spec.Template.Spec.Version
+	current := set.Spec.Template.Spec.Version
+	desired := req.Desired.MachineSet.Spec.Template.Spec.Version
 	if current == desired || !isK3sVersion(desired) || !downloadsK3s(&req.Current) || !downloadsK3s(&req.Desired) {
 		return false, nil
 	}
@@ -124,7 +125,8 @@ func isK3sVersion(version string) bool {
 
 // downloadsK3s reports whether a MachineSet's Machines are bootstrapped by a KThreesConfig, and are not air-gapped.
 func downloadsK3s(objects *runtimehooksv1.CanUpdateMachineSetRequestObjects) bool {
-	ref, template := objects.MachineSet.Spec.Template.Spec.Bootstrap.ConfigRef, &bootstrapv1.KThreesConfigTemplate{}
+	ref := objects.MachineSet.Spec.Template.Spec.Bootstrap.ConfigRef
+	template := &bootstrapv1.KThreesConfigTemplate{}
 	return ref.APIGroup == bootstrapv1.GroupVersion.Group && ref.Kind == "KThreesConfigTemplate" &&
 		json.Unmarshal(objects.BootstrapConfigTemplate.Raw, template) == nil && !ptr.Deref(template.Spec.Template.Spec.Install.AirGapped, false)
 }
@@ -222,7 +224,8 @@ func (h *Hooks) managedCluster(ctx context.Context, namespace, name string) (*cl
 	if err := h.APIReader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, cluster); err != nil {
 		return nil, fmt.Errorf("reading Cluster %s/%s: %w", namespace, name, err)
 	}
-	if !isManaged(cluster, "") || h.WatchFilterValue != "" && cluster.Labels[clusterv1.WatchLabel] == "" {
+	inNoShard := h.WatchFilterValue != "" && cluster.Labels[clusterv1.WatchLabel] == ""
+	if !isManaged(cluster, "") || inNoShard {
 		return nil, nil
 	}
 	return cluster, nil

@@ -31,7 +31,8 @@ func isWorker(machine *clusterv1.Machine) bool {
 
 // isManaged reports whether a Cluster has a KThreesControlPlane and matches the manager's watch filter.
 func isManaged(cluster *clusterv1.Cluster, watchFilter string) bool {
-	return controlplanev1.IsKThreesControlPlane(cluster.Spec.ControlPlaneRef) && (watchFilter == "" || labels.HasWatchLabel(cluster, watchFilter))
+	watched := watchFilter == "" || labels.HasWatchLabel(cluster, watchFilter)
+	return controlplanev1.IsKThreesControlPlane(cluster.Spec.ControlPlaneRef) && watched
 }
 
 // isRequested reports whether Cluster API waits for a Machine's update. It sets the first annotation before it writes the new
@@ -44,9 +45,12 @@ func isRequested(machine *clusterv1.Machine) bool {
 
 // hasWork reports whether a Machine is a worker whose update is requested, or has left something to remove.
 func hasWork(machine *clusterv1.Machine) bool {
-	return isWorker(machine) && machine.DeletionTimestamp.IsZero() && (isRequested(machine) ||
+	if !isWorker(machine) || !machine.DeletionTimestamp.IsZero() {
+		return false
+	}
+	return isRequested(machine) ||
 		metav1.HasAnnotation(machine.ObjectMeta, controlplanev1.InPlaceUpdateAnnotation) ||
-		conditions.Has(machine, controlplanev1.UpdatingInPlaceCondition))
+		conditions.Has(machine, controlplanev1.UpdatingInPlaceCondition)
 }
 
 // recordOf returns the record of a Machine's update. It is zero if there is none, or if it was copied from a different Machine.

@@ -56,6 +56,8 @@ type scope struct {
 // plan returns the next step for a worker. A zero Status removes the condition, and the reason NotUpdating lets Cluster API finish
 // the update.
 func plan(s *scope) inplace.Plan {
+	requestedAgain := func() bool { return s.retryRequested() || s.record.Target != s.target() }
+	retryDue := !s.record.RetryAt().IsZero() && !s.now.Before(s.record.RetryAt())
 	switch {
 	case s.record.Active():
 		p := inplace.Decide(s.describe())
@@ -67,9 +69,9 @@ func plan(s *scope) inplace.Plan {
 	case s.superseded:
 		// Cluster API gives a Machine its next version only after the current update has finished.
 		return finished("The update to K3s %s was canceled, because the MachineDeployment requests a different version", s.machine.Spec.Version)
-	case s.record.Phase == inplace.Stopped && (s.retryRequested() || s.record.Target != s.target()):
+	case s.record.Phase == inplace.Stopped && requestedAgain():
 		return inplace.Plan{Record: &inplace.Record{}, Status: s.waiting("Waiting for the update to start again"), RequeueAfter: time.Second}
-	case s.record.Phase == inplace.Stopped && (s.record.RetryAt().IsZero() || s.now.Before(s.record.RetryAt())):
+	case s.record.Phase == inplace.Stopped && !retryDue:
 		return inplace.Plan{Status: s.record.Failure, RequeueAfter: pollInterval}
 	case s.unreachable != nil:
 		return s.blocked(s.unreachable)
@@ -126,10 +128,13 @@ func (s *scope) describe() inplace.Input {
 	in := inplace.Input{Now: s.now, Record: s.record, Result: s.result, Committed: true}
 	in.Wanted = isRequested(s.machine) && !s.superseded && s.record.Version == s.machine.Spec.Version && s.record.Target == s.target()
 	if s.unreachable != nil {
-		in.Unreachable, in.Unstable, in.Unverified = s.unreachable, s.unreachable, s.unreachable
+		in.Unreachable = s.unreachable
+		in.Unstable = s.unreachable
+		in.Unverified = s.unreachable
 		return in
 	}
-	in.Unstable, in.Unverified = s.mayRestart(), s.nodeReady()
+	in.Unstable = s.mayRestart()
+	in.Unverified = s.nodeReady()
 	if s.runningVersion() != s.record.Version {
 		in.Unverified = wait("Waiting for the Node to report K3s %s", s.record.Version)
 	}
@@ -150,7 +155,8 @@ func (s *scope) mayRestart() *refusal.Error {
 // inPlacePossible repeats the checks of [Hooks] with the Machine's own objects. Cluster API caches the hook's response, and a worker
 // can differ from its MachineSet.
 func (s *scope) inPlacePossible() *refusal.Error {
-	wanted, cause := s.machine.Spec.Version, ""
+	wanted := s.machine.Spec.Version
+	cause := ""
 	switch _, err := k3s.ParseVersion(wanted); {
 	case err != nil:
 		cause = err.Error()

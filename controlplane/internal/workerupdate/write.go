@@ -26,7 +26,8 @@ const updatedAnnotation = "controlplane.cluster.x-k8s.io/k3s-updated-in-place"
 // save writes the next record to the Machine, or keeps the current one if next is nil. The same write excludes the Machine from
 // remediation, so no switch starts without that.
 func (r *Reconciler) save(ctx context.Context, s *scope, next *inplace.Record) error {
-	last, before := s.record, s.machine.DeepCopy()
+	last := s.record
+	before := s.machine.DeepCopy()
 	if next != nil {
 		s.record = *next
 	}
@@ -74,7 +75,8 @@ func (r *Reconciler) report(ctx context.Context, machine *clusterv1.Machine, sta
 	if c := conditions.Get(machine, wanted.Type); c != nil {
 		current = *c
 	}
-	if current.Reason == wanted.Reason && current.Message == wanted.Message && (wanted.Reason == "" || current.ObservedGeneration == machine.Generation) {
+	generationCurrent := wanted.Reason == "" || current.ObservedGeneration == machine.Generation
+	if current.Reason == wanted.Reason && current.Message == wanted.Message && generationCurrent {
 		return nil
 	}
 	// The patch replaces the whole list of conditions, so it needs a lock to keep the changes of other controllers.

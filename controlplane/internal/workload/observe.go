@@ -100,7 +100,8 @@ func Observe(ctx context.Context, c Cluster, q Query) Observation {
 	o.Ready = true
 	if q.ServerCA != "" {
 		bundle, err := c.CACerts(ctx)
-		o.PreviousCAs, o.CAsErr = err == nil && certs.CertificateOf(bundle, q.ServerCA) == nil, err
+		o.PreviousCAs = err == nil && certs.CertificateOf(bundle, q.ServerCA) == nil
+		o.CAsErr = err
 	}
 	switch {
 	case supervisorErr == nil:

@@ -164,7 +164,8 @@ func script(parts ...string) []byte {
 
 // inputs returns the inputs that Stage and Switch share.
 func (u Update) inputs() map[string][]byte {
-	unit, timeout := "k3s.service", u.Timeout
+	unit := "k3s.service"
+	timeout := u.Timeout
 	if u.Agent {
 		unit = "k3s-agent.service"
 	}

@@ -96,7 +96,8 @@ type Plan struct {
 func Begin(r, previous Record, now time.Time) Plan {
 	r.ID = now.UTC().Format("20060102-150405-") + r.Target
 	if previous.Machine == r.Machine && previous.Target == r.Target {
-		r.Failure, r.Refusals = previous.Failure, previous.Refusals
+		r.Failure = previous.Failure
+		r.Refusals = previous.Refusals
 	}
 	return Input{Now: now, Record: r, Wanted: true}.enter(Staging)
 }
@@ -131,7 +132,9 @@ func Decide(in Input) Plan {
 
 // enter returns the first step of a phase.
 func (in Input) enter(phase Phase) Plan {
-	in.Record.Phase, in.Record.Since, in.Result = phase, metav1.NewTime(in.Now.Truncate(time.Second)), Result{}
+	in.Record.Phase = phase
+	in.Record.Since = metav1.NewTime(in.Now.Truncate(time.Second))
+	in.Result = Result{}
 	p := Decide(in)
 	p.Record = cmp.Or(p.Record, &in.Record)
 	return p
@@ -186,7 +189,8 @@ func (in Input) switchOver() Plan {
 
 // switchFailed records what the host runs after a failed switch.
 func (in Input) switchFailed() Plan {
-	r, cause := &in.Record, sentence(in.Result.Message)
+	r := &in.Record
+	cause := sentence(in.Result.Message)
 	switch in.Result.Reason {
 	case updatetask.RolledBackReason:
 		r.fail(controlplanev1.RolledBackReason, "Machine %s was rolled back, and runs %s. %s", r.Machine, r.describePrevious(), cause)
@@ -230,8 +234,11 @@ func (in Input) commit() Plan {
 
 func (in Input) cleanUp() Plan {
 	// The operator itself may have been down. It then waits for its connection, and the time limit begins again.
-	elapsed, attempted := in.Now.Sub(in.Record.Since.Time), !in.Result.At.IsZero()
-	timedOut := elapsed > cleanupTimeout && (attempted || in.Unreachable != nil && !in.Reconnecting)
+	elapsed := in.Now.Sub(in.Record.Since.Time)
+	attempted := !in.Result.At.IsZero()
+	hostLost := in.Unreachable != nil && !in.Reconnecting
+	limitApplies := attempted || hostLost
+	timedOut := elapsed > cleanupTimeout && limitApplies
 	switch {
 	case elapsed > cleanupTimeout/2 && !attempted && in.Unreachable == nil:
 		return in.enter(CleaningUp)
@@ -277,7 +284,8 @@ func (in Input) run(action Action, format string, args ...any) Plan {
 		message += ". The last attempt failed: " + in.Result.Err.Error()
 	}
 	p := in.wait(message)
-	if in.Unreachable == nil && (in.Result.Err == nil || !in.Now.Before(in.Result.At.Add(errorDelay))) {
+	attemptDue := in.Result.Err == nil || !in.Now.Before(in.Result.At.Add(errorDelay))
+	if in.Unreachable == nil && attemptDue {
 		p.Action = action
 	}
 	return p

@@ -86,13 +86,15 @@ type Settings struct {
 // Apply returns a shallow copy of a spec with these settings.
 func (s *Settings) Apply(spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThreesConfigSpec {
 	applied := *spec
-	applied.ServerConfig, applied.AgentConfig = s.ServerConfig, s.AgentConfig
+	applied.ServerConfig = s.ServerConfig
+	applied.AgentConfig = s.AgentConfig
 	return &applied
 }
 
 // Digest returns a short hash of everything in a spec that can change the result of an update.
 func Digest(spec *controlplanev1.KThreesControlPlaneSpec) string {
-	hash, tasks := sha256.New(), controlplanev1.NodeTasksSpec{ImageRepository: spec.NodeTasks.ImageRepository}
+	hash := sha256.New()
+	tasks := controlplanev1.NodeTasksSpec{ImageRepository: spec.NodeTasks.ImageRepository}
 	if digest := nodetask.Digest(spec.NodeTasks, spec.Version); digest != "" {
 		tasks.ImageDigests = &[]controlplanev1.ImageDigest{{Digest: digest}}
 	}
