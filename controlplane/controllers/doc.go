@@ -16,6 +16,7 @@
 //	spec_check.go      validates the spec
 //
 //	plan.go            the plan, and the order of the planners
+//	waits.go           blocked changes, and which of them get a warning
 //	preflight.go       the checks that must pass before a change
 //	operations.go      how far each operation has come, for the table in internal/operation
 //	gate.go            protects the etcd quorum, and requires a snapshot before a rollout

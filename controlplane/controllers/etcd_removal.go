@@ -82,7 +82,7 @@ func (s *scope) removalRequested(node *corev1.Node) bool {
 }
 
 func waitingForRemoval(member string, machine *clusterv1.Machine) *refusal.Error {
-	return refusal.New(removingMemberReason, "Waiting for K3s to remove etcd member %s of Machine %s", member, machine.Name)
+	return refusal.Wait(removingMemberReason, "Waiting for K3s to remove etcd member %s of Machine %s", member, machine.Name)
 }
 
 // mayRequestRemoval returns an error if it is too early to remove a Machine's etcd member: either a different member is still

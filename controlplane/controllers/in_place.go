@@ -167,7 +167,7 @@ func (p *plan) describeUpdate(s *scope, machine *clusterv1.Machine) inplace.Inpu
 	in.Unstable = p.mayRestart(s, machine)
 	in.Unverified = updateVerified(s, machine)
 	if !annotations.HasSkipRemediation(machine) {
-		in.Unprotected = refusal.New(operation.WaitReason, "Waiting for the Machine to be excluded from remediation")
+		in.Unprotected = refusal.Wait(operation.WaitReason, "Waiting for the Machine to be excluded from remediation")
 	}
 	if s.embeddedEtcd() && spec.Rollout.SnapshotPolicy != controlplanev1.SnapshotNever {
 		in.Snapshot = func() *refusal.Error {
@@ -258,7 +258,7 @@ func (p *plan) mayRestart(s *scope, machine *clusterv1.Machine) *refusal.Error {
 		return blocked
 	}
 	if p.record != nil {
-		return refusal.New(operation.WaitReason, "Waiting for other changes to the control plane to finish")
+		return refusal.Wait(operation.WaitReason, "Waiting for other changes to the control plane to finish")
 	}
 	return p.admit(s, disruption{restart: machine})
 }
@@ -266,7 +266,7 @@ func (p *plan) mayRestart(s *scope, machine *clusterv1.Machine) *refusal.Error {
 // notTwoVoters fails if etcd has two voters. Stopping one costs the quorum, after which the other K3s exits too.
 func notTwoVoters(s *scope) *refusal.Error {
 	if s.embeddedEtcd() && s.etcd().Voters() == 2 {
-		return refusal.New(operation.WaitReason, "etcd has two voters, so restarting one would stop both. Set spec.replicas to 1 or 3")
+		return refusal.Wait(operation.WaitReason, "etcd has two voters, so restarting one would stop both. Set spec.replicas to 1 or 3")
 	}
 	return nil
 }

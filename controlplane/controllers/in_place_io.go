@@ -40,9 +40,9 @@ func (r *Reconciler) readRestartingWorkers(ctx context.Context, s *scope) {
 	}
 	switch workers, err := s.RestartingWorkers(ctx, r.Client, s.now); {
 	case err != nil:
-		s.inPlace.workerRestarting = refusal.New(operation.WaitReason, "Failed to list the workers: %s", text.APIError(err))
+		s.inPlace.workerRestarting = refusal.Wait(operation.WaitReason, "Failed to list the workers: %s", text.APIError(err))
 	case len(workers) > 0:
-		s.inPlace.workerRestarting = refusal.New(operation.WaitReason, "Waiting for the in-place update of %s to finish", text.Machines(workers))
+		s.inPlace.workerRestarting = refusal.Wait(operation.WaitReason, "Waiting for the in-place update of %s to finish", text.Machines(workers))
 	}
 }
 
@@ -113,7 +113,7 @@ func (s *scope) taskImageTrusted(machine, version string) *refusal.Error {
 		spec = &config.Spec
 	}
 	if message := nodetask.WaitForDigest(s.ControlPlane.Spec.NodeTasks, s.serverConfig(machine), version, spec.AgentConfig.Registries); message != "" {
-		return refusal.New(operation.WaitReason, "%s", message)
+		return refusal.Wait(operation.WaitReason, "%s", message)
 	}
 	return nil
 }

@@ -164,7 +164,7 @@ func planBootingServer(s *scope, p *plan) {
 	}
 	switch {
 	case !first.DeletionTimestamp.IsZero():
-		p.waitFor(scaleUp, refusal.New(machineDeletingReason, "Waiting for Machine %s to be deleted", first.Name))
+		p.waitFor(scaleUp, refusal.Wait(machineDeletingReason, "Waiting for Machine %s to be deleted", first.Name))
 	case s.isOutdated(first):
 		p.planDelete(s, first)
 	case s.LacksServer():

@@ -14,7 +14,6 @@ import (
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/outdated"
-	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
 // plan is everything that a reconcile writes, except the credentials and the status. It is complete before the first write.
@@ -100,12 +99,6 @@ const (
 	updateInPlace   change = "Updating in place"
 )
 
-// blockedChange is a change together with the check that blocks it.
-type blockedChange struct {
-	change          change
-	reason, message string
-}
-
 const (
 	// nextStep replaces Cluster API's minimum of one second between reconciles for burstTime after a step of an operation.
 	nextStep  = 100 * time.Millisecond
@@ -130,6 +123,7 @@ func decide(s *scope) plan {
 	if p.restoring = planRestore(s, &p); p.restoring {
 		planInPlaceUpdate(s, &p)
 		planTokenRotation(s, &p)
+		p.markNormalWaits(s)
 		return p
 	}
 	planInitRole(s, &p)
@@ -144,6 +138,7 @@ func decide(s *scope) plan {
 	planInPlaceUpdate(s, &p)
 	planTokenRotation(s, &p)
 	planRequeue(s, &p)
+	p.markNormalWaits(s)
 	return p
 }
 
@@ -207,20 +202,6 @@ func (p *plan) recordStep(memory *clusterState, now time.Time) {
 	case p.remove != nil, len(p.release) > 0:
 		memory.lastStep = now
 	}
-}
-
-// waitFor adds the non-nil errors to the plan as reasons why an operation is blocked. It returns true if there are any.
-func (p *plan) waitFor(c change, failures ...*refusal.Error) (blocked bool) {
-	for _, failure := range failures {
-		if failure == nil {
-			continue
-		}
-		blocked = true
-		if wait := (blockedChange{change: c, reason: failure.Reason, message: failure.Message}); !slices.Contains(p.waiting, wait) {
-			p.waiting = append(p.waiting, wait)
-		}
-	}
-	return blocked
 }
 
 // requeue schedules the next reconcile after the given duration, unless an earlier one is already scheduled. Zero and negative

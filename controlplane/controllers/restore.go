@@ -216,7 +216,7 @@ func planRestoredServer(s *scope, p *plan) {
 			p.startRestore(s, *record.Restore)
 		}
 	case !server.DeletionTimestamp.IsZero():
-		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name), hostBlocksDeletion(server))
+		p.waitFor(restoreSnapshot, refusal.Wait(machineDeletingReason, "Waiting for Machine %s to be deleted before it is replaced", server.Name), hostBlocksDeletion(server))
 		p.abandon(server, record)
 	case !p.waitFor(restoreSnapshot, hasBootstrapData(s, server.Name)):
 		explainRestoredServer(s, p, server)

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -24,7 +23,6 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
-	"github.com/capk3s/capk3s/internal/operation"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
@@ -225,26 +223,6 @@ func (r *Reconciler) reportCredentials(s *scope) {
 		if credentials.Warns(c) && conditions.GetReason(s.ControlPlane, c.Type) != c.Reason {
 			r.event(s, corev1.EventTypeWarning, c.Reason, "Wait", "%s", c.Message)
 		}
-	}
-}
-
-// reportWaits records a warning event for preflight checks that have newly failed. Some failures are expected, for example while
-// a server is starting or being deleted. An expected failure gets a log line instead of an event.
-func (r *Reconciler) reportWaits(ctx context.Context, s *scope, p *plan) {
-	var warnings []string
-	for _, blocked := range p.waiting {
-		switch {
-		case slices.Contains(s.memory.waiting, blocked):
-		case blocked.change == removeMember || blocked.reason == operation.WaitReason || p.snapshot != "" ||
-			len(s.Machines) == 0 || len(s.Deleting()) > 0 || len(s.Machines.Filter(s.etcd().IsStarting)) > 0:
-			ctrl.LoggerFrom(ctx).V(4).Info("Waiting for a preflight check to pass", "change", blocked.change, "reason", blocked.reason, "message", blocked.message)
-		default:
-			warnings = append(warnings, fmt.Sprintf("%s is blocked: %s", blocked.change, blocked.message))
-		}
-	}
-	s.memory.waiting = p.waiting
-	if len(warnings) > 0 {
-		r.event(s, corev1.EventTypeWarning, "ControlPlaneUnhealthy", "Wait", "%s", strings.Join(warnings, ". "))
 	}
 }
 

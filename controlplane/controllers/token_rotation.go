@@ -123,7 +123,7 @@ func (p *plan) describeCluster(s *scope, in *rotation.Input) {
 	in.Unstable = p.mayStart(s, operation.TokenRotation, mayStartTokenRotation)
 	changePlanned := p.machineChange != machineChange{} || p.record != nil
 	if in.Unstable == nil && changePlanned {
-		in.Unstable = refusal.New(operation.WaitReason, "Waiting for other changes to the control plane to finish")
+		in.Unstable = refusal.Wait(operation.WaitReason, "Waiting for other changes to the control plane to finish")
 	}
 	in.Unknown = membersMatchMachines(s)
 	in.Joining = noWorkerJoining(s)
@@ -161,9 +161,9 @@ func rotationImagesTrusted(s *scope) *refusal.Error {
 func noWorkerJoining(s *scope) *refusal.Error {
 	switch workers := s.rotation.joiningWorkers; {
 	case s.rotation.workersErr != nil:
-		return refusal.New(operation.WaitReason, "Failed to list the workers: %s", text.APIError(s.rotation.workersErr))
+		return refusal.Wait(operation.WaitReason, "Failed to list the workers: %s", text.APIError(s.rotation.workersErr))
 	case len(workers) > 0:
-		return refusal.New(operation.WaitReason, "Waiting for workers that have the current token to join, for up to %d minutes after their "+
+		return refusal.Wait(operation.WaitReason, "Waiting for workers that have the current token to join, for up to %d minutes after their "+
 			"bootstrap data was generated: %s", machines.WorkerJoinTimeout/time.Minute, strings.Join(workers[:min(len(workers), 5)], ", "))
 	}
 	return nil

@@ -11,13 +11,14 @@ import (
 // Error explains why an operation is blocked. An immediate retry does not help: the cause needs time or a user's action. The
 // error becomes a condition, so it must never contain Secret data.
 type Error struct {
-	// Reason is the reason to set on the condition. It must be one of the reason constants in the API packages.
+	// Reason identifies the cause. If it becomes a condition's reason, it must be one of the constants in the API packages.
 	Reason string
 
 	// Message describes the problem and the action to take.
 	Message string
 
-	// Waiting is true if the blocked state is part of normal operation and needs no user action.
+	// Waiting is true if the blocked state is part of normal operation and needs no user action. Controllers then record no
+	// warning. The message does not decide that: a wait for a failed server also begins with "Waiting for".
 	Waiting bool
 
 	// RetryAfter is the requeue delay. Zero means that a watch triggers the next reconcile.
