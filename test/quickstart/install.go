@@ -4,6 +4,7 @@ package quickstart
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"runtime"
 	"strings"
@@ -23,15 +24,23 @@ import (
 // InstallFunc is the type of the field Install of [environment.ManagementOptions].
 type InstallFunc = func(context.Context, *environment.Management) error
 
-// Install configures clusterctl, runs the first of the [Steps], and installs the plugins. start must start a management
-// cluster with the given function, and return when its processes are ready.
+// Install replaces the first of the [Steps]: it installs the providers, the plugins and the template from the release. start must
+// start a management cluster with the given function, and return when its processes are ready.
+func (u *User) Install(t *testing.T, start func(InstallFunc)) {
+	t.Helper()
+	u.installWith(t, stepsOf(t, "installation.md")[0], start)
+	for _, plugin := range []string{"clusterctl-k3s", "clusterctl-rollout"} {
+		u.Run(t, "curl -fsSL "+Downloads+"/"+plugin+"-linux-"+runtime.GOARCH+".tar.gz | tar -xz")
+	}
+	u.Run(t, "curl -fsSLO --create-dirs --output-dir config/templates "+Downloads+"/cluster-template-docker.yaml")
+}
+
+// installWith configures clusterctl, runs a step that installs the providers, and returns its output.
 //
 // That step waits for the providers' Deployments, and the cluster has no kubelet. So the step runs in the background while
 // the environment starts the processes that stand in for the pods. Only then are the Deployments reported as available.
-func (u *User) Install(t *testing.T, start func(InstallFunc)) {
+func (u *User) installWith(t *testing.T, step Step, start func(InstallFunc)) (printed string) {
 	t.Helper()
-	step := Steps(t)[0]
-	var printed string
 	result := make(chan error, 1)
 	start(func(ctx context.Context, at *environment.Management) error {
 		u.At = at
@@ -51,26 +60,23 @@ func (u *User) Install(t *testing.T, start func(InstallFunc)) {
 		})
 	})
 	require.Empty(t, result, "clusterctl init must wait for the providers")
-	u.reportProvidersAvailable(t)
+	require.NoError(t, u.reportProvidersAvailable(t))
 	err := <-result
 	t.Logf("%s\n%s", step.Commands, printed)
 	require.NoError(t, err)
 	require.Truef(t, step.printed(printed), "the page says that this prints\n%s", step.output)
-
-	for _, plugin := range []string{"clusterctl-k3s", "clusterctl-rollout"} {
-		u.Run(t, "curl -fsSL "+Downloads+"/"+plugin+"-linux-"+runtime.GOARCH+".tar.gz | tar -xz")
-	}
+	return printed
 }
 
 // reportProvidersAvailable sets the condition that the Deployment controller sets when the pods are ready.
-func (u *User) reportProvidersAvailable(t *testing.T) {
-	t.Helper()
+func (u *User) reportProvidersAvailable(t *testing.T) error {
 	deployments := &appsv1.DeploymentList{}
-	require.NoError(t, u.At.Client.List(t.Context(), deployments, client.HasLabels{clusterv1.ProviderNameLabel}))
+	err := u.At.Client.List(t.Context(), deployments, client.HasLabels{clusterv1.ProviderNameLabel})
 	for _, deployment := range deployments.Items {
 		deployment.Status.Conditions = []appsv1.DeploymentCondition{{Type: appsv1.DeploymentAvailable, Status: corev1.ConditionTrue}}
-		require.NoError(t, u.At.Client.Status().Update(t.Context(), &deployment))
+		err = errors.Join(err, u.At.Client.Status().Update(t.Context(), &deployment))
 	}
+	return err
 }
 
 // configure writes clusterctl's configuration as its page has it. The test environment replaces cert-manager.

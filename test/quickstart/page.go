@@ -32,8 +32,15 @@ var (
 // Steps returns the command blocks of the quick start, except those of kind. The first one installs the providers.
 func Steps(t *testing.T) []Step {
 	t.Helper()
+	steps := stepsOf(t, "quick-start.md")
+	require.Contains(t, steps[0].Commands, "make deploy")
+	return steps
+}
+
+func stepsOf(t *testing.T, page string) []Step {
+	t.Helper()
 	var steps []Step
-	blocks := blocksOf(t, "quick-start.md")
+	blocks := blocksOf(t, page)
 	for i, block := range blocks {
 		if block[1] != "sh" || strings.HasPrefix(block[2], "kind ") {
 			continue
@@ -44,7 +51,6 @@ func Steps(t *testing.T) []Step {
 		}
 		steps = append(steps, s)
 	}
-	require.Contains(t, steps[0].Commands, "clusterctl init")
 	return steps
 }
 

@@ -3,7 +3,6 @@
 package quickstart
 
 import (
-	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
@@ -14,8 +13,13 @@ import (
 	"github.com/capk3s/capk3s/test/environment"
 )
 
-func TestQuickStart_WorksWithWhatTheReleaseWorkflowPublishes(t *testing.T) {
+func TestQuickStart(t *testing.T) {
 	release := Publish(t, here)
+	t.Run("make deploy", func(t *testing.T) { testDeploy(t, release) })
+	t.Run("published release", func(t *testing.T) { testRelease(t, release) })
+}
+
+func testRelease(t *testing.T, release *Release) {
 	program, digest := pull(t, image+":"+version, runtime.GOARCH), crane(t, "digest", image+":"+version)
 	for _, command := range []string{"sign --yes ", "attest --yes --type cyclonedx ", "attest --yes --type slsaprovenance1 "} {
 		assert.Regexp(t, `(?m)^`+command+`.*\b`+image+"@"+digest+`$`, release.signed)
@@ -30,14 +34,8 @@ func TestQuickStart_WorksWithWhatTheReleaseWorkflowPublishes(t *testing.T) {
 		t.Cleanup(management.Stop)
 	})
 	for _, step := range Steps(t)[1:] {
-		if strings.Contains(step.Commands, "docker port") {
-			continue
+		if !strings.Contains(step.Commands, "docker port") {
+			u.doInSandboxes(t, step)
 		}
-		if before, apply, found := strings.Cut(step.Commands, "kubectl apply"); found {
-			u.Run(t, before)
-			useSandboxes(t, filepath.Join(u.directory, "example.yaml"))
-			step.Commands = "kubectl apply" + apply
-		}
-		u.Do(t, step)
 	}
 }

@@ -27,6 +27,8 @@ const (
 
 // Release is a release that the test environment's GitHub and registry serve.
 type Release struct {
+	// repository is the Git repository that was released.
+	repository string
 	// signed has one line for each call of cosign.
 	signed string
 	// variables make the programs in a shell trust that GitHub.
@@ -38,14 +40,15 @@ func Publish(t *testing.T, env *environment.Env) *Release {
 	t.Helper()
 	releases := t.TempDir()
 	startRegistry(t)
-	signed := runWorkflow(t, filepath.Join(releases, "capk3s/capk3s"))
+	repository := t.TempDir()
+	signed := runWorkflow(t, repository, filepath.Join(releases, "capk3s/capk3s"))
 	cache, err := programs.CacheDir()
 	require.NoError(t, err)
 	require.NoError(t, os.Mkdir(filepath.Join(releases, "kubernetes-sigs"), 0o755))
 	require.NoError(t, os.Symlink(filepath.Join(cache, "manifests/cluster-api"), filepath.Join(releases, "kubernetes-sigs/cluster-api")))
 	variables, err := env.ServeReleases(releases)
 	require.NoError(t, err)
-	return &Release{signed: signed, variables: variables}
+	return &Release{repository: repository, signed: signed, variables: variables}
 }
 
 // ghStandIn publishes the files where the environment's GitHub has them. cosignStandIn notes what it was asked to sign, which
@@ -65,9 +68,9 @@ case "$*" in *"--predicate - "*) jq --exit-status .buildDefinition.resolvedDepen
 
 // runWorkflow tags a copy of this repository and carries out the steps of the workflow there, for this machine's platform only. The
 // files of the release go into the folder, the image into the registry. It returns what cosign was asked to sign.
-func runWorkflow(t *testing.T, folder string) string {
+func runWorkflow(t *testing.T, clone, folder string) string {
 	t.Helper()
-	clone, standIns := t.TempDir(), t.TempDir()
+	standIns := t.TempDir()
 	for name, script := range map[string]string{"gh": ghStandIn, "cosign": cosignStandIn} {
 		require.NoError(t, os.WriteFile(filepath.Join(standIns, name), []byte(script), 0o755)) //nolint:gosec // it is run
 	}
@@ -83,7 +86,7 @@ func runWorkflow(t *testing.T, folder string) string {
 		require.NoErrorf(t, err, "%s\n%s", command, out)
 		t.Logf("%s\n%s", command, out)
 	}
-	run("tar -C " + checkout.Root() + " --exclude=./.git -c . | tar -x --no-same-owner && git init --quiet && git add . && " +
+	run("tar -C " + checkout.Root() + " --exclude=./.git --exclude=./out -c . | tar -x --no-same-owner && git init --quiet && git add . && " +
 		"git -c user.name=test -c user.email=test@example.com commit --quiet --message=" + version + " && git tag " + version)
 
 	content, err := os.ReadFile(filepath.Join(clone, ".github/workflows/release.yml"))

@@ -4,6 +4,7 @@ package quickstart
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -13,6 +14,17 @@ import (
 )
 
 var containers = regexp.MustCompile(`\b(Docker|Dev)(Cluster|MachineTemplate)\b`)
+
+// doInSandboxes is [User.Do], but changes example.yaml before the step applies it.
+func (u *User) doInSandboxes(t *testing.T, step Step) {
+	t.Helper()
+	if before, apply, found := strings.Cut(step.Commands, "kubectl apply"); found {
+		u.Run(t, before)
+		useSandboxes(t, filepath.Join(u.directory, "example.yaml"))
+		step.Commands = "kubectl apply" + apply
+	}
+	u.Do(t, step)
+}
 
 // useSandboxes puts the machines of the test environment in place of containers. Each tells its Node the provider ID, which
 // the docker provider does itself.
