@@ -23,7 +23,7 @@ import (
 )
 
 // The CAs are the user's own.
-func TestCluster_LivesThroughScalingLossAndDeletion(t *testing.T) {
+func TestCluster_ScalesRemediatesAndIsDeleted(t *testing.T) {
 	parallelCore(t, 5)
 	var cas userCAs
 	c := newClusterAt(t, management, "life", version, 3, 1, func(c *cluster) { cas = c.createUserCAs() })

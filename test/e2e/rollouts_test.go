@@ -29,9 +29,9 @@ const (
 	version135Build = "v1.35.1+k3s2"
 )
 
-// TestControlPlane_LivesThroughTheYears takes one cluster through what befalls clusters for years: upgrades, and a
+// TestRollouts_UpgradeAndRotateCAsUnderWrites takes one cluster through several upgrades and a
 // CA rotation. A client writes through the endpoint all the time. The CAs start under one root, as in earlier releases.
-func TestControlPlane_LivesThroughTheYears(t *testing.T) {
+func TestRollouts_UpgradeAndRotateCAsUnderWrites(t *testing.T) {
 	parallel(t, 9)
 	c := newClusterAt(t, management, "years", version134, 1, 1, func(c *cluster) {
 		created := time.Now().Add(-time.Hour)
