@@ -1,3 +1,3 @@
 // Package capispecs runs the end-to-end specs that Cluster API publishes for its providers, in the test environment.
-// test/tested-behaviours.md says which of them.
+// README.md says which of them.
 package capispecs

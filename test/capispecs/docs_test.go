@@ -14,7 +14,7 @@ import (
 
 // A spec that a newer Cluster API brings along has to be run, ported or given a reason.
 func TestDocs_NameEverySpecOfClusterAPI(t *testing.T) {
-	doc, err := os.ReadFile("../tested-behaviours.md")
+	doc, err := os.ReadFile("README.md")
 	require.NoError(t, err)
 	folder, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/cluster-api/test").Output()
 	require.NoError(t, err)

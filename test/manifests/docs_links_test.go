@@ -122,3 +122,10 @@ func anchorsOf(t *testing.T, page string) []string {
 	}
 	return anchors
 }
+
+func readLines(t *testing.T, path string) []string {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	require.NoError(t, err)
+	return strings.Split(string(text), "\n")
+}

@@ -47,24 +47,18 @@ type input struct {
 // agentTokenPlaceholder is replaced in a spec by the cluster's generated agent token.
 const agentTokenPlaceholder = "AGENT-TOKEN"
 
-// reporter is a place where a mistake is reported.
-type reporter struct {
-	// name is the text in the column "reported by".
-	name string
-
-	// provoke applies the input and returns the message. It fails the test unless this reporter reports a mistake.
-	provoke func(*testing.T, input) string
-}
+// reporter applies an input, and returns the message from one place, such as a condition. It fails the test if there is none.
+type reporter func(*testing.T, input) string
 
 // The reasons are literals, so that renaming one in the API fails the test.
 var (
-	apiServer         = reporter{"the API server", provokeRejection}
+	apiServer         = reporter(provokeRejection)
 	invalidConfig     = configCondition("InvalidConfig")
 	waitingForSecret  = configCondition("WaitingForSecret")
 	waitingForVersion = configCondition("WaitingForVersion")
 	settingsIgnored   = controlPlaneCondition("SettingsIgnored")
 	largeData         = configWarning("LargeBootstrapData")
-	machineLog        = reporter{"the machine's log", provokeBootFailure}
+	machineLog        = reporter(provokeBootFailure)
 )
 
 func provokeRejection(t *testing.T, in input) string {
@@ -76,7 +70,7 @@ func provokeRejection(t *testing.T, in input) string {
 
 // configCondition reports through DataSecretAvailable and an event with the same reason and message. No data is created.
 func configCondition(reason string) reporter {
-	return reporter{"`" + reason + "`", func(t *testing.T, in input) string {
+	return func(t *testing.T, in input) string {
 		config, data, recorded := reconcileWorker(t, in)
 		condition := conditions.Get(config, bootstrapv1.DataSecretAvailableCondition)
 		require.NotNil(t, condition)
@@ -87,24 +81,24 @@ func configCondition(reason string) reporter {
 		err := env.Client.Get(t.Context(), client.ObjectKeyFromObject(config), &corev1.Secret{})
 		require.Truef(t, apierrors.IsNotFound(err), "the data Secret must not exist: %v", err)
 		return condition.Message
-	}}
+	}
 }
 
 // configWarning reports through a warning event. The data is created.
 func configWarning(reason string) reporter {
-	return reporter{"event `" + reason + "`; the data is created", func(t *testing.T, in input) string {
+	return func(t *testing.T, in input) string {
 		_, data, recorded := reconcileWorker(t, in)
 		require.NotEmpty(t, data, recorded)
 		_, message, found := strings.Cut(recorded, "Warning "+reason+" ")
 		require.True(t, found, recorded)
 		message, _, _ = strings.Cut(message, "\n")
 		return message
-	}}
+	}
 }
 
 // controlPlaneCondition reports through SpecValid. The Cluster has no infrastructure, so no Machine is created.
 func controlPlaneCondition(reason string) reporter {
-	return reporter{"`" + reason + "`, on the KThreesControlPlane", func(t *testing.T, in input) string {
+	return func(t *testing.T, in input) string {
 		labelSandboxTemplateCRD(t)
 		cluster := envtest.Cluster(env.Namespace(t), "example")
 		env.Create(t, cluster)
@@ -129,7 +123,7 @@ func controlPlaneCondition(reason string) reporter {
 		require.NotNil(t, condition)
 		require.Equal(t, reason, condition.Reason, condition.Message)
 		return condition.Message
-	}}
+	}
 }
 
 // labelSandboxTemplateCRD adds the contract label, as kustomize does. The reconciler reads it to resolve the reference.

@@ -1,9 +1,6 @@
 package manifests
 
 import (
-	"fmt"
-	"os"
-	"slices"
 	"strings"
 	"testing"
 
@@ -12,7 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// badInput is a row of the table "Messages" in test/tested-behaviours.md. It has one mistake for each message in the row.
+// badInput is a class of mistakes in a spec.
 type badInput struct {
 	description string
 	mistakes    []mistake
@@ -194,42 +191,14 @@ var badInputs = []badInput{
 	}}},
 }
 
-func TestBadInput_IsReportedAsDocumented(t *testing.T) {
+func TestBadInput_IsReportedWithItsCause(t *testing.T) {
 	for _, row := range badInputs {
 		for _, m := range row.mistakes {
 			t.Run(row.description, func(t *testing.T) {
 				t.Parallel()
 				require.NotEmpty(t, m.message)
-				assert.Contains(t, m.reporter.provoke(t, m.input), m.message)
+				assert.Contains(t, m.reporter(t, m.input), m.message)
 			})
 		}
 	}
-}
-
-// The table on the page must equal badInputs, whose messages TestBadInput_IsReportedAsDocumented provokes.
-func TestDocs_ConfigurationErrorsMatchTheTestedMessages(t *testing.T) {
-	tested, err := os.ReadFile(testedBehaviours)
-	require.NoError(t, err)
-	want := []string{"| mistake | reported by | message |", "|---|---|---|"}
-	for _, row := range badInputs {
-		want = append(want, row.markdown())
-		assert.Truef(t, strings.Contains(string(tested), "\n| "+row.description+" | `Test"),
-			"%s names no test for %q", testedBehaviours, row.description)
-	}
-
-	_, section, found := strings.Cut(string(tested), "## Messages\n")
-	require.True(t, found)
-	section, _, _ = strings.Cut(section, "\n## ")
-	table := slices.DeleteFunc(strings.Split(section, "\n"), func(line string) bool { return !strings.HasPrefix(line, "|") })
-	assert.Equal(t, want, table)
-}
-
-// markdown returns the row as it must appear on the page.
-func (b badInput) markdown() string {
-	var reporters, messages []string
-	for _, m := range b.mistakes {
-		reporters = append(reporters, m.reporter.name)
-		messages = append(messages, "`"+m.message+"`")
-	}
-	return fmt.Sprintf("| %s | %s | %s |", b.description, strings.Join(slices.Compact(reporters), ", or "), strings.Join(messages, ", "))
 }
