@@ -24,6 +24,13 @@ BIN := $(CAPK3S_CACHE)/bin
 include hack/make/tools.mk test/binaries/binaries.mk
 include $(filter-out hack/make/tools.mk,$(sort $(wildcard hack/make/*.mk)))
 
+# A line "##@ GROUP" assigns the following targets of its file to one of these groups.
+HELP_GROUPS := Try it,Check a change,Generate and lint,Build,Run one suite,Measure,Release,Install test dependencies,Deprecated
+
+##@ Try it
+
 .PHONY: help
 help: ## Show this list
-	@awk 'BEGIN {FS = ":.*## "} /^[a-z][a-z0-9-]*:.*## / {printf "  %-18s %s\n", $$1, $$2}' $(MAKEFILE_LIST) | sort
+	@awk -F ':.*## ' '/^##@ / {group = substr($$0, 5)} \
+		/^[a-z][a-z0-9-]*:.*## / {rows[group] = rows[group] sprintf("  %-18s %s\n", $$1, $$2)} \
+		END {n = split("$(HELP_GROUPS)", groups, ","); for (i = 1; i <= n; i++) print groups[i] "\n" rows[groups[i]]}' $(MAKEFILE_LIST)

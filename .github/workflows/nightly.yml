@@ -49,7 +49,7 @@ jobs:
       with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
-    - run: make test-product test-integration GO_TEST_FLAGS='-race -count=1'
+    - run: make test-product test-repository test-integration GO_TEST_FLAGS='-race -count=1'
 
   # Injects every kind of fault into every write of the operator.
   fault-matrix:

@@ -1,5 +1,7 @@
 # Builds the operator and its image. ko builds the image without a container engine.
 
+##@ Build
+
 IMAGE ?= ghcr.io/capk3s/capk3s
 TAG ?= dev
 PLATFORMS ?= linux/amd64,linux/arm64

@@ -1,5 +1,7 @@
 # Runs the demo, a guided tour of the operator in the test environment.
 
+##@ Try it
+
 # The demo is built as a binary, because killing "go run" would leave the demo running.
 DEMO := $(BIN)/capk3s-demo
 

@@ -1,5 +1,7 @@
 # Deprecated targets of earlier releases, kept for the scripts that call them.
 
+##@ Deprecated
+
 .PHONY: docker-build
 docker-build: ## Deprecated, use image-push: build the image with Docker (IMAGE=, TAG=, PLATFORMS=, DOCKER_ARGS=--push)
 	docker buildx build --platform $(PLATFORMS) --tag $(IMAGE):$(TAG) $(DOCKER_ARGS) .

@@ -1,5 +1,7 @@
 # The end-to-end tests with Cluster API's docker provider, Docker Engine and systemd. They need root.
 
+##@ Run one suite
+
 IS_ROOT := $(if $(filter 0,$(shell id -u)),yes)
 needs_root = $(1) needs root, because it starts a Docker Engine and privileged containers. Run: sudo make $(1) PATH="$$PATH"
 
@@ -43,6 +45,8 @@ OPS ?= 20
 SEED ?= 0
 test-faults: $(if $(IS_ROOT),real-inputs) ## Inject faults into operations on a real K3s, as root (K3S_DIR=, OPS=20, SEED=0, GROUP=)
 	$(call docker_test,0,^TestFaults$$/^($(or $(GROUP),.*))$$,-v -faults.rounds=$(OPS) -faults.seed=$(SEED))
+
+##@ Measure
 
 # RUNS is how often each operation is measured. CLUSTER_API_K3S_DIR has that provider's binaries, for a comparison.
 RUNS ?= 3

@@ -1,5 +1,7 @@
 # Builds the manual's site with MkDocs.
 
+##@ Build
+
 SITE_REQUIREMENTS := hack/site/requirements.txt
 # The directory's name includes a checksum, so changing a version triggers a new installation.
 MKDOCS_DIR := $(CAPK3S_CACHE)/mkdocs-$(firstword $(shell cksum $(SITE_REQUIREMENTS)))

@@ -1,5 +1,7 @@
 # Measures the operator's resource use with many clusters, compared with KubeadmControlPlane.
 
+##@ Measure
+
 CLUSTERS ?= 10
 SERVERS ?= 1
 WORKERS ?= 1

@@ -1,5 +1,7 @@
 # Generates code, CRDs, RBAC roles, cluster templates and reference pages.
 
+##@ Generate and lint
+
 API := paths=./bootstrap/api/... paths=./controlplane/api/...
 SANDBOX_API := paths=./test/sandbox/api/...
 # The hosted controller has its own role, which only installations with its feature gate apply.

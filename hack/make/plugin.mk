@@ -1,5 +1,7 @@
 # Builds the clusterctl plugins. With their directory on PATH, they run as "clusterctl k3s" and "clusterctl rollout".
 
+##@ Build
+
 .PHONY: plugin rollout-plugin
 plugin: rollout-plugin ## Build the plugins clusterctl-k3s and clusterctl-rollout into the cache
 	@mkdir -p $(BIN)

@@ -1,5 +1,7 @@
 # Builds and publishes the files and the image of a release; see hack/release/README.md.
 
+##@ Release
+
 VERSION ?= $(shell sed -n 's/^const NextVersion = "\(.*\)"$$/\1/p' hack/release/version.go)
 RELEASE_DIR ?= $(CAPK3S_CACHE)/release/$(VERSION)
 # The platforms to build the clusterctl plugins for. Empty means all supported platforms.

@@ -1,5 +1,7 @@
 # The linters and the test suites. tiers.mk combines them.
 
+##@ Generate and lint
+
 # The Go modules with this project's code, other than the root module.
 NESTED_MODULES := test/k3s test/velero test/capispecs test/monitoring test/fleet
 # The build tags of the tests in the nested modules.
@@ -23,7 +25,7 @@ lint-root: $(GOLANGCI_LINT) $(ACTIONLINT) ## Lint the root module and the workfl
 lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
-SUITES := test-quick test-product test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
+SUITES := test-quick test-product test-repository test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
 	test-smoke-oldest test-upgrade test-docker test-real bench-real release-fixtures test-capi-specs test-faults conformance
 
 # Set KUBEBUILDER_ASSETS only for these targets, because binaries.mk uses its original value to decide what to build.
@@ -47,20 +49,32 @@ depending_on = PROGRAMS_CHECKSUM="$$(find -H $(1) -type f 2>/dev/null | sort -u 
 THIRD_PARTY_BINARIES = $(foreach name,etcd kube-apiserver kube-controller-manager kubectl clusterctl,$(BIN)/$(name) $(KUBEBUILDER_ASSETS)/$(name))
 ENVIRONMENT_INPUTS = $(BIN) $(KUBEBUILDER_ASSETS) $(CAPK3S_CACHE)/manifests config docs/samples test/sandbox/config metadata.yaml $(K3S_BINARY)
 
-# The packages that test the test environment and the release tool. "make test" runs the root module's other packages.
+# The packages that test the test environment and the release tool.
 HARNESS_PACKAGES := ./test/environment/... ./test/envtest/... ./test/binaries ./test/sandbox/... ./hack/release/...
+# $(call packages,PATTERNS,EXCLUDED PATTERNS)
+packages = $(filter-out $(shell go list -e $(2)),$(shell go list -e $(1)))
 # go test starts packages in this order. The slowest come first, so that none of them runs alone at the end.
-PRODUCT_PACKAGES = ./pkg/plugin ./test/manifests ./controlplane/controllers ./bootstrap/controllers ./internal/setup \
-	$(filter-out $(shell go list -e $(HARNESS_PACKAGES) ./test/integration),$(shell go list -e ./...))
+PRODUCT_PACKAGES = ./pkg/plugin ./controlplane/controllers ./bootstrap/controllers ./internal/setup $(call packages,./...,./test/... ./hack/...)
+REPOSITORY_PACKAGES = ./test/manifests $(call packages,./test/... ./hack/...,$(HARNESS_PACKAGES) ./test/integration)
+
+test-quick test-product: export MODEL_RUNS ?= 100
+
+##@ Check a change
 
 .PHONY: test-quick
-test-quick: test-deps demo-binaries ## Run every test of the product that needs no API server
-	@$(call depending_on,config) $(GO_TEST) -p 4 -short $(PRODUCT_PACKAGES)
+test-quick: ## Run the product's tests that need no API server, and skip those whose binaries are missing
+	@$(call depending_on,config) CAPK3S_NO_SKIP= CI= $(GO_TEST) -p 4 -short $(PRODUCT_PACKAGES)
 
-.PHONY: test-unit test-product test-integration test-harness
-test-unit: test-product test-integration test-harness ## Run the tests of all packages, including the envtest suites
+##@ Run one suite
 
-test-product: test-deps demo-binaries ## Run the unit and envtest suites of the product, the simulation, and the tests of the docs
+.PHONY: test-unit test-repository test-product test-integration test-harness
+test-unit: test-product test-repository simulation test-integration test-harness ## Run the tests of all packages, including the envtest suites
+
+test-repository: test-deps demo-binaries ## Test the compatibility with releases, the docs, the manifests, the generators and the test helpers
+	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(REPOSITORY_PACKAGES)
+	$(show_totals)
+
+test-product: test-deps demo-binaries ## Run the unit and envtest suites of the product, with 100 simulated clusters
 	@$(call depending_on,$(THIRD_PARTY_BINARIES) config) go run ./test/envtest/cmd/share $(GO_TEST) $(PRODUCT_PACKAGES)
 	$(show_totals)
 
@@ -146,6 +160,8 @@ export override K3S_OLDER_ETCD_BINARY := $(abspath $(K3S_OLDER_ETCD_BINARY))
 .PHONY: conformance
 conformance: deps test-binaries ## Run the conformance cases against the K3s emulator, or K3S_BINARY=/path/to/k3s
 	cd test/k3s && K3S_CHECKSUM="$(K3S_CHECKSUM)" go test -vet=off -tags conformance -parallel 3 -timeout $(if $(K3S_BINARY),0,30m) $(GO_TEST_FLAGS) ./conformance/...
+
+##@ Measure
 
 .PHONY: bench
 bench: deps test-binaries ## Measure bootstrap data size, idle requests, memory, one reconcile and latency (also with 1,000 offline clusters)

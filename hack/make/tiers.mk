@@ -1,23 +1,28 @@
-# The test tiers; docs/testing.md has their time budgets. Stages run one at a time, because each keeps two cores busy.
-# The smoke test mostly waits, so it shares a stage.
+# The test tiers; docs/testing.md has their times. Stages run one at a time, because each keeps two cores busy.
+# The smoke test mostly waits, and the simulation uses one core, so each shares a stage.
 # Within a tier, the fastest stages to fail come first.
 
-TEST_STAGES := test-deps generate-check demo-binaries lint-root test-product+test-smoke
-EXTENDED_STAGES := lint-modules test-integration test-e2e-core
+##@ Check a change
+
+VERIFY_STAGES := generate-check lint-root lint-modules
+TEST_STAGES := test-deps demo-binaries test-product+test-smoke
+EXTENDED_STAGES := test-repository+simulation test-integration test-e2e-core
 # The other end-to-end stages are subsets of test-e2e.
-ALL_STAGES := deps generate-check test-binaries pod-binaries lint test-product test-plain test-integration test-harness \
-	conformance test-e2e test-smoke-oldest test-upgrade test-fleet test-release $(if $(IS_ROOT),test-docker)
+ALL_STAGES := deps generate-check test-binaries pod-binaries lint test-product test-repository+simulation test-plain \
+	test-integration test-harness conformance test-e2e test-smoke-oldest test-upgrade test-fleet test-release $(if $(IS_ROOT),test-docker)
 
 # $(call stages,TARGETS): runs the targets in order, and prints the time of each.
 stages = @MAKE='$(MAKE)' hack/make/stages.sh $(1)
 
-.PHONY: test test-extended test-all
-test: ## Run the tier for every change: generated files, lint, unit and envtest suites, the simulation, one end-to-end test
-	+$(call stages,$(TEST_STAGES))
-	@echo 'Left out: lint of the other modules, the integration suite and the core end-to-end scenarios (.ci/run adds them);'
-	@echo 'the other end-to-end scenarios, Velero, conformance, fleet, release, Docker and the tests of the harness (make test-all).'
+.PHONY: verify test test-extended test-all
+verify: ## Check the generated files, and lint every module
+	+$(call stages,$(VERIFY_STAGES))
 
-test-extended: ## Run what .ci/run adds to "make test": lint of the other modules, integration, core end-to-end scenarios
+test: ## Run the unit and envtest suites, 100 simulated clusters and the smoke test
+	+$(call stages,$(TEST_STAGES))
+	@echo 'Left out: lint and generated files (make verify), and the slower suites (.ci/run, make test-all).'
+
+test-extended: ## Run what .ci/run adds: releases, docs and manifests, the full simulation, integration, core end-to-end scenarios
 	+$(call stages,$(EXTENDED_STAGES))
 
 test-all: ## Run every check and suite, including Velero, conformance, fleet, release and, as root, Docker

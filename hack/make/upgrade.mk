@@ -1,6 +1,8 @@
 # The end-to-end tests of upgrades from released versions. test/releases lists the releases. These targets need the
 # whole Git history.
 
+##@ Run one suite
+
 UPGRADE_TAGS := e2e,upgrade
 # RELEASE selects one release by its version. Empty means every release.
 RELEASE ?=
@@ -14,6 +16,8 @@ test-upgrade: ENVIRONMENT_INPUTS += $(PODS_DIR)
 test-upgrade: test-deps demo-binaries pod-binaries release-binaries ## Upgrade each released version to this checkout with clusterctl, under a running cluster (RELEASE= selects one)
 	$(call e2e,-tags $(UPGRADE_TAGS) -run '^TestUpgradeFromRelease_$(if $(RELEASE),/^$(RELEASE)$$)')
 	$(show_totals)
+
+##@ Release
 
 .PHONY: release-fixtures
 release-fixtures: test-deps demo-binaries pod-binaries release-binaries ## Replace a release's fixtures in test/releases/testdata (RELEASE=v0.6.1)

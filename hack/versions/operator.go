@@ -15,9 +15,7 @@ var operatorVersions = []*regexp.Regexp{
 	between(`k3s:`, `\s`),
 	between(`capk3s/releases/download/`, `/`),
 	between(`release\.yml@refs/tags/`, `\s`),
-	between(`-k3s" version="`, `"`),
-	between(`-k3s/`, `/`),
-	between(`\n *version=`, `\s`),
+	between(`-k3s" version="`, `(?:-dev)?"`),
 	between(`version: `, `\s+fetchConfig:\s+url: \S+/capk3s/`),
 }
 

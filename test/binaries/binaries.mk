@@ -5,6 +5,8 @@
 #
 # Targets: demo-binaries, test-binaries, deps. pods.mk adds pod-binaries.
 
+##@ Install test dependencies
+
 BINARIES := test/binaries
 TEST_STAMPS := $(CAPK3S_CACHE)/stamps
 TEST_MANIFESTS := $(CAPK3S_CACHE)/manifests

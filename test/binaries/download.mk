@@ -2,6 +2,8 @@
 #
 # Target: pin-downloads.
 
+##@ Install test dependencies
+
 # Base URLs. A mirror must serve the paths in checksums.txt below them.
 export KUBERNETES_RELEASES ?= https://dl.k8s.io
 export ETCD_RELEASES ?= https://github.com/etcd-io/etcd/releases/download

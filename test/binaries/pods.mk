@@ -3,6 +3,8 @@
 #
 # Target: pod-binaries.
 
+##@ Install test dependencies
+
 PODS_DIR := $(CAPK3S_CACHE)/pods
 KUBELET_STAMP := $(TEST_STAMPS)/kubelet-$(KUBERNETES_VERSION)-$(firstword $(shell cksum $(BINARIES)/kubernetes/kubelet/main.go))
 CONTAINER_RUNTIME := $(PODS_DIR)/runtime

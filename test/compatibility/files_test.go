@@ -20,7 +20,7 @@ func TestReleaseFiles_IncludeThoseOfEachRelease(t *testing.T) {
 	t.Parallel()
 	files, err := releasetool.Build(releasetool.Options{
 		Version: releasetool.NextVersion, Image: releases.Image, Platforms: []string{runtime.GOOS + "/" + runtime.GOARCH},
-		SkipSBOMs: true, // "make test" must not build cyclonedx-gomod. The tests of hack/release check the SBOMs.
+		SkipSBOMs: true, // .ci/run must not build cyclonedx-gomod. The tests of hack/release check the SBOMs.
 	})
 	require.NoError(t, err)
 	names := []string{releasetool.SBOMFile}

@@ -4,6 +4,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -15,14 +18,28 @@ func TestTiers_MakeTestNeedsNoVeleroPostgreSQLOrDocker(t *testing.T) {
 	quick, all := dryRun(t, "test", "IS_ROOT=yes"), dryRun(t, "test-all", "IS_ROOT=yes")
 	for _, heavy := range []string{
 		"cmd/velero", "deps.sh all", " ./test/integration", "./conformance", "./test/quickstart", "-C test/fleet", "debian.sh", "TestDocker", "./kubelet", "runtime.sh",
-		"hack/release-tools",
+		"hack/release-tools", "generate-check.sh", "golangci-lint run", "/test/manifests",
 	} {
 		assert.NotContains(t, quick, heavy)
 		assert.Contains(t, all, heavy)
 	}
-	for _, included := range []string{"generate-check.sh", "golangci-lint run", "/pkg/token", "/controlplane/controllers", "TestSmoke_"} {
+	for _, included := range []string{"/pkg/token", "/controlplane/controllers", "TestSmoke_"} {
 		assert.Contains(t, quick, included)
 	}
+}
+
+func TestTiers_RunEveryPackage(t *testing.T) {
+	t.Parallel()
+	packages, err := exec.Command("go", "list", "../../...").Output()
+	require.NoError(t, err)
+	separate := regexp.MustCompile(`/(test/(environment|envtest|binaries|sandbox|integration)|hack/release)\b`)
+	want := slices.DeleteFunc(strings.Fields(string(packages)), separate.MatchString)
+	assert.Subset(t, strings.Fields(dryRun(t, "test")+dryRun(t, "test-extended")), want)
+}
+
+func TestTiers_QuickBuildsNoKubernetes(t *testing.T) {
+	t.Parallel()
+	assert.NotContains(t, dryRun(t, "test-quick"), "kube-apiserver")
 }
 
 func TestTiers_CIBuildsNoReleaseTool(t *testing.T) {
