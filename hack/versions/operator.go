@@ -16,6 +16,7 @@ var operatorVersions = []*regexp.Regexp{
 	between(`capk3s/releases/download/`, `/`),
 	between(`release\.yml@refs/tags/`, `\s`),
 	between(`-k3s" version="`, `(?:-dev)?"`),
+	between(`\n *version=`, `\s`),
 	between(`version: `, `\s+fetchConfig:\s+url: \S+/capk3s/`),
 }
 
