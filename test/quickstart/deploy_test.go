@@ -19,7 +19,12 @@ import (
 
 // testDeploy runs the quick start's "make deploy" in a clean clone, and then the commands that it prints.
 func testDeploy(t *testing.T, release *Release) {
-	u := release.NewUser(t, "MAKEFLAGS=", "IMAGE="+image, "BASE_IMAGE="+baseImage)
+	variables := []string{"MAKEFLAGS=", "MAKELEVEL=", "IMAGE=" + image, "BASE_IMAGE=" + baseImage}
+	// The user has an empty home directory, and cannot download modules.
+	for _, name := range []string{"GOPATH", "GOMODCACHE", "GOCACHE"} {
+		variables = append(variables, name+"="+output(t, exec.Command("go", "env", name)))
+	}
+	u := release.NewUser(t, variables...)
 	output(t, exec.Command("git", "clone", "--quiet", release.repository, u.directory))
 	images := map[string]string{}
 	deploy := Steps(t)[0]
