@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/capk3s/capk3s/internal/spec/renewal"
 )
 
 // host is the sandbox or the container that a Machine runs in.
@@ -71,4 +73,9 @@ func (c *cluster) cutPower() {
 	for _, host := range hosts {
 		require.NoError(c.t, host.Start(c.t.Context()))
 	}
+}
+
+// isRenewalFile reports whether a result of [host.Path] is one of the files that the bootstrap installs permanently.
+func isRenewalFile(h host, path string) bool {
+	return path == h.Path(renewal.ScriptPath) || path == h.Path(renewal.ServicePath) || path == h.Path(renewal.TimerPath)
 }

@@ -135,7 +135,9 @@ func (c *cluster) requireNoTraceOfRotation(earlier ...token.Token) {
 				if err != nil {
 					return err
 				}
-				assert.NotRegexp(c.t, "capk3s|token", entry.Name(), "in %s of %s", directory, host.Name())
+				if !isRenewalFile(host, path) {
+					assert.NotRegexp(c.t, "capk3s|token", entry.Name(), "in %s of %s", directory, host.Name())
+				}
 				if !entry.Type().IsRegular() {
 					return nil
 				}
