@@ -34,7 +34,7 @@ func testDeploy(t *testing.T, release *Release) {
 			Install: func(ctx context.Context, at *environment.Management) error {
 				require.NoError(t, install(ctx, at))
 				deployed := u.deployedImage(t)
-				images[deployed] = pull(t, deployed, runtime.GOARCH)
+				images[deployed] = pull(t, version+"-dev", deployed, runtime.GOARCH)
 				return nil
 			},
 		})
@@ -64,7 +64,7 @@ func testDeploy(t *testing.T, release *Release) {
 	require.NoError(t, <-result, printed)
 	second := u.deployedImage(t)
 	require.NotEqual(t, first, second)
-	images[second] = pull(t, second, runtime.GOARCH)
+	images[second] = pull(t, version+"-dev", second, runtime.GOARCH)
 	require.NoError(t, u.At.StartOperator(t.Context()))
 	u.Run(t, "grep 'changed code' "+u.At.ControlPlane.LogPath+" && kubectl delete cluster example --timeout=10m")
 }

@@ -26,7 +26,7 @@ func TestImagePush_IsReproducibleAndHasEachPlatform(t *testing.T) {
 	assert.Equal(t, image+"@"+crane(t, "digest", image+":"+version), pushed)
 	assert.Equal(t, pushed, output(t, makeImage(t, "image-push")), "built again in a different directory")
 	for architecture, machine := range elfMachines {
-		binary, err := elf.Open(pull(t, pushed, architecture))
+		binary, err := elf.Open(pull(t, version, pushed, architecture))
 		require.NoError(t, err)
 		assert.Equal(t, machine, binary.Machine)
 		require.NoError(t, binary.Close())
@@ -38,7 +38,7 @@ func TestImageArchive_HasTheTaggedImageForThisMachine(t *testing.T) {
 	archive := filepath.Join(t.TempDir(), "image.tar")
 	assert.Equal(t, archive, output(t, makeImage(t, "image-archive", "ARCHIVE="+archive)))
 	assert.Contains(t, output(t, exec.Command("tar", "-xOf", archive, "manifest.json")), `"RepoTags":["`+image+":"+version+`"]`)
-	output(t, exec.Command(pull(t, crane(t, "push", archive, image+":loaded"), runtime.GOARCH)))
+	output(t, exec.Command(pull(t, version, crane(t, "push", archive, image+":loaded"), runtime.GOARCH)))
 
 	require.Error(t, makeImage(t, "image-archive", "ARCHIVE="+filepath.Join(t.TempDir(), "missing", "image.tar")).Run())
 }
@@ -59,7 +59,7 @@ func makeImage(t *testing.T, args ...string) *exec.Cmd {
 }
 
 // pull checks the configuration of an image, unpacks it, and returns the path of its entrypoint.
-func pull(t *testing.T, reference, architecture string) string {
+func pull(t *testing.T, version, reference, architecture string) string {
 	t.Helper()
 	platform := "--platform=linux/" + architecture
 	var file struct {

@@ -20,7 +20,7 @@ func TestQuickStart(t *testing.T) {
 }
 
 func testRelease(t *testing.T, release *Release) {
-	program, digest := pull(t, image+":"+version, runtime.GOARCH), crane(t, "digest", image+":"+version)
+	program, digest := pull(t, version, image+":"+version, runtime.GOARCH), crane(t, "digest", image+":"+version)
 	for _, command := range []string{"sign --yes ", "attest --yes --type cyclonedx ", "attest --yes --type slsaprovenance1 "} {
 		assert.Regexp(t, `(?m)^`+command+`.*\b`+image+"@"+digest+`$`, release.signed)
 	}
