@@ -105,7 +105,7 @@ func requireProviders(t *testing.T, config string) {
 // generateCommand matches a "clusterctl generate cluster" command up to the first pipe or redirection.
 var generateCommand = regexp.MustCompile(`(?m)^clusterctl generate cluster [^|>\n]+`)
 
-// The documented commands run unchanged in the directory of the released templates.
+// The documented commands run unchanged in the directory of the released templates, or in the checkout.
 func TestDocs_GeneratedClustersAreAccepted(t *testing.T) {
 	variables := []string{pathWith(t, "clusterctl"), "XDG_CONFIG_HOME=" + templateRepositories(t)}
 	for name, value := range templateVariables {
@@ -120,6 +120,9 @@ func TestDocs_GeneratedClustersAreAccepted(t *testing.T) {
 					namespace := env.Namespace(t)
 					shell := exec.Command("bash", "-eu", "-c", command+" --target-namespace "+namespace)
 					shell.Dir = templatesFolder
+					if strings.Contains(command, "config/templates/") {
+						shell.Dir = "../.."
+					}
 					objs := decode(t, outputOf(t, shell, variables...))
 					requireReferences(t, objs)
 					requireAccepted(t, namespace, objs)
