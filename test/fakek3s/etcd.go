@@ -53,7 +53,7 @@ func (c *Cluster) serveTunnel(w http.ResponseWriter, r *http.Request, _ *server)
 		return
 	}
 	w.WriteHeader(http.StatusOK)
-	conn, _, err := http.NewResponseController(w).Hijack()
+	conn, buffer, err := http.NewResponseController(w).Hijack()
 	if err != nil {
 		return
 	}
@@ -67,8 +67,17 @@ func (c *Cluster) serveTunnel(w http.ResponseWriter, r *http.Request, _ *server)
 	etcd, api := grpc.NewServer(grpc.Creds(credentials.NewTLS(config))), &etcdAPI{cluster: c, server: target}
 	etcdserverpb.RegisterMaintenanceServer(etcd, api)
 	etcdserverpb.RegisterClusterServer(etcd, api)
-	_ = etcd.Serve(&oneConnection{conn: conn}) // It returns at once, and serves the connection in the background.
+	_ = etcd.Serve(&oneConnection{conn: bufferedConn{conn, buffer}}) // It returns at once, and serves the connection in the background.
 }
+
+// bufferedConn reads through the HTTP server's buffer, as K3s does. That buffer may already have the client's first byte.
+type bufferedConn struct {
+	net.Conn
+	buffer io.Reader
+}
+
+// Read implements [io.Reader].
+func (c bufferedConn) Read(p []byte) (int, error) { return c.buffer.Read(p) }
 
 // newEtcdTLS follows genETCDCerts in pkg/daemons/control/deps.
 func (s *server) newEtcdTLS() (*tls.Config, error) {
