@@ -81,3 +81,21 @@ func TestReconcile_ComparesAWorkerWithTheServersAndItsVersion(t *testing.T) {
 	})
 	require.Contains(t, warnings("after"), "spec.agentConfig.nodeIPs has no IPv6 address")
 }
+
+func TestReconcile_WarnsAboutASharedAddressAndAFileFromASecret(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t).complete().initialize()
+	env.Create(t, envtest.Secret(f.cluster, "mine", map[string]string{"k": "mirrors: hunter2"}, opaque))
+	warnings := func(name string) string {
+		f.mustReconcile(f.machine(name, "worker", func(machine *clusterv1.Machine, config *bootstrapv1.KThreesConfig) {
+			machine.Labels[clusterv1.MachineSetNameLabel] = "set"
+			config.Spec.AgentConfig.NodeIPs = []string{"192.0.2.11"}
+			config.Spec.Files = []bootstrapv1.File{{Path: "/etc/rancher/k3s/registries.yaml", ContentFrom: sourceOf("mine", "k")}}
+		}))
+		return strings.Join(f.events(), "\n")
+	}
+	first := warnings("first")
+	require.Contains(t, first, "is not valid in a K3s registries file")
+	require.NotRegexp(t, "hunter2|one machine", first)
+	require.Contains(t, warnings("second"), "spec.agentConfig.nodeIPs belongs to one machine")
+}

@@ -100,6 +100,7 @@ func (s *scope) specInput(network clusternetwork.Network) speccheck.Input {
 	spec := &s.ControlPlane.Spec
 	in := speccheck.Input{Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: s.Cluster, Network: network, DropIns: s.dropIns}
 	in.TemplateKind = spec.MachineTemplate.Spec.InfrastructureRef.Kind
+	in.Replicas = ptr.Deref(spec.Replicas, 1)
 	in.Tolerated = s.record.Tolerated
 	// The spec must be compatible with the existing servers, except while the first server is still starting. That server has no
 	// data yet and can simply be replaced.

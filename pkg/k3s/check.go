@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/spec/documents"
 )
 
 // Problem is a mistake in the effective K3s configuration. CRD validation either cannot detect the mistake, or must accept it for
@@ -71,6 +72,9 @@ type checker struct {
 	// entries maps each list entry of the drop-in files to the last file that has it. secret holds the settings of files from Secrets.
 	entries map[listEntry]*dropIn
 	secret  map[string]bool
+
+	// kubelet holds the merged configuration files of the kubelet. checkDocuments sets it.
+	kubelet *documents.Kubelet
 
 	problems []Problem
 }

@@ -1,7 +1,6 @@
 package k3s
 
 import (
-	"encoding/json"
 	"maps"
 	"regexp"
 	"slices"
@@ -35,9 +34,9 @@ type flagSource struct {
 // a fatal problem is the same in every version that has the problem, so that callers can tell whether an upgrade causes it.
 func (c *checker) checkFlags() {
 	c.checkComponent("kubelet", true)
-	gates := c.kubeletConfiguration().FeatureGates
+	gates := c.kubelet.FeatureGates
 	for _, name := range slices.Sorted(maps.Keys(gates)) {
-		source := flagSource{component: "kubelet", field: "agentConfig.kubeletConfiguration.featureGates", certain: true}
+		source := flagSource{component: "kubelet", field: c.kubeletSource("featureGates"), secret: c.kubelet.Sources["featureGates"].Secret, certain: true}
 		c.checkName(source, componentflags.FeatureGates, name, strconv.FormatBool(gates[name]))
 	}
 	// A worker's kube-proxy is disabled by the servers, whose settings may be unknown.
@@ -123,17 +122,4 @@ func (c *checker) usedArgs(setting string) (used []string) {
 		i++
 	}
 	return used
-}
-
-// kubeletConfiguration holds the fields of agentConfig.kubeletConfiguration that are checked.
-type kubeletConfiguration struct {
-	FeatureGates       map[string]bool                `json:"featureGates"`
-	RegisterWithTaints []struct{ Key, Effect string } `json:"registerWithTaints"`
-}
-
-func (c *checker) kubeletConfiguration() (config kubeletConfiguration) {
-	if json.Unmarshal(c.spec.AgentConfig.KubeletConfiguration.Raw, &config) != nil {
-		return kubeletConfiguration{}
-	}
-	return config
 }

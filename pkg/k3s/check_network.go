@@ -4,16 +4,9 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
-
-	utilnet "k8s.io/apimachinery/pkg/util/net"
 )
 
 func (c *checker) checkNetwork() {
-	if ports := c.effective.Effective("service-node-port-range"); !isComputed(ports) {
-		if _, err := utilnet.ParsePortRange(ports); err != nil {
-			c.fail("%s is not a valid port range, so K3s will not start. Use a range such as 30000-32767", c.source("service-node-port-range"))
-		}
-	}
 	pods, podsKnown := c.ranges("cluster-cidr")
 	services, servicesKnown := c.ranges("service-cidr")
 	if !podsKnown || !servicesKnown {

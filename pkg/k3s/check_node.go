@@ -10,6 +10,8 @@ import (
 
 func (c *checker) checkNode() {
 	c.checkArgs()
+	c.checkDocuments()
+	c.checkValues()
 	c.checkFlags()
 	c.checkLabels()
 	c.checkTaints()
@@ -51,24 +53,26 @@ var (
 )
 
 func (c *checker) checkLabels() {
-	for _, label := range literals(c.effective.Strings("node-label")) {
-		if name, _, found := strings.Cut(label, "="); !found || strings.Contains(label, ",") || len(validation.IsQualifiedName(name)) > 0 {
-			c.fail("%s has an entry that is not a single key=value, so the Node will not become ready. Write each label as its own entry",
-				c.source("node-label"))
-		} else {
-			c.checkLabelName(c.source("node-label"), name)
+	for _, label := range c.values("node-label") {
+		name, value, found := strings.Cut(label.text, "=")
+		if label.fromFlag {
+			name, value = strings.TrimSpace(name), strings.TrimSpace(value)
 		}
-	}
-	for _, arg := range c.usedArgs("kubelet-arg") {
-		if flag, value := parseArg(arg); strings.TrimRight(flag, "+-") == "node-labels" {
-			for _, label := range splitEntries([]string{value}) {
-				if name, _, _ := strings.Cut(label, "="); !isComputed(name) {
-					c.checkLabelName(c.sourceOfEntry("kubelet-arg", arg), strings.TrimSpace(name))
-				}
-			}
+		switch {
+		case isComputed(name):
+			continue
+		case isComputed(value):
+		case !found || strings.Contains(value, ",") || len(validation.IsQualifiedName(name)) > 0:
+			c.fail("%s has an entry that is not a single key=value, so the Node will not become ready. Write each label as its own entry", label.source)
+			continue
+		case len(validation.IsValidLabelValue(value)) > 0:
+			c.fail("%s has a label with an invalid value, so the kubelet will not start. "+labelRule, label.source)
 		}
+		c.checkLabelName(label.source, name)
 	}
 }
+
+const labelRule = "Use at most 63 letters, digits, dots, dashes and underscores, and begin and end with a letter or digit"
 
 func (c *checker) checkLabelName(source, name string) {
 	if kubernetesLabel.MatchString(name) && !kubeletLabel.MatchString(name) {
@@ -80,19 +84,23 @@ func (c *checker) checkLabelName(source, name string) {
 var taintForm = regexp.MustCompile(`^([^=:,]+)(?:=[^=:,]*)?:(NoSchedule|PreferNoSchedule|NoExecute)$`)
 
 func (c *checker) checkTaints() {
-	var seen []string
-	for _, taint := range literals(c.effective.Strings("node-taint")) {
-		parts := taintForm.FindStringSubmatch(taint)
+	seen := map[settingValue]bool{}
+	for _, taint := range c.literalValues("node-taint") {
+		parts := taintForm.FindStringSubmatch(taint.text)
 		if parts == nil {
-			c.fail("%s has an entry that is not a single key=value:effect, so K3s will not start. Write each taint as its own entry",
-				c.source("node-taint"))
+			c.fail("%s has an entry that is not a single key=value:effect, so K3s will not start. Write each taint as its own entry", taint.source)
 			continue
 		}
-		identity := parts[1] + ":" + parts[2]
-		if slices.Contains(seen, identity) {
-			c.fail("%s has two taints with the same key and effect, so K3s will not start. Remove one of them", c.source("node-taint"))
+		_, value, _ := strings.Cut(strings.TrimSuffix(taint.text, ":"+parts[2]), "=")
+		if len(validation.IsQualifiedName(parts[1]))+len(validation.IsValidLabelValue(value)) > 0 {
+			c.fail("%s has a taint with an invalid key or value, so K3s will not start. "+labelRule, taint.source)
 		}
-		seen = append(seen, identity)
+		// Each form is a list of its own.
+		identity := settingValue{text: parts[1] + ":" + parts[2], fromFlag: taint.fromFlag, fromFile: taint.fromFile}
+		if seen[identity] {
+			c.fail("%s has two taints with the same key and effect, so K3s will not start. Remove one of them", taint.source)
+		}
+		seen[identity] = true
 	}
 }
 
@@ -100,8 +108,8 @@ func (c *checker) checkTaints() {
 func (c *checker) checkReplacedTaints() {
 	var source string
 	var kept, lost []string
-	for _, taint := range c.kubeletConfiguration().RegisterWithTaints {
-		source, kept = "agentConfig.kubeletConfiguration.registerWithTaints", append(kept, taint.Key+":"+taint.Effect)
+	for _, taint := range c.kubelet.RegisterWithTaints {
+		source, kept = c.kubeletSource("registerWithTaints"), append(kept, taint.Key+":"+string(taint.Effect))
 	}
 	for _, arg := range c.usedArgs("kubelet-arg") {
 		if flag, value := parseArg(arg); strings.TrimRight(flag, "+-") == "register-with-taints" {

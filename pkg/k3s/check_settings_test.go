@@ -34,16 +34,22 @@ func checkCases(t *testing.T, cases map[string]settingsCase) {
 			if tc.worker {
 				problems = CheckAgent(Agent{Taints: []string{"uninitialized:NoSchedule"}}, spec, version)
 			}
-			if tc.fails+tc.warns == "" {
-				require.Empty(t, problems)
-				return
-			}
-			require.Len(t, problems, 1)
-			assert.Contains(t, problems[0].Message, tc.fails+tc.warns)
-			assert.NotContains(t, problems[0].Message, "hunter2")
-			assert.Equal(t, tc.fails != "", problems[0].Fatal)
+			requireProblem(t, problems, tc.fails, tc.warns)
 		})
 	}
+}
+
+// requireProblem requires one error or one warning with the given text, or no problem if both texts are empty.
+func requireProblem(t *testing.T, problems []Problem, fails, warns string) {
+	t.Helper()
+	if fails+warns == "" {
+		require.Empty(t, problems)
+		return
+	}
+	require.Len(t, problems, 1)
+	assert.Contains(t, problems[0].Message, fails+warns)
+	assert.NotContains(t, problems[0].Message, "hunter2")
+	assert.Equal(t, fails != "", problems[0].Fatal)
 }
 
 const (
@@ -164,7 +170,7 @@ func TestCheck_FilePaths(t *testing.T) {
 	checkCases(t, map[string]settingsCase{
 		"moved data directory": {dropIn: "d: /srv", more: file(data + "agent/images/a.tar"), worker: true, warns: "Use the path /srv/agent/images/a.tar"},
 		"linked directory":     {dropIn: "d: /srv", more: file(data+"agent/images/a.tar") + "preK3sCommands: [ln -s /var/lib/rancher/k3s /srv]"},
-		"named by a flag":      {dropIn: "d: /srv\nkube-apiserver-arg: audit-policy-file=" + data + "server/a.yaml", more: file(data + "server/a.yaml")},
+		"named by a flag":      {dropIn: "d: /srv\nkube-apiserver-arg: audit-policy-file=" + data + "server/a.yaml", more: fileAt(data+"server/a.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy}")},
 		"RKE2's directory":     {more: file("/var/lib/rancher/rke2/server/manifests/a.yaml"), warns: "Use the path " + data + "server/manifests/a.yaml"},
 		"kubeadm's directory":  {more: file("/etc/kubernetes/manifests/a.yaml"), warns: "agent/pod-manifests/a.yaml"},
 		"own static Pod path":  {agent: "kubeletArgs: [pod-manifest-path=/etc/kubernetes/manifests]", more: file("/etc/kubernetes/manifests/a.yaml")},

@@ -20,11 +20,20 @@ type DropIns map[bootstrapv1.SecretFileSource][]byte
 // ReadDropIns reads the content of the specs' drop-in files that come from Secrets, trying each reader in order. A missing Secret
 // is skipped, because the bootstrap controller reports it.
 func ReadDropIns(ctx context.Context, namespace string, specs []*bootstrapv1.KThreesConfigSpec, readers ...client.Reader) (DropIns, error) {
+	return readFiles(ctx, namespace, specs, k3s.IsDropIn, readers...)
+}
+
+// ReadAllFiles is like [ReadDropIns], but also reads the files of the components. That is too costly for every reconcile.
+func ReadAllFiles(ctx context.Context, namespace string, spec *bootstrapv1.KThreesConfigSpec, reader client.Reader) (DropIns, error) {
+	return readFiles(ctx, namespace, []*bootstrapv1.KThreesConfigSpec{spec}, func(string) bool { return true }, reader)
+}
+
+func readFiles(ctx context.Context, namespace string, specs []*bootstrapv1.KThreesConfigSpec, wanted func(path string) bool, readers ...client.Reader) (DropIns, error) {
 	dropIns := DropIns{}
 	for _, spec := range specs {
 		for i := range spec.Files {
 			source := spec.Files[i].ContentFrom.Secret
-			if _, read := dropIns[source]; read || source.Name == "" || !k3s.IsDropIn(spec.Files[i].Path) {
+			if _, read := dropIns[source]; read || source.Name == "" || !wanted(spec.Files[i].Path) {
 				continue
 			}
 			dropIns[source] = nil
@@ -50,7 +59,7 @@ func (d DropIns) Resolve(spec *bootstrapv1.KThreesConfigSpec) *bootstrapv1.KThre
 	resolved := *spec
 	resolved.Files = slices.Clone(spec.Files)
 	for i := range resolved.Files {
-		if file := &resolved.Files[i]; file.ContentFrom.Secret.Name != "" && k3s.IsDropIn(file.Path) {
+		if file := &resolved.Files[i]; file.ContentFrom.Secret.Name != "" {
 			file.Content = string(d[file.ContentFrom.Secret])
 		}
 	}

@@ -61,7 +61,14 @@ func (h Hosted) Check(running *Hosted) (result Result) {
 
 func (h Hosted) problems() []k3s.Problem {
 	problems, spec := checkPodPaths(h.Spec), *h.Spec
-	spec.Files = nil // They can neither configure K3s nor be at a path that it reads.
+	// K3s reads only the files that a flag names. The others are cleared in place, because messages have a file's index.
+	flags := strings.Join(spec.ServerConfig.KubeAPIServerArg, " ")
+	spec.Files = slices.Clone(spec.Files)
+	for i, file := range spec.Files {
+		if !strings.Contains(flags, file.Path) {
+			spec.Files[i] = bootstrapv1.File{}
+		}
+	}
 	for _, spec.ServerConfig.AdvertiseAddress = range append([]string{""}, h.Addresses...) {
 		for _, problem := range k3s.CheckServer(&spec, h.Endpoint, h.Version) {
 			problem.Message = strings.ReplaceAll(problem.Message, "serverConfig.advertiseAddress", HostedAddress)

@@ -23,7 +23,7 @@ func TestHostedCheck_ComparesPathsWithThePod(t *testing.T) {
 		"authorization-webhook-config-file=/config/files/missing.yaml": {warnings: 1},
 	} {
 		spec := &controlplanev1.KThreesHostedControlPlaneSpec{}
-		spec.Files = []controlplanev1.HostedFile{{Name: "audit.yaml"}}
+		spec.Files = []controlplanev1.HostedFile{{Name: "audit.yaml", Content: "{apiVersion: audit.k8s.io/v1, kind: Policy}"}}
 		spec.ServerConfig.KubeAPIServerArg = strings.Fields(args)
 		result := Hosted{Spec: HostedSpec(spec, clusternetwork.Network{}), Version: "v1.36.3+k3s1"}.Check(nil)
 		assert.Len(t, result.Errors, want.errors, args)

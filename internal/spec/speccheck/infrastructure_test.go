@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/yaml"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 )
 
 func TestCheck_RejectsCloudInitFeaturesOnlyForRemoteMachines(t *testing.T) {
@@ -27,4 +29,16 @@ func TestCheck_RejectsCloudInitFeaturesOnlyForRemoteMachines(t *testing.T) {
 		in.TemplateKind = "RemoteMachineTemplate"
 		assert.Regexp(t, want, strings.Join(Check(in).Errors, "\n"), spec)
 	}
+}
+
+func TestCheck_RefusesOneMachinesAddressUnlessAServerRunsWithIt(t *testing.T) {
+	config := &bootstrapv1.KThreesConfig{}
+	config.Spec.AgentConfig.NodeIPs = []string{"192.0.2.11"}
+	in := Input{Spec: &config.Spec, Version: "v1.36.3+k3s1", Cluster: &clusterv1.Cluster{}, Replicas: 1}
+	assert.Empty(t, Check(in).All())
+	in.Replicas = 3
+	assert.Len(t, Check(in).Errors, 1)
+	in.Servers = []Server{{Config: config}}
+	assert.Empty(t, Check(in).Errors)
+	assert.Len(t, Check(in).Warnings, 1)
 }

@@ -23,6 +23,9 @@ type Input struct {
 	Version string
 	Cluster *clusterv1.Cluster
 
+	// Replicas is the number of servers that use the spec, or zero if it is unknown.
+	Replicas int32
+
 	// TemplateKind is the kind of the servers' infrastructure template, or empty if it is unknown.
 	TemplateKind string
 
@@ -86,7 +89,7 @@ func Check(in Input) Result {
 		result.Errors = append(result.Errors, err.Error())
 	}
 	spec := in.effectiveSpec()
-	for _, problem := range k3s.CheckServer(spec, k3s.EndpointOf(in.Cluster), in.Version) {
+	for _, problem := range in.problems(spec, in.Version) {
 		fatal := problem.Fatal && !in.tolerates(problem)
 		result.add(problem.Message+in.inheritedHint(problem.Message, spec), fatal)
 	}
@@ -102,9 +105,18 @@ func Check(in Input) Result {
 	return result
 }
 
+func (in Input) problems(spec *bootstrapv1.KThreesConfigSpec, version string) []k3s.Problem {
+	endpoint := k3s.EndpointOf(in.Cluster)
+	problems := k3s.CheckServer(spec, endpoint, version)
+	if in.Replicas > 1 {
+		problems = append(problems, k3s.CheckShared(spec, endpoint, true)...)
+	}
+	return problems
+}
+
 // Tolerated returns a checksum of each problem that [Check] reports as a warning only because a server runs or ran with it.
 func Tolerated(in Input) (checksums []string) {
-	for _, problem := range k3s.CheckServer(in.effectiveSpec(), k3s.EndpointOf(in.Cluster), in.Version) {
+	for _, problem := range in.problems(in.effectiveSpec(), in.Version) {
 		if problem.Fatal && in.tolerates(problem) {
 			checksums = append(checksums, checksum(problem))
 		}
@@ -177,7 +189,7 @@ func (in Input) specOf(server Server) *bootstrapv1.KThreesConfigSpec {
 // serverHasProblem reports whether an existing server already runs with a validation problem that was found in the desired spec.
 // It validates the server's own KThreesConfig in the server's own version, and looks for the same message.
 func (in Input) serverHasProblem(server Server, problem k3s.Problem) bool {
-	return hasProblem(k3s.CheckServer(in.specOf(server), k3s.EndpointOf(in.Cluster), cmp.Or(server.Version, in.Version)), problem)
+	return hasProblem(in.problems(in.specOf(server), cmp.Or(server.Version, in.Version)), problem)
 }
 
 // inheritedHint returns a suffix for a validation message about clusterCidr or serviceCidr. The suffix tells the user that the

@@ -1,6 +1,8 @@
 package speccheck
 
 import (
+	"slices"
+
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -21,6 +23,29 @@ func Worker(spec *bootstrapv1.KThreesConfigSpec, dropIns DropIns, version string
 		result.add(problem.Message, problem.Fatal)
 	}
 	result.Warnings = append(result.Warnings, notices...)
+	return result
+}
+
+// Group describes the workers that share a spec. Unknown values are zero.
+type Group struct {
+	Replicas     int32
+	TemplateKind string
+	Endpoint     k3s.Endpoint
+}
+
+// Check is [Worker] with the checks that depend on the group.
+func (g Group) Check(spec *bootstrapv1.KThreesConfigSpec, dropIns DropIns, version string, servers *bootstrapv1.KThreesConfigSpec) Result {
+	result := Worker(spec, dropIns, version, servers)
+	worker := *spec
+	worker.ServerConfig = bootstrapv1.ServerConfig{}
+	if err := rendered.CheckInfrastructure(&worker, version, g.TemplateKind); err != nil && !slices.Contains(result.Errors, err.Error()) {
+		result.Errors = append(result.Errors, err.Error())
+	}
+	if g.Replicas > 1 {
+		for _, problem := range k3s.CheckShared(dropIns.Resolve(&worker), g.Endpoint, false) {
+			result.add(problem.Message, problem.Fatal)
+		}
+	}
 	return result
 }
 

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/core/reconcilers/machinedeployment/mdutil"
 	"sigs.k8s.io/cluster-api/util/collections"
@@ -106,6 +107,7 @@ func (c *comparison) checkServerSpec(ctx context.Context, spec *controlplanev1.K
 	result := speccheck.Check(speccheck.Input{
 		Spec: &spec.KThreesConfigSpec, Version: spec.Version, Cluster: c.Cluster, Network: c.KThrees().Status.InheritedNetwork,
 		Servers: speccheck.JoinedServers(machines, configs), DropIns: dropIns, TemplateKind: spec.MachineTemplate.Spec.InfrastructureRef.Kind,
+		Replicas: ptr.Deref(spec.Replicas, 1),
 	})
 	if len(result.Errors) > 0 {
 		return nil, fmt.Errorf("the operator would reject the change to %s %s: %s", controlPlaneKind.Kind, c.KThrees().Name, strings.Join(result.Errors, "; "))
