@@ -73,6 +73,16 @@ func TestValidate_ReportsKnownMistakes(t *testing.T) {
 			"Warning spec.template.spec.agentConfig.kubeletArgs: .*without team:NoSchedule, node.cluster.x-k8s.io/uninitialized",
 			"Error" + agent + "kubeletArgs: .*machine template's metadata",
 		},
+		"kubelet-values": {
+			"Error" + agent + "kubeletConfiguration: .*maxPods.*without quotes", "Error" + agent + "kubeletConfiguration: .*systemReserved.*in quotes",
+			"Error" + agent + "kubeletArgs: .*system-reserved", `Error spec.kthreesConfigSpec.files\[0\]: .*invalid value`,
+			"Warning" + agent + "kubeletConfiguration: .*maxPod,", "Warning" + agent + "kubeletArgs: .*overrides systemReserved",
+		},
+		"one-address-for-all":       {"Error" + agent + "nodeIPs: .*flannelIface"},
+		"authentication-config":     {"Error" + server + "kubeAPIServerArg: .*anonymous-auth", "Warning" + server + "kubeAPIServerArg: .*cis profile"},
+		"octal-mode":                {"Warning" + server + "extraConfig.write-kubeconfig-mode: .*in quotes"},
+		"worker-without-cloud-init": {"Error spec.template.spec.*cloud-init"},
+		"registries":                {"Warning" + agent + "registries: .*mirror's host", `Error spec.kthreesConfigSpec.files\[0\]: .*registries file`},
 		"paths-that-k3s-does-not-read": {
 			`Warning spec.kthreesConfigSpec.files\[0\]: .*/srv/k3s/server/manifests/kube-vip.yaml`,
 			"Error spec.serverConfig.kubeAPIServerArg: .*audit-log-path.*/tmp", "Error spec.serverConfig.kubeAPIServerArg: .*/config/files/audit.yaml",
@@ -134,6 +144,18 @@ func TestValidate_ChecksEachKindWithTheValuesInTheInput(t *testing.T) {
 		"no Secret":        {[]string{dropIn}, "", "Secret s"},
 		"encrypted Secret": {[]string{dropIn, secret + "\nsops: {}"}, "", "it is encrypted"},
 		"Secret":           {[]string{dropIn, secret}, "Error spec.files.*debug must be true or false", ""},
+
+		"registries in a Secret": {
+			[]string{document("KThreesConfig", "agentConfig: {registries: {contentFrom: {secret: {name: s, key: k}}}}"), secret}, "Warning .*unknown or repeated key", "",
+		},
+		"hosted document in a Secret": {
+			[]string{hosted("serverConfig: {kubeAPIServerArg: [authentication-config=/config/files/a]}, files: [{name: a, contentFrom: {secret: {name: s, key: k}}}]"), secret},
+			"Error spec.files.*AuthenticationConfiguration", "",
+		},
+		"one ID for several workers": {
+			[]string{strings.Replace(deployment, "clusterName", "replicas: 2, clusterName", 1), document("KThreesConfigTemplate", "agentConfig: {providerID: a}")},
+			"Error spec.template.spec.agentConfig.providerID", "",
+		},
 
 		"no Cluster":      {[]string{hosted("serverConfig: {clusterDNS: [10.96.0.10]}")}, "Warning spec.serverConfig.clusterDNS", "no Cluster"},
 		"inherited range": {[]string{hosted("serverConfig: {clusterDNS: [10.96.0.10]}"), cluster}, "", "Service's address"},

@@ -106,5 +106,5 @@ func (d document) tooLarge(how string) error {
 }
 
 func tooManyObjects(at Position) error {
-	return at.errorf("the input exceeds the limit of %d objects. Pass only the manifests of this cluster", input.MaxObjects)
+	return limitError{at.errorf("the input exceeds the limit of %d objects. Pass only the manifests of this cluster", input.MaxObjects)}
 }

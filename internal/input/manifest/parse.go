@@ -39,8 +39,28 @@ func (o Object) Decode() (*unstructured.Unstructured, error) {
 	if err := kjson.Unmarshal(o.encoded, &object.Object); err != nil {
 		return nil, o.Source.errorf("the object has a number that is out of range")
 	}
+	withIntegers(object.Object)
 	object.SetGroupVersionKind(o.GroupVersionKind())
 	return object, nil
+}
+
+// withIntegers replaces numbers such as 3.0 in decoded JSON with integers, as kubectl does by encoding the object again.
+func withIntegers(value any) any {
+	switch value := value.(type) {
+	case map[string]any:
+		for key := range value {
+			value[key] = withIntegers(value[key])
+		}
+	case []any:
+		for i := range value {
+			value[i] = withIntegers(value[i])
+		}
+	case float64:
+		if whole := int64(value); float64(whole) == value {
+			return whole
+		}
+	}
+	return value
 }
 
 // parser accumulates the Kubernetes objects that it finds in YAML and JSON documents.
@@ -127,9 +147,9 @@ func (p *parser) add(encoded []byte, at Position, itemType metav1.TypeMeta, dept
 	h.APIVersion, h.Kind = cmp.Or(h.APIVersion, itemType.APIVersion), cmp.Or(h.Kind, itemType.Kind)
 	switch {
 	case err != nil || !identifier.MatchString(h.APIVersion+h.Kind+h.Metadata.Namespace) || strings.ContainsAny(h.Metadata.Name, "\n\r\x1b"):
-		return at.errorf("not a Kubernetes object: apiVersion, kind, metadata.name and metadata.namespace must be plain strings")
+		return notAnObjectError{at.errorf("not a Kubernetes object: apiVersion, kind, metadata.name and metadata.namespace must be plain strings"), encoded}
 	case h.APIVersion == "" || h.Kind == "":
-		return at.errorf("not a Kubernetes object: apiVersion or kind is missing")
+		return notAnObjectError{at.errorf("not a Kubernetes object: apiVersion or kind is missing"), encoded}
 	case strings.HasSuffix(h.Kind, "List") && h.Items != nil:
 		return p.addItems(h.Items, at, metav1.TypeMeta{APIVersion: h.APIVersion, Kind: strings.TrimSuffix(h.Kind, "List")}, depth)
 	case len(p.objects) == input.MaxObjects:
@@ -137,7 +157,7 @@ func (p *parser) add(encoded []byte, at Position, itemType metav1.TypeMeta, dept
 	}
 	// Allow twice the size limit of the input files, because quotes and escapes make an object larger in JSON than in YAML.
 	if p.size += len(encoded); p.size > 2*input.MaxManifests {
-		return at.errorf("the input is larger than the limit of %d MiB after its YAML aliases are expanded and it is converted to JSON", 2*input.MaxManifests>>20)
+		return limitError{at.errorf("the input is larger than the limit of %d MiB after its YAML aliases are expanded and it is converted to JSON", 2*input.MaxManifests>>20)}
 	}
 	p.objects = append(p.objects, Object{TypeMeta: h.TypeMeta, Namespace: h.Metadata.Namespace, Name: h.Metadata.Name, Source: at, encoded: encoded})
 	return nil

@@ -7,10 +7,13 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/capk3s/capk3s/internal/input"
 )
@@ -33,6 +36,10 @@ type Set struct {
 	// Unread lists the directory entries that were skipped: subdirectories, and files that are not .json, .yaml or .yml. It does
 	// not list hidden entries.
 	Unread []Unread
+
+	// Other counts the files with content that is not a Kubernetes object, and Kustomize the kustomizations and patches. Only
+	// [ReadRepository] skips them.
+	Other, Kustomize int
 }
 
 // Unread is a directory entry that was not read.
@@ -44,7 +51,13 @@ type Unread struct {
 // Read reads the objects at paths. A path is a file, a directory, [input.Stdin], a glob pattern, or several of these separated by
 // commas. All files are checked against the size limits before the first one is parsed.
 func Read(paths []string, recursive bool, stdin io.Reader) (*Set, error) {
-	r := &reader{recursive: recursive, stdin: stdin, seen: map[string]bool{}}
+	return read(paths, &reader{recursive: recursive, stdin: stdin})
+}
+
+func read(paths []string, r *reader) (*Set, error) {
+	r.seen = map[string]bool{}
+	r.optional = sets.New[string]()
+	r.other = sets.New[string]()
 	for _, path := range paths {
 		for _, name := range expand(path) {
 			if err := r.readPath(name); err != nil {
@@ -52,13 +65,28 @@ func Read(paths []string, recursive bool, stdin io.Reader) (*Set, error) {
 			}
 		}
 	}
+	return r.parse()
+}
+
+func (r *reader) parse() (*Set, error) {
+	var ofKustomize sets.Set[string]
+	if r.repository {
+		ofKustomize = kustomizeFiles(maps.Keys(r.seen))
+	}
+	omitted := sets.New[string]()
 	p := &parser{}
 	for _, d := range r.documents {
-		if err := p.parse(d); err != nil {
+		if ofKustomize.Has(absolute(d.start.File)) {
+			// A patch is incomplete, but must be valid YAML.
+			if _, _, err := yamlToJSON(d); err != nil && isOwnManifest(d.text, err) {
+				return nil, err
+			}
+			omitted.Insert(d.start.File)
+		} else if err := p.parse(d); err != nil && !r.skips(d.start.File, d.text, err) {
 			return nil, err
 		}
 	}
-	return &Set{Objects: p.objects, Unread: r.unread}, nil
+	return &Set{Objects: p.objects, Unread: r.unread, Other: len(r.other), Kustomize: len(omitted)}, nil
 }
 
 // expand returns the file names that a path argument refers to. It splits the argument at commas and expands glob patterns. If a
@@ -81,6 +109,11 @@ func expand(path string) []string {
 type reader struct {
 	recursive bool
 	stdin     io.Reader
+
+	// repository is true for [ReadRepository]. optional then holds the files that were found in directories, and other those of them
+	// with content that was skipped.
+	repository      bool
+	optional, other sets.Set[string]
 
 	seen      map[string]bool
 	visited   int
@@ -113,7 +146,7 @@ func (r *reader) readDirectory(path string) error {
 		case entry.IsDir() && r.recursive && entry.Name() != ".git":
 			err = r.readDirectory(name)
 		case !entry.IsDir() && slices.Contains(extensions, filepath.Ext(name)):
-			err = r.readFile(name)
+			err = r.readEntry(name)
 		case !strings.HasPrefix(entry.Name(), "."):
 			r.unread = append(r.unread, Unread{Path: name, Directory: entry.IsDir()})
 		}
@@ -142,6 +175,19 @@ func (r *reader) list(path string) ([]fs.DirEntry, error) {
 	return entries, nil
 }
 
+// readEntry reads a file that was found in a directory.
+func (r *reader) readEntry(name string) error {
+	switch {
+	case !r.repository:
+	case isHelmTemplate(name):
+		r.other.Insert(name)
+		return nil
+	default:
+		r.optional.Insert(name)
+	}
+	return r.readFile(name)
+}
+
 func (r *reader) readFile(name string) error {
 	if r.seen[filepath.Clean(name)] {
 		return nil
@@ -156,6 +202,11 @@ func (r *reader) readFile(name string) error {
 		return err
 	}
 	r.size += int64(len(content))
-	r.documents, err = appendDocuments(r.documents, input.DisplayName(name), input.Text(content))
+	text := input.Text(content)
+	documents, err := appendDocuments(r.documents, input.DisplayName(name), text)
+	if err != nil && r.skips(name, text, err) {
+		return nil
+	}
+	r.documents = documents
 	return err
 }

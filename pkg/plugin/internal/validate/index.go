@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
+	"k8s.io/apimachinery/pkg/util/intstr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/internal/input/manifest"
@@ -21,6 +23,7 @@ type use struct {
 	controlPlane *manifest.Object
 	version      string
 	templateKind string
+	replicas     int32
 
 	// server is true for a control plane Machine, and patched is true for a ClusterClass with patches.
 	server, patched bool
@@ -39,25 +42,29 @@ type coreObject struct {
 	Metadata struct{ Labels map[string]string }
 	Spec     struct {
 		// These are the fields of a Cluster.
-		ClusterNetwork                     clusterv1.ClusterNetwork
-		ControlPlaneEndpoint               clusterv1.APIEndpoint
-		ControlPlaneRef, InfrastructureRef reference
-		Topology                           struct {
+		ClusterNetwork       clusterv1.ClusterNetwork
+		ControlPlaneEndpoint clusterv1.APIEndpoint
+		ControlPlaneRef      reference
+		Topology             struct {
 			Class, ClassNamespace, Version string
 			ClassRef                       reference
+			ControlPlane                   groupTopology
+			Workers                        struct{ MachineDeployments, MachinePools []groupTopology }
 		}
 
 		// These are the fields of a Machine, or of a group of Machines.
 		machineSpec
 		ClusterName string
+		Replicas    intstr.IntOrString
 		Template    struct{ Spec machineSpec }
 
 		// These are the fields of a ClusterClass.
 		ControlPlane classTemplate
 		Workers      struct {
 			MachineDeployments, MachinePools []struct {
-				Bootstrap classTemplate
-				Template  struct{ Bootstrap classTemplate }
+				Class                     string
+				Bootstrap, Infrastructure classTemplate
+				Template                  struct{ Bootstrap classTemplate }
 			}
 		}
 		Patches []struct{}
@@ -67,6 +74,15 @@ type coreObject struct {
 type machineSpec struct {
 	Version   string
 	Bootstrap struct{ ConfigRef reference }
+
+	// A Cluster has this field too.
+	InfrastructureRef reference
+}
+
+// groupTopology is a group of Machines in a Cluster's topology. Replicas may be a variable that was not substituted.
+type groupTopology struct {
+	Class    string
+	Replicas intstr.IntOrString
 }
 
 type classTemplate struct{ TemplateRef, Ref reference }
@@ -119,6 +135,8 @@ func (x *index) addUses(o *manifest.Object) {
 		machine, u := cmp.Or(spec.Template.Spec, spec.machineSpec), x.clusterUse(x.find(o, reference{Kind: clusterv1.ClusterKind, Name: spec.ClusterName}))
 		_, u.server = x.core[o].Metadata.Labels[clusterv1.MachineControlPlaneLabel]
 		u.version = machine.Version
+		u.replicas = spec.Replicas.IntVal
+		u.templateKind = strings.TrimSuffix(machine.InfrastructureRef.Kind, clusterv1.TemplateSuffix) + clusterv1.TemplateSuffix
 		add(o, machine.Bootstrap.ConfigRef, u)
 		return
 	}
@@ -131,8 +149,16 @@ func (x *index) addUses(o *manifest.Object) {
 	spec = &x.core[class].Spec
 	controlPlane := cmp.Or(spec.ControlPlane.TemplateRef, spec.ControlPlane.Ref)
 	u.version, u.patched, u.controlPlane = topology.Version, len(spec.Patches) > 0, x.find(class, controlPlane)
+	u.replicas = topology.ControlPlane.Replicas.IntVal
 	add(class, controlPlane, u)
 	for _, workers := range slices.Concat(spec.Workers.MachineDeployments, spec.Workers.MachinePools) {
+		u.templateKind = workers.Infrastructure.TemplateRef.Kind
+		u.replicas = 0
+		for _, group := range slices.Concat(topology.Workers.MachineDeployments, topology.Workers.MachinePools) {
+			if group.Class == workers.Class {
+				u.replicas += group.Replicas.IntVal
+			}
+		}
 		add(class, cmp.Or(workers.Bootstrap.TemplateRef, workers.Template.Bootstrap.Ref), u)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -31,7 +32,9 @@ func (o *object) checkControlPlane(ctx context.Context, u use) error {
 		result.Errors = []string{err.Error()}
 	}
 	o.reportSpec(result)
-	u.version, u.templateKind = cmp.Or(spec.Version, u.version), spec.MachineTemplate.Spec.InfrastructureRef.Kind
+	u.version = cmp.Or(spec.Version, u.version)
+	u.templateKind = cmp.Or(spec.MachineTemplate.Spec.InfrastructureRef.Kind, u.templateKind)
+	u.replicas = ptr.Deref(spec.Replicas, u.replicas)
 	return o.checkServer(ctx, &spec.KThreesConfigSpec, u)
 }
 
@@ -43,6 +46,7 @@ func (o *object) checkServer(ctx context.Context, spec *bootstrapv1.KThreesConfi
 	result := o.inVersion(u.version, func(version string) speccheck.Result {
 		return speccheck.Check(speccheck.Input{
 			Spec: spec, Version: version, Cluster: &u.cluster, Network: clusternetwork.OfCluster(&u.cluster), DropIns: dropIns, TemplateKind: u.templateKind,
+			Replicas: u.replicas,
 		})
 	})
 	if !k3s.UsesDatastore(spec) {
@@ -59,7 +63,7 @@ func (o *object) checkHosted(ctx context.Context, u use) error {
 	}
 	network := clusternetwork.OfCluster(&u.cluster)
 	spec := speccheck.HostedSpec(hosted, network)
-	_, server, err := o.readSecrets(ctx, spec)
+	files, server, err := o.readSecrets(ctx, spec)
 	if err != nil {
 		return err
 	}
@@ -67,7 +71,7 @@ func (o *object) checkHosted(ctx context.Context, u use) error {
 		u.cluster.Spec.ControlPlaneEndpoint = hosted.ControlPlaneEndpoint
 	}
 	result := o.inVersion(cmp.Or(hosted.Version, u.version), func(version string) speccheck.Result {
-		return speccheck.Hosted{Spec: spec, Version: version, Endpoint: k3s.EndpointOf(&u.cluster), Addresses: hosted.Service.AdvertiseAddresses}.Check(nil)
+		return speccheck.Hosted{Spec: files.Resolve(spec), Version: version, Endpoint: k3s.EndpointOf(&u.cluster), Addresses: hosted.Service.AdvertiseAddresses}.Check(nil)
 	})
 	if server != nil {
 		result.Errors = append(result.Errors, speccheck.HostedContent(server)...)
@@ -114,7 +118,8 @@ func (o *object) checkConfig(ctx context.Context, u use) error {
 		return err
 	}
 	servers := u.serverSpec()
-	o.reportSpec(o.inVersion(u.version, func(version string) speccheck.Result { return speccheck.Worker(spec, dropIns, version, servers) }))
+	group := speccheck.Group{Replicas: u.replicas, TemplateKind: u.templateKind, Endpoint: k3s.EndpointOf(&u.cluster)}
+	o.reportSpec(o.inVersion(u.version, func(version string) speccheck.Result { return group.Check(spec, dropIns, version, servers) }))
 	if servers == nil {
 		o.report(skipped, "", "the settings were not compared with those of the servers, because the input lacks the Cluster or its control plane")
 	}
@@ -152,7 +157,8 @@ func (o *object) readSecrets(ctx context.Context, spec *bootstrapv1.KThreesConfi
 	if problem != nil && !reader.missed {
 		o.reportSpec(speccheck.Result{Errors: []string{problem.Error()}})
 	}
-	dropIns, err := speccheck.ReadDropIns(ctx, o.Namespace, []*bootstrapv1.KThreesConfigSpec{spec}, reader)
+	o.checkRegistriesSecret(ctx, reader, spec.AgentConfig.Registries.ContentFrom.Secret)
+	dropIns, err := speccheck.ReadAllFiles(ctx, o.Namespace, spec, reader)
 	return dropIns, server, err
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"regexp"
+	"slices"
 	"strings"
 
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta"
@@ -36,7 +37,7 @@ func validate(ctx context.Context, manifests *manifest.Set) (*result, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &result{Valid: true, Findings: []finding{}}
+	r := &result{Valid: true, Findings: []finding{}, OtherFiles: manifests.Other, KustomizeFiles: manifests.Kustomize}
 	for i := range manifests.Objects {
 		source := &manifests.Objects[i]
 		if !strings.HasPrefix(strings.ToLower(source.Kind), "kthrees") {
@@ -116,6 +117,9 @@ func (o *object) checkSchema(ctx context.Context, content *unstructured.Unstruct
 	problems := validator.Validate(ctx, content)
 	if o.reportFields(problems); len(problems) > 0 {
 		o.report(skipped, "", "the K3s configuration was not checked, because the object is invalid")
+	}
+	if slices.ContainsFunc(problems, func(problem *field.Error) bool { return problem.Type == field.ErrorTypeRequired }) {
+		o.report(skipped, "", "if the object is a base or a patch of Kustomize, validate the output of kubectl kustomize instead")
 	}
 	return len(problems) == 0, nil
 }

@@ -25,6 +25,10 @@ type result struct {
 	// Checked is the number of this provider's objects in the input.
 	Checked  int       `json:"checked"`
 	Findings []finding `json:"findings"`
+
+	// These count the skipped files: those that are not Kubernetes objects, and kustomizations and their patches.
+	OtherFiles     int `json:"otherFiles,omitempty"`
+	KustomizeFiles int `json:"kustomizeFiles,omitempty"`
 }
 
 // finding is a problem or a skipped check. Line is where the object begins.
@@ -59,6 +63,12 @@ func (r *result) Text(w io.Writer) error {
 		}
 		// Names in a manifest must not add lines or terminal commands to the output.
 		fmt.Fprintln(w, strings.Join(strings.FieldsFunc(strings.Join(append(parts, f.Message), ": "), unicode.IsControl), " "))
+	}
+	if r.OtherFiles > 0 {
+		fmt.Fprintf(w, "Skipped files that are not Kubernetes objects: %d\n", r.OtherFiles)
+	}
+	if r.KustomizeFiles > 0 {
+		fmt.Fprintf(w, "Skipped files of Kustomize: %d. To check them, validate the output of kubectl kustomize\n", r.KustomizeFiles)
 	}
 	_, err := fmt.Fprintf(w, "Objects: %d, errors: %d, warnings: %d, skipped checks: %d\n", r.Checked, count[invalid], count[warning], count[skipped])
 	return err

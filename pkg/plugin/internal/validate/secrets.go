@@ -9,6 +9,10 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/internal/spec/documents"
+	"github.com/capk3s/capk3s/internal/spec/speccheck"
 )
 
 // secretReader lets the operator's code read an object's Secrets from the input.
@@ -54,4 +58,19 @@ func (r *secretReader) miss(name, cause string) error {
 // List implements [client.Reader].
 func (*secretReader) List(context.Context, client.ObjectList, ...client.ListOption) error {
 	return errors.ErrUnsupported
+}
+
+// checkRegistriesSecret checks the content of agentConfig.registries.contentFrom, if the input has it.
+func (o *object) checkRegistriesSecret(ctx context.Context, reader client.Reader, source bootstrapv1.SecretFileSource) {
+	secret := &corev1.Secret{}
+	if source.Name == "" || reader.Get(ctx, client.ObjectKey{Name: source.Name}, secret) != nil {
+		return
+	}
+	for _, finding := range documents.CheckRegistries(documents.Document{Source: "agentConfig.registries", Content: secret.Data[source.Key], Secret: true}) {
+		if finding.Fatal {
+			o.reportSpec(speccheck.Result{Errors: []string{finding.Message}})
+		} else {
+			o.reportSpec(speccheck.Result{Warnings: []string{finding.Message}})
+		}
+	}
 }

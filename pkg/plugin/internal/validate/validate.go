@@ -20,6 +20,9 @@ func Command(c *cli.Env) *cobra.Command {
 and the effective K3s configuration. The command needs no cluster. It reads the same input as diff, after variable
 substitution.
 
+In a directory, it skips Helm templates and files that are not Kubernetes objects, and counts them. It also skips
+kustomizations and the patches that they name. To check those, pass the output of Helm or Kustomize.
+
 Other objects in the input are not checked, but supply values: a Cluster its network and endpoint, a MachineDeployment,
 MachinePool, Machine or topology the version, and a Secret its data. The patches of a ClusterClass are not applied.
 
@@ -33,17 +36,20 @@ The exit code is 0 if there is no error, 1 if there is one, and 2 if the input i
 		Example: `  # Check files, for example in a pre-commit hook
   clusterctl k3s validate -f control-plane.yaml workers.yaml
 
+  # Check a whole repository
+  clusterctl k3s validate -R -f .
+
   # Check the output of Kustomize
   kubectl kustomize overlays/prod | clusterctl k3s validate -f - -o json`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(files.Paths) == 0 {
 				return errors.New("-f is missing: name the files or directories with the manifests, or - for standard input")
 			}
-			manifests, err := manifest.Read(append(files.Paths, args...), files.Recursive, cmd.InOrStdin())
+			manifests, err := manifest.ReadRepository(append(files.Paths, args...), files.Recursive, cmd.InOrStdin())
 			if err != nil {
 				return err
 			}
-			if len(manifests.Objects) == 0 {
+			if len(manifests.Objects)+manifests.Kustomize == 0 {
 				return errors.New("the input has no objects: check the paths, or the command that writes to standard input")
 			}
 			result, err := validate(cmd.Context(), manifests)

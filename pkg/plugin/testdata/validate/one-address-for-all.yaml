@@ -1,0 +1,13 @@
+apiVersion: controlplane.cluster.x-k8s.io/v1beta4
+kind: KThreesControlPlane
+metadata:
+  name: example
+spec:
+  replicas: 3
+  version: v1.36.3+k3s1
+  machineTemplate:
+    spec:
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: RemoteMachineTemplate, name: example}
+  kthreesConfigSpec:
+    agentConfig:
+      nodeIPs: [192.0.2.11]
