@@ -30,9 +30,15 @@ boot_say() {
 	echo "k3s-bootstrap: $*"
 }
 
+# boot_alert STEP [OUTPUT] also writes the step to the console, which can be read without a login. OUTPUT goes only to the log.
+boot_alert() {
+	boot_say "$@" >&2
+	[ ! -w /dev/console ] || boot_say "$1" 2>/dev/null >>/dev/console || true
+}
+
 boot_fail() {
 	boot_state=failed
-	boot_say "FAILED: $*" >&2
+	boot_alert "FAILED: $1" ${2:+"$2"}
 	exit 1
 }
 
@@ -40,7 +46,7 @@ boot_fail() {
 boot_end() {
 	boot_status=$?
 	case $boot_state in
-	running) boot_say "FAILED: ended early, with status $boot_status" >&2 ;;
+	running) boot_alert "FAILED: ended early, with status $boot_status" ;;
 	failed) ;;
 	*) return ;;
 	esac
@@ -144,7 +150,7 @@ boot_check_version() {
 	boot_found=$(boot_k3s --version) || boot_fail "there is no k3s on this machine that can be run"
 	case "$boot_found " in
 	*"k3s version $boot_version "*) ;;
-	*) boot_fail "the k3s on this machine isn't $boot_version: it says $boot_found" ;;
+	*) boot_fail "the k3s on this machine isn't $boot_version:" "it says $boot_found" ;;
 	esac
 }
 
@@ -275,7 +281,7 @@ until boot_is_up; do
 		boot_show_log >&2
 		[ "$boot_role" = agent ] || boot_fail "$boot_service didn't come up within 15 minutes; it goes on trying"
 		# A worker keeps waiting. It may only be unable to reach the cluster, and would later join without running postK3sCommands.
-		boot_say "$boot_service didn't come up within 15 minutes" >&2
+		boot_alert "$boot_service didn't come up within 15 minutes"
 		boot_try=0
 	}
 	[ $((boot_try % 20)) -ne 0 ] || boot_say "waiting for $boot_service to come up"

@@ -111,6 +111,15 @@ func TestScript_FailureIsVisible(t *testing.T) {
 	}
 }
 
+func TestScript_WritesOnlyTheFailedStepToTheConsole(t *testing.T) {
+	t.Parallel()
+	c, m := computer.New(t), testMachine(Worker)
+	m.PreCommands = []string{"touch /root/console; ln -s /root/console /dev/console", "echo hunter2; (exit 7)"}
+	_, err := bootstrap(t, c, m)
+	require.Error(t, err)
+	require.Equal(t, "k3s-bootstrap: FAILED: preK3sCommands/001 ended with status 7\n", c.Read("/root/console"))
+}
+
 func TestScript_GoesOnAfterAFailureThatIsIgnored(t *testing.T) {
 	t.Parallel()
 	c, m := computer.New(t), testMachine(Worker)
