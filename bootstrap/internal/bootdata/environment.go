@@ -68,13 +68,17 @@ func (m Machine) exportProxy(export func(name, value string)) {
 	if proxy.HTTPProxy == "" && proxy.HTTPSProxy == "" {
 		return
 	}
-	direct := slices.Concat(proxy.NoProxy, []string{m.Endpoint.Host}, alwaysNoProxy)
 	for _, variable := range []struct{ name, value string }{
-		{"http_proxy", proxy.HTTPProxy}, {"https_proxy", proxy.HTTPSProxy}, {"no_proxy", strings.Join(direct, ",")},
+		{"http_proxy", proxy.HTTPProxy}, {"https_proxy", proxy.HTTPSProxy}, {"no_proxy", m.NoProxy()},
 	} {
 		export(strings.ToUpper(variable.name), variable.value)
 		export(variable.name, variable.value)
 	}
+}
+
+// NoProxy returns the comma-separated destinations that the machine must reach without a proxy.
+func (m Machine) NoProxy() string {
+	return strings.Join(slices.Concat(m.Proxy.NoProxy, []string{m.Endpoint.Host}, alwaysNoProxy), ",")
 }
 
 var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./+-]+$`)

@@ -7,6 +7,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"time"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/spec/renewal"
@@ -151,7 +152,12 @@ type Machine struct {
 }
 
 // Claim identifies the Machine that uses an existing host. The UID distinguishes it from an earlier Machine of the same name.
-type Claim struct{ Namespace, Name, UID string }
+type Claim struct {
+	Namespace, Name, UID string
+
+	// NotBefore is the earliest time that the host's clock may show. It may be zero.
+	NotBefore time.Time
+}
 
 // Plan lists the files to write and the command to run to turn a machine into a K3s node.
 type Plan struct {

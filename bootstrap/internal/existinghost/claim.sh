@@ -22,6 +22,7 @@ claim() {
 	fi
 	trace=$(first_trace)
 	[ -z "$trace" ] || fail "the host is refused, because it has the file $trace. Uninstall K3s and delete its files, or remove the host from the pool"
+	check_host
 	rm -rf "$state" "$sentinel"
 	mkdir -m 700 "$state" "$state/files"
 	printf %s "$1" | base64 -d >"$state/cleanup.sh"
@@ -61,6 +62,14 @@ set_provider_id() {
 	address=$(tr -cd '!-~' <$file | grep -Ex '[A-Za-z0-9.:-]+:[0-9]+') || fail "$file is invalid. Write the ADDRESS:PORT of the PooledRemoteMachine into it"
 	mkdir -p /etc/rancher/k3s/config.yaml.d
 	echo "kubelet-arg+: [\"provider-id=remote-machine://$address\"]" >/etc/rancher/k3s/config.yaml.d/zz-provider-id.yaml
+}
+
+# bypass_proxy HOSTS adds exceptions to the host's own proxy, which K3s' install script copies into the service.
+bypass_proxy() {
+	own=${NO_PROXY:-${no_proxy:-}}
+	if [ -n "${http_proxy:-}${https_proxy:-}${HTTP_PROXY:-}${HTTPS_PROXY:-}" ] && [ "$own" != '*' ]; then
+		export NO_PROXY="${own:+$own,}$1" no_proxy="${no_proxy:-$own}${own:+,}$1"
+	fi
 }
 
 # bootstrap COMMAND... runs the bootstrap script, which resumes an earlier attempt.

@@ -78,7 +78,7 @@ func script(m bootdata.Machine, plan bootdata.Plan) string {
 		words(cmp.Or(string(m.Install.Environment["INSTALL_K3S_BIN_DIR"]), "/usr/local/bin")), words(endpoint)) + common
 
 	encode := base64.StdEncoding.EncodeToString
-	lines := []string{header, claim, words("claim", encode([]byte(header+cleanup)))}
+	lines := []string{header, preflight, hostChecks(m), claim, words("claim", encode([]byte(header+cleanup))), words("bypass_proxy", m.NoProxy())}
 	for i, file := range plan.Files {
 		mode, operation, filter := cmp.Or(file.Permissions, "0644"), "replace", "cat"
 		if file.Append {

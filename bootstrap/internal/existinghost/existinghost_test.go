@@ -42,7 +42,7 @@ func newHost(t *testing.T) host {
 	h.Write("/test/install.sh", installScript)
 	h.Write("/test/bin/systemctl", "#!/bin/sh\n")
 	h.Write("/test/addresses", "")
-	h.Write("/test/bin/ip", "#!/bin/sh\nif [ $1 = -o ]; then cat /test/addresses; else echo \"$*\" >/test/addresses; fi")
+	h.Write("/test/bin/ip", "#!/bin/sh\nif [ $1 = -o ]; then cat /test/addresses; elif [ $1 = address ]; then echo \"$*\" >/test/addresses; fi")
 	require.NoError(t, os.Chmod(h.Path("/test/bin/ip"), 0o755))
 	busybox, err := exec.LookPath("busybox")
 	require.NoError(t, err)

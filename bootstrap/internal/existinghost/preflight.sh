@@ -1,0 +1,49 @@
+# Checks that K3s can run on the host. The checks change nothing.
+
+require_cgroups() {
+	if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
+		for controller in memory cpuset cpu; do
+			grep -qw $controller /sys/fs/cgroup/cgroup.controllers || lacks_cgroup $controller
+		done
+	elif [ -d /sys/fs/cgroup/cpu ] && [ ! -d /sys/fs/cgroup/memory ]; then
+		lacks_cgroup memory
+	fi
+}
+
+lacks_cgroup() {
+	fail "the host is refused, because it has no $1 cgroup. Add cgroup_enable=cpuset cgroup_enable=memory cgroup_memory=1 to the kernel's" \
+		"parameters, and reboot. On Raspberry Pi OS, they are in /boot/firmware/cmdline.txt"
+}
+
+require_host_name() {
+	label='[a-z0-9]([-a-z0-9]*[a-z0-9])?'
+	uname -n | LC_ALL=C grep -Eqix "$label(\\.$label)*" ||
+		fail "the host is refused, because no Node can have its name $(uname -n). Use letters, digits, dashes and dots, and begin and end with a letter or digit"
+}
+
+# require_clock SECONDS fails if the clock shows an earlier time, at which the cluster's certificates are not valid yet.
+require_clock() {
+	[ "$(date +%s)" -ge "$1" ] ||
+		fail "the host is refused, because its clock is behind: it shows $(date -u +%FT%TZ). Synchronize it, for example with: timedatectl set-ntp true"
+}
+
+# interface_of prints the interface of the first route on the standard input.
+interface_of() {
+	sed -n '1s/.* dev \([^ ]*\).*/\1/p'
+}
+
+# endpoint_interface prints the interface in the endpoint's subnet, unless that is the interface of the default route.
+endpoint_interface() {
+	[ -n "$endpoint" ] || return 0
+	family=-4
+	[ "${endpoint#*:}" = "$endpoint" ] || family=-6
+	attached=$(ip $family route show match "$endpoint" | grep -v -e '^default' -e ' via ' | interface_of)
+	[ "$attached" = "$(ip $family route show default | interface_of)" ] || echo "$attached"
+}
+
+# The interface is not changed, because the cluster's other nodes may use the default one.
+warn_about_interface() {
+	interface=$(endpoint_interface)
+	[ -z "$interface" ] || echo "k3s-bootstrap: WARNING: the endpoint's subnet is on $interface, but K3s uses the interface of the default route." \
+		"For a new cluster, set agentConfig.flannelIface and the variable VIP_NETWORK_INTERFACE to $interface"
+}
