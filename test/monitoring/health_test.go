@@ -52,6 +52,14 @@ func TestHealthChecks_SayWhatTheControlPlaneDoes(t *testing.T) {
 			is:   condition(controlplanev1.AvailableCondition, metav1.ConditionUnknown, controlplanev1.ConnectionDownReason),
 			argo: "Degraded", flux: "InProgress",
 		},
+		"invalid spec": {
+			is: func(s *state) {
+				rollingOut(1)(s)
+				specNotValid(controlplanev1.SpecInvalidReason)(s)
+			},
+			argo: "Degraded", flux: "Failed",
+		},
+		"warning about the spec": {is: specNotValid(controlplanev1.SettingsIgnoredReason), argo: "Healthy", flux: "Current"},
 		"paused": {
 			is:   condition(clusterv1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason),
 			argo: "Suspended", flux: "Current",
@@ -65,6 +73,7 @@ func TestHealthChecks_SayWhatTheControlPlaneDoes(t *testing.T) {
 		},
 		"hosted: replacing Pods":             {is: hosted(rollingOut(1)), argo: "Progressing", flux: "InProgress"},
 		"hosted: scaled to zero":             {is: hosted(unavailable(controlplanev1.ScaledToZeroReason)), argo: "Healthy", flux: "Current"},
+		"hosted: invalid spec":               {is: hosted(specNotValid(controlplanev1.SpecInvalidReason)), argo: "Degraded", flux: "Failed"},
 		"hosted: unavailable":                {is: hosted(unavailable(clusterv1.NotAvailableReason)), argo: "Degraded", flux: "InProgress"},
 		"hosted: the data is lost":           {is: hosted(unavailable(controlplanev1.DataLostReason), rollingOut(0)), argo: "Degraded", flux: "Failed"},
 		"hosted: a new Service has no IP":    {is: hosted(resourcesNotReady(controlplanev1.WaitingForAddressReason)), argo: "Progressing", flux: "InProgress"},
@@ -77,6 +86,10 @@ func TestHealthChecks_SayWhatTheControlPlaneDoes(t *testing.T) {
 			assert.Equal(t, tt.flux, fluxHealth(t, obj))
 		})
 	}
+}
+
+func specNotValid(reason string) func(*state) {
+	return condition(controlplanev1.SpecValidCondition, metav1.ConditionFalse, reason)
 }
 
 // An object that was just created has no status.
