@@ -74,6 +74,7 @@ func TestCheck_FindsAMistakeInEveryForm(t *testing.T) {
 		"unknown name":      {spelling{"", "max-pod=250", "maxPod: 250"}, "", "spelling"},
 		"removed gate":      {spelling{"", "feature-gates=PodSecurity=true", "featureGates: {PodSecurity: true}"}, "PodSecurity", ""},
 
+		"only a key":        {spelling: spelling{flag: "node-labels=a"}},
 		"valid mode":        {spelling: spelling{setting: "write-kubeconfig-mode: 644"}},
 		"valid reservation": {spelling: spelling{"", "system-reserved=cpu=1, memory=1Gi,", "systemReserved: {cpu: 500m, pid: null}"}},
 		"valid eviction":    {spelling: spelling{"", "eviction-hard=", "evictionHard: {nodefs.available: 0%}"}},

@@ -57,6 +57,7 @@ func (c *checker) checkLabels() {
 		name, value, found := strings.Cut(label.text, "=")
 		if label.fromFlag {
 			name, value = strings.TrimSpace(name), strings.TrimSpace(value)
+			found = true // Unlike K3s, the kubelet accepts a label without a value.
 		}
 		switch {
 		case isComputed(name):
