@@ -24,6 +24,7 @@ func TestValidate_AcceptsARepositoryButNoBrokenManifest(t *testing.T) {
 			"prod/c.yaml":                 document("KThreesConfig", "$patch: delete"),
 			".github/workflows/ci.yml":    "on: push\njobs: {a: {steps: [{run: 'grep kind: KThreesConfig'}]}}",
 			".devcontainer/settings.json": "{ // comment\n}}",
+			"templates/cluster.yaml":      document("Cluster", "controlPlaneEndpoint: {port: '${PORT}'}"),
 			"ansible/site.yaml":           "- hosts: all",
 			"secrets/encrypted.yaml":      "\x00GITCRYPT\x00",
 			"chart/Chart.yaml":            "apiVersion: v2\nname: a",

@@ -40,6 +40,9 @@ type Set struct {
 	// Other counts the files with content that is not a Kubernetes object, and Kustomize the kustomizations and patches. Only
 	// [ReadRepository] skips them.
 	Other, Kustomize int
+
+	// Optional holds the files that [ReadRepository] has found in directories, as opposed to those that the user has named.
+	Optional sets.Set[string]
 }
 
 // Unread is a directory entry that was not read.
@@ -86,7 +89,7 @@ func (r *reader) parse() (*Set, error) {
 			return nil, err
 		}
 	}
-	return &Set{Objects: p.objects, Unread: r.unread, Other: len(r.other), Kustomize: len(omitted)}, nil
+	return &Set{Objects: p.objects, Unread: r.unread, Other: len(r.other), Kustomize: len(omitted), Optional: r.optional}, nil
 }
 
 // expand returns the file names that a path argument refers to. It splits the argument at commas and expands glob patterns. If a

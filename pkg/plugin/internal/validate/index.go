@@ -89,7 +89,9 @@ type classTemplate struct{ TemplateRef, Ref reference }
 
 var coreKinds = []string{clusterv1.ClusterKind, clusterv1.ClusterClassKind, "Machine", "MachineSet", "MachineDeployment", "MachinePool"}
 
-func newIndex(objects []manifest.Object) (*index, error) {
+// newIndex adds a finding for each object that it cannot use, unless the user has named its file.
+func newIndex(manifests *manifest.Set, r *result) (*index, error) {
+	objects := manifests.Objects
 	x := &index{objects: map[reference][]*manifest.Object{}, core: map[*manifest.Object]*coreObject{}, uses: map[*manifest.Object][]use{}}
 	for i := range objects {
 		o, key := &objects[i], reference{Kind: objects[i].Kind, Name: objects[i].Name}
@@ -97,10 +99,16 @@ func newIndex(objects []manifest.Object) (*index, error) {
 			if o.GroupVersionKind().Group != clusterv1.GroupVersion.Group {
 				continue
 			}
-			var ok bool
-			if x.core[o], ok = decodeCore(o); !ok {
-				return nil, fmt.Errorf("%s: a field of the %s has the wrong type. Correct it, or substitute its variables first", o.Source, o.Kind)
+			core, ok := decodeCore(o)
+			if !ok {
+				problem := "a field of the " + o.Kind + " has the wrong type. Correct it, or substitute its variables first"
+				if !manifests.Optional.Has(o.Source.File) {
+					return nil, fmt.Errorf("%s: %s", o.Source, problem)
+				}
+				r.add(finding{Severity: skipped, File: o.Source.File, Line: o.Source.Line, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Message: problem})
+				continue
 			}
+			x.core[o] = core
 		}
 		x.objects[key] = append(x.objects[key], o)
 	}

@@ -33,11 +33,11 @@ type object struct {
 }
 
 func validate(ctx context.Context, manifests *manifest.Set) (*result, error) {
-	input, err := newIndex(manifests.Objects)
+	r := &result{Valid: true, Findings: []finding{}, OtherFiles: manifests.Other, KustomizeFiles: manifests.Kustomize}
+	input, err := newIndex(manifests, r)
 	if err != nil {
 		return nil, err
 	}
-	r := &result{Valid: true, Findings: []finding{}, OtherFiles: manifests.Other, KustomizeFiles: manifests.Kustomize}
 	for i := range manifests.Objects {
 		source := &manifests.Objects[i]
 		if !strings.HasPrefix(strings.ToLower(source.Kind), "kthrees") {
