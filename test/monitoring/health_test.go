@@ -89,7 +89,12 @@ func TestHealthChecks_SayWhatTheControlPlaneDoes(t *testing.T) {
 }
 
 func specNotValid(reason string) func(*state) {
-	return condition(controlplanev1.SpecValidCondition, metav1.ConditionFalse, reason)
+	return func(s *state) {
+		conditions := &s.controlPlane.Status.Conditions
+		*conditions = append(*conditions, metav1.Condition{
+			Type: controlplanev1.SpecValidCondition, Status: metav1.ConditionFalse, Reason: reason,
+		})
+	}
 }
 
 // An object that was just created has no status.
