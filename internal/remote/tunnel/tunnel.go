@@ -56,9 +56,8 @@ func request(conn net.Conn, peer, target string, header http.Header) error {
 	if err := req.Write(conn); err != nil {
 		return fmt.Errorf("sending CONNECT to %s: %w", peer, err)
 	}
-	// The buffer cannot swallow data of the tunnel, because a TLS server sends nothing before the client does. The body is never
-	// closed: K3s declares the response to be chunked, so closing it would read from the tunnel.
-	res, err := http.ReadResponse(bufio.NewReader(io.LimitReader(conn, isolation.MaxHeaderBytes)), req) //nolint:bodyclose // See above.
+	// The body is never closed: K3s declares the response to be chunked, so closing it would read from the tunnel.
+	res, err := http.ReadResponse(bufio.NewReader(io.LimitReader(byteWise{conn}, isolation.MaxHeaderBytes)), req) //nolint:bodyclose // See above.
 	if err != nil {
 		return fmt.Errorf("reading the response of %s to CONNECT: %w", peer, err)
 	}
@@ -71,3 +70,9 @@ func request(conn net.Conn, peer, target string, header http.Header) error {
 	}
 	return refused
 }
+
+// byteWise keeps a buffer from reading beyond the response. An SSH server sends its first data without waiting for the client.
+type byteWise struct{ io.Reader }
+
+// Read implements [io.Reader].
+func (r byteWise) Read(p []byte) (int, error) { return r.Reader.Read(p[:min(len(p), 1)]) }
