@@ -21,7 +21,7 @@ linters:
         # API packages import only each other.
         api:
           list-mode: lax
-          files: ["${base-path}/bootstrap/api/**", "${base-path}/controlplane/api/**", "!$test"]
+          files: ["${base-path}/bootstrap/api/**", "${base-path}/controlplane/api/**", "${base-path}/infrastructure/api/**", "!$test"]
           allow:
             - github.com/capk3s/capk3s/bootstrap/api/
             - github.com/capk3s/capk3s/controlplane/api/
@@ -33,10 +33,11 @@ linters:
         # Only internal/setup imports a controller.
         below-controllers:
           list-mode: lax
-          files: ["${base-path}/main.go", "${base-path}/bootstrap/**", "${base-path}/controlplane/**", "${base-path}/internal/**", "${base-path}/pkg/**", "!${base-path}/internal/setup/**", "!$test"]
+          files: ["${base-path}/main.go", "${base-path}/bootstrap/**", "${base-path}/controlplane/**", "${base-path}/infrastructure/**", "${base-path}/internal/**", "${base-path}/pkg/**", "!${base-path}/internal/setup/**", "!$test"]
           deny:
             - pkg: github.com/capk3s/capk3s/bootstrap/controllers
             - pkg: github.com/capk3s/capk3s/controlplane/controllers
+            - pkg: github.com/capk3s/capk3s/infrastructure/controllers
             - pkg: github.com/capk3s/capk3s/test/
         # pkg imports these packages, so they may use only pkg/k3s and pkg/refusal. inplace and speccheck are above bootstrap/rendered.
         shared-internal:

@@ -1,4 +1,4 @@
-// The manager runs the bootstrap and control plane providers for K3s.
+// The manager runs the bootstrap, control plane and infrastructure providers for K3s.
 package main
 
 import (

@@ -118,8 +118,9 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	// Disable file compression for the Docker provider, which cannot decompress files. On a cloud that limits the user data size,
 	// extend compression to files that contain text from the spec.
 	m.PlainFiles, m.PackInline = m.DockerProvider, s.owner.onLimitedCloud()
-	if s.owner.infrastructure == existinghost.Kind {
+	if existinghost.IsKind(s.owner.infrastructure) {
 		m.ExistingHost = &bootdata.Claim{Namespace: s.owner.GetNamespace(), Name: s.owner.GetName(), UID: string(s.owner.GetUID())}
+		m.ExistingHost.Kind = s.owner.infrastructure
 		m.ExistingHost.NotBefore = validFrom(node.Certs)
 	}
 	if node.Role == bootdata.RestoredServer {

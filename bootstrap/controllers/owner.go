@@ -141,7 +141,7 @@ func (o *owner) onDocker() bool {
 
 // mayLimitSize returns false if the infrastructure provider is known to accept bootstrap data of any size.
 func (o *owner) mayLimitSize() bool {
-	return !o.onDocker() && o.infrastructure != existinghost.Kind
+	return !o.onDocker() && !existinghost.IsKind(o.infrastructure)
 }
 
 // limitedClouds lists the prefixes of infrastructure kinds, such as AWS for AWSMachine, whose cloud limits the user data size.

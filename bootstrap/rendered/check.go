@@ -3,6 +3,7 @@ package rendered
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -27,14 +28,15 @@ func CheckWorker(spec *bootstrapv1.KThreesConfigSpec, version string) (ignored [
 // CheckInfrastructure returns an error if a server's spec needs a feature that the provider of the given kind of infrastructure
 // template is known to lack.
 func CheckInfrastructure(spec *bootstrapv1.KThreesConfigSpec, version, templateKind string) error {
-	if templateKind != existinghost.Kind+"Template" {
+	kind := strings.TrimSuffix(templateKind, "Template")
+	if !existinghost.IsKind(kind) {
 		return nil
 	}
 	m, err := assemble(bootdata.JoiningServer, spec, version)
 	if err != nil {
 		return err
 	}
-	m.ExistingHost = &bootdata.Claim{}
+	m.ExistingHost = &bootdata.Claim{Kind: kind}
 	return checkEncoding(spec, m)
 }
 

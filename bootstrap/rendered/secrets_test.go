@@ -3,6 +3,7 @@ package rendered
 import (
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -10,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 )
 
 func TestCheckWithSecrets_ReportsUnusableSecrets(t *testing.T) {
@@ -46,4 +48,8 @@ func TestCheckWithSecrets_ReportsUnusableSecrets(t *testing.T) {
 		require.ErrorContains(t, problem, want)
 		require.NotContains(t, problem.Error(), "hunter2")
 	}
+}
+
+func TestHoldsClusterKey_ProtectsTheKeyOfExistingHosts(t *testing.T) {
+	assert.True(t, HoldsClusterKey(&corev1.Secret{Type: infrav1.SecretType}, infrav1.PrivateKeyKey))
 }

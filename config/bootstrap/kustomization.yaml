@@ -13,10 +13,10 @@ resources:
 - ../manager
 
 patches:
-# Drop the control plane CRDs, which the control plane provider installs.
+# Drop the other providers' CRDs.
 - target:
     kind: CustomResourceDefinition
-    name: kthrees(hosted)?controlplane.*
+    name: kthrees(hosted|controlplane|ssh).*
   patch: |
     apiVersion: apiextensions.k8s.io/v1
     kind: CustomResourceDefinition

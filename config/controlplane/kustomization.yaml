@@ -14,10 +14,10 @@ resources:
 - hosted.yaml
 
 patches:
-# Drop the bootstrap CRDs, which the bootstrap provider installs.
+# Drop the other providers' CRDs.
 - target:
     kind: CustomResourceDefinition
-    name: kthreesconfig.*
+    name: kthrees(config|ssh).*
   patch: |
     apiVersion: apiextensions.k8s.io/v1
     kind: CustomResourceDefinition

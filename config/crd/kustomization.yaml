@@ -7,6 +7,9 @@ resources:
 - bases/controlplane.cluster.x-k8s.io_kthreescontrolplanetemplates.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreeshostedcontrolplanes.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreeshostedcontrolplanetemplates.yaml
+- bases/infrastructure.cluster.x-k8s.io_kthreessshhosts.yaml
+- bases/infrastructure.cluster.x-k8s.io_kthreessshmachines.yaml
+- bases/infrastructure.cluster.x-k8s.io_kthreessshmachinetemplates.yaml
 
 # Without the webhook, v1beta3 objects keep their shared shell only through this default. The provider manifests remove it.
 patches:

@@ -1,4 +1,4 @@
-# The resources that both providers share. Each provider adds its name prefix. Names of cluster-scoped objects start
+# The resources that the providers share. Each provider adds its name prefix. Names of cluster-scoped objects start
 # with "system-", because clusterctl deletes them only if their name starts with the provider's namespace.
 resources:
 - namespace.yaml

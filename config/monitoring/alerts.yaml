@@ -171,7 +171,7 @@ spec:
         runbook_url: https://github.com/capk3s/capk3s/blob/main/docs/monitoring.md#capk3shostednotreconciled
     - alert: CAPK3sOperatorDown
       expr: |
-        up{job=~"bootstrap-k3s|control-plane-k3s"} == 0
+        up{job=~"bootstrap-k3s|control-plane-k3s|infrastructure-k3s"} == 0
         or absent(up{job="bootstrap-k3s"})
         or absent(up{job="control-plane-k3s"})
       for: 10m

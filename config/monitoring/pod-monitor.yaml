@@ -5,10 +5,10 @@ metadata:
   name: capk3s
 spec:
   namespaceSelector:
-    matchNames: [capi-k3s-bootstrap-system, capi-k3s-control-plane-system]
+    matchNames: [capi-k3s-bootstrap-system, capi-k3s-control-plane-system, capi-k3s-infrastructure-system]
   selector:
     matchExpressions:
-    - {key: cluster.x-k8s.io/provider, operator: In, values: [bootstrap-k3s, control-plane-k3s]}
+    - {key: cluster.x-k8s.io/provider, operator: In, values: [bootstrap-k3s, control-plane-k3s, infrastructure-k3s]}
   jobLabel: cluster.x-k8s.io/provider
   podMetricsEndpoints:
   - port: metrics

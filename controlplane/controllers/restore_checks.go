@@ -21,6 +21,7 @@ import (
 	"github.com/capk3s/capk3s/controlplane/internal/remotehosts"
 	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/refusal"
 	"github.com/capk3s/capk3s/pkg/snapshot"
 )
@@ -162,7 +163,8 @@ func hasBootstrapData(s *scope, machine string) *refusal.Error {
 func snapshotSurvivesCleanup(s *scope) *refusal.Error {
 	spec := &s.ControlPlane.Spec
 	dataDir := s.serverConfig("").DataDir()
-	existingHosts := spec.MachineTemplate.Spec.InfrastructureRef.Kind == remotehosts.Kind+"Template"
+	kind := spec.MachineTemplate.Spec.InfrastructureRef.Kind
+	existingHosts := kind == infrav1.MachineTemplateKind || kind == remotehosts.Kind+"Template"
 	if !existingHosts || !strings.HasPrefix(path.Clean(spec.Restore.Snapshot), dataDir+"/") || len(s.Machines) == 0 {
 		return nil
 	}

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 )
 
 func main() {
@@ -79,8 +80,8 @@ func rewrite(path string) error {
 	if err := editSchema(storage, func(schema *apiextensionsv1.JSONSchemaProps) error { return addRules(kind, schema) }); err != nil {
 		return fmt.Errorf("kind %s: %w", kind, err)
 	}
-	// The hosted kinds did not exist in v1beta3.
-	if !isHosted(kind) {
+	// The hosted and the infrastructure kinds did not exist in v1beta3.
+	if !isHosted(kind) && group != infrav1.GroupVersion.Group {
 		previous, err := v1beta3Of(group, kind, storage)
 		if err != nil {
 			return fmt.Errorf("kind %s: %w", kind, err)

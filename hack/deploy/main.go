@@ -107,6 +107,9 @@ func nextCommands(cluster *target, o options) string {
 		return text + "Then create a cluster:\n\n  " + generate("docker") + " --kubernetes-version " + exampleK3s +
 			" --worker-machine-count 1 > example.yaml\n  kubectl apply -f example.yaml\n"
 	}
+	if slices.Contains(providers, "k3s") {
+		return text + "Then add your hosts, as docs/ssh.md describes:\n\n  clusterctl k3s hosts generate --help\n"
+	}
 	for _, provider := range providers {
 		if _, err := os.Stat(o.template(provider)); err == nil {
 			return text + "Then list the variables of a new cluster:\n\n  " + generate(provider) + " --list-variables\n"

@@ -26,6 +26,7 @@ type provider struct {
 var ownProviders = []provider{
 	{"bootstrap", clusterctlv1.BootstrapProviderType, release.BootstrapComponents},
 	{"control-plane", clusterctlv1.ControlPlaneProviderType, release.ControlPlaneComponents},
+	{"infrastructure", clusterctlv1.InfrastructureProviderType, release.InfrastructureComponents},
 }
 
 func (p provider) label() string { return p.flag + "-k3s" }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -78,6 +79,7 @@ func (t *target) clusterctlSteps(o options) ([][]string, error) {
 	for _, provider := range ownProviders {
 		flag := "--" + provider.flag + "=k3s:" + version
 		switch installed := t.installed(provider.label()); {
+		case provider.kind == clusterctlv1.InfrastructureProviderType && !slices.Contains(t.infrastructure(o), "k3s"):
 		case installed == "":
 			missing = append(missing, flag)
 		case strings.HasSuffix(installed, devSuffix), o.replace:
@@ -91,7 +93,7 @@ func (t *target) clusterctlSteps(o options) ([][]string, error) {
 		if provider == "docker" {
 			provider += ":" + cmp.Or(t.installed("cluster-api"), o.clusterAPI)
 		}
-		if name, _, _ := strings.Cut(provider, ":"); t.installed("infrastructure-"+name) == "" {
+		if name, _, _ := strings.Cut(provider, ":"); name != "k3s" && t.installed("infrastructure-"+name) == "" {
 			missing = append(missing, "--infrastructure="+provider)
 		}
 	}

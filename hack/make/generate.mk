@@ -2,7 +2,7 @@
 
 ##@ Generate and lint
 
-API := paths=./bootstrap/api/... paths=./controlplane/api/...
+API := paths=./bootstrap/api/... paths=./controlplane/api/... paths=./infrastructure/api/...
 SANDBOX_API := paths=./test/sandbox/api/...
 # The hosted controller has its own role, which only installations with its feature gate apply.
 HOSTED := controlplane/internal/hosted
@@ -21,14 +21,17 @@ generate: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Generate deepcopy code, CRDs, RBA
 		output:rbac:artifacts:config=config/rbac/controlplane
 	$(CONTROLLER_GEN) rbac:roleName=capi-k3s-hosted-control-plane paths=./$(HOSTED)/... \
 		output:rbac:artifacts:config=config/rbac/hosted
+	$(CONTROLLER_GEN) rbac:roleName=system-manager paths=./infrastructure/controllers/... \
+		output:rbac:artifacts:config=config/rbac/infrastructure
 	go run ./hack/versions
 	go run ./hack/reference
-	$(call api_reference,bootstrap,bootstrap)
-	$(call api_reference,controlplane,control-plane)
+	$(call api_reference,bootstrap/api/v1beta4,bootstrap)
+	$(call api_reference,controlplane/api/v1beta4,control-plane)
+	$(call api_reference,infrastructure/api/v1alpha1,infrastructure)
 
-# $(call api_reference,DIRECTORY,NAME) writes docs/api/NAME.md from the Go types in DIRECTORY/api/v1beta4.
+# $(call api_reference,DIRECTORY,NAME) writes docs/api/NAME.md from the Go types in DIRECTORY.
 api_reference = $(CRD_REF_DOCS) --config=hack/tools/crd-ref-docs.yaml --renderer=markdown --log-level=ERROR \
-	--source-path=./$(1)/api/v1beta4 --output-path=docs/api/$(2).md
+	--source-path=./$(1) --output-path=docs/api/$(2).md
 
 .PHONY: generate-check
 generate-check: $(CONTROLLER_GEN) $(CRD_REF_DOCS) ## Fail if a generated file is out of date

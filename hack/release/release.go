@@ -10,9 +10,10 @@ import (
 
 // These are the file names that clusterctl looks for.
 const (
-	BootstrapComponents    = "bootstrap-components.yaml"
-	ControlPlaneComponents = "control-plane-components.yaml"
-	MetadataFile           = "metadata.yaml"
+	BootstrapComponents      = "bootstrap-components.yaml"
+	ControlPlaneComponents   = "control-plane-components.yaml"
+	InfrastructureComponents = "infrastructure-components.yaml"
+	MetadataFile             = "metadata.yaml"
 )
 
 // These files are for users; clusterctl does not read them.
@@ -77,14 +78,16 @@ func Build(o Options) (Files, error) {
 	return files, nil
 }
 
-// Repository returns the files that clusterctl needs to install the providers: both components files and the metadata.
+// Repository returns the files that clusterctl needs to install the providers: their components files and the metadata.
 func Repository(o Options) (Files, error) {
 	metadata, err := metadataFor(o.Version)
 	if err != nil {
 		return nil, err
 	}
 	files := Files{MetadataFile: metadata}
-	for name, directory := range map[string]string{BootstrapComponents: "bootstrap", ControlPlaneComponents: "controlplane"} {
+	for name, directory := range map[string]string{
+		BootstrapComponents: "bootstrap", ControlPlaneComponents: "controlplane", InfrastructureComponents: "infrastructure",
+	} {
 		if files[name], err = components(directory, o); err != nil {
 			return nil, err
 		}

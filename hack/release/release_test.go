@@ -44,7 +44,7 @@ func TestRelease_IsTheSameBytesEachTime(t *testing.T) {
 		runs = append(runs, contents(t, dir))
 	}
 	for _, name := range []string{
-		BootstrapComponents, ControlPlaneComponents, MetadataFile, MonitoringFile, Metal3RBACFile, K0smotronRBACFile, HostedRBACFile, NetworkPolicyFile, SBOMFile,
+		BootstrapComponents, ControlPlaneComponents, InfrastructureComponents, MetadataFile, MonitoringFile, Metal3RBACFile, K0smotronRBACFile, HostedRBACFile, NetworkPolicyFile, SBOMFile,
 		pluginFile("clusterctl-k3s", here, archiveSuffix), pluginFile("clusterctl-rollout", here, archiveSuffix),
 	} {
 		assert.Contains(t, runs[0], name)

@@ -51,6 +51,7 @@ nav:
   - Templates: templates.md
   - Existing hosts: ssh.md
   - Sites behind NAT: nat.md
+  - k0smotron (deprecated): k0smotron.md
   - K3s configuration: k3s-configuration.md
   - Bootstrap: bootstrap.md
   - High availability: high-availability.md
@@ -80,6 +81,7 @@ nav:
   - Flags: flags.md
   - Bootstrap API: api/bootstrap.md
   - Control plane API: api/control-plane.md
+  - Infrastructure API: api/infrastructure.md
   - Older APIs: api/cluster-api-k3s.md
   - Supported versions: support.md
   - Scale: scale.md

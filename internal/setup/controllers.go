@@ -14,6 +14,7 @@ import (
 	bootstrapcontrollers "github.com/capk3s/capk3s/bootstrap/controllers"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	controlplanecontrollers "github.com/capk3s/capk3s/controlplane/controllers"
+	infrastructurecontrollers "github.com/capk3s/capk3s/infrastructure/controllers"
 	"github.com/capk3s/capk3s/internal/remote/connections"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/eventlog"
@@ -30,6 +31,17 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 		}).SetupWithManager(ctx, mgr, controllerOptions)
 		if err != nil {
 			return fmt.Errorf("adding the bootstrap provider: %w", err)
+		}
+	}
+	if o.runs(infrastructureControllers) {
+		err := (&infrastructurecontrollers.Provider{
+			Client:           mgr.GetClient(),
+			APIReader:        mgr.GetAPIReader(),
+			Recorder:         eventlog.Recorder(mgr.GetEventRecorder("kthreesssh"), mgr.GetLogger()),
+			WatchFilterValue: o.watchFilter,
+		}).SetupWithManager(ctx, mgr, controllerOptions)
+		if err != nil {
+			return fmt.Errorf("adding the infrastructure provider: %w", err)
 		}
 	}
 	if !o.runs(controlPlaneControllers) {

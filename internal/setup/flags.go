@@ -46,8 +46,9 @@ type options struct {
 }
 
 const (
-	bootstrapControllers    = "bootstrap"
-	controlPlaneControllers = "controlplane"
+	bootstrapControllers      = "bootstrap"
+	controlPlaneControllers   = "controlplane"
+	infrastructureControllers = "infrastructure"
 )
 
 func (o *options) runs(controllers string) bool { return slices.Contains(o.controllers, controllers) }
@@ -56,7 +57,7 @@ func parseFlags(args []string) (*options, error) {
 	o := &options{logs: logs.NewOptions()}
 	fs := pflag.NewFlagSet(managerName, pflag.ContinueOnError)
 	fs.StringSliceVar(&o.controllers, "controllers", []string{bootstrapControllers, controlPlaneControllers},
-		"The providers to run: bootstrap, controlplane, or both.")
+		"The providers to run: any of bootstrap, controlplane and infrastructure.")
 	fs.BoolVar(&o.leaderElect, "leader-elect", false, "Enable leader election, so that only one replica is active at a time.")
 	fs.StringVar(&o.leaderElectionID, "leader-election-id", "controller-leader-election-capk3s", "The name of the Lease that is used for leader election.")
 	// The leader election defaults match KubeadmControlPlane's, so the leader survives a short API server outage.
@@ -91,8 +92,8 @@ func parseFlags(args []string) (*options, error) {
 		return nil, fmt.Errorf("parsing flags: %w", err)
 	}
 	for _, name := range o.controllers {
-		if name != bootstrapControllers && name != controlPlaneControllers {
-			return nil, fmt.Errorf("--controllers: %q is unknown; use %s or %s", name, bootstrapControllers, controlPlaneControllers)
+		if name != bootstrapControllers && name != controlPlaneControllers && name != infrastructureControllers {
+			return nil, fmt.Errorf("--controllers: %q is unknown; use %s, %s or %s", name, bootstrapControllers, controlPlaneControllers, infrastructureControllers)
 		}
 	}
 	o.webhookRequested = fs.Changed("webhook-port") || fs.Changed("webhook-cert-dir")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"runtime/debug"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -24,6 +25,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/eventlog"
 )
 
@@ -58,7 +60,13 @@ func Run(args []string) error {
 	if err := addHooks(ctx, mgr, opts); err != nil {
 		return err
 	}
-	if err := addVersions(ctx, mgr, opts, addControllers); err != nil {
+	if slices.Equal(opts.controllers, []string{infrastructureControllers}) {
+		// Its kinds have one version, so it needs neither the webhook nor a migration.
+		err = addControllers(ctx, mgr, opts)
+	} else {
+		err = addVersions(ctx, mgr, opts, addControllers)
+	}
+	if err != nil {
 		return err
 	}
 	if err := mgr.Start(ctx); err != nil {
@@ -71,6 +79,7 @@ func newScheme() (*runtime.Scheme, error) {
 	scheme := runtime.NewScheme()
 	types := runtime.SchemeBuilder{
 		clientgoscheme.AddToScheme, apiextensionsv1.AddToScheme, clusterv1.AddToScheme, bootstrapv1.AddToScheme, controlplanev1.AddToScheme,
+		infrav1.AddToScheme,
 	}
 	if err := types.AddToScheme(scheme); err != nil {
 		return nil, fmt.Errorf("registering types: %w", err)

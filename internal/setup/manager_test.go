@@ -51,7 +51,7 @@ func TestParseFlags_AcceptsTheDeploymentArguments(t *testing.T) {
 
 func TestParseFlags_RejectsAnUnknownProvider(t *testing.T) {
 	_, err := parseFlags([]string{"--controllers=bootstrap,worker"})
-	require.ErrorContains(t, err, `"worker" is unknown; use bootstrap or controlplane`)
+	require.ErrorContains(t, err, `"worker" is unknown; use bootstrap, controlplane or infrastructure`)
 }
 
 // With higher levels client-go would log the Secrets that it reads and writes.

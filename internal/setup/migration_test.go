@@ -125,7 +125,7 @@ func ourCRDs(t *testing.T, env *envtest.Env) []apiextensionsv1.CustomResourceDef
 	require.NoError(t, env.Client.List(context.Background(), all))
 	var ours []apiextensionsv1.CustomResourceDefinition
 	for _, crd := range all.Items {
-		if strings.HasPrefix(crd.Spec.Names.Kind, "KThrees") && !strings.HasPrefix(crd.Spec.Names.Kind, "KThreesHosted") {
+		if strings.HasPrefix(crd.Spec.Names.Kind, "KThreesCon") {
 			ours = append(ours, crd)
 		}
 	}

@@ -13,16 +13,19 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
@@ -342,4 +345,27 @@ func TestBackup_WarnsThatItLacksTheReservationsOfExistingHosts(t *testing.T) {
 	r := b.run(t, "backup", "c", "--file", b.file+".new", "--recipient", b.recipient)
 	assert.Zero(t, r.code)
 	assert.Contains(t, r.err, "nor their reservations")
+}
+
+func TestBackup_HasTheSpareHostsOfItsPoolsAndTheirSecrets(t *testing.T) {
+	t.Parallel()
+	b := newBackupFixture(t)
+	for _, plural := range []string{"kthreessshhosts", "kthreessshmachines"} {
+		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: plural + "." + infrav1.GroupVersion.Group}}
+		label := `{"metadata":{"labels":{"` + clusterv1.ProviderNameLabel + `":"infrastructure-k3s"}}}`
+		require.NoError(t, env.Client.Patch(t.Context(), crd, client.RawPatch(types.MergePatchType, []byte(label))))
+	}
+	named := func(name string) metav1.ObjectMeta {
+		return metav1.ObjectMeta{Namespace: b.cluster.Namespace, Name: name}
+	}
+	machine := &infrav1.KThreesSSHMachine{ObjectMeta: named("m"), Spec: infrav1.KThreesSSHMachineSpec{Pool: "own"}}
+	machine.Labels = map[string]string{clusterv1.ClusterNameLabel: "c"}
+	env.Create(t, machine)
+	for _, pool := range []string{"own", "foreign"} {
+		env.Create(t, &corev1.Secret{ObjectMeta: named(pool + "-ssh")},
+			&infrav1.KThreesSSHHost{ObjectMeta: named(pool + "-spare"), Spec: infrav1.KThreesSSHHostSpec{Pool: pool, Address: "a", SecretName: pool + "-ssh"}})
+	}
+	r := b.run(t, "backup", "c", "--file", b.file+".new", "--recipient", b.recipient, "-o", "json")
+	assert.Regexp(t, `(?s)Secret/own-ssh.*KThreesSSHHost/own-spare`, r.out, r.err)
+	assert.NotContains(t, r.out, "foreign")
 }

@@ -53,6 +53,7 @@ func TestHosted_EveryCommandWorksOrSaysThatItDoesNotApply(t *testing.T) {
 		{command: "restore", args: "--all --from latest --yes", instead: "hosted.md#back-up-and-restore"},
 		{command: "token rotate", args: "c --yes", instead: "hosted.md#limits"},
 		{command: "token rotate", args: "c --dry-run", instead: "hosted.md#limits"},
+		{command: "hosts generate", args: "--pool c-workers --secret s pi1", works: "KThreesSSHHost"},
 		{command: "takeover plan", args: "k3hcp/c-control-plane", instead: "nothing to take over"},
 		{command: "takeover plan", instead: "nothing to take over"},
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/capk3s/capk3s/pkg/plugin/internal/certificates"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/cli"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/diff"
+	"github.com/capk3s/capk3s/pkg/plugin/internal/hosts"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/restore"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/rollout"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/snapshots"
@@ -95,6 +96,7 @@ func k3sGroup(c *cli.Env, rollout *cobra.Command) *cobra.Command {
 		rollout, upgrade.Command(c), diff.Command(c), validate.Command(c), status.Command(c), snapshots.Command(c), restore.Command(c), backup.Command(c),
 		cli.Group("certificates", "Rotate the certificate authorities", certificates.RotateCommand(c)),
 		cli.Group("token", "Verify or rotate the join tokens", tokens.VerifyCommand(c), tokens.RotateCommand(c)),
+		cli.Group("hosts", "Describe existing hosts", hosts.GenerateCommand(c)),
 		cli.Group("takeover", "Plan the migration from cluster-api-k3s to this operator", takeover.PlanCommand(c)), versionCommand(c))
 	cmd.Long = `Manage K3s control planes through the management cluster.
 

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -28,6 +29,7 @@ var providers = []struct {
 }{
 	{release.BootstrapComponents, "bootstrap-k3s", "capi-k3s-bootstrap-system", "--controllers=bootstrap", "bootstrap.cluster.x-k8s.io", 2},
 	{release.ControlPlaneComponents, "control-plane-k3s", "capi-k3s-control-plane-system", "--controllers=controlplane", "controlplane.cluster.x-k8s.io", 4},
+	{release.InfrastructureComponents, "infrastructure-k3s", "capi-k3s-infrastructure-system", "--controllers=infrastructure", "infrastructure.cluster.x-k8s.io", 3},
 }
 
 func TestManifests_FollowTheContractOfClusterctl(t *testing.T) {
@@ -81,7 +83,8 @@ func TestManifests_AreAcceptedByTheAPIServer(t *testing.T) {
 					continue
 				}
 				// These are there, since all tests need them: clusterctl's variables have left them as they were.
-				there := getCRD(t, obj.Object["spec"].(map[string]any)["names"].(map[string]any)["kind"].(string))
+				there := &apiextensionsv1.CustomResourceDefinition{}
+				require.NoError(t, env.Client.Get(ctx, client.ObjectKeyFromObject(obj), there))
 				obj.SetResourceVersion(there.ResourceVersion)
 				conversion, err := runtime.DefaultUnstructuredConverter.ToUnstructured(there.Spec.Conversion)
 				require.NoError(t, err)
@@ -126,7 +129,8 @@ func components(t *testing.T, file string, variables map[string]string) []*unstr
 
 // clusterctl merges the CRDs into those of cluster-api-k3s, and leaves the Secret of its certificate.
 func TestManifests_TheWebhookHasTheNamesOfClusterAPIK3s(t *testing.T) {
-	for _, provider := range providers {
+	// The infrastructure provider has no webhook.
+	for _, provider := range providers[:2] {
 		t.Run(provider.label, func(t *testing.T) {
 			prefix := strings.TrimSuffix(provider.namespace, "system")
 			objs := components(t, provider.file, nil)

@@ -63,6 +63,7 @@ var flavours = map[string]flavour{
 			ContentFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "example-control-plane-azure-json", Key: "control-plane-azure.json"}},
 		}},
 	},
+	"existing-hosts": {infrastructure: "v1alpha1", machine: "KThreesSSHMachineTemplate", endpoint: true, existingHosts: true},
 	"gcp": {
 		infrastructure: "v1beta1", cluster: "GCPCluster", machine: "GCPMachineTemplate",
 		providerID:  "gce://project/{{ v1.availability_zone }}/{{ v1.local_hostname }}",
@@ -159,7 +160,9 @@ func TestTemplates_MakeClustersThatAreAccepted(t *testing.T) {
 			requireReferences(t, objs)
 
 			infrastructure := "infrastructure.cluster.x-k8s.io/" + want.infrastructure
-			one(t, objs, infrastructure, want.cluster, "example")
+			if want.cluster != "" {
+				one(t, objs, infrastructure, want.cluster, "example")
+			}
 			servers := one(t, objs, "controlplane.cluster.x-k8s.io/v1beta4", "KThreesControlPlane", "example-control-plane")
 			workers := one(t, objs, "bootstrap.cluster.x-k8s.io/v1beta4", "KThreesConfigTemplate", "example-md-0")
 			for _, role := range []string{"control-plane", "md-0"} {

@@ -190,7 +190,7 @@ func TestCRD_FitsClientSideApply(t *testing.T) {
 	const margin = 2048
 	files, err := fs.Glob(crd.Bases, "bases/*.yaml")
 	require.NoError(t, err)
-	require.Len(t, files, len(crds))
+	require.Len(t, files, len(crds)+providers[2].crds)
 	for _, file := range files {
 		content, err := crd.Bases.ReadFile(file)
 		require.NoError(t, err)

@@ -155,6 +155,9 @@ type Machine struct {
 type Claim struct {
 	Namespace, Name, UID string
 
+	// Kind is the kind of the infrastructure machine.
+	Kind string
+
 	// NotBefore is the earliest time that the host's clock may show. It may be zero.
 	NotBefore time.Time
 }

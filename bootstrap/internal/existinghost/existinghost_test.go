@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"io/fs"
 	"os"
-	"os/exec"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -13,6 +12,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/test/taskhost"
 )
@@ -35,18 +35,8 @@ type host struct {
 
 func newHost(t *testing.T) host {
 	t.Helper()
-	h := host{taskhost.New(t), t}
-	for _, path := range []string{"/etc/rancher", "/var/lib/rancher", "/etc/systemd/system/k3s.service", "/etc/systemd/system/k3s.service.d"} {
-		h.Remove(path)
-	}
+	h := host{taskhost.NewUnused(t), t}
 	h.Write("/test/install.sh", installScript)
-	h.Write("/test/bin/systemctl", "#!/bin/sh\n")
-	h.Write("/test/addresses", "")
-	h.Write("/test/bin/ip", "#!/bin/sh\nif [ $1 = -o ]; then cat /test/addresses; elif [ $1 = address ]; then echo \"$*\" >/test/addresses; fi")
-	require.NoError(t, os.Chmod(h.Path("/test/bin/ip"), 0o755))
-	busybox, err := exec.LookPath("busybox")
-	require.NoError(t, err)
-	require.NoError(t, os.Symlink(busybox, h.Path("/test/bin/awk")))
 	return h
 }
 
@@ -226,6 +216,8 @@ func TestScripts_PassShellcheck(t *testing.T) {
 	t.Parallel()
 	h := newHost(t)
 	require.Empty(t, h.provision(machine("a")))
-	taskhost.Shellcheck(t, script(machine("a"), bootdata.Plan{Command: []string{"true"}}))
+	for _, steps := range []string{remoteMachineSteps, sshMachineSteps} {
+		taskhost.Shellcheck(t, hostscript.Common+script(machine("a"), bootdata.Plan{Command: []string{"true"}}, steps))
+	}
 	taskhost.Shellcheck(t, h.Read(state+"/cleanup.sh"))
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
 	"github.com/capk3s/capk3s/test/releases"
 	"github.com/capk3s/capk3s/test/taskhost"
 )
@@ -133,8 +134,8 @@ func TestCleanup_OfV070IsReplacedByTheDocumentedCommand(t *testing.T) {
 	require.NotEmpty(t, h.sh("cd /test && "+command), "the new files are missing")
 	require.Equal(t, fixtures.Host[state+"/cleanup.sh"], h.Read(state+"/cleanup.sh"))
 
-	h.Write("/test/common.sh", common)
-	h.Write("/test/cleanup.sh", cleanup)
+	h.Write("/test/common.sh", hostscript.Common)
+	h.Write("/test/cleanup.sh", hostscript.Cleanup)
 	for range 2 {
 		require.Empty(t, h.sh("cd /test && "+command))
 	}

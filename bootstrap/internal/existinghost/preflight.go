@@ -1,7 +1,6 @@
 package existinghost
 
 import (
-	_ "embed"
 	"fmt"
 	"maps"
 	"regexp"
@@ -10,9 +9,6 @@ import (
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 )
-
-//go:embed preflight.sh
-var preflight string
 
 // hostChecks returns the shell function check_host. It omits each check whose cause the spec may correct or make harmless.
 func hostChecks(m bootdata.Machine) string {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
+	"github.com/capk3s/capk3s/internal/nodetask/hostscript"
 )
 
 func TestRender_RefusesAnUnfitHostUnlessTheSpecRepairsIt(t *testing.T) {
@@ -67,6 +68,6 @@ ip address add 192.0.2.11/24 dev eth0; ip address add 198.51.100.11/24 dev eth1;
 	for endpoint, want := range map[string]string{
 		"198.51.100.10": "flannelIface.* to eth1", "198.51.100.11": "to eth1", "192.0.2.10": "^$", "203.0.113.1": "^$", "": "^$",
 	} {
-		assert.Regexp(t, want, h.Run("sh", "-euc", network+preflight+"endpoint="+endpoint+"; warn_about_interface"), endpoint)
+		assert.Regexp(t, want, h.Run("sh", "-euc", network+hostscript.Preflight+"endpoint="+endpoint+"; warn_about_interface"), endpoint)
 	}
 }

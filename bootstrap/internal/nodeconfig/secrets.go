@@ -11,6 +11,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/token"
 )
@@ -52,13 +53,14 @@ func (get SecretGetter) secret(name, key, field string) (*corev1.Secret, error) 
 	return secret, nil
 }
 
-// HoldsClusterKey reports whether the given data key of a Secret may hold cluster credentials, such as a token, a kubeconfig or
+// HoldsClusterKey reports whether the given data key of a Secret may hold cluster credentials, such as a token, a kubeconfig, an SSH key or
 // bootstrap data. Pass an empty data key to check the whole Secret. The result is always false for tls.crt, because certificates
 // are public.
 func HoldsClusterKey(secret *corev1.Secret, key string) bool {
 	cluster := secret.Labels[clusterv1.ClusterNameLabel]
 	names := append(certs.SecretNames(cluster), token.SecretName(cluster), token.SnapshotSecretName(cluster))
-	return key != corev1.TLSCertKey && (secret.Type == clusterv1.ClusterSecretType || slices.Contains(names, secret.Name))
+	protected := secret.Type == clusterv1.ClusterSecretType || secret.Type == infrav1.SecretType || slices.Contains(names, secret.Name)
+	return protected && key != corev1.TLSCertKey
 }
 
 // fullTokenPrefix matches the start of a K3s token in the secure format, which includes the CA hash.

@@ -139,7 +139,9 @@ func (v *View) HoldsLease(machine *clusterv1.Machine) bool {
 	}
 	// The Lease holder is a host name. The Node name is that host name in lower case, and some clouds append a domain to it.
 	host, _, _ := strings.Cut(node.Name, ".")
-	return strings.EqualFold(node.Name, v.LeaseHolder) || strings.EqualFold(host, v.LeaseHolder)
+	// The Node of an existing host has a name of its own.
+	reported := slices.Contains(machine.Status.Addresses, clusterv1.MachineAddress{Type: clusterv1.MachineHostName, Address: v.LeaseHolder})
+	return reported || strings.EqualFold(node.Name, v.LeaseHolder) || strings.EqualFold(host, v.LeaseHolder)
 }
 
 // PeerHost returns the host of a member's first peer URL, by which K3s identifies the member, or "".

@@ -34,7 +34,7 @@ const (
 	// attemptTime is the limit of a bootstrap attempt. k0smotron waits for a running attempt before the cleanup.
 	attemptTime = 30 * time.Minute
 
-	manual = "https://github.com/capk3s/capk3s/blob/main/docs/ssh.md"
+	manual = "https://github.com/capk3s/capk3s/blob/main/docs/k0smotron.md"
 )
 
 // remoteMachine has the fields of a RemoteMachine that identify its host. It is zero if the object does not exist.

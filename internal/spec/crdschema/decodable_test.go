@@ -25,6 +25,7 @@ import (
 	controlplanev1beta1 "github.com/capk3s/capk3s/controlplane/api/v1beta1"
 	controlplanev1beta2 "github.com/capk3s/capk3s/controlplane/api/v1beta2"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 )
 
 // awkwardValues lists JSON values on which a schema and a Go type may disagree.
@@ -77,6 +78,9 @@ var goTypes = func() map[string]reflect.Type {
 		controlplanev1.KThreesControlPlaneTemplate{},
 		controlplanev1.KThreesHostedControlPlane{},
 		controlplanev1.KThreesHostedControlPlaneTemplate{},
+		infrav1.KThreesSSHHost{},
+		infrav1.KThreesSSHMachine{},
+		infrav1.KThreesSSHMachineTemplate{},
 	} {
 		t := reflect.TypeOf(object)
 		types[t.String()] = t

@@ -162,7 +162,7 @@ func backUp(ctx context.Context, s *target.Scope, file string, key *backupKey) (
 	result.Warnings = slices.Concat(warnings, rotationWarnings(s, objects), updateWarnings(s), key.unusedForBackup())
 	if slices.ContainsFunc(objects, func(o unstructured.Unstructured) bool { return o.GetKind() == "RemoteMachine" }) {
 		result.Warnings = append(result.Warnings, "The backup has neither the pools of existing hosts nor their reservations. Before you restore it, read "+
-			"https://github.com/capk3s/capk3s/blob/main/docs/ssh.md#limits")
+			"https://github.com/capk3s/capk3s/blob/main/docs/k0smotron.md#limits")
 	}
 	if len(encrypted) > input.MaxBackup || len(objects) > input.MaxObjects {
 		result.Warnings = append(result.Warnings, "The backup exceeds the size limit of --restore. Restore it with: age --decrypt FILE | kubectl create --filename=-")

@@ -20,6 +20,7 @@ import (
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/clustersecret"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
@@ -93,6 +94,9 @@ func checkBackupComplete(ctx context.Context, s *target.Scope, objects []unstruc
 		s.Cluster.Spec.ControlPlaneRef, s.Cluster.Spec.InfrastructureRef,
 	}
 	for _, ref := range append(refs, s.Fields().Templates...) {
+		if !ref.IsDefined() {
+			continue
+		}
 		object, err := s.GetReferenced(ctx, ref)
 		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 			continue
@@ -153,6 +157,11 @@ func (b *objectCollector) include(object *unstructured.Unstructured) bool {
 		return true
 	case label != "" && object.GetKind() != "Secret": // A Secret with a different cluster's label may be shared with this cluster.
 		return false
+	}
+	if object.GetKind() == infrav1.HostKind {
+		// Spare hosts belong to the backup too.
+		pool, _, _ := unstructured.NestedString(object.Object, "spec", "pool")
+		return b.names[pool] || b.names[object.GetName()]
 	}
 	return b.names[object.GetName()] ||
 		slices.ContainsFunc(object.GetOwnerReferences(), func(owner metav1.OwnerReference) bool { return b.owners[owner.UID] })

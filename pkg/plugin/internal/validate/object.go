@@ -17,6 +17,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/input/manifest"
 	"github.com/capk3s/capk3s/internal/spec/crdschema"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
@@ -65,6 +66,12 @@ func (o *object) check(ctx context.Context) error {
 	o.checkMetadata()
 	if valid, err := o.checkSchema(ctx, o.content); !valid {
 		return err
+	}
+	switch o.Kind {
+	case infrav1.HostKind:
+		return o.checkHost(ctx)
+	case infrav1.MachineKind, infrav1.MachineTemplateKind:
+		return nil
 	}
 	if current := controlplanev1.GroupVersion.Version; o.GroupVersionKind().Version != current {
 		// Older versions accept values with which no Machine can be created.

@@ -1,5 +1,17 @@
 # Checks that K3s can run on the host. The checks change nothing.
 
+require_tools() {
+	[ "$(id -u)" = 0 ] || fail "the bootstrap needs root. Use sudo, or connect as root"
+	for tool in awk base64 cmp find flock gzip ip timeout umount; do
+		command -v $tool >/dev/null || fail "the host has no $tool. Install it"
+	done
+}
+
+require_unused() {
+	trace=$(first_trace)
+	[ -z "$trace" ] || fail "the host is refused, because it has the file $trace. Uninstall K3s and delete its files, or remove the host from the pool"
+}
+
 require_cgroups() {
 	if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
 		for controller in memory cpuset cpu; do

@@ -3,6 +3,9 @@
 # The directory $state exists while a Machine has claimed the host:
 #
 #   machine        the Machine that has claimed the host
+#   owner          for a KThreesSSHMachine, whose claim is its provider ID: its name
+#   addresses      for a KThreesSSHMachine: the host's addresses before the claim
+#   settings       for a KThreesSSHMachine: $data, $bin and $endpoint, once the bootstrap has begun
 #   files/N        a file that the bootstrap writes: its path, and its content before (previous) and after (written)
 #   written        exists once all files are written
 #   mounts         the mounts that the host had before the claim
@@ -19,14 +22,42 @@ state=/var/lib/cluster-api-k3s
 run=/run/cluster-api-k3s
 sentinel=/run/cluster-api/bootstrap-success.complete
 units=/etc/systemd/system
-directories="/etc/rancher/k3s /etc/rancher/node /etc/cluster-api/k3s /var/lib/rancher/k3s $data /var/lib/kubelet $units/k3s.service.d $units/k3s-agent.service.d"
 
-# The provider logs only the standard output of a command.
+list_directories() {
+	directories="/etc/rancher/k3s /etc/rancher/node /etc/cluster-api/k3s /var/lib/rancher/k3s $data /var/lib/kubelet $units/k3s.service.d $units/k3s-agent.service.d"
+}
+list_directories
+
+# The providers read only the standard output of a command.
 exec 2>&1
 
 fail() {
 	echo "k3s-bootstrap: FAILED: $*"
 	exit 1
+}
+
+has_claim() {
+	[ "$(cat "$state/machine" 2>/dev/null)" = "$machine" ]
+}
+
+# begin_claim CLEANUP-SCRIPT prepares the state of a new claim.
+begin_claim() {
+	rm -rf "$state" "$sentinel"
+	mkdir -m 700 "$state" "$state/files"
+	printf %s "$1" | base64 -d >"$state/cleanup.sh"
+	awk '{ print $2 }' /proc/self/mounts >"$state/mounts"
+}
+
+commit_claim() {
+	write_durably machine "$machine"
+}
+
+# write_durably NAME TEXT creates a file of the state. After a power failure, it exists only if all earlier writes do.
+write_durably() {
+	printf '%s\n' "$2" >"$state/$1.new"
+	sync
+	mv "$state/$1.new" "$state/$1"
+	sync
 }
 
 # first_file PATH... prints one of the files at or below the paths, or nothing.

@@ -3,15 +3,38 @@
 [ ! -e "$state/refused" ] || [ "${1:-}" = --force ] ||
 	fail "nothing was removed, because the host has the data of Machine $machine, and was also given to Machine $(cat "$state/refused")." \
 		"To delete that data, run: sh $state/cleanup.sh --force"
+# k0smotron does not say for which Machine it runs this script.
+[ ! -e "$state/owner" ] || [ "${1:-}" = --force ] ||
+	fail "nothing was removed, because the host has the data of KThreesSSHMachine $(cat "$state/owner"). To delete that data, run: sh $state/cleanup.sh --force"
 
 # A lost connection must not interrupt the cleanup.
 trap '' HUP
 (umask 077 && mkdir -p "$run")
 exec 9<"$run"
-flock -n 9 || [ ! -e "$run/pid" ] || kill "$(cat "$run/pid")" || true
-flock 9
+until flock -n 9; do
+	has_claim || exit 0
+	[ ! -e "$run/pid" ] || kill "$(cat "$run/pid")" || true
+	sleep 1
+done
 # A different cleanup may have finished meanwhile, and a new Machine may have claimed the host.
-[ "$(cat "$state/machine" 2>/dev/null)" = "$machine" ] || exit 0
+has_claim || exit 0
+
+release() {
+	sync
+	rm "$state/machine"
+	sync
+	rm -rf "$state"
+}
+
+if [ -e "$state/settings" ]; then
+	# shellcheck source=/dev/null
+	. "$state/settings"
+	list_directories
+elif [ -e "$state/owner" ]; then
+	# The bootstrap has written nothing, so any files of K3s belong to someone else.
+	release
+	exit
+fi
 
 # A node task could start K3s again.
 if [ -e "$units/capk3s-task.service" ]; then
@@ -110,5 +133,4 @@ with_mounts "$cleaned" hide_mounts "find -H $cleaned -xdev -mindepth 1 -delete; 
 restore_links
 [ -z "$(first_trace)" ] || fail "the file $(first_trace) is on a mounted volume, or could not be removed. Remove it, and run: sh $state/cleanup.sh --force"
 rm -f "$sentinel"
-sync
-rm -rf "$state"
+release

@@ -1,0 +1,71 @@
+# Writes the files and runs the bootstrap script. The provider runs this script again after any failure.
+
+# The script has the cluster's keys, which must not stay on a host that is refused.
+rm -f "$0"
+require_tools
+
+# An attempt continues if its connection is lost.
+exec 9<"$run"
+flock 9
+
+note_virtual_ip() {
+	[ -n "$(endpoint_addresses)" ] || : >"$state/virtual-ip"
+}
+
+# write_file NUMBER PATH MODE OWNER replace|append cat|gunzip BASE64. With an empty MODE, an existing file keeps its mode.
+write_file() {
+	record=$state/files/$1
+	[ ! -e "$state/written" ] && [ ! -e "$record/written" ] || return 0
+	mkdir -p "$record" "${2%/*}/"
+	if [ ! -e "$record/path" ]; then
+		[ ! -e "$2" ] || cp -p "$2" "$record/previous"
+		printf %s "$2" >"$record/path"
+	fi
+	[ -z "$3" ] || (umask 077 && : >>"$2" && chmod "$3" "$2")
+	{
+		[ "$5" = replace ] || [ ! -e "$record/previous" ] || cat "$record/previous"
+		printf %s "$7" | base64 -d | "$6"
+	} >"$2"
+	[ -z "$4" ] || chown -- "$4" "$2"
+	# chown clears the setuid bit.
+	[ -z "$3" ] || chmod "$3" "$2"
+	cp "$2" "$record/written"
+}
+
+# bypass_proxy HOSTS adds exceptions to the host's own proxy, which K3s' install script copies into the service.
+bypass_proxy() {
+	own=${NO_PROXY:-${no_proxy:-}}
+	if [ -n "${http_proxy:-}${https_proxy:-}${HTTP_PROXY:-}${HTTPS_PROXY:-}" ] && [ "$own" != '*' ]; then
+		export NO_PROXY="${own:+$own,}$1" no_proxy="${no_proxy:-$own}${own:+,}$1"
+	fi
+}
+
+# failed_step prints the start of a known failure. The rest of the log may have secrets that a command has printed.
+failed_step() {
+	steps="(pre|post)K3sCommands/[0-9]{3} ended with status [0-9]{1,3}|K3s v[0-9.+rcks-]{1,20} couldn't be installed|k3s(-agent)? (didn't come up|couldn't be started)"
+	sed -En "s#^k3s-bootstrap: FAILED: ($steps|the cluster runs already).*#: \\1#p" "$state/bootstrap.log" | tail -n 1
+}
+
+# bootstrap COMMAND... runs the bootstrap script, which resumes an earlier attempt.
+bootstrap() {
+	[ -e "$state/written" ] || write_host_settings
+	sync
+	: >"$state/written"
+	# A file that the bootstrap created needs no copy, which would keep a token after its rotation.
+	for record in "$state"/files/*; do
+		[ -e "$record/previous" ] || rm -f "$record/written"
+	done
+	if [ -e /etc/cluster-api/k3s/done ]; then
+		mkdir -p "${sentinel%/*}"
+		echo success >"$sentinel"
+		return
+	fi
+	# The provider logs all output, and cannot delete a Machine while its command runs.
+	cd /
+	timeout 1800 "$@" </dev/null >"$state/bootstrap.log" 2>&1 9<&- &
+	echo $! >"$run/pid"
+	status=0
+	wait $! || status=$?
+	rm -f "$run/pid"
+	[ $status = 0 ] || fail "the bootstrap ended with status $status$(failed_step). See $state/bootstrap.log on the host"
+}

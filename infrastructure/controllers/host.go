@@ -1,0 +1,82 @@
+package controllers
+
+import (
+	"context"
+	"time"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/infrastructure/internal/claim"
+	"github.com/capk3s/capk3s/infrastructure/internal/hostops"
+)
+
+func (p *Provider) reconcileHost(ctx context.Context, key client.ObjectKey) (time.Duration, error) {
+	s := &hostScope{host: &infrav1.KThreesSSHHost{}, now: time.Now()}
+	host := s.host
+	err := p.Client.Get(ctx, key, host)
+	if err != nil || !p.manages(host) || annotations.HasPaused(host) {
+		return 0, err
+	}
+	if s.machines, err = p.machinesOf(ctx, infrav1.HostKind, host); err != nil {
+		return 0, err
+	}
+	if host.DeletionTimestamp.IsZero() {
+		err = p.addFinalizer(ctx, host)
+	} else if s.holder(claim.Of(host).ID) == nil {
+		return 0, p.removeFinalizer(ctx, host)
+	}
+	if err != nil || s.settled() {
+		return 0, err
+	}
+	if delay := p.delay(s.attempt()); delay > 0 {
+		return delay, nil
+	}
+	// The cache may lack the result of the last connection. The watch then triggers the next reconcile.
+	live := &infrav1.KThreesSSHHost{}
+	if err := p.APIReader.Get(ctx, key, live); err != nil || live.ResourceVersion != host.ResourceVersion {
+		return 0, err
+	}
+	return p.contactHost(ctx, s)
+}
+
+func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration, error) {
+	host := s.host
+	report, failure := p.run(ctx, host, s.script())
+	result := s.conclude(report, failure)
+	if err := p.patch(ctx, host, func() { result.claim.SetOn(host) }); err != nil {
+		return 0, err
+	}
+	err := p.report(ctx, host, result.problem, func() {
+		host.Status.State = result.state
+		host.Status.Machine = result.claim.Machine
+		host.Status.ObservedRevision = ""
+		if failure == nil {
+			host.Status.ProviderID = report.Claim
+			host.Status.Addresses = addressesOf(host, report)
+			host.Status.ObservedRevision = claim.Revision(host)
+		}
+	})
+	switch {
+	case err != nil, s.settled():
+		return 0, err
+	case result.state == infrav1.HostCleaning:
+		return jobPoll, nil
+	}
+	p.retries.AddWith(connectionRetry, s.attempt(), "", time.Now())
+	return p.delay(s.attempt()), nil
+}
+
+func addressesOf(host *infrav1.KThreesSSHHost, report hostops.Report) (addresses []clusterv1.MachineAddress) {
+	add := func(kind clusterv1.MachineAddressType, values ...string) {
+		for _, value := range values {
+			addresses = append(addresses, clusterv1.MachineAddress{Type: kind, Address: value})
+		}
+	}
+	add(clusterv1.MachineHostName, report.HostName)
+	add(clusterv1.MachineInternalIP, report.Addresses...)
+	add(clusterv1.MachineExternalIP, host.Spec.NodeExternalIPs...)
+	return addresses
+}

@@ -1,0 +1,117 @@
+package controllers
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/infrastructure/internal/claim"
+	"github.com/capk3s/capk3s/infrastructure/internal/hostops"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+const manual = "https://github.com/capk3s/capk3s/blob/main/docs/ssh.md"
+
+// hostScope is what a reconcile of a host has read.
+type hostScope struct {
+	host *infrav1.KThreesSSHHost
+	now  time.Time
+
+	// machines are those that have this host, or none yet.
+	machines []infrav1.KThreesSSHMachine
+}
+
+// holder returns the machine to which a claim belongs, or nil. It prefers the recorded machine to a copy of it.
+func (s *hostScope) holder(id string) (found *infrav1.KThreesSSHMachine) {
+	for i := range s.machines {
+		machine := &s.machines[i]
+		preferred := found == nil || machine.Name == claim.Of(s.host).Machine
+		if id != "" && claim.IDFor(machine, s.host.Name) == id && preferred {
+			found = machine
+		}
+	}
+	return found
+}
+
+// settled reports whether the host needs no connection.
+func (s *hostScope) settled() bool {
+	inUse := s.host.Status.State == infrav1.HostClaimed && s.holder(claim.Of(s.host).ID) != nil
+	stable := inUse || s.host.Status.State == infrav1.HostAvailable
+	return stable && claim.Verified(s.host)
+}
+
+// attempt is the key of the backoff. It changes with the object, and when a restore creates the machine of the disk's claim.
+func (s *hostScope) attempt() string {
+	return fmt.Sprint(claim.Revision(s.host), s.holder(s.host.Status.ProviderID) != nil)
+}
+
+// claims reports whether the claim is to be written. That is never so for a machine that already has its host, although a backup
+// can have saved the reservation just before.
+func (s *hostScope) claims() bool {
+	c := claim.Of(s.host)
+	machine := s.holder(c.ID)
+	return c.Phase == claim.Reserved && machine != nil && machine.Spec.Host == ""
+}
+
+func (s *hostScope) script() string {
+	switch c := claim.Of(s.host); {
+	case c.Phase == claim.Released && s.host.Status.State == infrav1.HostCleaning:
+		return hostops.Watch(c.ID, hostops.CleanupJob)
+	case c.Phase == claim.Released:
+		return hostops.Cleanup(c.ID)
+	case s.claims():
+		return hostops.Claim(s.host, c, s.now)
+	}
+	return hostops.Inspect(s.host, s.now)
+}
+
+// hostResult is the next annotation and status of a host.
+type hostResult struct {
+	claim   claim.Claim
+	state   infrav1.HostState
+	problem *refusal.Error
+}
+
+// conclude interprets the result of [hostScope.script].
+func (s *hostScope) conclude(disk hostops.Report, failure *refusal.Error) hostResult {
+	c := claim.Of(s.host)
+	released := c.Phase == claim.Released && c.ID == disk.Claim
+	switch machine := s.holder(disk.Claim); {
+	case failure != nil:
+		return s.concludeUnread(failure)
+	case released && disk.Running:
+		return hostResult{c, infrav1.HostCleaning, refusal.Wait(infrav1.CleaningReason, "Waiting for the cleanup to finish")}
+	case released:
+		return quarantine(c, refusal.New(infrav1.CleanupFailedReason, "The cleanup failed: %s", cmp.Or(disk.Failure, "it was interrupted")))
+	case machine != nil:
+		return hostResult{claim: claim.Claim{ID: disk.Claim, Machine: machine.Name, Phase: claim.Claimed}, state: infrav1.HostClaimed}
+	case disk.Claim != "":
+		return hostResult{state: infrav1.HostUnavailable, problem: refusal.New(infrav1.UnknownClaimReason,
+			"The host has the data of machine %s, which does not use this object. The operator will not erase it. See "+manual+"#free-a-host",
+			cmp.Or(disk.Owner, disk.Claim))}
+	case c.Phase == claim.Released:
+		return hostResult{state: infrav1.HostCleaning, problem: refusal.Wait(infrav1.CleaningReason, "Waiting for the check of the cleaned host")}
+	case disk.Failure != "":
+		return hostResult{state: infrav1.HostUnavailable, problem: refusal.New(infrav1.UnfitReason, "The check failed: %s", disk.Failure)}
+	}
+	return hostResult{state: infrav1.HostAvailable}
+}
+
+func (s *hostScope) concludeUnread(failure *refusal.Error) hostResult {
+	switch c := claim.Of(s.host); {
+	case s.claims():
+		// The claim may have been written, but nothing else. Its release lets the machine try a different host.
+		return hostResult{c.Release(s.now), infrav1.HostQuarantined, failure}
+	case c.Phase == claim.Released:
+		return quarantine(c, failure)
+	case s.holder(c.ID) != nil:
+		return hostResult{c, infrav1.HostClaimed, failure}
+	default:
+		return hostResult{c, infrav1.HostUnavailable, failure}
+	}
+}
+
+func quarantine(c claim.Claim, cause *refusal.Error) hostResult {
+	return hostResult{c, infrav1.HostQuarantined, refusal.New(cause.Reason, "%s. Until it is cleaned, the host may have the cluster's keys and run K3s", cause.Message)}
+}

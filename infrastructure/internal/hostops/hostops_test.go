@@ -1,0 +1,24 @@
+package hostops
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/capk3s/capk3s/test/programs"
+	"github.com/capk3s/capk3s/test/taskhost"
+)
+
+func TestScripts_PassShellcheck(t *testing.T) {
+	programs.Skip(t, programs.Installed("shellcheck"))
+	taskhost.Shellcheck(t, Cleanup("id"))
+}
+
+func TestParseReport_RefusesAnIncompleteReport(t *testing.T) {
+	const start = "Welcome!k3s-report: status 0\n"
+	_, refused := ParseReport(start)
+	assert.NotNil(t, refused)
+	report, refused := ParseReport(start + "k3s-report: claim a\r\nk3s-report: name pi1\n")
+	assert.Nil(t, refused)
+	assert.Equal(t, Report{Claim: "a", HostName: "pi1"}, report)
+}

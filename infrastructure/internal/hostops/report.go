@@ -1,0 +1,71 @@
+package hostops
+
+import (
+	"cmp"
+	"net"
+	"strings"
+	"unicode"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/internal/text"
+	"github.com/capk3s/capk3s/pkg/refusal"
+)
+
+// Report is the state of a host after an operation.
+type Report struct {
+	// Claim is empty if the host has none. Owner names the machine for people.
+	Claim, Owner string
+
+	HostName  string
+	Addresses []string
+
+	// Running is true while the operation's job runs.
+	Running, Bootstrapped bool
+
+	// Failure says why the operation or its job has failed. It is one of the scripts' own messages, never a command's output.
+	Failure string
+}
+
+const maxAddresses = 16
+
+// ParseReport ignores other output, such as that of a login script.
+func ParseReport(output string) (Report, *refusal.Error) {
+	var r Report
+	for line := range strings.Lines(output) {
+		line = text.Truncate(strings.Join(strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsPrint(r) }), " "), 500)
+		if _, message, found := strings.Cut(line, "k3s-bootstrap: FAILED: "); found {
+			r.Failure = message
+		} else if _, entry, found := strings.Cut(line, "k3s-report: "); found {
+			key, value, _ := strings.Cut(entry, " ")
+			r.set(key, text.Truncate(value, 250))
+		}
+	}
+	// The name is the last entry. An incomplete report would look like a host without a claim.
+	if r.HostName == "" {
+		return r, refusal.New(infrav1.LoginFailedReason, "The host did not run the operator's script. Check that the key has no forced command")
+	}
+	return r, nil
+}
+
+func (r *Report) set(key, value string) {
+	switch key {
+	case "status":
+		if value != "0" {
+			r.Failure = cmp.Or(r.Failure, "a step ended with status "+value+". Check that the disks are writable, and read the logs in /run/cluster-api-k3s")
+		}
+	case "job":
+		r.Running = value == "running"
+	case "claim":
+		r.Claim = cmp.Or(value, "unknown")
+	case "owner":
+		r.Owner = value
+	case "address":
+		if net.ParseIP(value) != nil && len(r.Addresses) < maxAddresses {
+			r.Addresses = append(r.Addresses, value)
+		}
+	case "bootstrapped":
+		r.Bootstrapped = true
+	case "name":
+		r.HostName = value
+	}
+}

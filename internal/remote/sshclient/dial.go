@@ -1,0 +1,93 @@
+package sshclient
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/netip"
+	"syscall"
+
+	"golang.org/x/net/proxy"
+
+	"github.com/capk3s/capk3s/internal/remote/tunnel"
+)
+
+// DialFunc opens a TCP connection to a host or a proxy.
+type DialFunc func(ctx context.Context, network, address string) (net.Conn, error)
+
+var errLocal = errors.New("loopback and link-local addresses are not allowed")
+
+// refuseLocal keeps a tenant from reaching the operator's Pod or a metadata service. It accepts a host name.
+func refuseLocal(hostPort string) error {
+	if address, err := netip.ParseAddrPort(hostPort); err == nil && !address.Addr().Unmap().IsGlobalUnicast() {
+		return errLocal
+	}
+	return nil
+}
+
+// guardedDialer checks each address after the name is resolved.
+var guardedDialer = net.Dialer{Control: func(_, address string, _ syscall.RawConn) error { return refuseLocal(address) }}
+
+// dial connects to the host, and never bypasses its proxy. Its errors quote nothing that a peer has sent.
+func (t *Target) dial(ctx context.Context) (net.Conn, error) {
+	if err := refuseLocal(t.hostPort); err != nil {
+		return nil, err
+	}
+	dial := t.Dial
+	if dial == nil {
+		dial = guardedDialer.DialContext
+	}
+	if t.proxy == nil {
+		conn, err := dial(ctx, "tcp", t.hostPort)
+		return conn, stable(err)
+	}
+	port := cmp.Or(t.proxy.Port(), map[string]string{"http": "80", "socks5": "1080"}[t.proxy.Scheme])
+	conn, err := dial(ctx, "tcp", net.JoinHostPort(t.proxy.Hostname(), port))
+	if err != nil {
+		return nil, fmt.Errorf("the proxy is unreachable: %w", stable(err))
+	}
+	if conn, err = t.openTunnel(ctx, conn); err != nil {
+		if refused, found := errors.AsType[*tunnel.RefusedError](err); found {
+			return nil, fmt.Errorf("the proxy refused the tunnel with status %d", refused.Code)
+		}
+		return nil, errors.New("the proxy did not open a tunnel")
+	}
+	return conn, nil
+}
+
+// openTunnel closes conn if it fails.
+func (t *Target) openTunnel(ctx context.Context, conn net.Conn) (net.Conn, error) {
+	if t.proxy.Scheme == "socks5" {
+		socks, err := proxy.FromURL(t.proxy, connected{conn})
+		if err != nil {
+			return nil, errors.Join(err, conn.Close())
+		}
+		return socks.(proxy.ContextDialer).DialContext(ctx, "tcp", t.hostPort)
+	}
+	header := http.Header{}
+	if user := t.proxy.User; user != nil {
+		password, _ := user.Password()
+		header.Set("Proxy-Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(user.Username()+":"+password)))
+	}
+	return tunnel.Open(ctx, conn, "the proxy", t.hostPort, header)
+}
+
+type connected struct{ conn net.Conn }
+
+// Dial implements [proxy.Dialer].
+func (c connected) Dial(_, _ string) (net.Conn, error) { return c.conn, nil }
+
+// stable removes the ports from a dial error, so that a condition does not change with each attempt.
+func stable(err error) error {
+	if _, found := errors.AsType[*net.DNSError](err); found {
+		return errors.New("the name cannot be resolved")
+	}
+	if operation, found := errors.AsType[*net.OpError](err); found {
+		return operation.Err
+	}
+	return err
+}
