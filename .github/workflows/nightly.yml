@@ -114,7 +114,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick-start, class, rotations, failures|held, in-place, own-host|datastore, takeover|hosted, readme|settings, ssh-one|ssh, virtual-ip, nat, faults]
+        group: [quick-start, class, rotations, failures|held, in-place, own-host|datastore, takeover|hosted, readme|settings, ssh-one|ssh, ssh-recovery, virtual-ip, nat, faults]
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6

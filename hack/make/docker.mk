@@ -43,8 +43,10 @@ test-real: $(if $(IS_ROOT),real-inputs) ## Run every feature on the docker provi
 # OPS is the number of random rounds, and SEED=0 selects a random seed. GROUP selects scenarios and rounds, such as round-7_.*.
 OPS ?= 20
 SEED ?= 0
-test-faults: $(if $(IS_ROOT),real-inputs) ## Inject faults into operations on a real K3s, as root (K3S_DIR=, OPS=20, SEED=0, GROUP=)
-	$(call docker_test,0,^TestFaults$$/^($(or $(GROUP),.*))$$,-v -faults.rounds=$(OPS) -faults.seed=$(SEED))
+# FLAVOR is docker or existing-hosts. The latter runs only the random rounds.
+FLAVOR ?= docker
+test-faults: $(if $(IS_ROOT),real-inputs) ## Inject faults into operations on a real K3s, as root (K3S_DIR=, OPS=20, SEED=0, GROUP=, FLAVOR=)
+	$(call docker_test,0,^TestFaults$$/^($(or $(GROUP),.*))$$,-v -faults.rounds=$(OPS) -faults.seed=$(SEED) -faults.flavor=$(FLAVOR))
 
 ##@ Measure
 

@@ -58,8 +58,8 @@ type cluster struct {
 	// pods gives every machine a real kubelet and container runtime. It must be set before the Cluster is created.
 	pods     bool
 	workload *environment.Workload
-	// containerOf maps the provider IDs of existing hosts to their containers. It is nil for other machines.
-	containerOf map[string]string
+	// existingHosts is true if the Machines run on the hosts of an [environment.Site].
+	existingHosts bool
 	// history is that of etcd, where the servers are real K3s.
 	history *environment.EtcdHistory
 	// outages are when the test took a server away, for good or for a while.
@@ -408,8 +408,8 @@ func (c *cluster) dump() {
 
 // infrastructureKinds lists the resources of the cluster's infrastructure provider, for kubectl.
 func (c *cluster) infrastructureKinds() string {
-	if c.containerOf != nil {
-		return "remoteclusters,remotemachines,remotemachinetemplates"
+	if c.existingHosts {
+		return "kthreessshmachines,kthreessshmachinetemplates"
 	}
 	if c.at.DockerProvider != nil {
 		return "devclusters,devmachines,devmachinetemplates"

@@ -118,7 +118,7 @@ func (c *dockerCluster) k3sRuns() map[string]string {
 	c.t.Helper()
 	runs := map[string]string{}
 	for _, machine := range c.machines() {
-		runs[machine.Name] = c.docker("exec", machine.Name, "systemctl", "show", "--property=ActiveState,InvocationID", serviceOf(&machine))
+		runs[machine.Name] = c.docker("exec", c.containerOf(&machine), "systemctl", "show", "--property=ActiveState,InvocationID", serviceOf(&machine))
 	}
 	return runs
 }
@@ -136,7 +136,7 @@ func (c *dockerCluster) awaitK3sActive() {
 	})
 }
 
-// requireConsistent checks the Secrets, etcd's members, and that only the Machines and the load balancer have containers.
+// requireConsistent checks the Secrets, etcd's members, and that only the Machines and the load balancer have containers or hosts.
 func (c *dockerCluster) requireConsistent(kept map[string]map[string][]byte) {
 	c.t.Helper()
 	c.eventually("the same Secrets", func(ctx context.Context) error { return c.checkSecrets(ctx, kept) })
@@ -146,11 +146,17 @@ func (c *dockerCluster) requireConsistent(kept map[string]map[string][]byte) {
 	want := []string{c.name + "-lb"}
 	for _, machine := range c.machines() {
 		want = append(want, machine.Name)
-		journal, err := os.ReadFile(c.engine.MachineLog(machine.Name))
+		journal, err := os.ReadFile(c.engine.MachineLog(c.containerOf(&machine)))
 		require.NoError(c.t, err)
 		assert.True(c.t, strings.Contains(string(journal), " k3s["), "the secret scan must see the log of K3s on %s", machine.Name)
 	}
-	require.ElementsMatch(c.t, want, c.containers())
+	if !c.existingHosts {
+		require.ElementsMatch(c.t, want, c.containers())
+		return
+	}
+	claims, err := c.at.Kubectl(c.t.Context(), "get", "kthreessshhosts", "--namespace="+c.namespace, "--output=jsonpath={.items[*].status.machine}")
+	require.NoError(c.t, err)
+	require.ElementsMatch(c.t, want[1:], strings.Fields(claims))
 }
 
 // removeAfter deletes the cluster when the test ends, also after a failure. The cluster must leave no container.

@@ -5,10 +5,12 @@ package e2e
 import (
 	"fmt"
 	"os/exec"
+	"slices"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/faults"
 )
 
@@ -35,17 +37,25 @@ func (c *faultCluster) inject(fault faults.Fault, server string) (end func()) {
 		c.etcd.fill(c.quota)
 		return func() {}
 	case faults.EndpointOutage:
+		if c.existingHosts {
+			return c.dropAtVirtualIP()
+		}
 		return c.dropAtEndpoint()
 	case faults.SlowLink:
 		c.link.SetRoundTrip(700 * time.Millisecond)
 		return func() { c.link.SetRoundTrip(0) }
 	case faults.OperatorRestart:
 		c.etcd.operatorDown.Store(true)
-		c.docker("kill", c.at.ControlPlane.Container)
-		c.at.ControlPlane.Stop()
+		pods := slices.DeleteFunc(c.at.Operator(), func(pod *environment.Pod) bool { return pod == c.at.Bootstrap })
+		for _, pod := range pods {
+			c.docker("kill", pod.Container)
+			pod.Stop()
+		}
 		return func() {
-			require.NoError(c.t, c.at.ControlPlane.Start())
-			require.NoError(c.t, c.at.ControlPlane.AwaitReady(c.t.Context()))
+			for _, pod := range pods {
+				require.NoError(c.t, pod.Start())
+				require.NoError(c.t, pod.AwaitReady(c.t.Context()))
+			}
 			c.etcd.operatorDown.Store(false)
 		}
 	}
@@ -68,9 +78,9 @@ func (c *faultCluster) dropPort(server string, port int) (end func()) {
 // is deleting the server.
 func (c *faultCluster) onServerUntil(server, begin, end string) func() {
 	run := func(command string) {
-		_, err := c.engine.Docker(c.t.Context(), "exec", server, "sh", "-ec", command)
+		_, err := c.engine.Docker(c.t.Context(), "exec", c.containerOfNode(server), "sh", "-ec", command)
 		if err != nil {
-			require.NotContains(c.t, c.serverNames(), server, "%v", err)
+			require.NotContains(c.t, c.serverNodes(), server, "%v", err)
 			c.t.Log(err)
 		}
 	}
@@ -86,6 +96,17 @@ func (c *faultCluster) dropAtEndpoint() (end func()) {
 		out, err := exec.CommandContext(c.t.Context(), "nsenter", "--target="+pid, "--net",
 			"iptables", "-w", action, "INPUT", "-p", "tcp", "--dport", "6443", "-j", "DROP").CombinedOutput()
 		require.NoError(c.t, err, "%s", out)
+	}
+	iptables("-I")
+	return func() { iptables("-D") }
+}
+
+// dropAtVirtualIP drops the packets for the endpoint on every host, because any of them may get its address.
+func (c *faultCluster) dropAtVirtualIP() (end func()) {
+	iptables := func(action string) {
+		for n := range faultHosts {
+			c.runOn(fmt.Sprint("host-", n+1), "iptables -w "+action+" INPUT -d 192.0.2.10 -j DROP")
+		}
 	}
 	iptables("-I")
 	return func() { iptables("-D") }

@@ -62,8 +62,9 @@ func (c *dockerCluster) observeEtcd() *etcdObserver {
 	config.RootCAs.AppendCertsFromPEM(ca.Cert)
 
 	o := &etcdObserver{t: c.t, cluster: c, credentials: credentials.NewTLS(config), journals: map[string]int64{}, members: map[string]*grpc.ClientConn{}}
-	for _, host := range c.serverHosts() {
-		o.addVoter(host.Name(), host.Address().String()+":2379")
+	c.awaitMovable()
+	for _, server := range c.servers() {
+		o.addVoter(server.Status.NodeRef.Name, c.hostOf(&server).Address().String()+":2379")
 	}
 	o.sample(o.t.Context())
 	var sampler sync.WaitGroup
@@ -157,7 +158,7 @@ func (o *etcdObserver) readStatus(ctx context.Context, sample *faults.Sample) st
 
 // wasStopped reports whether the new lines of a server's journal show a request to stop K3s. A crash has no such line.
 func (o *etcdObserver) wasStopped(server string) bool {
-	journal, err := os.Open(o.cluster.engine.MachineLog(server))
+	journal, err := os.Open(o.cluster.engine.MachineLog(o.cluster.containerOfNode(server)))
 	if !assert.NoError(o.t, err) {
 		return false
 	}

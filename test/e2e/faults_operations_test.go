@@ -90,7 +90,8 @@ func (c *faultCluster) patchSpec(spec string) {
 
 // checkOnServers returns nil if a file has the given content on every server.
 func (c *faultCluster) checkOnServers(ctx context.Context, path string, part []byte) error {
-	for _, name := range c.serverNames() {
+	for _, server := range c.servers() {
+		name := c.containerOf(&server)
 		host, err := c.engine.Container(ctx, name)
 		if err != nil {
 			return err
@@ -155,7 +156,7 @@ func (c *faultCluster) recoverFromFullDatabase() {
 // runOnServers runs commands of the docs on every server, and returns their output. A Machine may not have a host yet, or no longer.
 func (c *faultCluster) runOnServers(commands string) (output string) {
 	for _, machine := range c.machines() {
-		out, err := c.engine.Docker(c.t.Context(), "exec", machine.Name, "sh", "-ec", strings.ReplaceAll(commands, "sudo ", ""))
+		out, err := c.engine.Docker(c.t.Context(), "exec", c.containerOf(&machine), "sh", "-ec", strings.ReplaceAll(commands, "sudo ", ""))
 		if err != nil {
 			c.t.Log(err)
 		}

@@ -28,6 +28,7 @@ import (
 
 var (
 	faultRounds = flag.Uint("faults.rounds", 0, "The number of random rounds.")
+	faultFlavor = flag.String("faults.flavor", "docker", "The flavor of the cluster: docker or existing-hosts.")
 	faultSeed   = flag.Uint64("faults.seed", 0, "The seed of the rounds. 0 selects a random one.")
 )
 
@@ -48,14 +49,17 @@ func TestFaults(t *testing.T) {
 	c := newRealSuite(t).newFaultCluster(t)
 	defer func() { totals.Print("faults", "SEED=%d\n%s", seed, strings.Join(c.results, "\n")) }()
 
-	c.observed(t, "full-database", wrongOnAlarm, c.testFullDatabase)
-	c.observed(t, "corruption-alarm", wrongOnAlarm, c.testCorruptionAlarm)
-	c.observed(t, "cut-off-operator", wrongAtRest, func() { c.testCutOffServer(false) })
-	c.observed(t, "cut-off-cluster-api", wrongAtRest, func() { c.testCutOffServer(true) })
-	c.observed(t, "failing-member", wrongInOperation, c.testFailingMemberInRollout)
-	c.observed(t, "leftover-node", wrongInOperation, c.testLeftoverNode)
-	c.observed(t, "orphaned-learner", wrongAtRest, c.testOrphanedLearner)
-	c.observed(t, "firewall", wrongInOperation, c.testFirewall)
+	// The fixed scenarios need the load balancer and the spare machines of the docker provider.
+	if !c.existingHosts {
+		c.observed(t, "full-database", wrongOnAlarm, c.testFullDatabase)
+		c.observed(t, "corruption-alarm", wrongOnAlarm, c.testCorruptionAlarm)
+		c.observed(t, "cut-off-operator", wrongAtRest, func() { c.testCutOffServer(false) })
+		c.observed(t, "cut-off-cluster-api", wrongAtRest, func() { c.testCutOffServer(true) })
+		c.observed(t, "failing-member", wrongInOperation, c.testFailingMemberInRollout)
+		c.observed(t, "leftover-node", wrongInOperation, c.testLeftoverNode)
+		c.observed(t, "orphaned-learner", wrongAtRest, c.testOrphanedLearner)
+		c.observed(t, "firewall", wrongInOperation, c.testFirewall)
+	}
 	for i, round := range faults.Rounds(seed, int(*faultRounds)) { //nolint:gosec // The number is small.
 		c.observed(t, fmt.Sprintf("round-%d %s", i+1, round), wrongInOperation, func() { c.play(round) })
 	}
@@ -80,6 +84,9 @@ type faultCluster struct {
 const (
 	etcdDisk     = "/var/lib/rancher/k3s/server/db"
 	etcdDiskSize = "size=4g"
+
+	// faultHosts includes a spare host, because the rounds also scale to one server.
+	faultHosts = 4
 )
 
 func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
@@ -87,7 +94,15 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 	// The proxy is closed after the cluster is deleted.
 	proxy := &http.Server{ReadHeaderTimeout: time.Minute}
 	t.Cleanup(func() { assert.NoError(t, proxy.Close()) })
-	c := &faultCluster{dockerCluster: s.prepare(t, "faults"), want: clusterSpec{Servers: 3, Version: s.current}, quota: 48 << 20}
+	c := &faultCluster{want: clusterSpec{Servers: 3, Version: s.current}, quota: 48 << 20}
+	var site *siteCluster
+	if *faultFlavor == "existing-hosts" {
+		site = s.prepareSite(t, "faults", faultHosts)
+		c.dockerCluster = site.dockerCluster
+	} else {
+		require.Equal(t, "docker", *faultFlavor)
+		c.dockerCluster = s.prepare(t, "faults")
+	}
 	listener, err := net.Listen("tcp", net.JoinHostPort(c.managementNode(), "0"))
 	require.NoError(t, err)
 	proxy.Handler = &c.link
@@ -96,8 +111,16 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 	c.create(t.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "link"}, StringData: map[string]string{"url": "http://" + listener.Addr().String()},
 	})
-	c.applyTemplate("docker", c.want, edit{"KThreesControlPlane", fmt.Sprintf(`{proxyURLFrom: {secret: {name: link, key: url}}, kthreesConfigSpec: {
-		serverConfig: {etcdArgs: [quota-backend-bytes=%d]}, preK3sCommands: ['mount --mkdir -t tmpfs -o %s etcd %s']}}`, c.quota, etcdDiskSize, etcdDisk)})
+	spec := fmt.Sprintf(`{proxyURLFrom: {secret: {name: link, key: url}}, kthreesConfigSpec: {
+		serverConfig: {etcdArgs: [quota-backend-bytes=%d]}, preK3sCommands: ['mount --mkdir -t tmpfs -o %s etcd %s']}}`, c.quota, etcdDiskSize, etcdDisk)
+	if site == nil {
+		c.applyTemplate("docker", c.want, edit{"KThreesControlPlane", spec})
+	} else {
+		require.NoError(t, site.site.AddRoute(t.Context()))
+		site.proxy = "http://" + listener.Addr().String()
+		site.addHosts("servers", 1, 2, 3, faultHosts)
+		site.createFrom("ssh.md", "spec: "+strings.Join(strings.Fields(spec), " "), "192.0.2.10", "192.0.2.10 CONTROL_PLANE_MAX_SURGE=1")
+	}
 	c.awaitSpec(c.want)
 	return c
 }
@@ -152,17 +175,27 @@ func (c *faultCluster) play(round faults.Round) {
 	// The docker provider gives up a Machine whose K3s fails during the bootstrap, so the fault selects a provisioned one.
 	var servers []string
 	for _, machine := range c.machines() {
-		if c.etcd.latest().Voters[machine.Name] && machine.Status.NodeRef.IsDefined() {
-			servers = append(servers, machine.Name)
+		if node := machine.Status.NodeRef.Name; c.etcd.latest().Voters[node] {
+			servers = append(servers, node)
 		}
 	}
 	if len(servers) == 0 {
-		servers = c.serverNames()
+		servers = c.serverNodes()
 	}
 	end := c.inject(round.Fault, servers[round.Server%len(servers)])
 	continueFor("the end of the fault", round.Lasts)
 	end()
 	c.converge(advance)
+}
+
+// serverNodes returns the Nodes of the servers that are not being deleted.
+func (c *faultCluster) serverNodes() (nodes []string) {
+	for _, server := range c.servers() {
+		if server.Status.NodeRef.IsDefined() {
+			nodes = append(nodes, server.Status.NodeRef.Name)
+		}
+	}
+	return nodes
 }
 
 // checkSettled returns nil if the cluster matches its spec, according to both its status and etcd.
@@ -191,7 +224,9 @@ func (c *faultCluster) requireStoredTokensWork() {
 	c.t.Helper()
 	stored := c.tokens()
 	c.awaitServersReady()
-	for _, host := range c.serverHosts() {
+	c.awaitMovable()
+	for _, server := range c.servers() {
+		host := c.hostOf(&server)
 		for _, user := range token.Users {
 			require.NoError(c.t, c.onServer(c.t.Context(), host.Address(), func(s *k3s.Supervisor) error {
 				accepted, err := s.AcceptsToken(c.t.Context(), user, stored.Of(user))
@@ -200,6 +235,6 @@ func (c *faultCluster) requireStoredTokensWork() {
 			}))
 		}
 		// A server that restarts needs the token that encrypts the keys in etcd.
-		assert.Equal(c.t, []string{k3s.TokenHash(stored.Server)}, c.etcd.keys(host.Name(), "/bootstrap/"))
+		assert.Equal(c.t, []string{k3s.TokenHash(stored.Server)}, c.etcd.keys(server.Status.NodeRef.Name, "/bootstrap/"))
 	}
 }

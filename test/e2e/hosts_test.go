@@ -3,14 +3,15 @@
 package e2e
 
 import (
-	"cmp"
 	"context"
 	"net/netip"
 	"strings"
 
 	"github.com/stretchr/testify/require"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/spec/renewal"
 )
 
@@ -33,9 +34,30 @@ func (c *cluster) hostOf(m *clusterv1.Machine) host {
 	if engine == nil {
 		return c.sandboxOf(m)
 	}
-	container, err := engine.Container(context.Background(), cmp.Or(c.containerOf[m.Spec.ProviderID], m.Name))
+	container, err := engine.Container(context.Background(), c.containerOf(m))
 	require.NoError(c.t, err)
 	return container
+}
+
+// containerOf returns the name of a Machine's container, or "" if it has no existing host.
+func (c *cluster) containerOf(m *clusterv1.Machine) string {
+	if !c.existingHosts {
+		return m.Name
+	}
+	if n, found := strings.CutPrefix(m.Spec.ProviderID, "remote-machine://192.0.2.1"); found {
+		return "host-" + n[:1]
+	}
+	machine := &infrav1.KThreesSSHMachine{}
+	require.NoError(c.t, client.IgnoreNotFound(c.at.Client.Get(context.Background(), client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.InfrastructureRef.Name}, machine)))
+	return strings.Replace(machine.Spec.Host, "pi", "host-", 1)
+}
+
+// containerOfNode is like [cluster.containerOf], for the name of a Node such as pi1-3fa2c9.
+func (c *cluster) containerOfNode(node string) string {
+	if c.existingHosts {
+		return "host-" + node[len("pi"):][:1]
+	}
+	return node
 }
 
 // serverHosts returns the hosts of the servers that are not being deleted.

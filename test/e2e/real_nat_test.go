@@ -31,14 +31,11 @@ func (s *dockerSuite) testSiteBehindNAT(t *testing.T) {
 	key := c.runOn("gateway", tunnel[0]+"ssh-keyscan "+bastion+" >/etc/ssh/ssh_known_hosts; cat /etc/ssh/site-1.pub")
 	c.runOn("bastion", saveAs("/etc/ssh/site-1.pub", key+"\n")+at(tunnel[1]))
 	c.runOn("gateway", at(tunnel[2]))
-	for _, n := range []string{"1", "2", "3"} {
-		c.runOn("host-"+n, strings.ReplaceAll(at(tunnel[3]), "2201", "220"+n))
-	}
-	c.pristine = c.inventory("host-1")
+	c.proxy = at("socks5://10.0.0.5:1080")
 	c.runAsUser(at(proxy.sh[0]))
-	c.addHosts("servers", at("10.0.0.5:2201 10.0.0.5:2202 10.0.0.5:2203"))
+	c.addHosts("servers", 1, 2, 3)
 	c.version = s.previous
-	c.createFromPage(proxy.yaml[0], "192.0.2.10", "192.0.2.10 CONTROL_PLANE_MAX_SURGE=1", "count 3", "count 1")
+	c.createFrom("ssh.md", proxy.yaml[0], "192.0.2.10", "192.0.2.10 CONTROL_PLANE_MAX_SURGE=1", "count 3", "count 1")
 	c.awaitSpec(want)
 	c.mark("kept")
 

@@ -24,9 +24,9 @@ const kubeletCertificate = "/var/lib/rancher/k3s/agent/client-kubelet.crt"
 func (s *dockerSuite) testVirtualIP(t *testing.T) {
 	c, want := s.prepareSite(t, "virtual-ip", 5), clusterSpec{Servers: 3, Workers: 1, Version: s.current}
 	require.NoError(t, c.site.AddRoute(t.Context()))
-	c.addHosts("servers", documentedHosts)
-	c.addHosts("workers", "192.0.2.14:22")
-	c.createFromPage("", "count 3", "count 3 --worker-machine-count 1")
+	c.addHosts("servers", 1, 2, 3)
+	c.addHosts("workers", 4)
+	c.createFrom("ssh.md", "", "count 3", "count 3 --worker-machine-count 1")
 	c.awaitSpec(want)
 	c.awaitMovable()
 
@@ -53,7 +53,7 @@ func (c *siteCluster) requireRenewalOfFollower() {
 	c.t.Helper()
 	servers := c.servers()
 	server := &servers[slices.IndexFunc(servers, func(m clusterv1.Machine) bool {
-		return c.runOn(c.hostOf(&m).Name(), "ip -o address show to 192.0.2.10") == ""
+		return !c.holdsEndpoint(c.hostOf(&m))
 	})]
 	host := c.hostOf(server).Name()
 	expiry := c.ageCertificates(server, 2*time.Minute)

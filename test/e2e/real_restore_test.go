@@ -59,7 +59,7 @@ func (c *siteCluster) requireRestoreKeepsSurvivor() {
 	copied := c.t.TempDir() + "/snapshot"
 	c.docker("cp", "host-1:"+c.runOn("host-1", "ls /var/k3s-saved/server/db/snapshots/manual-*"), copied)
 	c.docker("cp", copied, "host-5:/srv/snapshot")
-	c.addHosts("servers", "192.0.2.15:22")
+	c.addHosts("servers", 1, 2, 3, 5)
 	for _, host := range []string{"host-1", "host-2", "host-3"} {
 		c.runOn(host, "while ip address | grep -q 192.0.2.10/; do sleep 1; done")
 	}
@@ -72,8 +72,6 @@ func (c *siteCluster) requireRestoreKeepsSurvivor() {
 	c.runOn("host-5", "test ! -e /run/k3s-restore.log")
 
 	c.requestRestore("/srv/snapshot", true)
-	c.runAsUser("until kubectl get remotemachine --output=yaml | grep -q deletionTimestamp; do sleep 1; done")
-	c.runOn("host-5", "pkill -F /run/cluster-api-k3s/pid")
 	c.awaitRestored()
 	assert.Equal(c.t, "configmap/old", c.runOn("host-5", "k3s kubectl get configmap --output=name --selector="+markLabel))
 	c.awaitServers(clusterSpec{Servers: 3, Version: c.version})

@@ -3,19 +3,24 @@
 package e2e
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/test/totals"
 )
 
 // testOneExistingHost runs one server without a virtual IP, and follows a worker's host through refusals and cleanups.
 func (s *dockerSuite) testOneExistingHost(t *testing.T) {
 	c := s.prepareSite(t, "ssh-one", 2)
 	require.NoError(t, c.site.AddRoute(t.Context()))
-	c.addHosts("servers", "192.0.2.11:22")
-	c.addHosts("workers", "192.0.2.12:22")
-	c.createFromPage("", "192.0.2.10", "192.0.2.11 CONTROL_PLANE_MAX_SURGE=1", "count 3", "count 1")
+	c.addHosts("servers", 1)
+	c.addHosts("workers", 2)
+	c.createFrom("ssh.md", "", "192.0.2.10", "192.0.2.11 CONTROL_PLANE_MAX_SURGE=1", "count 3", "count 1")
 	scale := func(workers int) {
 		c.scale(1, int32(workers))
 		c.awaitSpec(clusterSpec{Servers: 1, Workers: workers, Version: s.current})
@@ -33,15 +38,20 @@ systemd-run --working-directory=/var/lib/kubelet/plugins/busy sleep infinity`)
 		assert.Equal(c.t, "kept", c.runOn("host-2", "cat /srv/share/file"))
 		c.requirePristine("host-2")
 	})
-	c.scenario(t, "failed cleanup", func() {
+	c.scenario(t, "a host that returns", func() {
 		scale(1)
-		previous := c.onlyWorker().Name
 		c.runOn("host-2", "systemctl stop ssh")
-		scale(0)
+		c.scale(1, 0)
+		assert.Contains(c.t, c.awaitHost(2, infrav1.UnreachableReason), "Until it is cleaned")
 		c.runOn("host-2", "systemctl start ssh")
+		scale(0)
+		c.requirePristine("host-2")
+	})
+	c.scenario(t, "power cut during the bootstrap", func() {
 		c.scale(1, 1)
-		c.awaitRefusal("it has the data of Machine " + c.namespace + "/" + previous)
-		c.followPage("ssh.md", "Recover from a failed cleanup", "host-2")
+		c.runOn("host-2", "until [ -e /var/lib/cluster-api-k3s/written ]; do sleep 0.1; done")
+		c.docker("restart", "--time=0", "host-2")
+		c.runOn("host-2", "ip route replace default via 192.0.2.2")
 		scale(1)
 		scale(0)
 	})
@@ -54,25 +64,13 @@ find /etc/rancher /etc/systemd /usr/local /var/lib/rancher/k3s/server/token /var
 		before := c.runOn("host-2", installation)
 		require.Contains(c.t, before, "ActiveState=active")
 		c.scale(1, 1)
-		c.awaitRefusal("it has the file /etc/systemd/system/k3s.service")
+		assert.Contains(c.t, c.awaitHost(2, infrav1.UnfitReason), "/etc/systemd/system/k3s.service")
 		scale(0)
 		assert.Equal(c.t, before, c.runOn("host-2", installation))
 	})
-	c.scenario(t, "release without a cleanup", func() {
-		c.runOn("host-2", "k3s-uninstall.sh; rm -rf /etc/rancher")
-		scale(1)
-		// k0smotron copies the pool's address to the RemoteMachine, as it does after a lost reservation.
-		worker := c.onlyWorker()
-		c.runAsUser(`kubectl patch pooledremotemachine 192.0.2.12-22 --type=merge --patch='{"spec":{"machine":{"address":"192.0.2.11"}}}'
-kubectl annotate remotemachine REMOTE example.com/reconcile=now
-kubectl wait remotemachine REMOTE --for=jsonpath='{.spec.address}'=192.0.2.11`, "REMOTE", worker.Spec.InfrastructureRef.Name)
-		c.releaseWorker("WrongHost")
-		assert.Equal(c.t, "active", c.runOn("host-1", "systemctl is-active k3s"))
-
-		// The pool's only host is still reserved.
-		c.scale(1, 1)
-		c.runAsUser(`until kubectl get remotemachine --selector=cluster.x-k8s.io/deployment-name --output=yaml | grep k0smotron.io/finalizer; do sleep 1; done`)
-		c.releaseWorker("NoHost")
+	c.scenario(t, "a different host key", func() {
+		c.runOn("host-2", "rm /etc/ssh/ssh_host_*; ssh-keygen -A; systemctl restart ssh")
+		c.awaitHost(2, infrav1.HostKeyRejectedReason)
 	})
 	c.scenario(t, "deletion", func() {
 		c.remove()
@@ -81,23 +79,13 @@ kubectl wait remotemachine REMOTE --for=jsonpath='{.spec.address}'=192.0.2.11`, 
 	})
 }
 
-// releaseWorker deletes the only worker, expects its deletion to be blocked, and follows docs/ssh.md.
-func (c *siteCluster) releaseWorker(reason string) {
-	c.t.Helper()
-	name := c.onlyWorker().Name
-	c.scale(1, 0)
-	c.runAsUser(`kubectl wait machine ` + name + ` --timeout=5m --for=jsonpath='{.status.conditions[?(@.type=="HostReleaseBlocked")].reason}'=` + reason)
-	c.followPage("ssh.md", "Release a Machine without a cleanup", name)
-	c.awaitMachineGone(name)
-}
-
 // testExistingHosts follows docs/ssh.md with three hosts and no spare one.
 func (s *dockerSuite) testExistingHosts(t *testing.T) {
 	c, want := s.prepareSite(t, "ssh", 3), clusterSpec{Servers: 3, Version: s.previous}
 	require.NoError(t, c.site.AddRoute(t.Context()))
 	c.version = s.previous
-	c.addHosts("servers", documentedHosts)
-	c.createFromPage("spec: {kthreesConfigSpec: {serverConfig: {secretsEncryption: true}}}")
+	c.addHosts("servers", 1, 2, 3)
+	c.createFrom("ssh.md", "spec: {kthreesConfigSpec: {serverConfig: {secretsEncryption: true}}}")
 	c.awaitSpec(want)
 	c.inWorkload("create secret generic kept --from-literal=key=text")
 	requireData := func() {
@@ -125,8 +113,27 @@ func (s *dockerSuite) testExistingHosts(t *testing.T) {
 		c.runAsUser(readSection(c.t, "ssh.md", "Upgrade").sh[0], "v1.36.3+k3s1", s.current)
 		requireData()
 	})
+	c.scenario(t, "failover of the endpoint", func() {
+		c.measureFailover()
+		requireData()
+	})
 	c.scenario(t, "deletion", func() {
 		c.remove()
 		c.requirePristine("host-1", "host-2", "host-3")
 	})
+}
+
+// measureFailover disconnects the server with the virtual IP, and prints how long no other server responds at that address.
+func (c *siteCluster) measureFailover() {
+	c.t.Helper()
+	servers := c.serverHosts()
+	i := slices.IndexFunc(servers, c.holdsEndpoint)
+	require.GreaterOrEqual(c.t, i, 0)
+	holder := servers[i].Name()
+	c.runOn(holder, "ip link set eth0 down")
+	start := time.Now()
+	c.runOn("gateway", "until curl -skf --connect-timeout 0.5 --max-time 2 https://192.0.2.10:6443/ping; do sleep 0.1; done")
+	totals.Print("endpoint failover", "%s", time.Since(start).Round(100*time.Millisecond))
+	c.runOn(holder, "ip link set eth0 up; ip route replace default via 192.0.2.2")
+	c.reconnect()
 }

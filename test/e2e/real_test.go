@@ -32,6 +32,8 @@ func TestReal(t *testing.T) {
 	t.Run("hosted", s.testHosted)
 	t.Run("ssh-one", s.testOneExistingHost)
 	t.Run("ssh", s.testExistingHosts)
+	t.Run("ssh-recovery", s.testHostRecovery)
+	t.Run("k0smotron", s.testK0smotron)
 	t.Run("virtual-ip", s.testVirtualIP)
 	t.Run("nat", s.testSiteBehindNAT)
 }

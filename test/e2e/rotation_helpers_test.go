@@ -62,7 +62,7 @@ func (c *cluster) awaitRotationPhase(phase controlplanev1.TokenRotationPhase) {
 // onServer calls request with a client that connects straight to a server, unlike the operator, which uses a tunnel.
 func (c *cluster) onServer(ctx context.Context, address netip.Addr, request func(*k3s.Supervisor) error) error {
 	// Existing hosts may be behind NAT, so their requests are tunneled through the endpoint.
-	object, tunneled := get(c, &clusterv1.Cluster{}), c.containerOf != nil
+	object, tunneled := get(c, &clusterv1.Cluster{}), c.existingHosts
 	if !tunneled {
 		object.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: address.String(), Port: 6443}
 	}

@@ -22,6 +22,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	sshv1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/test/releases"
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 	"github.com/capk3s/capk3s/test/sandbox/machine"
@@ -89,6 +90,9 @@ type Management struct {
 
 	// The pods of the operator's two providers.
 	Bootstrap, ControlPlane *Pod
+
+	// Infrastructure is nil until StartInfrastructure is called.
+	Infrastructure *Pod
 
 	// DockerProvider is nil unless the options name a Docker Engine. Sandbox is nil if they do.
 	DockerProvider *Pod
@@ -173,7 +177,7 @@ func (w *Env) StartManagement(ctx context.Context, options ManagementOptions) (*
 // Stop ends the management cluster's programs and pods; machines stay.
 func (m *Management) Stop() {
 	m.stopHosting()
-	stopPods(m.Bootstrap, m.ControlPlane, m.DockerProvider)
+	stopPods(m.Bootstrap, m.ControlPlane, m.Infrastructure, m.DockerProvider)
 	for _, process := range []*Process{m.Sandbox, m.Core, m.ControllerManager, m.APIServer, m.Etcd} {
 		if process != nil {
 			process.Stop()
@@ -282,7 +286,7 @@ func (m *Management) newClient() error {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{
 		clientgoscheme.AddToScheme, apiextensionsv1.AddToScheme, clusterv1.AddToScheme,
-		bootstrapv1.AddToScheme, controlplanev1.AddToScheme, infrav1.AddToScheme,
+		bootstrapv1.AddToScheme, controlplanev1.AddToScheme, infrav1.AddToScheme, sshv1.AddToScheme,
 	} {
 		if err := add(scheme); err != nil {
 			return fmt.Errorf("registering types: %w", err)

@@ -115,6 +115,12 @@ func (m *Management) StartOperator(ctx context.Context) error {
 	return nil
 }
 
+// StartInfrastructure runs the provider for existing hosts, which clusterctl must have installed.
+func (m *Management) StartInfrastructure(ctx context.Context) (err error) {
+	m.Infrastructure, err = m.startPod(ctx, client.ObjectKey{Namespace: "capi-k3s-infrastructure-system", Name: "capi-k3s-infrastructure-controller-manager"}, nil)
+	return err
+}
+
 // HostedVariable is the variable with which clusterctl sets the feature gate HostedControlPlane.
 const HostedVariable = "EXP_K3S_HOSTED_CONTROL_PLANE"
 
@@ -125,10 +131,10 @@ func (m *Management) EnableHosted(ctx context.Context) error {
 	return err
 }
 
-// Operator is the pods of both providers.
+// Operator is the pods of the running providers.
 func (m *Management) Operator() []*Pod {
 	var pods []*Pod
-	for _, pod := range []*Pod{m.Bootstrap, m.ControlPlane} {
+	for _, pod := range []*Pod{m.Bootstrap, m.ControlPlane, m.Infrastructure} {
 		if pod != nil {
 			pods = append(pods, pod)
 		}

@@ -30,7 +30,8 @@ type Site struct {
 	containers []string
 }
 
-// StartSite starts up to nine hosts that accept an SSH key for root. It needs a real K3s. Call Stop even after an error.
+// StartSite starts up to nine hosts that accept an SSH key for root, and for admin, who may use sudo.
+// It needs a real K3s. Call Stop even after an error.
 func (e *Engine) StartSite(ctx context.Context, hosts int, authorizedKey string) (*Site, error) {
 	s := &Site{engine: e}
 	if err := e.build(ctx, image{tag: sshImage, dockerfile: "ssh"}); err != nil {
@@ -46,7 +47,8 @@ func (e *Engine) StartSite(ctx context.Context, hosts int, authorizedKey string)
 	for n := 1; n <= hosts; n++ {
 		name := fmt.Sprint("host-", n)
 		commands = append(commands, s.add(name, siteNetwork, fmt.Sprint("192.0.2.1", n)), []string{
-			"exec", name, "sh", "-ec", `ip route replace default via $0; mkdir -p /root/.ssh; echo "$1" >/root/.ssh/authorized_keys`, gatewayInside, authorizedKey,
+			"exec", name, "sh", "-ec", `ip route replace default via $0
+for home in /root /home/admin; do mkdir -p $home/.ssh; echo "$1" >$home/.ssh/authorized_keys; done`, gatewayInside, authorizedKey,
 		})
 	}
 	for _, name := range s.containers {

@@ -8,4 +8,6 @@ RUN directory=/var/lib/rancher/k3s/agent/etc/kubelet.conf.d && mv $directory/05-
 		printf '[Service]\nExecStartPre=install -D -t %s /opt/host/05-host.conf\n' $directory >/lib/systemd/system/$unit.service.d/host.conf; \
 	done
 
+RUN useradd --create-home --no-user-group admin && echo "admin ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/admin
+
 RUN rm /usr/local/bin/crictl && systemctl unmask ssh.service
