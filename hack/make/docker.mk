@@ -45,8 +45,10 @@ OPS ?= 20
 SEED ?= 0
 # FLAVOR is docker or existing-hosts. The latter runs only the random rounds.
 FLAVOR ?= docker
+# ROUND_TRIP delays all traffic between the management cluster and the servers, for example by 700ms.
+ROUND_TRIP ?= 0
 test-faults: $(if $(IS_ROOT),real-inputs) ## Inject faults into operations on a real K3s, as root (K3S_DIR=, OPS=20, SEED=0, GROUP=, FLAVOR=)
-	$(call docker_test,0,^TestFaults$$/^($(or $(GROUP),.*))$$,-v -faults.rounds=$(OPS) -faults.seed=$(SEED) -faults.flavor=$(FLAVOR))
+	$(call docker_test,0,^TestFaults$$/^($(or $(GROUP),.*))$$,-v -faults.rounds=$(OPS) -faults.seed=$(SEED) -faults.flavor=$(FLAVOR) -faults.round-trip=$(ROUND_TRIP))
 
 ##@ Measure
 

@@ -43,7 +43,7 @@ func (c *faultCluster) inject(fault faults.Fault, server string) (end func()) {
 		return c.dropAtEndpoint()
 	case faults.SlowLink:
 		c.link.SetRoundTrip(700 * time.Millisecond)
-		return func() { c.link.SetRoundTrip(0) }
+		return func() { c.link.SetRoundTrip(*faultRoundTrip) }
 	case faults.OperatorRestart:
 		c.etcd.operatorDown.Store(true)
 		pods := slices.DeleteFunc(c.at.Operator(), func(pod *environment.Pod) bool { return pod == c.at.Bootstrap })

@@ -27,9 +27,10 @@ import (
 )
 
 var (
-	faultRounds = flag.Uint("faults.rounds", 0, "The number of random rounds.")
-	faultFlavor = flag.String("faults.flavor", "docker", "The flavor of the cluster: docker or existing-hosts.")
-	faultSeed   = flag.Uint64("faults.seed", 0, "The seed of the rounds. 0 selects a random one.")
+	faultRounds    = flag.Uint("faults.rounds", 0, "The number of random rounds.")
+	faultFlavor    = flag.String("faults.flavor", "docker", "The flavor of the cluster: docker or existing-hosts.")
+	faultRoundTrip = flag.Duration("faults.round-trip", 0, "The delay that is added to every round trip between the management cluster and the servers.")
+	faultSeed      = flag.Uint64("faults.seed", 0, "The seed of the rounds. 0 selects a random one.")
 )
 
 // The status should be wrong for at most these times.
@@ -105,6 +106,7 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 	}
 	listener, err := net.Listen("tcp", net.JoinHostPort(c.managementNode(), "0"))
 	require.NoError(t, err)
+	c.link.SetRoundTrip(*faultRoundTrip)
 	proxy.Handler = &c.link
 	go func() { _ = proxy.Serve(listener) }()
 
