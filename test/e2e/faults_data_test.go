@@ -7,6 +7,8 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -72,7 +74,7 @@ func (o *etcdObserver) requireOnEveryMember(written []string) {
 // shrink deletes the suite's keys and frees their space, so that every round begins with a small database.
 func (o *etcdObserver) shrink() {
 	o.t.Helper()
-	ctx, servers := o.t.Context(), o.cluster.serverNames()
+	ctx, servers := o.t.Context(), slices.Sorted(maps.Keys(o.latest().Voters))
 	kv, revision := etcdserverpb.NewKVClient(o.member(servers[0])), int64(0)
 	for _, prefix := range []string{fillerKeys, writerKeys} {
 		deleted, err := kv.DeleteRange(ctx, &etcdserverpb.DeleteRangeRequest{Key: []byte(prefix), RangeEnd: []byte(prefix + "\xff")})
