@@ -19,7 +19,27 @@ import (
 
 // Orphans returns the etcd members and server Nodes that have no Machine. Each entry has the form "etcd member <name>" or
 // "Node <name>". A Node does not count as an orphan if its server has already left etcd.
-func (v *View) Orphans() []string {
+func (v *View) Orphans() (orphans []string) {
+	members, nodes := v.orphanNames()
+	for _, name := range members {
+		orphans = append(orphans, "etcd member "+name)
+	}
+	for _, name := range nodes {
+		orphans = append(orphans, "Node "+name)
+	}
+	slices.Sort(orphans)
+	return orphans
+}
+
+// explainsOrphans reports whether all orphans can be the working members and the Nodes of the given unmatched Machines. Cluster API
+// copies a machine's addresses and provider ID only once it is provisioned, which can be after its server has joined.
+func (v *View) explainsOrphans(unmatched collections.Machines) bool {
+	members, nodes := v.orphanNames()
+	failing := slices.ContainsFunc(members, func(name string) bool { return v.Probes[name].Failing() })
+	return !failing && len(members) <= len(unmatched.Filter(v.mayHaveJoined)) && len(nodes) <= len(unmatched)
+}
+
+func (v *View) orphanNames() (memberNames, nodeNames []string) {
 	members := map[*k3s.Member]bool{}
 	nodes := map[*corev1.Node]bool{}
 	for _, machine := range v.Machines {
@@ -27,10 +47,9 @@ func (v *View) Orphans() []string {
 		members[v.Member(machine.Annotations[controlplanev1.EtcdMemberAnnotation])] = true
 		nodes[v.NodeOf(machine)] = true
 	}
-	var orphans []string
 	for i := range v.Members {
 		if m := &v.Members[i]; m.Started() && !members[m] {
-			orphans = append(orphans, "etcd member "+m.Name)
+			memberNames = append(memberNames, m.Name)
 		}
 	}
 	for name, node := range v.Nodes {
@@ -43,11 +62,10 @@ func (v *View) Orphans() []string {
 		lostMember := !v.External && v.Member(member) == nil && notJoining
 		leftover := k3s.LeftEtcd(node) || lostMember
 		if !nodes[node] && !leftover {
-			orphans = append(orphans, "Node "+name)
+			nodeNames = append(nodeNames, name)
 		}
 	}
-	slices.Sort(orphans)
-	return orphans
+	return memberNames, nodeNames
 }
 
 // MatchesMachines returns an error if the etcd member list is unknown, or if an etcd member or a server Node has no Machine.
@@ -171,8 +189,9 @@ func (v *View) Problems() []string {
 	})
 	switch {
 	case len(v.Machines.Filter(func(m *clusterv1.Machine) bool { return v.MemberOf(m) != nil })) == 0:
+	case v.explainsOrphans(unmatched.Filter(v.IsStarting)):
+		return problems
 	case len(unmatched) > 0:
-		// A booting server votes before it has a Node, and some providers report its address only later.
 		advice = "It may belong to " + text.Machines(unmatched) + ", whose Node or member is not known yet. If this persists, " +
 			"compare the addresses and provider IDs of the Machines and the Nodes"
 	default:

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -84,5 +85,25 @@ func TestLeftoverNodes_OmitsEveryNodeThatMayHaveAMember(t *testing.T) {
 		"the Node has a Machine":         {view: newView(3, withoutMember("m2"), silent("m2"))},
 	} {
 		assert.Len(t, tc.view.LeftoverNodes(), tc.leftover, name)
+	}
+}
+
+func TestProblems_OmitOnlyTheMemberAndTheNodeOfAStartingServer(t *testing.T) {
+	starting := func(v *View) {
+		node := v.Nodes["m2"]
+		unidentified("m2")(v)
+		v.Nodes["m2"] = node
+		v.Machines["m2"].CreationTimestamp.Time = v.Now
+	}
+	assert.Empty(t, newView(3, starting).Problems())
+	assert.Empty(t, newView(3, starting, withoutNode("m2")).Problems())
+
+	for name, unexplained := range map[string]change{
+		"a second member":   orphanedVoter,
+		"a second Node":     func(v *View) { v.Nodes["other"] = v.Nodes["m0"].DeepCopy() },
+		"a failing member":  func(v *View) { v.Probes = etcdprobe.Results{memberName("m2"): {State: etcdprobe.Down}} },
+		"an overdue server": func(v *View) { v.Machines["m2"].CreationTimestamp.Time = v.Now.Add(-JoinTimeout) },
+	} {
+		assert.Contains(t, strings.Join(newView(3, starting, unexplained).Problems(), "\n"), memberName("m2")+" has no Machine", name)
 	}
 }
