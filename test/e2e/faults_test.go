@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -122,6 +123,15 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 		site.proxy = "http://" + listener.Addr().String()
 		site.addHosts("servers", 1, 2, 3, faultHosts)
 		site.createFrom("ssh.md", "spec: "+strings.Join(strings.Fields(spec), " "), "192.0.2.10", "192.0.2.10 CONTROL_PLANE_MAX_SURGE=1")
+		// The flavor has no MachineHealthCheck, without which Cluster API ignores the request for a remediation.
+		c.create(t.Context(), &clusterv1.MachineHealthCheck{
+			ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: c.name},
+			Spec: clusterv1.MachineHealthCheckSpec{
+				ClusterName: c.name,
+				Selector:    metav1.LabelSelector{MatchLabels: map[string]string{clusterv1.MachineControlPlaneLabel: ""}},
+				Checks:      clusterv1.MachineHealthCheckChecks{NodeStartupTimeoutSeconds: new(int32(0))},
+			},
+		})
 	}
 	c.awaitSpec(c.want)
 	return c
