@@ -3,14 +3,20 @@
 package e2e
 
 import (
+	"context"
+	"errors"
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/totals"
 )
 
@@ -55,6 +61,11 @@ systemd-run --working-directory=/var/lib/kubelet/plugins/busy sleep infinity`)
 		scale(1)
 		scale(0)
 	})
+	c.scenario(t, "a failing command", func() {
+		c.testFailingCommand()
+		scale(0)
+		c.requirePristine("host-2")
+	})
 	c.scenario(t, "a host with its own K3s", func() {
 		c.runOn("host-2", "mkdir -p /etc/rancher/k3s; printf 'disable-agent: true\\n' >/etc/rancher/k3s/config.yaml\n"+
 			"curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION="+s.current+" sh -")
@@ -72,6 +83,14 @@ find /etc/rancher /etc/systemd /usr/local /var/lib/rancher/k3s/server/token /var
 		c.runOn("host-2", "rm /etc/ssh/ssh_host_*; ssh-keygen -A; systemctl restart ssh")
 		c.awaitHost(2, infrav1.HostKeyRejectedReason)
 	})
+	c.scenario(t, "a host certificate", func() {
+		ca := c.runOn("host-2", `cd /etc/ssh; ssh-keygen -q -t ed25519 -N '' -f ca; ssh-keygen -q -s ca -h -I pi2 -n 192.0.2.12 ssh_host_ed25519_key.pub
+echo "HostCertificate $PWD/ssh_host_ed25519_key-cert.pub" >>sshd_config; systemctl restart ssh; cat ca.pub`)
+		c.runAsUser(saveAs("known_hosts", "@cert-authority 192.0.2.* "+ca+"\n"))
+		c.addHosts("workers", 2)
+		// Only a login can find the host's own K3s.
+		c.awaitHost(2, infrav1.UnfitReason)
+	})
 	c.scenario(t, "deletion", func() {
 		c.remove()
 		c.requirePristine("host-1")
@@ -79,10 +98,37 @@ find /etc/rancher /etc/systemd /usr/local /var/lib/rancher/k3s/server/token /var
 	})
 }
 
-// testExistingHosts follows docs/ssh.md with three hosts and no spare one.
+// testFailingCommand adds a worker on host-2, whose command prints a secret and fails.
+func (c *siteCluster) testFailingCommand() {
+	const step = "preK3sCommands/000 ended with status 7"
+	c.patch(getNamed(c.cluster, c.workersName, &bootstrapv1.KThreesConfigTemplate{}), `{"spec":{"template":{"spec":{"preK3sCommands":["echo hunter2; (exit 7)"]}}}}`)
+	c.scale(1, 1)
+	c.eventually("the failed step in a condition", func(ctx context.Context) error {
+		machines, err := c.at.Kubectl(ctx, "get", "kthreessshmachines", "--namespace="+c.namespace, "--output=jsonpath={..message}")
+		require.NotContains(c.t, machines, "hunter2")
+		if !strings.Contains(machines, step) {
+			return errors.Join(fmt.Errorf("the messages are %q", machines), err)
+		}
+		return nil
+	})
+	console := c.docker("logs", "host-2")
+	assert.Contains(c.t, console, "k3s-bootstrap: FAILED: "+step)
+	assert.NotContains(c.t, console, "hunter2")
+}
+
+// routeToManagement is the only route through the gateway of a host whose default route uses a second interface.
+var routeToManagement = "ip route replace " + environment.Subnet.String() + " via 192.0.2.2"
+
+// testExistingHosts follows docs/ssh.md with three hosts and no spare one. As with Vagrant, the interface of their default route
+// has the same address on each of them.
 func (s *dockerSuite) testExistingHosts(t *testing.T) {
 	c, want := s.prepareSite(t, "ssh", 3), clusterSpec{Servers: 3, Version: s.previous}
 	require.NoError(t, c.site.AddRoute(t.Context()))
+	for _, host := range []string{"host-1", "host-2", "host-3"} {
+		c.runOn(host, routeToManagement+`
+ip link add nat0 up type veth peer nat1; ip link set nat1 up; ip address add 10.0.2.15/24 dev nat0; ip route replace default via 10.0.2.2`)
+	}
+	c.pristine = c.inventory("host-1")
 	c.version = s.previous
 	c.addHosts("servers", 1, 2, 3)
 	c.createFrom("ssh.md", "spec: {kthreesConfigSpec: {serverConfig: {secretsEncryption: true}}}")
@@ -134,6 +180,6 @@ func (c *siteCluster) measureFailover() {
 	start := time.Now()
 	c.runOn("gateway", "until curl -skf --connect-timeout 0.5 --max-time 2 https://192.0.2.10:6443/ping; do sleep 0.1; done")
 	totals.Print("endpoint failover", "%s", time.Since(start).Round(100*time.Millisecond))
-	c.runOn(holder, "ip link set eth0 up; ip route replace default via 192.0.2.2")
+	c.runOn(holder, "ip link set eth0 up; "+routeToManagement)
 	c.reconnect()
 }
