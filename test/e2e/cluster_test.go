@@ -60,6 +60,8 @@ type cluster struct {
 	workload *environment.Workload
 	// existingHosts is true if the Machines run on the hosts of an [environment.Site].
 	existingHosts bool
+	// linkDelay is the time that a slow link may add to a step.
+	linkDelay time.Duration
 	// history is that of etcd, where the servers are real K3s.
 	history *environment.EtcdHistory
 	// outages are when the test took a server away, for good or for a while.
@@ -311,7 +313,7 @@ func (c *cluster) eventually(what string, check func(context.Context) error) {
 // await is eventually for what needs to be looked at more often.
 func (c *cluster) await(what string, interval time.Duration, check func(context.Context) error) {
 	c.t.Helper()
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(patience + c.linkDelay)
 	start := time.Now()
 	for {
 		ctx, cancel := context.WithTimeout(context.Background(), 15*time.Second)

@@ -89,6 +89,9 @@ const (
 
 	// faultHosts includes a spare host, because the rounds also scale to one server.
 	faultHosts = 4
+
+	// roundTripsPerOperation allows for an in-place update, which takes five minutes for each server at 700 ms.
+	roundTripsPerOperation = 1000
 )
 
 func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
@@ -108,6 +111,7 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 	listener, err := net.Listen("tcp", net.JoinHostPort(c.managementNode(), "0"))
 	require.NoError(t, err)
 	c.link.SetRoundTrip(*faultRoundTrip)
+	c.linkDelay = roundTripsPerOperation * *faultRoundTrip
 	proxy.Handler = &c.link
 	go func() { _ = proxy.Serve(listener) }()
 
