@@ -182,4 +182,6 @@ func (c *siteCluster) measureFailover() {
 	totals.Print("endpoint failover", "%s", time.Since(start).Round(100*time.Millisecond))
 	c.runOn(holder, "ip link set eth0 up; "+routeToManagement)
 	c.reconnect()
+	// K3s exits when it loses a Lease, and its Node stays ready during the restart.
+	c.awaitServersReady()
 }
