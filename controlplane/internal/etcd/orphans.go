@@ -36,7 +36,9 @@ func (v *View) Orphans() (orphans []string) {
 func (v *View) explainsOrphans(unmatched collections.Machines) bool {
 	members, nodes := v.orphanNames()
 	failing := slices.ContainsFunc(members, func(name string) bool { return v.Probes[name].Failing() })
-	return !failing && len(members) <= len(unmatched.Filter(v.mayHaveJoined)) && len(nodes) <= len(unmatched)
+	membersExplained := len(members) <= len(unmatched.Filter(v.mayHaveJoined))
+	nodesExplained := len(nodes) <= len(unmatched)
+	return membersExplained && nodesExplained && !failing
 }
 
 func (v *View) orphanNames() (memberNames, nodeNames []string) {
