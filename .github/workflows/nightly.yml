@@ -39,6 +39,15 @@ jobs:
     - run: make test-smoke-oldest
       if: ${{ !cancelled() }}
 
+  vulnerabilities:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"} # The standard library is checked too.
+    - run: make govulncheck
+
   race:
     runs-on: ubuntu-24.04
     timeout-minutes: 180

@@ -25,6 +25,12 @@ lint-root: $(GOLANGCI_LINT) $(ACTIONLINT) ## Lint the root module and the workfl
 lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
+# This target is in no tier, because it needs the network, and a new advisory must not fail an unrelated change.
+VULNERABILITY_DB ?= https://vuln.go.dev
+.PHONY: govulncheck
+govulncheck: $(GOVULNCHECK) ## Report the known vulnerabilities that the operator or the plugins can reach
+	$(GOVULNCHECK) -db $(VULNERABILITY_DB) . ./pkg/plugin/cmd/...
+
 SUITES := test-quick test-product test-repository test-integration test-harness test-smoke test-e2e-core test-e2e test-release test-fleet \
 	test-smoke-oldest test-upgrade test-docker test-real bench-real release-fixtures test-capi-specs test-faults conformance
 

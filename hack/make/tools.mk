@@ -5,6 +5,7 @@ CONTROLLER_GEN := $(BIN)/controller-gen
 CRD_REF_DOCS := $(BIN)/crd-ref-docs
 GOLANGCI_LINT := $(BIN)/golangci-lint
 ACTIONLINT := $(BIN)/actionlint
+GOVULNCHECK := $(BIN)/govulncheck
 KO := $(BIN)/ko
 
 $(CONTROLLER_GEN): hack/tools/go.mod
@@ -17,6 +18,10 @@ $(CRD_REF_DOCS): hack/tools/go.mod
 
 $(ACTIONLINT): hack/tools/go.mod
 	cd hack/tools && go build -o $@ github.com/rhysd/actionlint/cmd/actionlint
+	@touch $@
+
+$(GOVULNCHECK): hack/tools/go.mod
+	cd hack/tools && go build -o $@ golang.org/x/vuln/cmd/govulncheck
 	@touch $@
 
 # This recipe is silent, because scripts parse the output of image-push.
