@@ -31,6 +31,7 @@ func TestReal(t *testing.T) {
 	t.Run("takeover", s.testTakeover)
 	t.Run("hosted", s.testHosted)
 	t.Run("ssh-one", s.testOneExistingHost)
+	t.Run("air-gap", s.testAirGap)
 	t.Run("ssh", s.testExistingHosts)
 	t.Run("ssh-recovery", s.testHostRecovery)
 	t.Run("k0smotron", s.testK0smotron)

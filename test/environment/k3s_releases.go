@@ -22,6 +22,9 @@ type K3sReleases struct {
 	Versions []string
 
 	dir string
+
+	// images is nil until serve is called.
+	images registry
 }
 
 // OpenK3sReleases lists the releases in a directory. It does not run them.
@@ -77,7 +80,8 @@ func (r *K3sReleases) serve(mux *http.ServeMux) error {
 		images[VirtualIPImage] = cri.Image{Layers: []*cri.Layer{layer}, Entrypoint: []string{"/kube-vip"}}
 	}
 	images["alpine/socat"] = cri.Image{Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", `exec nc -ll -p 2379 -e nc "$HOSTIP" 2379`}}
-	mux.Handle("GET "+registryHost+"/v2/{owner}/{name}/{kind}/{reference}", images)
+	r.images = images
+	mux.Handle("GET "+registryHost+"/v2/", images.handler())
 
 	name := "k3s-" + runtime.GOARCH
 	if runtime.GOARCH == "amd64" {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -197,5 +198,16 @@ func (p *Process) AwaitReady(ctx context.Context) error {
 			return fmt.Errorf("waiting for %s, see %s: %w", p.Name, p.LogPath, errors.Join(ctx.Err(), err))
 		case <-ticker.C:
 		}
+	}
+}
+
+// listensOn returns a readiness check that opens a TCP connection.
+func listensOn(address string) func(context.Context) error {
+	return func(ctx context.Context) error {
+		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", address)
+		if err != nil {
+			return err
+		}
+		return conn.Close()
 	}
 }

@@ -17,6 +17,14 @@ const missingDelay = 8 * time.Second
 // registry serves images for pulls. A key is REPOSITORY:TAG, or only a repository if every tag is the same image.
 type registry map[string]cri.Image
 
+// handler also responds to the version check, which a mirror sends first.
+func (r registry) handler() http.Handler {
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /v2/{$}", func(http.ResponseWriter, *http.Request) {})
+	mux.Handle("GET /v2/{owner}/{name}/{kind}/{reference}", r)
+	return mux
+}
+
 // ServeHTTP implements [http.Handler] for the pattern /v2/{owner}/{name}/{kind}/{reference}.
 func (r registry) ServeHTTP(w http.ResponseWriter, request *http.Request) {
 	repository, reference := request.PathValue("owner")+"/"+request.PathValue("name"), request.PathValue("reference")
@@ -36,6 +44,7 @@ func (r registry) ServeHTTP(w http.ResponseWriter, request *http.Request) {
 		}
 		for _, layer := range image.Layers {
 			if reference == layer.Digest() {
+				w.Header().Set("Content-Length", strconv.FormatInt(layer.Size(), 10))
 				_ = layer.Write(w) // The client detects a truncated layer by its digest.
 				return
 			}

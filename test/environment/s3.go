@@ -60,13 +60,7 @@ func (w *Env) StartS3(ctx context.Context, port int, secure bool) (*S3, error) {
 	}
 	store.Process = &Process{
 		Name: name, LogPath: filepath.Join(w.LogDir, name+".log"), path: path, args: args,
-		ready: func(ctx context.Context) error {
-			conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", store.Endpoint)
-			if err == nil {
-				err = conn.Close()
-			}
-			return err
-		},
+		ready: listensOn(store.Endpoint),
 	}
 	return store, store.launch(ctx)
 }

@@ -68,6 +68,9 @@ func BusyBoxLayer(busybox string) (*Layer, error) {
 // Digest returns the layer's digest, such as "sha256:0123".
 func (l *Layer) Digest() string { return l.digest }
 
+// Size returns the number of bytes that [Layer.Write] writes.
+func (l *Layer) Size() int64 { return l.size }
+
 // Write writes the layer as a tar archive.
 func (l *Layer) Write(w io.Writer) error {
 	archive := tar.NewWriter(w)
