@@ -5,6 +5,7 @@ package e2e
 import (
 	"context"
 	"net/netip"
+	"slices"
 	"strings"
 
 	"github.com/stretchr/testify/require"
@@ -97,7 +98,9 @@ func (c *cluster) cutPower() {
 	}
 }
 
-// isRenewalFile reports whether a result of [host.Path] is one of the files that the bootstrap installs permanently.
-func isRenewalFile(h host, path string) bool {
-	return path == h.Path(renewal.ScriptPath) || path == h.Path(renewal.ServicePath) || path == h.Path(renewal.TimerPath)
+// isBootstrapFile reports whether a result of [host.Path] is one of the files that the bootstrap installs permanently.
+func isBootstrapFile(h host, path string) bool {
+	return slices.ContainsFunc([]string{
+		renewal.ScriptPath, renewal.ServicePath, renewal.TimerPath, "/etc/systemd/system/capk3s-removed.path", "/etc/systemd/system/capk3s-removed.service",
+	}, func(file string) bool { return path == h.Path(file) })
 }

@@ -115,7 +115,7 @@ func (c *cluster) requireNoTraceOfUpdate() {
 		host := c.hostOf(&server)
 		for _, directory := range []string{"/etc/rancher", "/etc/systemd/system", filepath.Dir(k3sBinary)} {
 			require.NoError(c.t, filepath.WalkDir(host.Path(directory), func(path string, entry fs.DirEntry, err error) error {
-				if err == nil && !isRenewalFile(host, path) {
+				if err == nil && !isBootstrapFile(host, path) {
 					assert.NotRegexp(c.t, "capk3s|update", entry.Name(), "in %s of %s", directory, host.Name())
 				}
 				return err

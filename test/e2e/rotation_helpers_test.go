@@ -135,7 +135,7 @@ func (c *cluster) requireNoTraceOfRotation(earlier ...token.Token) {
 				if err != nil {
 					return err
 				}
-				if !isRenewalFile(host, path) {
+				if !isBootstrapFile(host, path) {
 					assert.NotRegexp(c.t, "capk3s|token", entry.Name(), "in %s of %s", directory, host.Name())
 				}
 				if !entry.Type().IsRegular() {

@@ -4,7 +4,6 @@ import (
 	_ "embed"
 	"errors"
 	"net/netip"
-	"path"
 	"regexp"
 	"slices"
 	"time"
@@ -231,23 +230,12 @@ func (m Machine) generatedFiles() ([]File, error) {
 	if m.Hardened {
 		files = append(files, m.hardeningFiles()...)
 	}
-	// Delay K3s until its data directory is mounted, because cloud-init may mount disks late in the boot. Otherwise K3s would start
-	// with an empty data directory.
-	dependencies := "[Unit]\nRequiresMountsFor=" + m.Config.DataDir() + "\nWants=" + renewal.Timer + "\n"
-	if m.Role == Worker {
-		files = append(files, File{Path: agentDropInPath, Content: []byte(dependencies)})
-	} else {
-		files = append(files, File{Path: dropInPath, Content: []byte(dependencies + noRejoin(m.Config.DataDir()))})
+	firstServerFiles, err := m.firstServerFiles()
+	if err != nil {
+		return nil, err
 	}
-	if m.Role == FirstServer {
-		join, err := k3s.Config{"server": m.Endpoint.URL()}.YAML()
-		if err != nil {
-			return nil, err
-		}
-		if !m.Config.HasDatastore() {
-			files = append(files, SecretFile(Dir+"/90-join.yaml", join))
-		}
-	}
+	files = append(files, m.dropIn())
+	files = append(files, firstServerFiles...)
 	if m.Role == RestoredServer {
 		files = append(files, m.restoreFiles()...)
 	}
@@ -255,6 +243,7 @@ func (m Machine) generatedFiles() ([]File, error) {
 		files = append(files, m.CAFiles...)
 	}
 	files = append(files, m.renewFiles()...)
+	files = append(files, m.removalFiles()...)
 	files = append(files, m.backdateFiles()...)
 	files = append(files, m.joinFiles()...)
 	files = append(files, m.unlockFiles()...)
@@ -269,6 +258,17 @@ func (m Machine) generatedFiles() ([]File, error) {
 	return append(files, SecretFile(scriptPath, script)), nil
 }
 
-func noRejoin(dataDir string) string {
-	return "[Service]\nExecStartPre=/bin/sh -c '! test -e " + path.Join(dataDir, "server/db/etcd/tombstone") + "'\n"
+// dropIn returns the systemd drop-in of the machine's K3s service.
+func (m Machine) dropIn() File {
+	// Delay K3s until its data directory is mounted, because cloud-init may mount disks late in the boot. Otherwise K3s would start
+	// with an empty data directory.
+	unit := "[Unit]\nRequiresMountsFor=" + m.Config.DataDir() + "\nWants=" + renewal.Timer
+	if m.Role == Worker {
+		return File{Path: agentDropInPath, Content: []byte(unit + "\n")}
+	}
+	if m.hasEtcd() {
+		unit += " " + removalWatch
+	}
+	noRejoin := "[Service]\nExecStartPre=/bin/sh -c '! test -e " + m.tombstone() + "'\n"
+	return File{Path: dropInPath, Content: []byte(unit + "\n" + noRejoin)}
 }

@@ -36,6 +36,22 @@ func TestPlan_OnlyTheFirstServerGetsCAsAndTheWayToJoinItself(t *testing.T) {
 	require.Equal(t, "agent", planOf(t, testMachine(Worker)).Command[2])
 }
 
+func TestPlan_OnlyEtcdMembersWatchForTheirRemoval(t *testing.T) {
+	withDatastore := testMachine(JoiningServer)
+	withDatastore.Config["datastore-endpoint"] = "postgres://database"
+	for _, m := range []Machine{withDatastore, testMachine(Worker)} {
+		for _, file := range planOf(t, m).Files {
+			require.NotContains(t, file.Path+string(file.Content), "capk3s-removed", m.Role)
+		}
+	}
+	for _, role := range []Role{FirstServer, JoiningServer, RestoredServer} {
+		got := planOf(t, testMachine(role))
+		require.Regexp(t, `(?m)^Wants=.* capk3s-removed.path$`, contentOf(t, got, dropInPath), role)
+		require.Contains(t, contentOf(t, got, removalWatchPath), "PathChanged=/var/lib/rancher/k3s/server/db/etcd/tombstone\n", role)
+		require.NotNil(t, fileAt(got, removalServicePath), role)
+	}
+}
+
 func TestPlan_KeepsStateWhereTheSpecSays(t *testing.T) {
 	m := testMachine(JoiningServer)
 	m.Config["data-dir"] = "/data/k3s"

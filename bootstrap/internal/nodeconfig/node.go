@@ -67,9 +67,12 @@ func (n *Node) Assemble() (bootdata.Machine, error) {
 	m.Disabled = m.Config.WithDropIns(spec).Canonical().Strings("disable")
 	if n.Certs != nil && (n.Role == bootdata.FirstServer || n.Role == bootdata.RestoredServer) {
 		for _, file := range n.Certs.SeedFiles() {
-			m.CAFiles = append(m.CAFiles, bootdata.File{
-				Path: path.Join(m.Config.DataDir(), file.Path), Permissions: fmt.Sprintf("%04o", file.Mode), Content: file.Content,
-			})
+			seed := bootdata.File{Path: path.Join(m.Config.DataDir(), file.Path), Content: file.Content}
+			// The default is omitted, because the data of a restored server is close to Amazon EC2's limit.
+			if file.Mode != 0o644 {
+				seed.Permissions = fmt.Sprintf("%04o", file.Mode)
+			}
+			m.CAFiles = append(m.CAFiles, seed)
 		}
 	}
 	return m, nil
