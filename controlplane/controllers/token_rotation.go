@@ -34,6 +34,7 @@ type rotationFacts struct {
 	servers        []rotation.Server
 	joiningWorkers []string
 	workersErr     error
+	awaitsSnapshot bool
 }
 
 // mayRotateTokens lists the checks that must pass before each change that a token rotation makes in the workload cluster.
@@ -61,10 +62,29 @@ func (r *Reconciler) readTokenRotation(ctx context.Context, s *scope) {
 		return
 	}
 	facts.servers = s.rotationServers()
-	if facts.record.Active() || (&plan{}).mayStart(s, operation.TokenRotation, mayStartTokenRotation) == nil {
-		facts.joiningWorkers, facts.workersErr = s.JoiningWorkers(ctx, r.Client, s.now)
+	if !facts.record.Active() && (&plan{}).mayStart(s, operation.TokenRotation, mayStartTokenRotation) != nil {
+		return
+	}
+	facts.joiningWorkers, facts.workersErr = s.JoiningWorkers(ctx, r.Client, s.now)
+	facts.awaitsSnapshot = !facts.record.Active() && s.awaitsRotationSnapshot()
+	if !facts.awaitsSnapshot {
 		rotation.Observe(ctx, s.remote, facts.servers, facts.record, request.Secrets, facts.results)
 	}
+}
+
+// awaitsRotationSnapshot reports whether the snapshot before a rotation is missing, and this reconcile would not request it. The
+// servers' tokens are checked before the request and when the snapshot exists, because each check costs K3s a scrypt hash.
+func (s *scope) awaitsRotationSnapshot() bool {
+	trial := &plan{}
+	return trial.rotationSnapshot(s, rotation.SnapshotBefore) != nil && trial.snapshot == ""
+}
+
+// rotationSnapshot implements [rotation.Input.Snapshot].
+func (p *plan) rotationSnapshot(s *scope, name string) *refusal.Error {
+	if !s.embeddedEtcd() || s.ControlPlane.Spec.Rollout.SnapshotPolicy == controlplanev1.SnapshotNever {
+		return nil
+	}
+	return p.awaitSnapshot(s, name, time.Time{}, "for the token rotation")
 }
 
 // rotationServers describes the servers for the rotation. A server that is being deleted takes part only if no other is left.
@@ -138,12 +158,8 @@ func (p *plan) describeCluster(s *scope, in *rotation.Input) {
 		in.ServerCA = set.ServerCABundle()
 	}
 	_, in.SnapshotFailed = s.retries[failedSnapshotOperation]
-	in.Snapshot = func(name string) *refusal.Error {
-		if !s.embeddedEtcd() || s.ControlPlane.Spec.Rollout.SnapshotPolicy == controlplanev1.SnapshotNever {
-			return nil
-		}
-		return p.awaitSnapshot(s, name, time.Time{}, "for the token rotation")
-	}
+	in.Snapshot = func(name string) *refusal.Error { return p.rotationSnapshot(s, name) }
+	in.AwaitsSnapshot = s.rotation.awaitsSnapshot
 	in.MayRestart = func(server string) *refusal.Error { return p.admit(s, disruption{restart: s.Machines[server]}) }
 }
 

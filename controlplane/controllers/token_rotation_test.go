@@ -69,6 +69,15 @@ func TestDecide_StartsATokenRotationOnlyInASettledCluster(t *testing.T) {
 	}
 }
 
+func TestAwaitsRotationSnapshot_OnlyBetweenTheRequestAndTheListing(t *testing.T) {
+	s := rotatingScope("")
+	assert.False(t, s.awaitsRotationSnapshot(), "the request needs a check of the tokens")
+	s.savingSnapshot = true
+	assert.True(t, s.awaitsRotationSnapshot())
+	s.ControlPlane.Spec.Rollout.SnapshotPolicy = controlplanev1.SnapshotNever
+	assert.False(t, s.awaitsRotationSnapshot(), "the start needs a check of the tokens")
+}
+
 func TestAdmit_KeepsTheServersFixedDuringATokenRotation(t *testing.T) {
 	deletion := func(s *scope) disruption { return disruption{machineChange: machineChange{delete: s.Machines["m0"]}} }
 	creation := func(snapshot string) func(*scope) disruption {

@@ -79,6 +79,9 @@ type Input struct {
 	Snapshot       func(name string) *refusal.Error
 	SnapshotFailed bool
 
+	// AwaitsSnapshot is true while the snapshot before a rotation has been requested and is missing. Servers are not observed then.
+	AwaitsSnapshot bool
+
 	// MayRestart returns nil if K3s may be restarted on the named server now.
 	MayRestart func(server string) *refusal.Error
 
@@ -235,7 +238,8 @@ func (p *planner) planStart() {
 		started.Next = found.Hash()
 		p.Record = started
 		p.enter(reencrypting, "")
-	case !p.NeedsServers(), p.waitFor(p.Unreachable, p.Unstable, p.Unknown, p.Joining), p.waitForServers(), p.waitForPreviousToken():
+	case !p.NeedsServers(), p.waitFor(p.Unreachable, p.Unstable, p.Unknown, p.Joining):
+	case !p.AwaitsSnapshot && (p.waitForServers() || p.waitForPreviousToken()):
 	case p.waitFor(p.Snapshot(SnapshotBefore)):
 		if !p.SnapshotFailed {
 			p.plan.RequeueAfter = time.Second

@@ -73,9 +73,12 @@ func TestDecide_StartsOnlyOnRequestInAHealthyCluster(t *testing.T) {
 		"a server is down":                        {in: inputIn(pending, down("b")), phase: pending, message: "Machine b"},
 		"a server has other tokens":               {in: inputIn(pending, restarted("c")), phase: pending, message: "Machine c to accept"},
 		"no snapshot yet":                         {in: inputIn(pending, noSnapshot), phase: pending, message: SnapshotBefore},
-		"a restore":                               {in: inputIn(pending, func(in *Input) { in.Restore.Blocks = true }), phase: pending, message: "restore"},
-		"the request was served":                  {in: inputIn(completed), phase: completed},
-		"a newer request":                         {in: inputIn(completed, func(in *Input) { in.After = now }, onServers("abc", func(s *Server) { s.UsesPrevious = true })), phase: preparing},
+		"the servers were not observed": {
+			in: inputIn(pending, noSnapshot, restarted("c"), func(in *Input) { in.AwaitsSnapshot = true }), phase: pending, message: SnapshotBefore,
+		},
+		"a restore":              {in: inputIn(pending, func(in *Input) { in.Restore.Blocks = true }), phase: pending, message: "restore"},
+		"the request was served": {in: inputIn(completed), phase: completed},
+		"a newer request":        {in: inputIn(completed, func(in *Input) { in.After = now }, onServers("abc", func(s *Server) { s.UsesPrevious = true })), phase: preparing},
 		"a restore brought back the previous token": {
 			in: inputIn(completed, func(in *Input) { in.Secrets.Current = previous }, unreachable), phase: pending,
 		},
