@@ -55,6 +55,7 @@ nav:
   - K3s configuration: k3s-configuration.md
   - Bootstrap: bootstrap.md
   - High availability: high-availability.md
+  - Self-management: self-management.md
   - Hosted control planes: hosted.md
   - Air gap: air-gap.md
   - GitOps: gitops.md

@@ -23,7 +23,7 @@ done
 echo "building a root file system from Debian $suite"
 # Only "make test-real" needs the second list.
 mmdebstrap --quiet --variant=minbase --include=systemd,systemd-sysv,dbus,curl,ca-certificates,iproute2,procps,haproxy \
-	--include=iptables,conntrack,kmod,libseccomp2,jq,openssh-server,sudo \
+	--include=iptables,conntrack,kmod,libseccomp2,jq,openssh-server,sudo,cloud-init \
 	$suite "$work/rootfs.tar"
 
 rm -rf "${1:?}/engine"

@@ -13,6 +13,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/test/environment"
 )
 
 // createWithDatabase creates a cluster whose servers use the given database. The cluster is deleted when the test ends.
@@ -20,26 +21,28 @@ func (c *cluster) createWithDatabase(database postgres, servers, workers int32) 
 	c.t.Helper()
 	ctx := context.Background()
 	c.create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
-	c.createDatabaseSecret(database)
+	datastore := c.createDatabaseSecret(database.Datastore)
 	for _, object := range c.objects(servers, workers) {
 		if cp, is := object.(*controlplanev1.KThreesControlPlane); is {
-			cp.Spec.KThreesConfigSpec.ServerConfig.Datastore = bootstrapv1.DatastoreSpec{
-				EndpointFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "postgres", Key: "endpoint"}},
-				TLSSecret:    bootstrapv1.SecretReference{Name: "postgres"},
-			}
+			cp.Spec.KThreesConfigSpec.ServerConfig.Datastore = datastore
 		}
 		c.create(ctx, object)
 	}
 	c.t.Cleanup(c.remove)
 }
 
-// createDatabaseSecret stores the endpoint and the CA of a database in the Secret postgres.
-func (c *cluster) createDatabaseSecret(database postgres) {
+// createDatabaseSecret stores the endpoint and the TLS files of a database in a Secret, and returns the settings that use it.
+func (c *cluster) createDatabaseSecret(database environment.Datastore) bootstrapv1.DatastoreSpec {
 	c.t.Helper()
+	const name = "database"
 	c.create(context.Background(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "postgres", Labels: map[string]string{clusterv1.ClusterNameLabel: c.name}},
-		Data:       map[string][]byte{"endpoint": []byte(database.endpoint), "ca.crt": database.ca},
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: name, Labels: map[string]string{clusterv1.ClusterNameLabel: c.name}},
+		Data:       database.TLSFiles, StringData: map[string]string{"endpoint": database.Endpoint},
 	})
+	return bootstrapv1.DatastoreSpec{
+		EndpointFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: name, Key: "endpoint"}},
+		TLSSecret:    bootstrapv1.SecretReference{Name: name},
+	}
 }
 
 // requireNoEtcd checks that the cluster has no embedded etcd, and that no Machine has an etcd hook or condition.

@@ -29,7 +29,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 	"github.com/capk3s/capk3s/test/environment"
@@ -104,16 +103,8 @@ func atAddress(n int) func(*controlplanev1.KThreesHostedControlPlaneSpec) {
 
 // onDatabase creates the Secret for a database, and returns the option that makes the servers use it.
 func (h *hostedCluster) onDatabase(database postgres) func(*controlplanev1.KThreesHostedControlPlaneSpec) {
-	h.create(h.t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "postgres"},
-		Data:       map[string][]byte{"endpoint": []byte(database.endpoint), "ca.crt": database.ca},
-	})
-	return func(spec *controlplanev1.KThreesHostedControlPlaneSpec) {
-		spec.ServerConfig.Datastore = bootstrapv1.DatastoreSpec{
-			EndpointFrom: bootstrapv1.FileSource{Secret: bootstrapv1.SecretFileSource{Name: "postgres", Key: "endpoint"}},
-			TLSSecret:    bootstrapv1.SecretReference{Name: "postgres"},
-		}
-	}
+	datastore := h.createDatabaseSecret(database.Datastore)
+	return func(spec *controlplanev1.KThreesHostedControlPlaneSpec) { spec.ServerConfig.Datastore = datastore }
 }
 
 func (h *hostedCluster) controlPlane() *controlplanev1.KThreesHostedControlPlane {

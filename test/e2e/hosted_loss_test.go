@@ -85,7 +85,7 @@ func (p postgres) run(t *testing.T, program string, args ...string) {
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin/" + program)
 	require.NoError(t, err)
 	require.NotEmpty(t, found)
-	out, err := exec.Command(found[0], append(args, "--dbname="+p.endpoint)...).CombinedOutput()
+	out, err := exec.Command(found[0], append(args, "--dbname="+p.Endpoint)...).CombinedOutput()
 	require.NoError(t, err, string(out))
 }
 

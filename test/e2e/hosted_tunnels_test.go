@@ -44,23 +44,10 @@ func TestHosted_ThreeServersAllReachTheWorkers(t *testing.T) {
 	h.awaitNoTunnelToEndpoint(worker)
 	h.awaitAdvertised(3)
 	for _, call := range calls {
-		// A worker opens its tunnel some seconds after a server has advertised its address.
-		for _, pod := range h.serverPods() {
-			h.eventually("a tunnel to "+pod.Name, func(ctx context.Context) error { return h.callThrough(ctx, pod.Status.PodIP, call) })
-		}
-		assert.Zero(t, h.countFailures(call))
+		h.requireEveryServerReaches(call)
 	}
 
-	before := h.podUIDs()
-	h.rollout("restart", h.name)
-	h.await("a restart of one server at a time", 200*time.Millisecond, func(context.Context) error {
-		pods := h.serverPods()
-		require.GreaterOrEqual(t, len(slices.DeleteFunc(slices.Clone(pods), func(pod corev1.Pod) bool { return !podReady(&pod) })), 2)
-		if i := slices.IndexFunc(pods, func(pod corev1.Pod) bool { return slices.Contains(before, pod.UID) }); i >= 0 {
-			return fmt.Errorf("Pod %s has not been restarted", pods[i].Name)
-		}
-		return nil
-	})
+	h.restartOneAtATime()
 	h.awaitSettled(3, 1)
 	assert.Equal(t, uid, h.clusterUID())
 
@@ -103,8 +90,33 @@ func TestHosted_ThreeServersAllReachTheWorkers(t *testing.T) {
 	h.awaitHeartbeats()
 }
 
+// restartOneAtATime restarts three servers, of which two must always be ready.
+func (h *hostedCluster) restartOneAtATime() {
+	h.t.Helper()
+	before := h.podUIDs()
+	h.rollout("restart", h.name)
+	h.await("a restart of one server at a time", 200*time.Millisecond, func(context.Context) error {
+		pods := h.serverPods()
+		require.GreaterOrEqual(h.t, len(slices.DeleteFunc(slices.Clone(pods), func(pod corev1.Pod) bool { return !podReady(&pod) })), 2)
+		if i := slices.IndexFunc(pods, func(pod corev1.Pod) bool { return slices.Contains(before, pod.UID) }); i >= 0 {
+			return fmt.Errorf("Pod %s has not been restarted", pods[i].Name)
+		}
+		return nil
+	})
+}
+
 // tunnelCall is a request that a server can answer only by connecting to a worker.
 type tunnelCall func(context.Context, *kubernetes.Clientset) error
+
+// requireEveryServerReaches makes a call through each server, and then through the endpoint.
+func (h *hostedCluster) requireEveryServerReaches(call tunnelCall) {
+	h.t.Helper()
+	// A worker opens its tunnel some seconds after a server has advertised its address.
+	for _, pod := range h.serverPods() {
+		h.eventually("a tunnel to "+pod.Name, func(ctx context.Context) error { return h.callThrough(ctx, pod.Status.PodIP, call) })
+	}
+	assert.Zero(h.t, h.countFailures(call))
+}
 
 // callThrough makes a call on a new connection to the given server, or to the endpoint if host is empty.
 func (h *hostedCluster) callThrough(ctx context.Context, host string, call tunnelCall) error {

@@ -19,12 +19,7 @@ import (
 )
 
 // postgres is a database server in the environment, of Debian's package.
-type postgres struct {
-	// endpoint is its data source name, with the password.
-	endpoint string
-	// ca is the CA of its certificate, in PEM.
-	ca []byte
-}
+type postgres struct{ environment.Datastore }
 
 // ordinary starts a program as an ordinary user, since PostgreSQL won't run as root.
 var ordinary = []string{"--user", "--map-user=1000", "--map-group=1000"}
@@ -43,10 +38,10 @@ func startPostgres(t *testing.T, port int) postgres {
 	require.NoError(t, err, string(out))
 
 	address := environment.Subnet.Addr().Next().String()
-	database := postgres{
-		endpoint: fmt.Sprintf("postgres://k3s:s3cr3t-of-db@%s/k3s", net.JoinHostPort(address, strconv.Itoa(port))),
-		ca:       writeServerCertificate(t, data, address),
-	}
+	database := postgres{environment.Datastore{
+		Endpoint: fmt.Sprintf("postgres://k3s:s3cr3t-of-db@%s/k3s", net.JoinHostPort(address, strconv.Itoa(port))),
+		TLSFiles: map[string][]byte{"ca.crt": writeServerCertificate(t, data, address)},
+	}}
 	hba := "hostssl all all 0.0.0.0/0 scram-sha-256\n"
 	require.NoError(t, os.WriteFile(filepath.Join(data, "pg_hba.conf"), []byte(hba), 0o600))
 	command := append(ordinary, filepath.Join(programs, "postgres"), "-D", data)

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"context"
 	"net"
 	"os"
 	"path/filepath"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/kubernetes"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -111,5 +114,35 @@ func (s *dockerSuite) testHosted(t *testing.T) {
 		c.requireLogsAndExec(pod)
 		require.NoError(c.t, c.checkPodReady(c.t.Context(), pod))
 		assert.Zero(c.t, pod.Status.ContainerStatuses[0].RestartCount, "the workers keep their Pods")
+	})
+}
+
+// testThreeHostedServers runs on PostgreSQL, with a load balancer for the endpoint and one for each server.
+func (s *dockerSuite) testThreeHostedServers(t *testing.T) {
+	database := startPostgres(t, 5434)
+	c, h := s.prepareHosted(t, "hosted-three")
+	c.applyTemplate("docker-hosted", clusterSpec{Servers: 3, Workers: 1, Version: s.previous},
+		edit{"DevCluster", `{controlPlaneEndpoint: null}`},
+		edit{"KThreesHostedControlPlane", `{controlPlaneEndpoint: null, service: null, serverConfig: {datastore: ` +
+			toJSON(t, c.createDatabaseSecret(database.Datastore)) + `}}`})
+	h.awaitSettled(3, 1)
+	keys, uid, pod := h.keys(), h.clusterUID(), c.greetingPod("greeting", "")
+	c.runPod(pod)
+	readLogs := func(ctx context.Context, clientset *kubernetes.Clientset) error {
+		return clientset.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{}).Do(ctx).Error()
+	}
+
+	c.scenario(t, "every server reaches the worker", func() {
+		h.awaitAdvertised(3)
+		h.requireEveryServerReaches(readLogs)
+	})
+	c.scenario(t, "rolling restart", func() {
+		stop := c.startWriter()
+		h.restartOneAtATime()
+		h.awaitSettled(3, 1)
+		c.requireWritten(stop())
+		h.requireEveryServerReaches(readLogs)
+		h.awaitKeys(keys)
+		assert.Equal(c.t, uid, h.clusterUID())
 	})
 }

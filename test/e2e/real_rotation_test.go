@@ -50,7 +50,7 @@ func (s *dockerSuite) testRotations(t *testing.T) {
 	})
 	// The new servers also show that servers join with the rotated token.
 	c.scenario(t, "CA rotation", func() {
-		c.requireCARotation(want)
+		c.withDNS(func() { c.requireCARotation(want) })
 		c.restartServers()
 	})
 }
@@ -84,35 +84,6 @@ func testOneServerRotations(t *testing.T, c *dockerCluster) {
 		// The documented step after a restore.
 		c.onHost(c.onlyWorker(), "systemctl", "restart", "k3s-agent")
 		c.requireCARotation(want)
-	})
-}
-
-// testDatastore runs two hardened servers on PostgreSQL.
-func (s *dockerSuite) testDatastore(t *testing.T) {
-	database := startPostgres(t, 5432)
-	c, want := s.prepare(t, "datastore"), clusterSpec{Servers: 2, Workers: 1, Version: s.current}
-	c.external = true
-	c.createDatabaseSecret(database)
-	c.applyTemplate("docker", want,
-		edit{"KThreesControlPlane", `{kthreesConfigSpec: {profile: cis, serverConfig: {datastore: {
-			endpointFrom: {secret: {name: postgres, key: endpoint}}, tlsSecret: {name: postgres}}}}}`},
-		edit{"KThreesConfigTemplate", `{template: {spec: {profile: cis}}}`})
-	c.withoutAdvice(func() { c.awaitSpec(want) })
-	c.requireNoEtcd()
-	c.mark("kept")
-
-	c.scenario(t, "profile cis", func() {
-		pod := c.greetingPod("unrestricted", "")
-		assert.ErrorContains(c.t, c.workload.Client.Create(c.t.Context(), pod), `violates PodSecurity "restricted`)
-		assert.FileExists(c.t, c.serverHosts()[0].Path("/var/lib/rancher/k3s/server/logs/audit.log"))
-	})
-	c.scenario(t, "token rotation, restarts and joins", func() {
-		c.requireTokenRotation()
-		kept := c.keepsakes().secrets
-		c.requireServersRestart(2, 1)
-		c.requireMachinesJoin(2, 2)
-		c.requireConsistent(kept)
-		assert.Equal(c.t, []string{"kept"}, c.marks())
 	})
 }
 

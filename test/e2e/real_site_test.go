@@ -32,19 +32,26 @@ type siteCluster struct {
 
 func (s *dockerSuite) prepareSite(t *testing.T, name string, hosts int) *siteCluster {
 	t.Helper()
+	site, files := s.startSite(t, hosts)
+	installInfrastructure(t, s.user)
+	c := &siteCluster{dockerCluster: s.prepare(t, name), site: site}
+	c.existingHosts = true
+	c.pristine = c.inventory("host-1")
+	c.runAsUser(files)
+	return c
+}
+
+// startSite starts the hosts until the test ends. files are commands that save a user's known_hosts and id_ed25519.
+func (s *dockerSuite) startSite(t *testing.T, hosts int) (site *environment.Site, files string) {
+	t.Helper()
 	key := sshserver.NewKey(t)
 	site, err := s.engine.StartSite(t.Context(), hosts, key.Line)
 	t.Cleanup(func() { assert.NoError(t, site.Stop()) })
 	require.NoError(t, err)
-	installInfrastructure(t, s.user)
-
-	c := &siteCluster{dockerCluster: s.prepare(t, name), site: site}
-	c.existingHosts = true
-	c.pristine = c.inventory("host-1")
 	// The hosts also have ECDSA keys, which Go prefers.
-	knownHosts := c.runOn("gateway", fmt.Sprintf("ssh-keyscan -H -t ed25519 $(seq -f 192.0.2.1%%g %d) 2>/dev/null", hosts))
-	c.runAsUser(saveAs("known_hosts", knownHosts+"\n") + saveAs("id_ed25519", key.PEM))
-	return c
+	knownHosts, err := s.engine.Docker(t.Context(), "exec", "gateway", "sh", "-ec", fmt.Sprintf("ssh-keyscan -H -t ed25519 $(seq -f 192.0.2.1%%g %d)", hosts))
+	require.NoError(t, err)
+	return site, saveAs("known_hosts", knownHosts+"\n") + saveAs("id_ed25519", key.PEM)
 }
 
 // installInfrastructure adds the provider for existing hosts from the release's files, unless it is running.

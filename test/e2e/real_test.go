@@ -27,9 +27,11 @@ func TestReal(t *testing.T) {
 	t.Run("in-place", s.testOneServerInPlace)
 	t.Run("own-host", s.testOwnHost)
 	t.Run("settings", s.testSettings)
-	t.Run("datastore", s.testDatastore)
+	t.Run("datastore", s.testDatastores)
 	t.Run("takeover", s.testTakeover)
 	t.Run("hosted", s.testHosted)
+	t.Run("hosted-three", s.testThreeHostedServers)
+	t.Run("cloud-init", s.testCloudInit)
 	t.Run("ssh-one", s.testOneExistingHost)
 	t.Run("air-gap", s.testAirGap)
 	t.Run("ssh", s.testExistingHosts)
@@ -37,6 +39,7 @@ func TestReal(t *testing.T) {
 	t.Run("k0smotron", s.testK0smotron)
 	t.Run("virtual-ip", s.testVirtualIP)
 	t.Run("nat", s.testSiteBehindNAT)
+	t.Run("management", s.testManagement)
 }
 
 func newRealSuite(t *testing.T) *dockerSuite {

@@ -73,7 +73,8 @@ func (m *Management) startAPIServer(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return m.newClient()
+	m.Client, err = newClient(m.Config)
+	return err
 }
 
 func (m *Management) startControllerManager(ctx context.Context) error {

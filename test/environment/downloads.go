@@ -9,16 +9,18 @@ import (
 	"github.com/capk3s/capk3s/test/sandbox/guest"
 )
 
-// The hosts from which a node downloads the install script, K3s and images.
+// The hosts from which a node downloads the install script and K3s.
 const (
 	installScriptHost = "get.k3s.io"
 	binariesHost      = "github.com"
-	registryHost      = "registry-1.docker.io"
 )
+
+// registryHosts all serve the same images.
+var registryHosts = []string{"registry-1.docker.io", "quay.io", "gcr.io"}
 
 // downloadHosts resolve to the bridge in every node container. A missing image is then reported at once; a pull that hangs would
 // delay a drain.
-var downloadHosts = []string{installScriptHost, binariesHost, registryHost}
+var downloadHosts = append([]string{installScriptHost, binariesHost}, registryHosts...)
 
 // serveDownloads serves the downloadHosts on the bridge until the process ends, and returns the server's CA. If k3s is nil, it serves
 // only the emulator's install script.

@@ -54,7 +54,9 @@ func (e *Engine) buildImages(ctx context.Context) error {
 		files: map[string][]byte{"versions": []byte(machine.DefaultVersions + "\n")},
 	}
 	if e.k3s != nil {
-		node = image{tag: NodeImage, dockerfile: "k3s", files: map[string][]byte{"runc.sh": runcWrapper}}
+		node = image{tag: NodeImage, dockerfile: "k3s", files: map[string][]byte{
+			"runc.sh": runcWrapper, "resolv.conf": fmt.Appendln(nil, "nameserver", Subnet.Addr().Next()),
+		}}
 	}
 	hosts := fmt.Appendln(nil, Subnet.Addr().Next(), strings.Join(downloadHosts, " "))
 	for _, image := range []image{

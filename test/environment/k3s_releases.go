@@ -61,7 +61,7 @@ func (r *K3sReleases) installScript() string { return filepath.Join(r.dir, "inst
 func (r *K3sReleases) binary(version string) string { return filepath.Join(r.dir, version, "k3s") }
 
 // serve adds the install script, and each release's binary, checksum and upgrade image. The other images are pause, [VirtualIPImage],
-// and a stand-in for the etcd proxy of cluster-api-k3s.
+// a stand-in for the etcd proxy of cluster-api-k3s, and those of [registry.addThirdParty].
 func (r *K3sReleases) serve(mux *http.ServeMux) error {
 	serveFile := func(pattern, path string) {
 		mux.HandleFunc("GET "+pattern, func(w http.ResponseWriter, request *http.Request) { http.ServeFile(w, request, path) })
@@ -72,16 +72,14 @@ func (r *K3sReleases) serve(mux *http.ServeMux) error {
 		return err
 	}
 	images := registry{cri.PauseRepository: cri.Pause(busybox), VirtualIPImage: {Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", virtualIPScript}}}
-	if dir := os.Getenv("KUBE_VIP_DIR"); dir != "" {
-		layer, err := cri.NewLayer(cri.Entry{Name: "kube-vip", Source: filepath.Join(dir, "kube-vip")})
-		if err != nil {
-			return err
-		}
-		images[VirtualIPImage] = cri.Image{Layers: []*cri.Layer{layer}, Entrypoint: []string{"/kube-vip"}}
-	}
 	images["alpine/socat"] = cri.Image{Layers: []*cri.Layer{busybox}, Entrypoint: []string{"sh", "-c", `exec nc -ll -p 2379 -e nc "$HOSTIP" 2379`}}
+	if err := images.addThirdParty(); err != nil {
+		return err
+	}
 	r.images = images
-	mux.Handle("GET "+registryHost+"/v2/", images.handler())
+	for _, host := range registryHosts {
+		mux.Handle("GET "+host+"/v2/", images.handler())
+	}
 
 	name := "k3s-" + runtime.GOARCH
 	if runtime.GOARCH == "amd64" {

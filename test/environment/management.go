@@ -281,20 +281,16 @@ func (m *Management) launch(ctx context.Context, process *Process) error {
 	return process.launch(ctx)
 }
 
-// newClient connects to the API server.
-func (m *Management) newClient() error {
+// newClient returns a client for the kinds of all providers.
+func newClient(config *rest.Config) (client.WithWatch, error) {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{
 		clientgoscheme.AddToScheme, apiextensionsv1.AddToScheme, clusterv1.AddToScheme,
 		bootstrapv1.AddToScheme, controlplanev1.AddToScheme, infrav1.AddToScheme, sshv1.AddToScheme,
 	} {
 		if err := add(scheme); err != nil {
-			return fmt.Errorf("registering types: %w", err)
+			return nil, fmt.Errorf("registering types: %w", err)
 		}
 	}
-	var err error
-	if m.Client, err = client.NewWithWatch(m.Config, client.Options{Scheme: scheme}); err != nil {
-		return fmt.Errorf("making a client: %w", err)
-	}
-	return nil
+	return client.NewWithWatch(config, client.Options{Scheme: scheme})
 }

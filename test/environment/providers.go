@@ -269,7 +269,7 @@ func (m *Management) startCore(ctx context.Context) error {
 }
 
 func (m *Management) startSandbox(ctx context.Context) error {
-	if err := m.applyFolder(ctx, "test/sandbox/config/crd"); err != nil {
+	if err := m.InstallSandboxKinds(ctx); err != nil {
 		return err
 	}
 	kubeconfig, err := m.writeKubeconfig("sandbox-manager", administrators)
@@ -318,6 +318,11 @@ func (m *Management) endpoints() (netip.Prefix, error) {
 		first[2], first[3] = first[2]+nth/16, nth%16*16
 		return netip.PrefixFrom(netip.AddrFrom4(first), 28), nil
 	}
+}
+
+// InstallSandboxKinds installs the sandbox provider's CRDs, without its controllers.
+func (m *Management) InstallSandboxKinds(ctx context.Context) error {
+	return m.applyFolder(ctx, "test/sandbox/config/crd")
 }
 
 // applyFolder applies a kustomize folder of this repository and waits until its

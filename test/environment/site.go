@@ -62,13 +62,18 @@ for home in /root /home/admin; do mkdir -p $home/.ssh; echo "$1" >$home/.ssh/aut
 	return s, nil
 }
 
-// add returns the arguments that start a container. Its label makes the engine keep its journal.
+// add returns the arguments that start a container.
 func (s *Site) add(name, network, address string) []string {
 	s.containers = append(s.containers, name)
-	return []string{
+	return hostArguments(name, network, address, sshImage)
+}
+
+// hostArguments returns the arguments that start a container with systemd. Its label makes the engine keep its journal.
+func hostArguments(name, network, address string, optionsAndImage ...string) []string {
+	return append([]string{
 		"run", "--detach", "--tty", "--privileged", "--cgroupns=private", "--tmpfs=/run", "--tmpfs=/tmp:exec", "--volume=/var",
-		"--label=io.x-k8s.kind.role=host", "--name=" + name, "--hostname=" + name, "--network=" + network, "--ip=" + address, sshImage,
-	}
+		"--label=io.x-k8s.kind.role=host", "--name=" + name, "--hostname=" + name, "--network=" + network, "--ip=" + address,
+	}, optionsAndImage...)
 }
 
 // AddRoute lets the environment reach the hosts directly.

@@ -4,7 +4,6 @@ package quickstart
 
 import (
 	"context"
-	"os/exec"
 	"regexp"
 	"runtime"
 	"strings"
@@ -19,13 +18,7 @@ import (
 
 // testDeploy runs the quick start's "make deploy" in a clean clone, and then the commands that it prints.
 func testDeploy(t *testing.T, release *Release) {
-	variables := []string{"MAKEFLAGS=", "MAKELEVEL=", "IMAGE=" + image, "BASE_IMAGE=" + baseImage}
-	// The user has an empty home directory, and cannot download modules.
-	for _, name := range []string{"GOPATH", "GOMODCACHE", "GOCACHE"} {
-		variables = append(variables, name+"="+output(t, exec.Command("go", "env", name)))
-	}
-	u := release.NewUser(t, variables...)
-	output(t, exec.Command("git", "clone", "--quiet", release.repository, u.directory))
+	u := release.NewUserWithClone(t)
 	images := map[string]string{}
 	deploy := Steps(t)[0]
 	printed := u.installWith(t, deploy, func(install InstallFunc) {

@@ -43,8 +43,9 @@ func (u *User) installWith(t *testing.T, step Step, start func(InstallFunc)) (pr
 	t.Helper()
 	result := make(chan error, 1)
 	start(func(ctx context.Context, at *environment.Management) error {
-		u.At = at
-		u.configure(t)
+		u.Use(t, at)
+		// The test environment replaces cert-manager.
+		u.Run(t, `echo 'cert-manager: {externallyProvisioned: "true"}' >>`+configFile)
 		go func() {
 			var err error
 			printed, err = u.try(t, step.Commands)
@@ -79,14 +80,15 @@ func (u *User) reportProvidersAvailable(t *testing.T) error {
 	return err
 }
 
-// configure writes clusterctl's configuration as its page has it. The test environment replaces cert-manager.
-func (u *User) configure(t *testing.T) {
+const configFile = "$XDG_CONFIG_HOME/cluster-api/clusterctl.yaml"
+
+// Use selects a management cluster, and writes clusterctl's configuration as its page has it.
+func (u *User) Use(t *testing.T, at *environment.Management) {
 	t.Helper()
+	u.At = at
 	for _, block := range blocksOf(t, "installation.md") {
 		if strings.HasPrefix(block[2], "providers:") {
-			u.Run(t, `mkdir -p $XDG_CONFIG_HOME/cluster-api; cat >$XDG_CONFIG_HOME/cluster-api/clusterctl.yaml <<'END'
-cert-manager: {externallyProvisioned: "true"}
-`+block[2]+"END\n")
+			u.Run(t, "mkdir -p $XDG_CONFIG_HOME/cluster-api; cat >"+configFile+" <<'END'\n"+block[2]+"END\n")
 			return
 		}
 	}

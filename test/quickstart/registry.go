@@ -12,20 +12,26 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/programs"
 )
 
 const (
 	// registry is in the network of the test environment.
 	registry = "localhost:5000"
+	// listenAddress lets the machines reach the registry too.
+	listenAddress = ":5000"
 	// baseImage replaces the base image of the Dockerfile, which cannot be pulled there.
 	baseImage = registry + "/base"
 )
 
+// RegistriesYAML is the configuration with which a K3s pulls the operator's image.
+var RegistriesYAML = `mirrors: {"` + registry + `": {endpoint: ["http://` + environment.Subnet.Addr().Next().String() + listenAddress + `"]}}` + "\n"
+
 // startRegistry runs the registry until the test ends, and pushes a base image without files for amd64 and arm64.
 func startRegistry(t *testing.T) {
 	t.Helper()
-	server := exec.CommandContext(t.Context(), programs.Require(t, "crane"), "registry", "serve", "--address="+registry)
+	server := exec.CommandContext(t.Context(), programs.Require(t, "crane"), "registry", "serve", "--address="+listenAddress)
 	require.NoError(t, server.Start())
 	t.Cleanup(func() { _ = server.Wait() }) // The context kills it.
 	require.Eventually(t, func() bool {

@@ -35,7 +35,8 @@ type Release struct {
 	variables string
 }
 
-// Publish releases the checkout, and serves it with the release of Cluster API until the test ends. Call it at most once.
+// Publish releases the checkout, and serves it until the test ends, with the release of Cluster API and any of cert-manager. Call it
+// at most once.
 func Publish(t *testing.T, env *environment.Env) *Release {
 	t.Helper()
 	releases := t.TempDir()
@@ -46,6 +47,13 @@ func Publish(t *testing.T, env *environment.Env) *Release {
 	require.NoError(t, err)
 	require.NoError(t, os.Mkdir(filepath.Join(releases, "kubernetes-sigs"), 0o755))
 	require.NoError(t, os.Symlink(filepath.Join(cache, "manifests/cluster-api"), filepath.Join(releases, "kubernetes-sigs/cluster-api")))
+	if dir := os.Getenv(environment.CertManagerVariable); dir != "" {
+		pinned, err := os.ReadDir(filepath.Join(cache, "manifests/cert-manager"))
+		require.NoError(t, err)
+		repository := filepath.Join(releases, "cert-manager/cert-manager")
+		require.NoError(t, os.MkdirAll(repository, 0o755))
+		require.NoError(t, os.Symlink(dir, filepath.Join(repository, pinned[len(pinned)-1].Name())))
+	}
 	variables, err := env.ServeReleases(releases)
 	require.NoError(t, err)
 	return &Release{repository: repository, signed: signed, variables: variables}

@@ -3,6 +3,7 @@
 package quickstart
 
 import (
+	"os/exec"
 	"strings"
 	"testing"
 	"time"
@@ -32,6 +33,19 @@ func (r *Release) NewUser(t *testing.T, variables ...string) *User {
 	t.Helper()
 	u := &User{directory: t.TempDir()}
 	u.prelude = "cd " + u.directory + "; export PATH=$PWD:$PATH " + r.variables + " " + strings.Join(variables, " ") + "; exec 2>&1\n"
+	return u
+}
+
+// NewUserWithClone is like [Release.NewUser]. The user's directory is a clean clone, in which "make deploy" pushes to the registry.
+func (r *Release) NewUserWithClone(t *testing.T, variables ...string) *User {
+	t.Helper()
+	variables = append(variables, "MAKEFLAGS=", "MAKELEVEL=", "IMAGE="+image, "BASE_IMAGE="+baseImage)
+	// The user has an empty home directory, and cannot download modules.
+	for _, name := range []string{"GOPATH", "GOMODCACHE", "GOCACHE"} {
+		variables = append(variables, name+"="+output(t, exec.Command("go", "env", name)))
+	}
+	u := r.NewUser(t, variables...)
+	output(t, exec.Command("git", "clone", "--quiet", r.repository, u.directory))
 	return u
 }
 

@@ -12,7 +12,8 @@ RUN systemctl mask console-getty.service getty-static.service getty@.service ser
 		sys-kernel-debug.mount sys-kernel-tracing.mount \
 		apt-daily.timer apt-daily-upgrade.timer e2scrub_all.timer e2scrub_reap.service fstrim.timer haproxy.service ssh.service ssh.socket && \
 	echo ReadKMsg=no >>/etc/systemd/journald.conf && \
-	: >/etc/machine-id
+	: >/etc/machine-id && \
+	: >/etc/cloud/cloud-init.disabled
 
 # The docker provider waits until "crictl ps" succeeds, before it installs a container runtime.
 RUN ln -s /bin/true /usr/local/bin/crictl

@@ -9,3 +9,7 @@ RUN directory=/var/lib/rancher/k3s/agent/etc/kubelet.conf.d && mkdir -p $directo
 COPY runc.sh /opt/runc/
 RUN printf '#!/bin/sh\nPATH=${PATH#*/opt/runc:} exec sh /opt/runc/runc.sh "$@"\n' >/opt/runc/runc && chmod +x /opt/runc/runc && \
 	echo 'DefaultEnvironment=CONTAINERD_PATH=/opt/runc:/var/lib/rancher/k3s/data/current/bin:/usr/sbin:/usr/bin' >>/etc/systemd/system.conf
+
+# K3s would replace Docker's name server on the loopback interface with a public one. Pods get a closed port of the environment instead.
+COPY resolv.conf /opt/host/
+RUN echo 'DefaultEnvironment=K3S_RESOLV_CONF=/opt/host/resolv.conf' >>/etc/systemd/system.conf

@@ -22,13 +22,15 @@ const (
 	defaultPath = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 	imageConfig = `{"os": "linux", "architecture": %q, "rootfs": {"type": "layers", "diff_ids": [%s]},
-"config": {"Env": %s, "Entrypoint": %s, "Cmd": %s, "Volumes": {%s}}}`
+"config": {"User": %q, "Env": %s, "Entrypoint": %s, "Cmd": %s, "Volumes": {%s}}}`
 	imageManifest = `{"schemaVersion": 2, "mediaType": %q, "config": {%s}, "layers": [%s]}`
 	imageIndex    = `{"schemaVersion": 2, "manifests": [{%s, "annotations": {"io.containerd.image.name": %q}}]}`
 )
 
-// Image is an OCI image that runs as root.
+// Image is an OCI image.
 type Image struct {
+	// User is a numeric user ID. Empty means root.
+	User string
 	// Entrypoint, Cmd and Volumes have the meaning of a Dockerfile's instructions.
 	Entrypoint, Cmd, Volumes []string
 	// Env holds the variables besides PATH, as NAME=VALUE.
@@ -63,7 +65,7 @@ func (i Image) Config() []byte {
 	env, _ := json.Marshal(append([]string{defaultPath}, i.Env...))
 	entrypoint, _ := json.Marshal(i.Entrypoint)
 	cmd, _ := json.Marshal(i.Cmd)
-	return fmt.Appendf(nil, imageConfig, runtime.GOARCH, strings.Join(digests, ","), env, entrypoint, cmd, strings.Join(volumes, ","))
+	return fmt.Appendf(nil, imageConfig, runtime.GOARCH, strings.Join(digests, ","), i.User, env, entrypoint, cmd, strings.Join(volumes, ","))
 }
 
 // Manifest returns the image's manifest.

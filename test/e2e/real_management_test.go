@@ -1,0 +1,173 @@
+//go:build e2e && docker
+
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/capk3s/capk3s/test/environment"
+	"github.com/capk3s/capk3s/test/quickstart"
+)
+
+// temporaryHost runs the first management cluster, which is a K3s from its own install script.
+const temporaryHost = "host-4"
+
+// testManagement runs cert-manager, Cluster API and the providers as Pods from their manifests, and follows docs/self-management.md.
+func (s *dockerSuite) testManagement(t *testing.T) {
+	for _, variable := range []string{environment.CertManagerVariable, environment.CoreDNSVariable} {
+		if os.Getenv(variable) == "" {
+			t.Skip(variable + " is not set")
+		}
+	}
+	store, err := here.StartS3(t.Context(), 9000, true)
+	require.NoError(t, err)
+	t.Cleanup(store.Stop)
+	c, want := s.deployToK3s(t), clusterSpec{Servers: 3, Version: s.current}
+	temporary := c.at
+	c.addHosts("servers", 1, 2, 3)
+	c.createFrom("ssh.md", "spec: {kthreesConfigSpec: {agentConfig: {registries: {content: "+toJSON(t, quickstart.RegistriesYAML)+"}}, "+
+		"serverConfig: {disableComponents: [traefik, metrics-server], etcdSnapshots: {s3: "+toJSON(t, c.createBucketSecret(t.Context(), store))+"}}}}")
+	c.awaitSpec(want)
+	c.awaitMovable()
+	c.mark("kept")
+	kept, runs := c.keepsakes(), c.k3sRuns()
+
+	c.scenario(t, "operator upgrade", func() {
+		c.runAsUser(readSection(c.t, "operator-upgrades.md", "Upgrade the providers").sh[0])
+		c.runAsUser("kubectl wait deployments --all-namespaces --selector=cluster.x-k8s.io/provider --for=condition=Available --timeout=5m")
+		images, err := c.at.Kubectl(c.t.Context(), "get", "deployments", "--all-namespaces", "--output=jsonpath={..image}")
+		require.NoError(c.t, err)
+		assert.Len(c.t, regexp.MustCompile(`capk3s:`+environment.OperatorVersion+`( |$)`).FindAllString(images, -1), 3, images)
+		// Only the conversion webhook can serve this version, with the certificate and the CA bundle from cert-manager.
+		c.runAsUser("kubectl get kthreescontrolplanes.v1beta3.controlplane.cluster.x-k8s.io my-cluster-control-plane")
+		c.awaitSpec(want)
+		c.requireKept(kept)
+	})
+	c.scenario(t, "move into itself", func() {
+		c.runAsUser(strings.Join(readSection(c.t, "self-management.md", "Move the cluster into itself").sh, ""), "my-secret", "bucket")
+		c.manageItself()
+		c.runOn(temporaryHost, "k3s-killall.sh")
+		c.awaitSpec(want)
+		c.awaitMovable()
+		c.requireKept(kept)
+		assert.Equal(c.t, runs, c.k3sRuns())
+	})
+	c.scenario(t, "rolling restart", func() {
+		previous, stop := c.serverNames(), c.startWriter()
+		c.runAsUser("clusterctl rollout restart my-cluster; clusterctl rollout status my-cluster --timeout " + patience.String())
+		c.reconnect()
+		c.awaitSpec(want)
+		c.requireWritten(stop())
+		for _, name := range previous {
+			assert.NotContains(c.t, c.serverNames(), name)
+		}
+		c.requireConsistent(kept.secrets)
+	})
+	c.scenario(t, "token rotation", func() {
+		previous, machines := c.tokens(), c.machineUIDs()
+		c.rotateTokens()
+		c.requireRotated(previous)
+		assert.Equal(c.t, machines, c.machineUIDs())
+	})
+	c.scenario(t, "recovery from a backup", func() {
+		snapshot, secrets := c.saveSnapshot(), c.keepsakes().secrets
+		c.runAsUser("echo a long passphrase of the test >passphrase; clusterctl k3s backup my-cluster --file=my-cluster.age --passphrase-file=passphrase")
+		c.mark("lost")
+		for _, host := range []string{"host-1", "host-2", "host-3"} {
+			c.runOn(host, "sh /var/lib/cluster-api-k3s/cleanup.sh --force")
+		}
+		c.runOn(temporaryHost, "systemctl start k3s")
+		c.manageAt(temporary)
+		c.runAsUser("until kubectl create --dry-run=server --filename=my-cluster.yaml; do sleep 1; done")
+
+		steps := readSection(c.t, "self-management.md", "Recover from the loss of all servers").sh
+		steps[1] = "timeout " + fmt.Sprint(patience.Seconds()) + " sh <<'END' >loop.log &\n" + steps[1] + "END\n"
+		steps[2] += "wait $!\n"
+		c.runAsUser(strings.Join(steps, ""), "SNAPSHOT", snapshot+" --yes", ".age", ".age --passphrase-file=passphrase --yes")
+		c.manageItself()
+		c.runOn(temporaryHost, "k3s-killall.sh")
+		restored := c.k3sRunsOn("host-1", "host-2", "host-3")
+		c.awaitSpec(want)
+		c.awaitMovable()
+		c.requireConsistent(secrets)
+		assert.Equal(c.t, []string{"kept"}, c.marks())
+		assert.Equal(c.t, restored, c.k3sRunsOn("host-1", "host-2", "host-3"))
+	})
+	requireNoRequestForbidden(t, s.engine)
+}
+
+// deployToK3s installs a K3s on a fourth host, runs "make deploy" for it, and returns a cluster to create there. Nothing deletes that
+// cluster before its hosts, because a cluster cannot delete itself.
+func (s *dockerSuite) deployToK3s(t *testing.T) *siteCluster {
+	t.Helper()
+	const name = "self"
+	site, files := s.startSite(t, 4)
+	require.NoError(t, site.AddRoute(t.Context()))
+	// TestMain has enabled hosted control planes, which need a role that this user does not apply.
+	user := s.release.NewUserWithClone(t, environment.HostedVariable+"=false")
+	c := &siteCluster{site: site, dockerCluster: &dockerCluster{engine: s.engine, user: user, cluster: &cluster{
+		t: t, namespace: metav1.NamespaceDefault, name: name, controlPlaneName: name + "-control-plane", version: s.current, existingHosts: true,
+	}}}
+	for _, name := range []string{"host-1", "host-2", "host-3", temporaryHost} {
+		host, err := s.engine.Container(t.Context(), name)
+		require.NoError(t, err)
+		host.CollectPodLogs(t.Context())
+	}
+	c.runOn(temporaryHost, "mkdir -p /etc/rancher/k3s\n"+saveAs("/etc/rancher/k3s/registries.yaml", quickstart.RegistriesYAML)+
+		"curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION="+s.current+" sh -s - --disable=traefik,metrics-server")
+	kubeconfig := c.runOn(temporaryHost, "sed s/127.0.0.1/192.0.2.14/ /etc/rancher/k3s/k3s.yaml")
+	at, err := s.engine.Attach("temporary", []byte(kubeconfig))
+	require.NoError(t, err)
+	c.manageAt(at)
+	c.user.Run(t, "make deploy INFRASTRUCTURE=k3s; cp out/bin/* .\n"+files)
+	listenTo(t, at)
+	return c
+}
+
+// manageAt makes the user and the test use a management cluster.
+func (c *siteCluster) manageAt(at *environment.Management) {
+	c.at = at
+	c.user.Use(c.t.(*testing.T), at)
+}
+
+// manageItself switches to the workload cluster, after a move.
+func (c *siteCluster) manageItself() {
+	c.t.Helper()
+	kubeconfig, err := os.ReadFile(c.workload.Kubeconfig)
+	require.NoError(c.t, err)
+	at, err := c.engine.Attach(c.name, kubeconfig)
+	require.NoError(c.t, err)
+	c.manageAt(at)
+	c.reconnect()
+	require.NoError(c.t, guard.Watch(c.t.Context(), at.Config))
+}
+
+// k3sRunsOn is like [dockerCluster.k3sRuns], for the hosts of servers.
+func (c *siteCluster) k3sRunsOn(hosts ...string) (runs []string) {
+	for _, host := range hosts {
+		runs = append(runs, c.runOn(host, "systemctl show --property=ActiveState,InvocationID k3s"))
+	}
+	return runs
+}
+
+// requireNoRequestForbidden checks the logs of all Pods that the providers have had.
+func requireNoRequestForbidden(t *testing.T, engine *environment.Engine) {
+	t.Helper()
+	logs, err := filepath.Glob(filepath.Join(engine.PodLogDir(), "capi-k3s-*_manager_*.log"))
+	require.NoError(t, err)
+	require.NotEmpty(t, logs)
+	for _, path := range logs {
+		log, err := os.ReadFile(path)
+		require.NoError(t, err)
+		assert.Empty(t, regexp.MustCompile(`.*is forbidden: User.*`).FindString(string(log)), path)
+	}
+}
