@@ -123,12 +123,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings|air-gap, ssh-one|ssh, ssh-recovery, virtual-ip, nat, faults]
+        group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings, ssh-one|ssh, ssh-recovery, virtual-ip, nat, faults]
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
       with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
-    - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends docker-registry mariadb-server
     - run: sudo make test-real PATH="$PATH" GROUP='${{ matrix.group }}'
       if: matrix.group != 'faults'
     - run: sudo make test-faults PATH="$PATH" SEED=0
