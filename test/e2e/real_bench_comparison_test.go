@@ -31,9 +31,11 @@ func (s *dockerSuite) compareWithClusterAPIK3s(t *testing.T) {
 		s.runManager(t, other.Kubeconfig, dir, binary, "cluster-api-k3s-"+binary, "--env=ENABLE_WEBHOOKS=false")
 	}
 	var creations, upgrades [2][]time.Duration
+	writes := &availability{}
 	eachRun(t, "comparison", func(t *testing.T, name string) {
 		for i, at := range []*environment.Management{s.user.At, other} {
-			creation, upgrade := s.createAndUpgrade(t, at, fmt.Sprint(name, "-", i))
+			creation, upgrade, written := s.createAndUpgrade(t, at, fmt.Sprint(name, "-", i))
+			writes.add(t, "rolling upgrade by "+[]string{"this operator", "cluster-api-k3s"}[i], written, nil)
 			creations[i], upgrades[i] = append(creations[i], creation), append(upgrades[i], upgrade)
 		}
 	})
@@ -43,10 +45,11 @@ func (s *dockerSuite) compareWithClusterAPIK3s(t *testing.T) {
 	fmt.Println("\n| operation | this operator | cluster-api-k3s | ratio |\n|---|--:|--:|--:|")
 	row("create three servers", creations)
 	row("rolling upgrade of three", upgrades)
+	fmt.Printf("\n%s\n", writes)
 }
 
 // createAndUpgrade measures each operation until exactly three Machines exist, each with a ready Node of the requested version.
-func (s *dockerSuite) createAndUpgrade(t *testing.T, at *environment.Management, name string) (creation, upgrade time.Duration) {
+func (s *dockerSuite) createAndUpgrade(t *testing.T, at *environment.Management, name string) (creation, upgrade time.Duration, writes clientWrites) {
 	c := &olderCluster{provider: olderDocker, cluster: &cluster{t: t, at: at, namespace: "e2e-" + name, name: name}}
 	c.create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.namespace}})
 	defer c.remove()
@@ -73,7 +76,9 @@ func (s *dockerSuite) createAndUpgrade(t *testing.T, at *environment.Management,
 		})
 		return time.Since(start)
 	}
-	return measure(s.previous), measure(s.current)
+	creation = measure(s.previous)
+	writes = c.measureWrites(func() { upgrade = measure(s.current) })
+	return creation, upgrade, writes
 }
 
 // addMasterLabels gives each Node the label by which cluster-api-k3s finds servers. K3s set it until 1.33.

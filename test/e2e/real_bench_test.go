@@ -31,13 +31,14 @@ func TestBenchReal(t *testing.T) {
 	}
 	s := newRealSuite(t)
 	require.NotEqual(t, s.previous, s.current, "K3S_DIR must have two releases")
+	t.Run("virtual-ip", s.measureBehindVirtualIP)
 	t.Run("operations", func(t *testing.T) {
 		store, err := here.StartS3(t.Context(), 9000, true)
 		require.NoError(t, err)
 		t.Cleanup(store.Stop)
-		report := &timeline.Report{}
-		eachRun(t, "run", func(t *testing.T, name string) { s.measureOperations(t, name, store, report) })
-		fmt.Printf("\n%s\n", report)
+		report, writes := &timeline.Report{}, &availability{}
+		eachRun(t, "run", func(t *testing.T, name string) { s.measureOperations(t, name, store, report, writes) })
+		fmt.Printf("\n%s\nBehind haproxy:\n%s\n", report, writes)
 	})
 	t.Run("downtime", s.compareDowntimes)
 	t.Run("comparison", s.compareWithClusterAPIK3s)
@@ -66,41 +67,65 @@ type measuredCluster struct {
 	*dockerCluster
 	observer *timeline.Observer
 	report   *timeline.Report
+	writes   *availability
 	want     clusterSpec
 }
 
-func (s *dockerSuite) measureOperations(t *testing.T, name string, store *environment.S3, report *timeline.Report) {
-	c := &measuredCluster{dockerCluster: s.prepare(t, name), report: report, want: clusterSpec{Servers: 3, Version: s.previous}}
+// These operations run behind both kinds of endpoint.
+const (
+	rollingRestart = "rolling restart of three"
+	tokenRotation  = "token rotation of three"
+	inPlaceUpgrade = "in-place upgrade of three"
+)
+
+func timestamp() string { return time.Now().UTC().Format(time.RFC3339) }
+
+func restartSpec() string {
+	return fmt.Sprintf(`{"rollout":{"after":%q,"strategy":{"type":"RollingUpdate"}}}`, timestamp())
+}
+
+func rotationSpec() string { return fmt.Sprintf(`{"rollout":{"rotateTokensAfter":%q}}`, timestamp()) }
+
+func inPlaceSpec(version string) string {
+	return fmt.Sprintf(`{"version":%q,"rollout":{"strategy":{"type":"InPlace"}}}`, version)
+}
+
+func (s *dockerSuite) measureOperations(t *testing.T, name string, store *environment.S3, report *timeline.Report, writes *availability) {
+	c := &measuredCluster{dockerCluster: s.prepare(t, name), report: report, writes: writes, want: clusterSpec{Servers: 3, Version: s.previous}}
 	bucket, err := json.Marshal(c.createBucketSecret(t.Context(), store))
 	require.NoError(t, err)
 	c.observer, err = timeline.NewObserver(t.Context(), c.at, client.ObjectKey{Namespace: c.namespace, Name: c.name})
 	require.NoError(t, err)
-	now := func() string { return time.Now().UTC().Format(time.RFC3339) }
-	restart := func() string {
-		return fmt.Sprintf(`{"rollout":{"after":%q,"strategy":{"type":"RollingUpdate"}}}`, now())
-	}
 
 	c.applyTemplate("docker", c.want, edit{"KThreesControlPlane", fmt.Sprintf(`{kthreesConfigSpec: {serverConfig: {etcdSnapshots: {s3: %s}}}}`, bucket)})
 	c.measure("create three servers", `{}`, nil)
-	c.measure("rolling restart of three", restart(), c.serverNames())
+	c.measureWithWrites(rollingRestart, restartSpec(), c.serverNames())
 	previous := c.tokens()
-	c.measure("token rotation of three", fmt.Sprintf(`{"rollout":{"rotateTokensAfter":%q}}`, now()), nil)
+	c.measureWithWrites(tokenRotation, rotationSpec(), nil)
 	c.requireRotated(previous)
 	c.want.Version = s.current
-	c.measure("in-place upgrade of three", fmt.Sprintf(`{"version":%q,"rollout":{"strategy":{"type":"InPlace"}}}`, s.current), nil)
+	c.measureWithWrites(inPlaceUpgrade, inPlaceSpec(s.current), nil)
 	c.want.Servers = 1
-	c.measure("scale from three to one", `{"replicas":1}`, nil)
-	c.measure("rolling restart of one", restart(), c.serverNames())
+	c.measureWithWrites("scale from three to one", `{"replicas":1}`, nil)
+	c.measure("rolling restart of one", restartSpec(), c.serverNames())
 
 	c.mark("kept")
 	snapshot, lost := c.saveSnapshot(), c.serverNames()
 	c.docker("rm", "--force", "--volumes", lost[0])
-	c.measure("restore of one", fmt.Sprintf(`{"restore":{"snapshot":%q,"requestedAt":%q}}`, snapshot, now()), lost)
+	c.measure("restore of one", fmt.Sprintf(`{"restore":{"snapshot":%q,"requestedAt":%q}}`, snapshot, timestamp()), lost)
 	require.Equal(t, []string{"kept"}, c.marks())
 }
 
+// measureWithWrites is [measuredCluster.measure] beside two clients.
+func (c *measuredCluster) measureWithWrites(operation, spec string, replaced []string) {
+	c.t.Helper()
+	var recorded timeline.Timeline
+	writes := c.measureWrites(func() { recorded = c.measure(operation, spec, replaced) })
+	c.writes.add(c.t, operation, writes, recorded)
+}
+
 // measure patches the control plane's spec, and records the time until its status reports the end and the replaced Machines are gone.
-func (c *measuredCluster) measure(operation, spec string, replaced []string) {
+func (c *measuredCluster) measure(operation, spec string, replaced []string) timeline.Timeline {
 	c.t.Helper()
 	requested := c.controlPlane()
 	c.patch(requested, `{"spec":`+spec+`}`)
@@ -121,6 +146,7 @@ func (c *measuredCluster) measure(operation, spec string, replaced []string) {
 		c.t.Logf("Nodes and Leases:\n%s", state)
 	}
 	c.awaitSpec(c.want)
+	return recorded
 }
 
 func hasFinished(cp *controlplanev1.KThreesControlPlane) bool {
