@@ -230,6 +230,7 @@ func (p *planner) planStart() {
 	started := Record{
 		RequestedAt: metav1.NewTime(p.After), Previous: current.Hash(), PreviousCreatedAt: metav1.NewTime(p.createdAt()), NextCreatedAt: p.timestamp(),
 	}
+	serversObserved := !p.AwaitsSnapshot
 	switch {
 	case p.Secrets.Err != nil || p.Record.SwitchedFrom != "":
 		p.wait("Waiting for Secret %s to be updated", token.SecretName(p.Cluster))
@@ -239,7 +240,8 @@ func (p *planner) planStart() {
 		p.Record = started
 		p.enter(reencrypting, "")
 	case !p.NeedsServers(), p.waitFor(p.Unreachable, p.Unstable, p.Unknown, p.Joining):
-	case !p.AwaitsSnapshot && (p.waitForServers() || p.waitForPreviousToken()):
+	case serversObserved && p.waitForServers():
+	case serversObserved && p.waitForPreviousToken():
 	case p.waitFor(p.Snapshot(SnapshotBefore)):
 		if !p.SnapshotFailed {
 			p.plan.RequeueAfter = time.Second

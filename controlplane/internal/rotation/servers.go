@@ -35,8 +35,8 @@ type Server struct {
 	// Unrecognized is true if Err is a response to a token check that shows neither an accepted nor a rejected token.
 	Unrecognized bool
 
-	// UsesPrevious is true if the server accepts the previous tokens. UsesNext is true if it accepts only the new ones. Both are
-	// false if the tokens were not checked.
+	// UsesPrevious is true if the server accepts the previous tokens, which is checked only until the datastore is changed. UsesNext
+	// is true if it accepts only the new ones. Both are false if the tokens were not checked.
 	UsesPrevious, UsesNext bool
 }
 
@@ -83,8 +83,14 @@ func observe(ctx context.Context, cluster workload.Cluster, servers []Server, re
 			return err
 		}
 		defer func() { server.Unrecognized = tokenprobe.IsUnrecognized(err) }()
-		needsOnlyTokens := record.Active() && record.Phase != staging
-		if err := server.checkTokens(ctx, client, previous, next); err != nil || needsOnlyTokens {
+		if record.Active() && record.Phase != staging {
+			server.UsesNext, err = acceptsOnly(ctx, client, next, previous)
+			return err
+		}
+		if server.UsesPrevious, err = acceptsOnly(ctx, client, previous, nil); err == nil && !server.UsesPrevious {
+			server.UsesNext, err = acceptsOnly(ctx, client, next, previous)
+		}
+		if err != nil {
 			return err
 		}
 		return tokenprobe.CheckRejection(ctx, client)
@@ -108,28 +114,22 @@ func Probe(ctx context.Context, cluster workload.Cluster, servers []Server, prob
 	group.Wait()
 }
 
-func (s *Server) checkTokens(ctx context.Context, client workload.Server, previous, next *token.Token) error {
-	usesPrevious, usesNext := previous != nil, next != nil
+// acceptsOnly reports whether a server accepts both tokens of wanted, and rejects those of replaced that differ. It returns false if
+// wanted is nil. replaced may be nil. The first response that contradicts this ends the checks.
+func acceptsOnly(ctx context.Context, client workload.Server, wanted, replaced *token.Token) (bool, error) {
+	if wanted == nil {
+		return false, nil
+	}
 	for _, user := range token.Users {
-		if previous != nil {
-			accepted, err := client.AcceptsToken(ctx, user, previous.Of(user))
-			if err != nil {
-				return err
-			}
-			usesPrevious = usesPrevious && accepted
-			acceptsReplacedToken := usesNext && accepted && previous.Of(user) != next.Of(user)
-			if acceptsReplacedToken {
-				usesNext = false
-			}
+		if accepted, err := client.AcceptsToken(ctx, user, wanted.Of(user)); err != nil || !accepted {
+			return false, err
 		}
-		if usesNext {
-			accepted, err := client.AcceptsToken(ctx, user, next.Of(user))
-			if err != nil {
-				return err
-			}
-			usesNext = accepted
+		if replaced == nil || replaced.Of(user) == wanted.Of(user) {
+			continue
+		}
+		if accepted, err := client.AcceptsToken(ctx, user, replaced.Of(user)); err != nil || accepted {
+			return false, err
 		}
 	}
-	s.UsesPrevious, s.UsesNext = usesPrevious, usesNext
-	return nil
+	return true, nil
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/netip"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -29,6 +30,9 @@ type scriptedCluster struct {
 	// rejection replaces the result for a wrong token, unless it is nil.
 	rejection func(user string) (bool, error)
 
+	// checks counts the token checks by port.
+	checks [3]atomic.Int32
+
 	// responses are the results of the next token rotations, and requests logs those rotations. Further rotations succeed.
 	responses []error
 	requests  []string
@@ -49,6 +53,7 @@ func (s scriptedServer) Ready(context.Context) error { return s.notReady }
 func (scriptedServer) Close()                        {}
 
 func (s scriptedServer) AcceptsToken(_ context.Context, user, password string) (bool, error) {
+	s.checks[s.port].Add(1)
 	if s.rejection != nil && s.accepts.Of(user) != password {
 		return s.rejection(user)
 	}
@@ -75,9 +80,21 @@ func TestObserve_RequiresBothNewTokens(t *testing.T) {
 		"a different agent token":   {accepts: &token.Token{Server: next.Server, Agent: older.Agent}},
 		"different tokens":          {accepts: older},
 	} {
-		in, servers := inputIn(restarting), []Server{{}, {Err: errDown}}
-		Observe(t.Context(), &scriptedCluster{accepts: tc.accepts}, servers, in.Record, in.Secrets, in.Results)
-		assert.Equal(t, []Server{{UsesPrevious: tc.usesPrevious, UsesNext: tc.usesNext}, {Err: errDown}}, servers, name)
+		for _, in := range []Input{inputIn(staging, staged), inputIn(restarting)} {
+			servers := []Server{{Name: "a"}, {Name: "b", Err: errDown}}
+			Observe(t.Context(), &scriptedCluster{accepts: tc.accepts}, servers, in.Record, in.Secrets, in.Results)
+			want := Server{Name: "a", UsesPrevious: tc.usesPrevious && in.Record.Phase == staging, UsesNext: tc.usesNext}
+			assert.Equal(t, []Server{want, {Name: "b", Err: errDown}}, servers, "%s in phase %s", name, in.Record.Phase)
+		}
+	}
+}
+
+func TestObserve_RequiresTheRejectionOfBothPreviousTokens(t *testing.T) {
+	for _, stillAccepted := range token.Users {
+		in, servers := inputIn(restarting), []Server{{}}
+		cluster := &scriptedCluster{accepts: next, rejection: func(user string) (bool, error) { return user == stillAccepted, nil }}
+		Observe(t.Context(), cluster, servers, in.Record, in.Secrets, in.Results)
+		assert.Equal(t, []Server{{}}, servers, stillAccepted)
 	}
 }
 
@@ -86,26 +103,25 @@ func TestObserve_ChecksTokensOnlyForTheNextDecision(t *testing.T) {
 	for name, tc := range map[string]struct {
 		in      Input
 		accepts *token.Token
-		checked string
+		checks  [3]int32
 	}{
-		"a stage task runs":        {inputIn(staging, succeeded("stage/a", "stage/b")), previous, ""},
-		"the other server leaves":  {inputIn(staging, succeeded("stage/a", "stage/b"), leaving("c")), previous, "abc"},
-		"before the re-encryption": {inputIn(reencrypting), previous, "abc"},
-		"after the re-encryption":  {inputIn(reencrypting, succeeded("reencrypt")), previous, ""},
-		"a restart has not ended":  {inputIn(restarting, restartOfB), previous, "b"},
-		"its server leaves":        {inputIn(restarting, restartOfB, leaving("b")), previous, "abc"},
-		"a restart has ended":      {inputIn(restarting, restartOfB), next, "abc"},
-		"the cleanup":              {inputIn(cleaningUp), next, ""},
+		"a stage task runs":        {inputIn(staging, succeeded("stage/a", "stage/b")), previous, [3]int32{}},
+		"the other server leaves":  {inputIn(staging, succeeded("stage/a", "stage/b"), leaving("c")), previous, [3]int32{4, 4, 4}},
+		"before the re-encryption": {inputIn(reencrypting), previous, [3]int32{1, 1, 1}},
+		"after the re-encryption":  {inputIn(reencrypting, succeeded("reencrypt")), previous, [3]int32{}},
+		"a restart has not ended":  {inputIn(restarting, restartOfB), previous, [3]int32{0, 1, 0}},
+		"its server leaves":        {inputIn(restarting, restartOfB, leaving("b")), previous, [3]int32{1, 1, 1}},
+		"a restart has ended":      {inputIn(restarting, restartOfB), next, [3]int32{4, 4, 4}},
+		"the cleanup":              {inputIn(cleaningUp), next, [3]int32{}},
 	} {
-		in, checked := tc.in, ""
-		onServers("abc", func(s *Server) { s.UsesPrevious, s.UsesNext = false, false })(&in)
-		Observe(t.Context(), &scriptedCluster{accepts: tc.accepts}, in.Servers, in.Record, in.Secrets, in.Results)
-		for _, s := range in.Servers {
-			if s.UsesPrevious || s.UsesNext {
-				checked += s.Name
-			}
+		in, cluster := tc.in, &scriptedCluster{accepts: tc.accepts}
+		for i := range in.Servers {
+			in.Servers[i].Address = netip.AddrPortFrom(netip.IPv4Unspecified(), uint16(i))
 		}
-		assert.Equal(t, tc.checked, checked, name)
+		Observe(t.Context(), cluster, in.Servers, in.Record, in.Secrets, in.Results)
+		for i, want := range tc.checks {
+			assert.Equal(t, want, cluster.checks[i].Load(), "%s: server %s", name, in.Servers[i].Name)
+		}
 	}
 }
 
