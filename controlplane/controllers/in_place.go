@@ -67,11 +67,28 @@ func planInPlaceUpdate(s *scope, p *plan) {
 		// A deleted Machine keeps its record while K3s may be restarting, which its Node does not show, and until it reflects its host.
 		p.update = inplace.Plan{Record: &inplace.Record{}, RequeueAfter: fastPoll}
 	case record.Active():
-		p.update = inplace.Decide(p.describeUpdate(s, machine))
+		in := p.describeUpdate(s, machine)
+		p.update = inplace.Decide(in)
+		p.prefetch = s.serverToPrefetch(in)
 	default:
 		p.planNextUpdate(s)
 	}
 	p.requeue(p.update.RequeueAfter)
+}
+
+// serverToPrefetch returns the server that is upgraded next, while the current one is watched by its host. Otherwise it returns nil.
+// The pull does not begin earlier, because it loads the disk of an etcd member that the quorum needs during the restart.
+func (s *scope) serverToPrefetch(in inplace.Input) *clusterv1.Machine {
+	record := in.Record
+	restarted := record.Phase == inplace.Switching && record.Version != record.From && in.Unverified == nil
+	if !restarted || !in.Wanted || s.memory.prefetchedDuring == record.ID {
+		return nil
+	}
+	next := s.outdated().Filter(s.updatesInPlace).Filter(func(m *clusterv1.Machine) bool { return m.Name != record.Machine }).Oldest()
+	if next == nil || !s.etcd().NodeReady(next) || s.taskImageTrusted(next.Name, record.Version) != nil {
+		return nil
+	}
+	return next
 }
 
 // planNextUpdate begins the update of the oldest outdated server, unless a failure has stopped the rollout.

@@ -7,7 +7,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/klog/v2"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
@@ -71,6 +74,9 @@ func (r *Reconciler) updateInPlace(ctx context.Context, s *scope, p *plan) error
 	}
 	record := s.inPlace.record
 	machine := s.Machines[record.Machine]
+	if p.prefetch != nil {
+		s.prefetchTaskImage(ctx, p.prefetch, record)
+	}
 	switch {
 	case p.update.Commit:
 		return r.writer(s).Commit(ctx, machine, record)
@@ -92,6 +98,22 @@ func (r *Reconciler) updateInPlace(ctx context.Context, s *scope, p *plan) error
 	}
 	s.memory.updateResult = executor.Run(ctx, record, p.update.Action, s.memory.updateResult, s.now)
 	return nil
+}
+
+// prefetchTaskImage makes a server pull the task image of an update, with a Pod that is deleted as soon as it has run. An error ends the
+// attempt, and is only logged, because the server's own update pulls the image again and reports the cause.
+func (s *scope) prefetchTaskImage(ctx context.Context, machine *clusterv1.Machine, record inplace.Record) {
+	done := false
+	runner, err := s.remote.Tasks(ctx)
+	if err == nil {
+		done, err = runner.Clean(ctx, s.taskHost(machine.Name, s.etcd().NodeOf(machine), record.Version))
+	}
+	if err != nil {
+		ctrl.LoggerFrom(ctx).V(2).Info("Failed to pull the task image in advance", "Machine", klog.KObj(machine), "error", err.Error())
+	}
+	if done || err != nil {
+		s.memory.prefetchedDuring = record.ID
+	}
 }
 
 // taskHost describes the host of a Machine's server. version selects the image of the task Pod.

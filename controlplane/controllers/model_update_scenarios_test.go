@@ -222,3 +222,21 @@ func TestInPlaceUpdate_CommitsTheUpdateOfADeletedMachine(t *testing.T) {
 	c.restoreManagementCluster()
 	c.await("the cluster to match the spec", c.isSettled)
 }
+
+func TestInPlaceUpdate_PullsTheNextImageOnlyAfterTheRestart(t *testing.T) {
+	c := startInPlaceCluster(t, threeServers, controlplanev1.InPlaceSpec{})
+	first, second, third := c.initial[0], c.initial[1], c.initial[2]
+	c.upgrade()
+
+	c.await("a task Pod on the second server", func() bool { return second.host.podImage != "" })
+	require.Equal(t, first.name, c.updates.record.Machine)
+	require.Equal(t, inplace.Switching, c.updates.record.Phase)
+	require.Equal(t, c.wantedBuild(), first.files.installed)
+	require.True(t, c.runsAPIServer(first))
+	require.Equal(t, first.host.podImage, second.host.podImage)
+	require.Empty(t, third.host.podImage)
+
+	c.awaitPhase(inplace.Verifying)
+	require.Empty(t, second.host.podImage, "the Pod is deleted once it has run")
+	c.requireSettled()
+}

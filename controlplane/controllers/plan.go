@@ -45,6 +45,9 @@ type plan struct {
 	// update is the next step of the in-place update.
 	update inplace.Plan
 
+	// prefetch is the Machine that is updated next and should pull its task image now, or nil.
+	prefetch *clusterv1.Machine
+
 	// restoring is true if a restore is in progress, and remediating if an unhealthy Machine is about to be deleted.
 	restoring, remediating bool
 

@@ -62,6 +62,9 @@ type clusterState struct {
 	// updateResult is the result of the last action of an in-place update.
 	updateResult inplace.Result
 
+	// prefetchedDuring is the ID of the last in-place update during which the next server pulled its task image.
+	prefetchedDuring string
+
 	// unreachableSince is when reading the workload cluster started to fail, or zero if the last read succeeded.
 	unreachableSince time.Time
 

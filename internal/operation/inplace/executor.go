@@ -117,16 +117,25 @@ func (e Executor) run(ctx context.Context, runner nodetask.Runner, r Record, act
 	case Inspect:
 		return e.inspect(ctx, runner, result)
 	case Finish:
-		status, err := runner.Run(ctx, e.Host, updatetask.Finish(r.ID))
-		if err != nil || !(Result{Status: status}).ended() {
-			return status, err
-		}
-		if cleaned, err := runner.Clean(ctx, e.Host); !cleaned {
-			return pending, err
-		}
-		return status, nil
+		return e.finish(ctx, runner, r)
 	}
 	return nodetask.Status{}, fmt.Errorf("unknown action %q", action)
+}
+
+func (e Executor) finish(ctx context.Context, runner nodetask.Runner, r Record) (nodetask.Status, error) {
+	status, err := runner.Run(ctx, e.Host, updatetask.Finish(r.ID))
+	if err != nil || !(Result{Status: status}).ended() {
+		return status, err
+	}
+	if cleaned, err := runner.Clean(ctx, e.Host); !cleaned {
+		return pending, err
+	}
+	stopsRollout := r.Failure != Status{} && r.RetryAt().IsZero()
+	if stopsRollout && !e.Host.Worker {
+		// The next server may have a Pod that pulls its task image, and no update follows that would delete it.
+		return status, runner.DeletePods(ctx)
+	}
+	return status, nil
 }
 
 // files returns the files to stage, or nil if the host's config.yaml has not been read yet.
