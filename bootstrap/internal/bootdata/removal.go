@@ -16,7 +16,7 @@ func (m Machine) tombstone() string { return path.Join(m.Config.DataDir(), "serv
 // removalFiles returns systemd units that kill K3s as soon as its etcd member has been removed.
 //
 // K3s would keep its connections open without responding. Clients would then wait until the host is deleted, which never happens if
-// Cluster API runs in this cluster and is one of them. SIGTERM does not help, because K3s first waits for those requests. Only the main
+// Cluster API runs in this cluster and is one of them. It gets SIGKILL, because a graceful shutdown can wait for those requests. Only the main
 // process is killed, because K3s' uninstall script finds the containers through the other processes.
 func (m Machine) removalFiles() []File {
 	if !m.hasEtcd() {
