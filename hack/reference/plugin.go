@@ -37,7 +37,7 @@ func pluginPage(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	var index []string
+	index := [][]string{{"command", "purpose"}}
 	var commands strings.Builder
 	for _, c := range slices.Concat(k3s, rollout) {
 		// Omit the commands that duplicate those of the other plugin, and the groups that only list their subcommands.
@@ -49,12 +49,12 @@ func pluginPage(ctx context.Context) (string, error) {
 			fmt.Fprintf(&commands, "\n## %s\n%s", c.path, paragraphs(c.description))
 			continue
 		}
-		name := strings.TrimPrefix(strings.TrimPrefix(c.path, "clusterctl "), "k3s ")
-		index = append(index, fmt.Sprintf("[%s](#%s)", code(name), strings.ReplaceAll(c.path, " ", "-")))
+		link := fmt.Sprintf("[%s](#%s)", code(c.path), strings.ReplaceAll(c.path, " ", "-"))
+		index = append(index, []string{link, c.summary})
 		commands.WriteString(c.markdown())
 	}
 	return strings.NewReplacer(
-		"{{index}}", strings.Join(index, ",\n"),
+		"{{index}}\n", table(index),
 		"{{global flags}}\n", flagList(k3s[1].sections["Global Flags"]),
 		"{{commands}}\n", strings.TrimPrefix(commands.String(), "\n"),
 	).Replace(pluginTemplate), nil
@@ -92,7 +92,7 @@ func readCommands(ctx context.Context, words []string, summary string) ([]comman
 
 func (c command) markdown() string {
 	synopsis := strings.TrimSuffix(strings.TrimSpace(c.sections["Usage"]), " [flags]")
-	text := fmt.Sprintf("\n### %s\n\n%s\n%s", c.path, code(synopsis), paragraphs(c.description))
+	text := fmt.Sprintf("\n### %s\n\n%s\n%s\n%s", c.path, code(synopsis), paragraphs(c.description), fenced("sh", c.sections["Examples"]))
 	if flags := flagList(c.sections["Flags"]); flags != "" {
 		text += "\n" + flags
 	}

@@ -86,11 +86,11 @@ objects. To restore a larger backup, run:
 	cmd.Example = `  # Write my-cluster.age, and prompt for a passphrase
   clusterctl k3s backup my-cluster
 
-  # Back up without a prompt, to a public key from age-keygen
-  clusterctl k3s backup my-cluster --recipients-file key.pub --file nightly.age
+  # Back up without a prompt, to a public key from age-keygen and a file with today's date
+  clusterctl k3s backup my-cluster --recipients-file key.pub --file "my-cluster-$(date +%F).age"
 
-  # Restore that backup
-  clusterctl k3s backup --restore nightly.age --identity key.txt`
+  # Restore such a backup
+  clusterctl k3s backup --restore my-cluster-2027-01-01.age --identity key.txt`
 	cmd.Flags().StringVar(&file, "file", "", "The backup file to write, which must not exist. Defaults to CLUSTER.age.")
 	cmd.Flags().StringVar(&from, "restore", "", "Restore this backup file. Use - for standard input.")
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "With --restore: skip the confirmation prompt.")
