@@ -123,7 +123,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings, ssh-one|ssh, ssh-recovery, virtual-ip, nat, faults]
+        group: [quick-start, class, rotations, failures|held, in-place, own-host|cloud-init, datastore, takeover|hosted|hosted-three, readme|settings|keys, ssh-one|ssh, ssh-recovery, virtual-ip, nat, faults]
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6

@@ -41,6 +41,7 @@ nav:
   - Restore: restore.md
   - Snapshots: snapshots.md
   - Backup: backup.md
+  - Leaked credentials: leaked-credentials.md
 - Start:
   - Quick start: quick-start.md
   - Installation: installation.md

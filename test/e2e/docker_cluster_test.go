@@ -93,11 +93,35 @@ func (c *dockerCluster) runOn(container, commands string) string {
 	return c.docker("exec", container, "timeout", fmt.Sprint(patience.Seconds()), "sh", "-ec", strings.ReplaceAll(commands, "sudo ", ""))
 }
 
-// runAsUser runs commands of the docs in the cluster's namespace, after replacing pairs of texts, and "my-cluster" with its name.
-func (c *dockerCluster) runAsUser(commands string, replacements ...string) {
+// runAsUser runs commands of the docs in the cluster's namespace, after replacing pairs of texts, and "my-cluster" with its name. It
+// returns their output.
+func (c *dockerCluster) runAsUser(commands string, replacements ...string) string {
 	c.t.Helper()
-	c.user.Run(c.t.(*testing.T), "cp $KUBECONFIG namespaced; export KUBECONFIG=$PWD/namespaced; kubectl config set-context --current --namespace="+c.namespace+"\n"+
+	return c.user.Run(c.t.(*testing.T), "cp $KUBECONFIG namespaced; export KUBECONFIG=$PWD/namespaced; kubectl config set-context --current --namespace="+c.namespace+"\n"+
 		strings.NewReplacer(append(replacements, "my-cluster", c.name)...).Replace(commands))
+}
+
+// followPage runs the command blocks in a section of the docs as one script, and returns its output. The container stands for the host
+// in a block that begins with "# on a", and in "ssh SERVER". A block that begins with "# on each server" runs on one server after the other.
+func (c *dockerCluster) followPage(page, heading, container string, replacements ...string) string {
+	c.t.Helper()
+	quote := func(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
+	script := `ssh() { shift; docker exec --interactive ` + container + ` sh -ec "$*"; }` + "\n"
+	for _, block := range readSection(c.t, page, heading).sh {
+		switch block = strings.TrimSpace(strings.ReplaceAll(block, "sudo ", "")); {
+		case strings.HasPrefix(block, "# on a"):
+			script += "docker exec " + container + " sh -ec " + quote(block) + "\n"
+		case strings.HasPrefix(block, "# on each server"):
+			for _, server := range c.servers() {
+				script += "docker exec " + c.containerOf(&server) + " sh -ec " + quote(block) + "\n"
+			}
+		default:
+			script += block + "\n"
+		}
+	}
+	output := c.runAsUser(fmt.Sprint("timeout ", patience.Seconds(), " sh -ec ", quote(script)), append(replacements, "my-cluster-md-0-abcde", container)...)
+	c.t.Logf("%s, %s:\n%s", page, heading, output)
+	return output
 }
 
 // containers lists the names of the cluster's containers, including its load balancer.

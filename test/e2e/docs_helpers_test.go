@@ -14,15 +14,18 @@ import (
 	"github.com/capk3s/capk3s/hack/checkout"
 )
 
-// section has the code blocks below a second-level heading of the docs, by language.
+// section has the code blocks below a heading of the docs, by language.
 type section struct{ sh, yaml []string }
 
 func readSection(t testing.TB, page, heading string) (s section) {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(checkout.Root(), "docs", page))
 	require.NoError(t, err)
-	_, text, _ := strings.Cut(string(content), "## "+heading+"\n")
+	before, text, _ := strings.Cut(string(content), "## "+heading+"\n")
 	text, _, _ = strings.Cut(text, "\n## ")
+	if isSubsection := strings.HasSuffix(before, "#"); isSubsection {
+		text, _, _ = strings.Cut(text, "\n### ")
+	}
 	for _, block := range regexp.MustCompile("(?s)```(sh|yaml)\n(.+?) *```").FindAllStringSubmatch(text, -1) {
 		if block[1] == "sh" {
 			s.sh = append(s.sh, block[2])

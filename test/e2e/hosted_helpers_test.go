@@ -11,7 +11,6 @@ import (
 	"net"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -283,14 +282,9 @@ func (h *hostedCluster) copyFiles(from, to string) {
 // createClaim creates the claim from the manifest in docs/hosted.md.
 func (h *hostedCluster) createClaim() {
 	h.t.Helper()
-	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "hosted.md"))
-	require.NoError(h.t, err)
-	_, rest, found := strings.Cut(string(page), "```yaml\napiVersion: v1\nkind: PersistentVolumeClaim\n")
-	require.True(h.t, found)
-	manifest, _, _ := strings.Cut(rest, "```")
-	manifest = strings.NewReplacer("cluster-name: my-cluster", "cluster-name: "+h.name, "my-cluster", h.ownerName(),
-		"metadata:\n", "metadata:\n  namespace: "+h.namespace+"\n").Replace(manifest)
-	require.NoError(h.t, h.at.Apply(h.t.Context(), []byte("apiVersion: v1\nkind: PersistentVolumeClaim\n"+manifest)))
+	manifest := strings.NewReplacer("cluster-name: my-cluster", "cluster-name: "+h.name, "my-cluster", h.ownerName(),
+		"metadata:\n", "metadata:\n     namespace: "+h.namespace+"\n").Replace(readSection(h.t, "hosted.md", "Restore lost data").yaml[0])
+	require.NoError(h.t, h.at.Apply(h.t.Context(), []byte(manifest)))
 }
 
 // requireNothingLeft deletes the Cluster, and checks that none of its objects and no volume remains.

@@ -88,6 +88,16 @@ func (s *dockerSuite) testHosted(t *testing.T) {
 		assert.Equal(c.t, []string{"saved"}, c.marks())
 		c.requireLogsAndExec(pod)
 	})
+	c.scenario(t, "deleted claim", func() {
+		c.mark("retained")
+		h.kubectl("delete", "pvc", h.claimName(), "--wait=false")
+		h.awaitCondition(controlplanev1.ResourcesReadyCondition, controlplanev1.ClaimDeletingReason)
+		c.followPage("hosted.md", "Keep the volume of a deleted claim", "", "my-cluster", h.ownerName())
+		h.awaitSettled(1, 2)
+		assert.Contains(c.t, c.marks(), "retained")
+		h.kubectl("patch", "pv", h.kubectl("get", "pvc", h.claimName(), "--output=jsonpath={.spec.volumeName}"),
+			`--patch={"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`)
+	})
 	c.scenario(t, "lost volume", func() {
 		keys, backup, volume := h.keys(), c.t.TempDir(), h.volumeDir()
 		h.scaleServers(0)

@@ -49,10 +49,8 @@ func (s *dockerSuite) testServerFailures(t *testing.T) {
 	c.scenario(t, "quorum loss", func() {
 		survivor, lost := c.serverNames()[0], c.serverNames()[1:]
 		c.docker(append([]string{"rm", "--force", "--volumes"}, lost...)...)
-		c.followPage("disaster-recovery.md", "Recover from quorum loss", survivor)
-		for _, name := range lost {
-			require.NoError(c.t, client.IgnoreNotFound(c.at.Client.Delete(c.t.Context(), getNamed(c.cluster, name, &clusterv1.Machine{}))))
-		}
+		output := c.followPage("disaster-recovery.md", "Recover from quorum loss", survivor, "LOST_SERVERS", strings.Join(lost, " "))
+		assert.Contains(c.t, output, "Managed etcd cluster membership has been reset")
 		for _, name := range lost {
 			c.awaitMachineGone(name)
 		}
@@ -162,20 +160,4 @@ func (s *dockerSuite) testTakeover(t *testing.T) {
 		c.history = at.FollowEtcd(c.t.Context(), c.namespace, c.name)
 		c.deleteTokenAndRestart(clusterSpec{Servers: 1, Workers: 1, Version: s.current})
 	})
-}
-
-// followPage runs the command blocks in a section of the documentation. A block that begins with "# on a" runs in the Machine's
-// container, and the others run against the management cluster.
-func (c *dockerCluster) followPage(page, heading, machine string) {
-	c.t.Helper()
-	for _, block := range readSection(c.t, page, heading).sh {
-		commands := strings.NewReplacer("my-cluster-md-0-abcde", machine, "kubectl ", "kubectl --namespace="+c.namespace+" ").Replace(block)
-		c.t.Log(commands)
-		if strings.HasPrefix(strings.TrimSpace(commands), "# on a") {
-			c.runOn(machine, commands)
-			continue
-		}
-		_, err := c.at.Shell(c.t.Context(), commands)
-		require.NoError(c.t, err)
-	}
 }

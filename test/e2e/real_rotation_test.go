@@ -28,7 +28,7 @@ func (s *dockerSuite) testRotations(t *testing.T) {
 
 	c.scenario(t, "token rotation", func() {
 		stop := c.startWriter()
-		c.requireTokenRotation()
+		c.requireRevokes("after a token rotation", c.requireTokenRotation)
 		c.requireWritten(stop())
 	})
 	c.scenario(t, "power cuts during a token rotation", func() {
@@ -48,9 +48,14 @@ func (s *dockerSuite) testRotations(t *testing.T) {
 		c.scale(3, 2)
 		c.awaitSpec(want)
 	})
-	// The new servers also show that servers join with the rotated token.
+	var expelled leakedCredentials
+	c.scenario(t, "new client CA", func() { expelled = c.requireWorkerExpelled(want) })
+	// The new servers also show that servers join with the rotated token, and that the new client CA can be rotated.
 	c.scenario(t, "CA rotation", func() {
-		c.withDNS(func() { c.requireCARotation(want) })
+		c.requireRevokes("after a [CA rotation]", func() { c.withDNS(func() { c.requireCARotation(want) }) })
+		if authenticates := expelled[workerCertificate]; authenticates != nil {
+			assert.False(c.t, authenticates(), "the rotation must not trust the replaced client CA again")
+		}
 		c.restartServers()
 	})
 }

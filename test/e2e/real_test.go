@@ -27,6 +27,7 @@ func TestReal(t *testing.T) {
 	t.Run("in-place", s.testOneServerInPlace)
 	t.Run("own-host", s.testOwnHost)
 	t.Run("settings", s.testSettings)
+	t.Run("keys", s.testKeyRecovery)
 	t.Run("datastore", s.testDatastores)
 	t.Run("takeover", s.testTakeover)
 	t.Run("hosted", s.testHosted)

@@ -35,9 +35,8 @@ func TestRename_NewControlPlaneAdoptsTheServers(t *testing.T) {
 		return nil
 	})
 
-	commands := documentedCommands(t, "gitops.md")
-	require.Len(t, commands, 1)
-	_, err := c.at.Shell(ctx, strings.NewReplacer("kubectl", "kubectl --namespace="+c.namespace, "my-cluster", c.name, "OLD", c.name).Replace(commands[0]))
+	commands := strings.Join(readSection(t, "gitops.md", "Recover from a renamed control plane").sh, "")
+	_, err := c.at.Shell(ctx, strings.NewReplacer("kubectl", "kubectl --namespace="+c.namespace, "my-cluster", c.name, "OLD", c.name).Replace(commands))
 	require.NoError(t, err)
 
 	c.patch(get(c, &clusterv1.MachineDeployment{}), `{"spec":{"replicas":2}}`)

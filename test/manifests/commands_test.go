@@ -34,7 +34,7 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 	directory := t.TempDir()
 
 	commands := append(append(shellBlocks(t, "../../docs/join-token.md"), shellBlocks(t, "../../docs/backup.md")...), shellBlocks(t, "../../docs/disaster-recovery.md")...)
-	require.Len(t, commands, 7, "a command was added: what does it need here?")
+	require.Len(t, commands, 8, "a command was added: what does it need here?")
 	for i, command := range commands {
 		switch i {
 		case 4, 5: // The Secret was lost.
@@ -51,7 +51,7 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 		case 1:
 			env.Refresh(t, secret)
 			require.Equal(t, "0123456789abcdef", string(secret.Data["value"]))
-		case 6:
+		case 7:
 			cp := &controlplanev1.KThreesControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "my-cluster-control-plane"}}
 			env.Refresh(t, cp)
 			require.Equal(t, "true", cp.Annotations[controlplanev1.AllowInitAnnotation])
@@ -64,7 +64,7 @@ func TestDocs_CommandsThatChangeAClusterRun(t *testing.T) {
 	t.Parallel()
 	for page, tt := range map[string]struct{ controlPlane, from, to string }{
 		"quick-start.md": {"example-control-plane", "v1.35.1+k3s1", "v1.36.3+k3s1"},
-		"upgrades.md":    {"my-cluster-control-plane", "v1.34.2+k3s1", "v1.35.1+k3s1"},
+		"upgrades.md":    {"my-cluster-control-plane", "v1.35.1+k3s1", "v1.36.3+k3s1"},
 	} {
 		t.Run(page, func(t *testing.T) {
 			cluster := envtest.Cluster(env.Namespace(t), "my-cluster")
@@ -91,12 +91,13 @@ func TestDocs_CommandsThatChangeAClusterRun(t *testing.T) {
 	}
 }
 
-// shellBlocks returns the shell blocks of a page that start with kubectl, except those that run on a server.
+// shellBlocks returns the shell blocks of a page that start with kubectl, except those that run on a server or have a placeholder.
 func shellBlocks(t *testing.T, path string) []string {
 	t.Helper()
 	var commands []string
 	for _, b := range blocksOf(t, path) {
-		if b.language == "sh" && strings.HasPrefix(strings.TrimSpace(b.text), "kubectl") && !strings.Contains(b.text, onServer) {
+		runsHere := !strings.Contains(b.text, onServer) && !strings.Contains(b.text, "LOST_SERVERS")
+		if b.language == "sh" && strings.HasPrefix(strings.TrimSpace(b.text), "kubectl") && runsHere {
 			commands = append(commands, b.text)
 		}
 	}

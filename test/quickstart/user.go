@@ -63,11 +63,12 @@ func (u *User) Do(t *testing.T, s Step) {
 	require.Truef(t, s.printed(output), "the page says that this prints\n%s", s.output)
 }
 
-// Run runs commands that must succeed.
-func (u *User) Run(t *testing.T, commands string) {
+// Run runs commands that must succeed, and returns their output.
+func (u *User) Run(t *testing.T, commands string) string {
 	t.Helper()
 	output, err := u.try(t, commands)
 	require.NoErrorf(t, err, "%s\n%s", commands, output)
+	return output
 }
 
 func (u *User) try(t *testing.T, commands string) (string, error) {
