@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/util/cert"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -56,11 +57,13 @@ func (s *Set) replaces(purpose string, installed map[string]string) bool {
 	return previous != "" && serversUsePrevious
 }
 
-// Bootstrap returns the CAs in the format of the supervisor's CA rotation request.
+// Bootstrap returns the CAs in the format of the supervisor's CA rotation request. It omits a CA whose bundle has no root, because K3s
+// would reject the whole request. A rotation never generates such a bundle, so the servers already have that CA, and keep it.
 func (s *Set) Bootstrap(now time.Time) k3s.Bootstrap {
 	bootstrap := k3s.Bootstrap{}
 	for _, profile := range profiles {
-		if pair, ok := s.pairs[profile.purpose]; ok && profile.purpose != ServiceAccount {
+		pair := s.pairs[profile.purpose]
+		if chain, _ := cert.ParseCertsPEM(pair.Cert); len(chain) > 1 && profile.purpose != ServiceAccount {
 			bootstrap[profile.bootstrap] = k3s.BootstrapFile{Timestamp: now, Content: pair.Cert}
 			bootstrap[profile.bootstrap+"Key"] = k3s.BootstrapFile{Timestamp: now, Content: pair.Key}
 		}

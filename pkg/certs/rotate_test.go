@@ -27,6 +27,20 @@ func rotatingFixture(t *testing.T) (*fixture, *Set) {
 	return f, set
 }
 
+// A user can replace one CA with a self-signed one that is too new to be rotated with the others.
+func TestBootstrap_OmitsACAWithoutARoot(t *testing.T) {
+	t.Parallel()
+	_, set := initializedFixture(t)
+	selfSigned, err := newCA("replaced", now, KeyPair{})
+	require.NoError(t, err)
+	set.pairs[ClientCA] = selfSigned
+
+	bootstrap := set.Bootstrap(now)
+	require.Len(t, bootstrap, 2*(len(authorities)-1))
+	require.NotContains(t, bootstrap, "ClientCA")
+	require.NotContains(t, bootstrap, "ClientCAKey")
+}
+
 func TestReconcile_RotatesTheCAsUnderTheirRoot(t *testing.T) {
 	t.Parallel()
 	f, previous := rotatingFixture(t)
