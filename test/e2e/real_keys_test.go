@@ -25,6 +25,16 @@ func (s *dockerSuite) testKeyRecovery(t *testing.T) {
 	server, first := c.serverNames()[0], c.tokens()
 	c.clusterctl("status", c.name)
 
+	c.scenario(t, "a CA rotation keeps a client CA that is newer than the request", func() {
+		c.followPage(leaksPage, "Replace the client CA", server)
+		c.reconnect()
+		clientCA := c.secret(c.name + "-cca").Data[corev1.TLSCertKey]
+		c.rotateCAs()
+		c.reconnect()
+		c.awaitSpec(want)
+		assert.Equal(c.t, string(clientCA), string(c.secret(c.name + "-cca").Data[corev1.TLSCertKey]))
+		server = c.serverNames()[0]
+	})
 	c.scenario(t, "both token Secrets are lost in a rotation", func() {
 		c.requestRotation()
 		c.awaitRotationPhase(controlplanev1.TokenRotationRestarting)

@@ -3,11 +3,14 @@
 package e2e
 
 import (
+	"context"
+	"fmt"
 	"net"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -147,4 +150,20 @@ func (c *dockerCluster) requireWorkerExpelled(want clusterSpec) leakedCredential
 
 func (c *dockerCluster) firstWorker() *clusterv1.Machine {
 	return getNamed(c.cluster, c.workerNames()[0], &clusterv1.Machine{})
+}
+
+// awaitClientCARotatable waits until a rotation would include the client CA, and returns its bundle. The operator assumes that a CA
+// was created five minutes after the beginning of its validity.
+func (c *dockerCluster) awaitClientCARotatable() []byte {
+	c.t.Helper()
+	bundle := c.secret(c.name + "-cca").Data[corev1.TLSCertKey]
+	certificate, err := capicerts.DecodeCertPEM(bundle)
+	require.NoError(c.t, err)
+	c.eventually("a client CA that is old enough", func(context.Context) error {
+		if age := time.Since(certificate.NotBefore); age < 5*time.Minute+time.Second {
+			return fmt.Errorf("its age is %s", age)
+		}
+		return nil
+	})
+	return bundle
 }

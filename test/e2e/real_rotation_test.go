@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
@@ -42,17 +43,19 @@ func (s *dockerSuite) testRotations(t *testing.T) {
 		c.requireRotated(first, previous)
 		assert.Equal(c.t, before, c.machineUIDs())
 	})
+	var expelled leakedCredentials
+	c.scenario(t, "new client CA", func() { expelled = c.requireWorkerExpelled(want) })
 	c.scenario(t, "restarts and joins after the rotations", func() {
 		c.requireServersRestart(3, 1)
 		want.Workers++
 		c.scale(3, 2)
 		c.awaitSpec(want)
 	})
-	var expelled leakedCredentials
-	c.scenario(t, "new client CA", func() { expelled = c.requireWorkerExpelled(want) })
 	// The new servers also show that servers join with the rotated token, and that the new client CA can be rotated.
 	c.scenario(t, "CA rotation", func() {
+		clientCA := c.awaitClientCARotatable()
 		c.requireRevokes("after a [CA rotation]", func() { c.withDNS(func() { c.requireCARotation(want) }) })
+		assert.NotEqual(c.t, string(clientCA), string(c.secret(c.name + "-cca").Data[corev1.TLSCertKey]))
 		if authenticates := expelled[workerCertificate]; authenticates != nil {
 			assert.False(c.t, authenticates(), "the rotation must not trust the replaced client CA again")
 		}
