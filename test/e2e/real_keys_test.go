@@ -25,6 +25,17 @@ func (s *dockerSuite) testKeyRecovery(t *testing.T) {
 	server, first := c.serverNames()[0], c.tokens()
 	c.clusterctl("status", c.name)
 
+	// A token rotation would install a unit that prevents this error.
+	c.scenario(t, "the password file is newer than the datastore", func() {
+		c.runOn(server, "echo other,other,other,k3s:agent >>/var/lib/rancher/k3s/server/cred/passwd; systemctl restart --no-block k3s")
+		c.eventually("the documented error", func(ctx context.Context) error {
+			_, err := c.engine.Docker(ctx, "exec", server, "sh", "-c", "journalctl --unit=k3s | grep -q 'cred/passwd newer than datastore'")
+			return err
+		})
+		c.followPage("troubleshooting.md", "K3s reports a file that is newer than the datastore", server)
+		c.awaitSpec(want)
+		c.clusterctl("token", "verify", c.name)
+	})
 	c.scenario(t, "a CA rotation keeps a client CA that is newer than the request", func() {
 		c.followPage(leaksPage, "Replace the client CA", server)
 		c.reconnect()
@@ -36,12 +47,18 @@ func (s *dockerSuite) testKeyRecovery(t *testing.T) {
 		server = c.serverNames()[0]
 	})
 	c.scenario(t, "both token Secrets are lost in a rotation", func() {
+		// The server must not restart yet, or the operator could read the new tokens from it.
+		const noRestart = "/etc/systemd/system/k3s.service.d/no-restart.conf"
+		c.runOn(server, `printf '[Unit]\nRefuseManualStop=yes\n' >`+noRestart+"; systemctl daemon-reload")
 		c.requestRotation()
-		c.awaitRotationPhase(controlplanev1.TokenRotationRestarting)
+		c.awaitRotationMessage("did not start with the new tokens")
 		c.patch(get(c.cluster, &clusterv1.Cluster{}), `{"spec":{"paused":true}}`)
 		c.awaitReason(clusterv1.PausedCondition, clusterv1.PausedReason)
 		c.runAsUser("kubectl delete secrets my-cluster-token my-cluster-snapshot-tokens")
 		c.patch(get(c.cluster, &clusterv1.Cluster{}), `{"spec":{"paused":false}}`)
+		c.awaitRotationMessage("The new tokens are lost")
+		c.runOn(server, "rm "+noRestart+"; systemctl daemon-reload")
+
 		assert.Contains(c.t, c.followPage("token-rotation.md", "Recover lost tokens", server), "condition met")
 		c.requireRotated(first)
 	})
@@ -72,17 +89,6 @@ func (s *dockerSuite) testKeyRecovery(t *testing.T) {
 		assert.Equal(c.t, 1, strings.Count(string(c.secret(c.name + "-etcd").Data[corev1.TLSCertKey]), "BEGIN CERTIFICATE"))
 		c.awaitSpec(want)
 	})
-	c.scenario(t, "the password file is newer than the datastore", func() {
-		c.runOn(server, "echo other,other,other,k3s:agent >>/var/lib/rancher/k3s/server/cred/passwd; systemctl restart --no-block k3s")
-		c.eventually("the documented error", func(ctx context.Context) error {
-			_, err := c.engine.Docker(ctx, "exec", server, "sh", "-c", "journalctl --unit=k3s | grep -q 'cred/passwd newer than datastore'")
-			return err
-		})
-		c.followPage("troubleshooting.md", "K3s reports a file that is newer than the datastore", server)
-		want.Workers++
-		c.scale(1, 2)
-		c.awaitSpec(want)
-	})
 }
 
 // awaitReason waits until a condition of the control plane has a reason.
@@ -91,6 +97,16 @@ func (c *dockerCluster) awaitReason(condition, reason string) {
 	c.eventually("the reason "+reason+" of "+condition, func(context.Context) error {
 		if controlPlane := c.controlPlane(); conditions.GetReason(controlPlane, condition) != reason {
 			return errors.New(summary(controlPlane))
+		}
+		return nil
+	})
+}
+
+func (c *dockerCluster) awaitRotationMessage(text string) {
+	c.t.Helper()
+	c.eventually("the message "+text, func(context.Context) error {
+		if message := c.controlPlane().Status.Token.Rotation.Message; !strings.Contains(message, text) {
+			return errors.New(message)
 		}
 		return nil
 	})
