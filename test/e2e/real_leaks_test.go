@@ -114,6 +114,9 @@ func (c *dockerCluster) documentedResults(column string) map[string]bool {
 	require.NoError(c.t, err)
 	results, index := map[string]bool{}, -1
 	for line := range strings.Lines(string(page)) {
+		if pastTable := index >= 0 && !strings.HasPrefix(line, "|"); pastTable {
+			break
+		}
 		cells := strings.Split(strings.Trim(line, "| \n"), " | ")
 		if index < 0 {
 			index = slices.IndexFunc(cells, func(cell string) bool { return strings.HasPrefix(cell, column) })
