@@ -121,13 +121,13 @@ func acceptsOnly(ctx context.Context, client workload.Server, wanted, replaced *
 		return false, nil
 	}
 	for _, user := range token.Users {
+		// The replaced token comes first, so that a server that has not restarted gets no token that it rejects and logs as an error.
+		if replaced != nil && replaced.Of(user) != wanted.Of(user) {
+			if accepted, err := client.AcceptsToken(ctx, user, replaced.Of(user)); err != nil || accepted {
+				return false, err
+			}
+		}
 		if accepted, err := client.AcceptsToken(ctx, user, wanted.Of(user)); err != nil || !accepted {
-			return false, err
-		}
-		if replaced == nil || replaced.Of(user) == wanted.Of(user) {
-			continue
-		}
-		if accepted, err := client.AcceptsToken(ctx, user, replaced.Of(user)); err != nil || accepted {
 			return false, err
 		}
 	}
