@@ -121,7 +121,8 @@ func acceptsOnly(ctx context.Context, client workload.Server, wanted, replaced *
 		return false, nil
 	}
 	for _, user := range token.Users {
-		// The replaced token comes first, so that a server that has not restarted gets no token that it rejects and logs as an error.
+		// K3s logs each rejected token as an error. The replaced token comes first, because a server that has not restarted accepts it,
+		// which ends the checks. A restarted server must reject it, so that error is unavoidable.
 		if replaced != nil && replaced.Of(user) != wanted.Of(user) {
 			if accepted, err := client.AcceptsToken(ctx, user, replaced.Of(user)); err != nil || accepted {
 				return false, err
