@@ -73,13 +73,22 @@ func (c *siteCluster) requireRenewalOfFollower() {
 		}
 		return nil
 	})
+	c.moveEndpointTo(host)
+}
+
+// moveEndpointTo suspends kube-vip on the other servers until the host has the virtual IP. It then kills them, because a
+// previous leader that resumes announces the address again until its Lease renewal times out.
+func (c *siteCluster) moveEndpointTo(host string) {
+	c.t.Helper()
+	const processes = `-f '^/kube-vip|^sh -c # Stands'`
 	for _, other := range c.serverHosts() {
 		if other.Name() != host {
-			c.runOn(other.Name(), `pkill -STOP -f '^/kube-vip|^sh -c # Stands'; ip address flush to 192.0.2.10/32`)
-			defer c.runOn(other.Name(), `pkill -CONT -f '^/kube-vip|^sh -c # Stands'`)
+			c.runOn(other.Name(), "pkill -STOP "+processes+"; ip address flush to 192.0.2.10/32")
+			defer c.runOn(other.Name(), "pkill -KILL "+processes)
 		}
 	}
 	c.runOn(host, "until ip address | grep -q 192.0.2.10/; do sleep 1; done")
+	c.reconnect()
 }
 
 // awaitRenewal shortens the interval of the running timer, and waits until it has restarted a K3s that seems to run for a month.
