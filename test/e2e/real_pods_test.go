@@ -101,7 +101,7 @@ func (c *cluster) tryInWorkload(ctx context.Context, words string) (string, erro
 	return strings.TrimSpace(out), err
 }
 
-// reconnect drops the connection to the workload cluster, so that the next one uses the current CAs.
+// reconnect replaces the connection to the workload cluster. The new one uses the current CAs and reaches a current server.
 func (c *cluster) reconnect() {
 	c.t.Helper()
 	c.workload.Close()
