@@ -32,3 +32,6 @@ releaseSeries:
 - major: 0
   minor: 8
   contract: v1beta2
+- major: 0
+  minor: 9
+  contract: v1beta2

@@ -22,6 +22,7 @@ const (
 	HostedFile     = "hosted.yaml"
 	RotationFile   = "rotation.yaml"
 	HostFile       = "existing-host.yaml"
+	ClaimFile      = "claimed-host.yaml"
 )
 
 // The namespace and name of the Cluster in the fixtures. Its control plane has the same name.
@@ -50,6 +51,17 @@ type Fixtures struct {
 	Rotation Rotation
 	// Host holds the files of a claimed existing host, by their path. It is empty unless [Release.HasExistingHosts].
 	Host map[string]string
+	// Claim is empty unless [Release.HasInfrastructure].
+	Claim Claim
+}
+
+// Claim is a provisioned machine of the infrastructure provider.
+type Claim struct {
+	// Host and Machine are the KThreesSSHHost and the KThreesSSHMachine, with their status.
+	Host    *unstructured.Unstructured `json:"host"`
+	Machine *unstructured.Unstructured `json:"machine"`
+	// Files holds the files of the host, by their path.
+	Files map[string]string `json:"files"`
 }
 
 // Rotation is a server in a token rotation. K3s has re-encrypted the datastore's keys, but still runs with the previous tokens.
@@ -90,6 +102,11 @@ func (r Release) Fixtures() (*Fixtures, error) {
 			return nil, fmt.Errorf("loading the fixtures of release %s: %w", r.Version, err)
 		}
 	}
+	if r.HasInfrastructure() {
+		if err := readYAML(filepath.Join(dir, ClaimFile), &fixtures.Claim); err != nil {
+			return nil, fmt.Errorf("loading the fixtures of release %s: %w", r.Version, err)
+		}
+	}
 	return fixtures, nil
 }
 
@@ -102,6 +119,9 @@ func (r Release) HasHosted() bool { return r.AtLeast("v0.6.1") }
 // HasExistingHosts reports whether the release claims existing hosts.
 func (r Release) HasExistingHosts() bool { return r.AtLeast("v0.7.0") }
 
+// HasInfrastructure reports whether the release has the infrastructure provider.
+func (r Release) HasInfrastructure() bool { return r.AtLeast("v0.8.0") }
+
 // OfKind returns the objects of one kind, in the order of [Fixtures.Objects].
 func (f *Fixtures) OfKind(kind string) []unstructured.Unstructured {
 	var objects []unstructured.Unstructured
@@ -113,7 +133,7 @@ func (f *Fixtures) OfKind(kind string) []unstructured.Unstructured {
 	return objects
 }
 
-func readYAML[T unstructured.UnstructuredList | corev1.NodeList | Rotation | map[string]string](path string, into *T) error {
+func readYAML[T unstructured.UnstructuredList | corev1.NodeList | Rotation | Claim | map[string]string](path string, into *T) error {
 	content, err := os.ReadFile(path)
 	if err != nil {
 		return err

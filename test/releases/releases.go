@@ -25,6 +25,7 @@ func All() []Release {
 		{Version: "v0.6.0", Commit: "7623560401f4ecd1dea2d5e6f053fc34921c9fff", APIVersion: "v1beta4"},
 		{Version: "v0.6.1", Commit: "b49a01661a2cc7e581c7ac3ec279a7cbd3cf2c6f", APIVersion: "v1beta4"},
 		{Version: "v0.7.0", Commit: "9f579475662ff55e11494c5b4b7b6c0fbdc1e883", APIVersion: "v1beta4"},
+		{Version: "v0.8.0", Commit: "d2801b492eca9b81100d82ea1268d583ba8fd382", APIVersion: "v1beta4"},
 	}
 }
 
