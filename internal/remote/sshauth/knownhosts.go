@@ -1,7 +1,6 @@
 package sshauth
 
 import (
-	"bytes"
 	"crypto/hmac"
 	"crypto/sha1"
 	"encoding/base64"
@@ -27,6 +26,9 @@ const (
 type Trust struct {
 	hostPort string
 	entries  []entry
+
+	// marked holds the marker and the encoded key of each entry. A search of the entries would be quadratic in a tenant's file.
+	marked map[[2]string]bool
 }
 
 type entry struct {
@@ -37,7 +39,7 @@ type entry struct {
 // TrustFor selects the entries for a result of [HostPort], and all revocations. It fails unless one of them can vouch for the host.
 // Like OpenSSH, it skips malformed lines, but not a malformed revocation.
 func TrustFor(knownHosts []byte, hostPort string) (*Trust, error) {
-	t := &Trust{hostPort: hostPort}
+	t := &Trust{hostPort: hostPort, marked: map[[2]string]bool{}}
 	name := knownhosts.Normalize(hostPort)
 	for i, line := range strings.Split(string(input.Text(knownHosts)), "\n") {
 		var e entry
@@ -57,6 +59,7 @@ func TrustFor(knownHosts []byte, hostPort string) (*Trust, error) {
 			return nil, fmt.Errorf("line %d of known_hosts is a malformed revocation. Correct it", i+1)
 		case e.marker == revokedMarker, e.key != nil && matches(e.patterns, name):
 			t.entries = append(t.entries, e)
+			t.marked[[2]string{e.marker, string(e.key.Marshal())}] = true
 		}
 	}
 	if len(t.Algorithms()) == 0 {
@@ -126,7 +129,7 @@ func (t *Trust) Algorithms() []string {
 }
 
 func (t *Trust) has(marker string, key ssh.PublicKey) bool {
-	return slices.ContainsFunc(t.entries, func(e entry) bool { return e.marker == marker && bytes.Equal(e.key.Marshal(), key.Marshal()) })
+	return t.marked[[2]string{marker, string(key.Marshal())}]
 }
 
 // Verify returns an error unless the entries vouch for the key or certificate that the host has presented.
