@@ -5,12 +5,13 @@ import (
 	"testing"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 )
 
 // BenchmarkUserDataBytes reports the size of the user data for each role and format with an empty spec. It does not measure time.
 func BenchmarkUserDataBytes(b *testing.B) {
-	for _, limit := range sizeLimits {
-		fmt.Printf("limit of user data: %d bytes, %s\n", limit.bytes, limit.cloud)
+	for _, limit := range userdata.Limits {
+		fmt.Printf("limit of user data: %d bytes, %s\n", limit.Bytes, limit.Cloud)
 	}
 	for _, format := range []struct {
 		name string
@@ -27,7 +28,7 @@ func BenchmarkUserDataBytes(b *testing.B) {
 			size := userDataSize(f, role, format.spec)
 			b.Run(fmt.Sprintf("%s/%s", format.name, role), func(b *testing.B) {
 				b.ReportMetric(float64(size), "bytes")
-				b.ReportMetric(100*float64(size)/float64(sizeLimits[0].bytes), "%-of-smallest-limit")
+				b.ReportMetric(100*float64(size)/float64(userdata.EC2.Bytes), "%-of-smallest-limit")
 				b.ReportMetric(0, "ns/op")
 			})
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/internal/bootdata"
 	"github.com/capk3s/capk3s/bootstrap/internal/existinghost"
 	"github.com/capk3s/capk3s/bootstrap/internal/nodeconfig"
+	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/certs"
@@ -117,7 +118,8 @@ func assemble(s *scope, node *nodeconfig.Node) (bootdata.Machine, error) {
 	m.DockerProvider = s.owner.onDocker()
 	// Disable file compression for the Docker provider, which cannot decompress files. On a cloud that limits the user data size,
 	// extend compression to files that contain text from the spec.
-	m.PlainFiles, m.PackInline = m.DockerProvider, s.owner.onLimitedCloud()
+	m.PlainFiles = m.DockerProvider
+	m.PackInline = userdata.LimitOf(s.owner.infrastructure).Bytes > 0
 	if existinghost.IsKind(s.owner.infrastructure) {
 		m.ExistingHost = &bootdata.Claim{Namespace: s.owner.GetNamespace(), Name: s.owner.GetName(), UID: string(s.owner.GetUID())}
 		m.ExistingHost.Kind = s.owner.infrastructure

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -142,14 +141,4 @@ func (o *owner) onDocker() bool {
 // mayLimitSize returns false if the infrastructure provider is known to accept bootstrap data of any size.
 func (o *owner) mayLimitSize() bool {
 	return !o.onDocker() && !existinghost.IsKind(o.infrastructure)
-}
-
-// limitedClouds lists the prefixes of infrastructure kinds, such as AWS for AWSMachine, whose cloud limits the user data size.
-// The limits are in sizeLimits.
-var limitedClouds = []string{"AWS", "HCloud", "OpenStack", "Azure", "GCP"}
-
-// onLimitedCloud reports whether the machine runs on a cloud that limits the user data size. Compressing inline files is safe on
-// these clouds, because their infrastructure providers do not replace placeholders in the bootstrap data.
-func (o *owner) onLimitedCloud() bool {
-	return slices.ContainsFunc(limitedClouds, func(prefix string) bool { return strings.HasPrefix(o.infrastructure, prefix) })
 }

@@ -8,22 +8,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	"github.com/capk3s/capk3s/bootstrap/internal/userdata"
 )
 
 func formatOf(spec *bootstrapv1.KThreesConfigSpec) bootstrapv1.Format {
 	return cmp.Or(spec.Format, bootstrapv1.CloudConfig)
-}
-
-// sizeLimits lists the maximum size of user data for each cloud. Some infrastructure providers work around these limits.
-var sizeLimits = []struct {
-	cloud string
-	bytes int
-}{
-	{"Amazon EC2", 16 << 10},
-	{"Hetzner Cloud", 32 << 10},
-	{"OpenStack", 48 << 10}, // 64 KiB of base64
-	{"Azure", 64 << 10},
-	{"Google Cloud", 256 << 10},
 }
 
 // checkFitsSecret returns an error if the bootstrap data is too large for a Secret. Call it before taking the init lock, so that
@@ -45,14 +34,14 @@ func checkFitsSecret(content map[string][]byte) error {
 // sizeWarning returns a warning that lists the clouds whose user data limit is below size, or "" if there are none.
 func sizeWarning(size int) string {
 	var clouds []string
-	for _, limit := range sizeLimits {
-		if size > limit.bytes {
-			clouds = append(clouds, fmt.Sprintf("%s (%d)", limit.cloud, limit.bytes))
+	for _, limit := range userdata.Limits {
+		if size > limit.Bytes {
+			clouds = append(clouds, fmt.Sprintf("%s (%d)", limit.Cloud, limit.Bytes))
 		}
 	}
 	if len(clouds) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("The bootstrap data is %d bytes, which exceeds the user data limit of %s. Reduce the size of spec.files, or "+
-		"download large files with a command", size, strings.Join(clouds, ", "))
+	return fmt.Sprintf("The bootstrap data is %d bytes, which exceeds the user data limit of %s. %s",
+		size, strings.Join(clouds, ", "), userdata.EC2.Remedy())
 }

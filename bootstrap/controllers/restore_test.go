@@ -36,7 +36,7 @@ func TestReconcile_ARestoredServerStartsFromItsSnapshot(t *testing.T) {
 
 	require.Contains(t, data.files["/etc/systemd/system/k3s.service.d/20-restore.conf"], "'snapshot-1' https://10.0.0.1:6443")
 	require.NotEmpty(t, data.files["/etc/cluster-api/k3s/restore.sh"])
-	require.Equal(t, string(f.readSecret("c-ca").Data["tls.key"]), data.files["/var/lib/rancher/k3s/server/tls/server-ca.key"])
+	require.NotContains(t, data.files, "/var/lib/rancher/k3s/server/tls/server-ca.key", "the snapshot has the CAs")
 	require.Equal(t, f.fullToken(k3s.ServerUser, serverToken), data.config["token"])
 	require.Equal(t, "b", data.config["etcd-s3-bucket"])
 	require.NotContains(t, data.config, "cluster-init")

@@ -97,7 +97,8 @@ type Machine struct {
 	// Proxy configures the machine's HTTP proxies.
 	Proxy bootstrapv1.ProxySpec
 
-	// CAFiles lists the CA certificate and key files. They are written only to a server that initializes or restores the cluster.
+	// CAFiles lists the CA certificate and key files. They are written only to the first server. A restored server reads them from
+	// the snapshot.
 	CAFiles []File
 
 	// Snapshot is the etcd snapshot to restore if Role is RestoredServer. It is an object name in the S3 bucket or a local file
@@ -239,7 +240,7 @@ func (m Machine) generatedFiles() ([]File, error) {
 	if m.Role == RestoredServer {
 		files = append(files, m.restoreFiles()...)
 	}
-	if m.Role == FirstServer || m.Role == RestoredServer {
+	if m.Role == FirstServer {
 		files = append(files, m.CAFiles...)
 	}
 	files = append(files, m.renewFiles()...)

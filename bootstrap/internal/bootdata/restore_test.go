@@ -25,7 +25,7 @@ func TestPlan_RestoredServerStartsFromItsSnapshotOnly(t *testing.T) {
 	m.Snapshot = "etcd-snapshot-a-1"
 	m.CAFiles = []File{{Path: "/ca.key", Content: []byte("key")}}
 	got := planOf(t, m)
-	require.Equal(t, "key", contentOf(t, got, "/ca.key"))
+	require.Nil(t, fileAt(got, "/ca.key"), "the snapshot has the CAs")
 	require.Nil(t, fileAt(got, "/etc/cluster-api/k3s/90-join.yaml"))
 	require.Equal(t, "[Service]\nExecStartPre=/bin/sh -c \"test ! -e /etc/cluster-api/k3s/restore.sh || exec sh /etc/cluster-api/k3s/restore.sh "+
 		"/var/lib/rancher/k3s 'etcd-snapshot-a-1' https://cp:6443\"\n"+

@@ -43,8 +43,8 @@ func (n *Node) EffectiveSpec() *bootstrapv1.KThreesConfigSpec {
 	return clusternetwork.Apply(n.Network, &n.Content.spec)
 }
 
-// Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. Only a server that initializes or
-// restores the cluster receives the CA files.
+// Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. Only the first server receives the CA
+// files.
 func (n *Node) Assemble() (bootdata.Machine, error) {
 	spec := n.EffectiveSpec()
 	m := bootdata.FromSpec(spec)
@@ -65,10 +65,10 @@ func (n *Node) Assemble() (bootdata.Machine, error) {
 		return m, invalid("%v", err)
 	}
 	m.Disabled = m.Config.WithDropIns(spec).Canonical().Strings("disable")
-	if n.Certs != nil && (n.Role == bootdata.FirstServer || n.Role == bootdata.RestoredServer) {
+	if n.Certs != nil && n.Role == bootdata.FirstServer {
 		for _, file := range n.Certs.SeedFiles() {
 			seed := bootdata.File{Path: path.Join(m.Config.DataDir(), file.Path), Content: file.Content}
-			// The default is omitted, because the data of a restored server is close to Amazon EC2's limit.
+			// The default is omitted, because the data of the first server is close to Amazon EC2's limit.
 			if file.Mode != 0o644 {
 				seed.Permissions = fmt.Sprintf("%04o", file.Mode)
 			}
