@@ -1,7 +1,7 @@
 package bootdata
 
-// backdatePath is the path of a systemd drop-in that backdates the K3s passwd file. Its name sorts after the other drop-ins, so
-// its command runs last.
+// backdatePath is the path of a systemd drop-in that backdates the K3s passwd file. Its name sorts after the drop-in of a
+// restore, which rewrites that file.
 const backdatePath = "/etc/systemd/system/k3s.service.d/99-backdate-passwords.conf"
 
 // backdateFiles returns the systemd drop-in for [Machine.BackdatePasswords], if the machine needs it.

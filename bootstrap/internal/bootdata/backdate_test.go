@@ -22,10 +22,12 @@ func TestPlan_BackdatePasswordsAddsOnlyTheLastDropInOfAServer(t *testing.T) {
 		if role != Worker {
 			require.Equal(t, "[Service]\n"+backdate(dataDir), contentOf(t, with, backdatePath), role)
 			for _, file := range with.Files {
-				if path.Dir(file.Path) == path.Dir(backdatePath) {
+				// The fallback to etcd starts K3s, so it must follow.
+				if path.Dir(file.Path) == path.Dir(backdatePath) && file.Path != etcdOnlyDropInPath && file.Path != etcdOnlyPath {
 					require.LessOrEqual(t, file.Path, backdatePath, "systemd reads drop-ins in the order of their names")
 				}
 			}
+			require.Less(t, backdatePath, etcdOnlyDropInPath)
 			with.Files = slices.DeleteFunc(with.Files, func(file File) bool { return file.Path == backdatePath })
 		}
 		require.Equal(t, without, with, role)

@@ -247,6 +247,7 @@ func (m Machine) generatedFiles() ([]File, error) {
 	files = append(files, m.removalFiles()...)
 	files = append(files, m.backdateFiles()...)
 	files = append(files, m.joinFiles()...)
+	files = append(files, m.etcdOnlyFiles()...)
 	files = append(files, m.unlockFiles()...)
 	if environment := m.environment(); environment != "" {
 		files = append(files, inline(SecretFile(Dir+"/environment", []byte(environment))))

@@ -78,6 +78,14 @@ var cases = []struct{ name, script, output string }{
 		"fails\nfails\nactive",
 	},
 	{
+		"ExecStartPre sees the number of restarts, and a stop signals it",
+		`printf '%s\n' 'restarts=$(systemctl show --value --property=NRestarts fallback); echo $restarts >>/tmp/restarts' '[ $restarts = 0 ] && exit' \
+			'trap "echo stopped >>/tmp/restarts; kill \$!" TERM; sleep 600 & touch /tmp/waits; wait; exit 1' >/tmp/fallback.sh
+		unit fallback Restart=always RestartSec=1s KillMode=process 'ExecStartPre=/bin/sh /tmp/fallback.sh' ExecStart=/bin/false
+		systemctl start --no-block fallback; await test -e /tmp/waits; systemctl stop fallback; cat /tmp/restarts`,
+		"0\n1\nstopped",
+	},
+	{
 		"quoting in a command line",
 		`unit quoted Type=oneshot 'Environment=A=x' 'ExecStart=/bin/sh -c "printf %%s \"$$0|$$1|$$2|$$3\" >/tmp/quoted" "a \\ \" %% $$A" ${A} "$A" %N'
 		systemctl start quoted; cat /tmp/quoted`,

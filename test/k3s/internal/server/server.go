@@ -242,6 +242,10 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 		shutdown(cancel, fmt.Errorf("failed to save bootstrap data: %w", err))
 		return nil
 	}
+	if s.cfg.Server.Control.DisableAPIServer {
+		logrus.Infof("k3s is up and running")
+		return nil
+	}
 	resetPort, err := controllers.ResetsPort(ctx, s.etcd.Client(), s.cfg)
 	if err != nil {
 		logrus.Errorf("Failed to read the leases of the servers' addresses: %v", err)
