@@ -77,8 +77,9 @@ func TestProvider_EndsADeletionAndCleansTheHostLater(t *testing.T) {
 		host, machine := f.provision("a")
 		repair := fail(f, d)
 		f.deleteMachine(machine)
+		// A missing Secret is reported even before the deletion.
+		f.awaitState(host, infrav1.HostQuarantined)
 		assert.Contains(t, f.await(host, reason), "keys")
-		assert.Equal(t, infrav1.HostQuarantined, host.Status.State)
 		f.patch(host, func() { claim.Of(host).Release(time.Now().Add(-cleanupTimeout)).SetOn(host) })
 		f.awaitGone(machine)
 

@@ -9,5 +9,6 @@
 //  5. When the Machine waits for the deletion of its infrastructure, the machine controller releases the claim.
 //  6. The host controller erases the host, if its disk still has that claim.
 //
-// A missing machine authorizes nothing, because a move or a restore may not have created it yet. At rest, neither controller connects.
+// A missing machine authorizes nothing, because a move or a restore may not have created it yet. At rest, neither controller connects,
+// unless an annotation requests a check.
 package controllers

@@ -111,7 +111,7 @@ func (f *fixture) startIn(namespace string, afterWrite func() error) (stop func(
 	})
 	require.NoError(f.t, err)
 	ctx, cancel := context.WithCancel(f.t.Context())
-	p := &Provider{Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: &events.FakeRecorder{}, dial: f.dial}
+	p := &Provider{Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: &events.FakeRecorder{}, Namespace: namespace, dial: f.dial}
 	require.NoError(f.t, p.SetupWithManager(ctx, mgr, controller.Options{MaxConcurrentReconciles: 10}))
 	var running sync.WaitGroup
 	running.Go(func() { assert.NoError(f.t, mgr.Start(ctx)) })

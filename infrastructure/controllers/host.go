@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/infrastructure/internal/claim"
 	"github.com/capk3s/capk3s/infrastructure/internal/hostops"
+	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
 func (p *Provider) reconcileHost(ctx context.Context, key client.ObjectKey) (time.Duration, error) {
@@ -28,8 +30,14 @@ func (p *Provider) reconcileHost(ctx context.Context, key client.ObjectKey) (tim
 	} else if s.holder(claim.Of(host).ID) == nil {
 		return 0, p.removeFinalizer(ctx, host)
 	}
-	if err != nil || s.settled() {
+	if err != nil {
 		return 0, err
+	}
+	if s.settled() {
+		// An unusable Secret ends the rest. The attempt below reports it, and makes no connection.
+		if _, err := p.readTarget(ctx, host); refusal.In(err) == nil {
+			return 0, err
+		}
 	}
 	if delay := p.delay(s.attempt()); delay > 0 {
 		return delay, nil
@@ -49,7 +57,7 @@ func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration
 	if err := p.patch(ctx, host, func() { result.claim.SetOn(host) }); err != nil {
 		return 0, err
 	}
-	err := p.report(ctx, host, result.problem, func() {
+	err := p.report(ctx, host, cmp.Or(result.problem, pendingDeletion(host, result)), func() {
 		host.Status.State = result.state
 		host.Status.Machine = result.claim.Machine
 		host.Status.ObservedRevision = ""
@@ -59,6 +67,9 @@ func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration
 			host.Status.ObservedRevision = claim.Revision(host)
 		}
 	})
+	if err == nil && s.checkRequested() {
+		err = p.patch(ctx, host, func() { host.Annotations[infrav1.CheckedAnnotation] = host.Annotations[infrav1.CheckAnnotation] })
+	}
 	switch {
 	case err != nil, s.settled():
 		return 0, err

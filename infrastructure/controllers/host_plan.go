@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/infrastructure/internal/claim"
 	"github.com/capk3s/capk3s/infrastructure/internal/hostops"
@@ -38,12 +40,18 @@ func (s *hostScope) holder(id string) (found *infrav1.KThreesSSHMachine) {
 func (s *hostScope) settled() bool {
 	inUse := s.host.Status.State == infrav1.HostClaimed && s.holder(claim.Of(s.host).ID) != nil
 	stable := inUse || s.host.Status.State == infrav1.HostAvailable
-	return stable && claim.Verified(s.host)
+	return stable && claim.Verified(s.host) && !s.checkRequested()
 }
 
-// attempt is the key of the backoff. It changes with the object, and when a restore creates the machine of the disk's claim.
+// checkRequested reports whether the annotations request a login that has not been attempted yet.
+func (s *hostScope) checkRequested() bool {
+	request := s.host.Annotations[infrav1.CheckAnnotation]
+	return request != "" && request != s.host.Annotations[infrav1.CheckedAnnotation]
+}
+
+// attempt is the key of the backoff. It changes with the object, with a request for a login, and when a restore creates the machine of the disk's claim.
 func (s *hostScope) attempt() string {
-	return fmt.Sprint(claim.Revision(s.host), s.holder(s.host.Status.ProviderID) != nil)
+	return fmt.Sprint(claim.Revision(s.host), s.holder(s.host.Status.ProviderID) != nil, s.host.Annotations[infrav1.CheckAnnotation])
 }
 
 // claims reports whether the claim is to be written. That is never so for a machine that already has its host, although a backup
@@ -114,4 +122,13 @@ func (s *hostScope) concludeUnread(failure *refusal.Error) hostResult {
 
 func quarantine(c claim.Claim, cause *refusal.Error) hostResult {
 	return hostResult{c, infrav1.HostQuarantined, refusal.New(cause.Reason, "%s. Until it is cleaned, the host may have the cluster's keys and run K3s", cause.Message)}
+}
+
+// pendingDeletion returns a problem if the object of a claimed host is being deleted, which waits for its machine.
+func pendingDeletion(host *infrav1.KThreesSSHHost, result hostResult) *refusal.Error {
+	if host.DeletionTimestamp.IsZero() || result.state != infrav1.HostClaimed {
+		return nil
+	}
+	return refusal.New(clusterv1.DeletingReason, "This object is deleted once machine %s has released the host, so no later machine can use it. "+
+		"To keep the host, see "+manual+"#keep-a-deleted-host", result.claim.Machine)
 }

@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -24,7 +25,7 @@ import (
 // +kubebuilder:rbac:groups=infrastructure.cluster.x-k8s.io,resources=kthreessshhosts;kthreessshmachines,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=infrastructure.cluster.x-k8s.io,resources=kthreessshhosts/status;kthreessshmachines/status,verbs=patch
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters;machines,verbs=get;list;watch
-// +kubebuilder:rbac:groups="",resources=secrets,verbs=get
+// +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
 // Provider reconciles KThreesSSHHosts and KThreesSSHMachines. It is exported for the manager, and is not a supported API.
@@ -36,13 +37,16 @@ type Provider struct {
 	Recorder         events.EventRecorder
 	WatchFilterValue string
 
+	// Namespace is the namespace to which the manager's cache is restricted, or empty.
+	Namespace string
+
 	// dial replaces the network in tests.
 	dial sshclient.DialFunc
 
 	retries backoff.Retries
 }
 
-// connectionRetry has a low limit, because no watch reports a repaired host or Secret.
+// connectionRetry has a low limit, because no watch reports a repaired host.
 var connectionRetry = backoff.Policy{First: 10 * time.Second, Limit: time.Minute, Factor: 2}
 
 // jobPoll is the delay between two connections to a running job. Each of them also waits on the host.
@@ -50,16 +54,10 @@ const jobPoll = time.Second
 
 // run runs a script of package hostops.
 func (p *Provider) run(ctx context.Context, host *infrav1.KThreesSSHHost, script string) (hostops.Report, *refusal.Error) {
-	secret := &corev1.Secret{}
-	if err := p.APIReader.Get(ctx, client.ObjectKey{Namespace: host.Namespace, Name: host.Spec.SecretName}, secret); err != nil {
-		return hostops.Report{}, refusal.New(infrav1.SecretInvalidReason, "Failed to read Secret %s: %s. Create it, or correct spec.secretName",
-			host.Spec.SecretName, text.APIError(err))
+	target, err := p.readTarget(ctx, host)
+	if err != nil {
+		return hostops.Report{}, cmp.Or(refusal.In(err), unreadableSecret(host, err))
 	}
-	target, refused := sshclient.NewTarget(&host.Spec, secret)
-	if refused != nil {
-		return hostops.Report{}, refused
-	}
-	target.Dial = p.dial
 	output, refused := target.Run(ctx, script)
 	if refused != nil {
 		return hostops.Report{}, refused

@@ -36,12 +36,17 @@ func (p *Provider) SetupWithManager(ctx context.Context, mgr ctrl.Manager, optio
 	if err := mgr.GetFieldIndexer().IndexField(ctx, &infrav1.KThreesSSHMachine{}, relatedIndex, relatedObjects); err != nil {
 		return fmt.Errorf("indexing the KThreesSSHMachines: %w", err)
 	}
+	secrets, err := p.watchSecrets(mgr)
+	if err != nil {
+		return err
+	}
 	complete := func(b *ctrl.Builder, r reconcileFunc) error {
 		options, reconciler := isolation.Workers(mgr.GetLogger(), options, r)
 		return b.WithOptions(options).Complete(reconciler)
 	}
 	hosts := ctrl.NewControllerManagedBy(mgr).For(&infrav1.KThreesSSHHost{}).
-		Watches(&infrav1.KThreesSSHMachine{}, handler.EnqueueRequestsFromMapFunc(hostOfMachine))
+		Watches(&infrav1.KThreesSSHMachine{}, handler.EnqueueRequestsFromMapFunc(hostOfMachine)).
+		WatchesRawSource(secrets)
 	machines := ctrl.NewControllerManagedBy(mgr).For(&infrav1.KThreesSSHMachine{}).
 		Watches(&infrav1.KThreesSSHHost{}, p.enqueueMachines(infrav1.HostKind)).
 		Watches(&clusterv1.Machine{}, p.enqueueMachines("Machine")).

@@ -39,6 +39,7 @@ func addControllers(ctx context.Context, mgr ctrl.Manager, o *options) error {
 			APIReader:        mgr.GetAPIReader(),
 			Recorder:         eventlog.Recorder(mgr.GetEventRecorder("kthreesssh"), mgr.GetLogger()),
 			WatchFilterValue: o.watchFilter,
+			Namespace:        o.namespace,
 		}).SetupWithManager(ctx, mgr, controllerOptions)
 		if err != nil {
 			return fmt.Errorf("adding the infrastructure provider: %w", err)

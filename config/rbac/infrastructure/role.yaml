@@ -10,6 +10,8 @@ rules:
   - secrets
   verbs:
   - get
+  - list
+  - watch
 - apiGroups:
   - cluster.x-k8s.io
   resources:

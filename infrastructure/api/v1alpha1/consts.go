@@ -7,6 +7,13 @@ const (
 	// ClaimAnnotation records on a KThreesSSHHost which machine has it. Only the operator may write it.
 	ClaimAnnotation = "infrastructure.cluster.x-k8s.io/k3s-claim"
 
+	// CheckAnnotation on a KThreesSSHHost requests a login whenever its value changes. The control plane sets it to the current time
+	// before it deletes a server.
+	CheckAnnotation = "infrastructure.cluster.x-k8s.io/k3s-check"
+
+	// CheckedAnnotation is the last value of CheckAnnotation whose result is in the host's Ready condition.
+	CheckedAnnotation = "infrastructure.cluster.x-k8s.io/k3s-checked"
+
 	// HostLabel is the label of a Node that has the name of its KThreesSSHHost.
 	HostLabel = "infrastructure.cluster.x-k8s.io/k3s-host"
 )
