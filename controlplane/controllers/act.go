@@ -17,6 +17,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/controlplane/internal/lifecycle"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
@@ -88,6 +89,9 @@ func (r *Reconciler) act(ctx context.Context, s *scope, p *plan) error {
 	}
 	for _, node := range p.deleteNodes {
 		errs = append(errs, s.remote.DeleteNode(ctx, node))
+	}
+	for _, host := range p.logins {
+		errs = append(errs, hostpool.RequestLogin(ctx, r.Client, host, s.now))
 	}
 	if p.snapshot != "" {
 		r.saveSnapshot(ctx, s, p.snapshot)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -181,10 +182,15 @@ func availableCondition(s *scope) metav1.Condition {
 	if view.NoAlarm() != nil || s.alarmMayPersist() {
 		return condition(available, metav1.ConditionFalse, clusterv1.NotAvailableReason, etcdCondition(s).Message)
 	}
-	failures := failed(s, tokenIntact, certificatesAvailable, dataKept, anyServerReady, func(*scope) *refusal.Error { return view.HasQuorum() })
+	noQuorum := view.HasQuorum()
+	failures := failed(s, tokenIntact, tokenOpensDatastore, certificatesAvailable, dataKept, anyServerReady, sameEncryptionKeys)
+	messages := messagesOf(failures)
+	if noQuorum != nil {
+		messages = append(messages, noQuorum.Message, "If most servers are down, etcd has lost its quorum. See "+quorumRunbook)
+	}
 	onlyMembersUnknown := view.MembersKnown() != nil && tokenIntact(s) == nil && s.credentials.Certificates != nil
-	switch message := text.Bullets(messagesOf(failures)); {
-	case len(failures) == 0:
+	switch message := text.Bullets(messages); {
+	case len(messages) == 0:
 		return condition(available, metav1.ConditionTrue, clusterv1.AvailableReason, "")
 	case view.NodesErr != nil || onlyMembersUnknown:
 		return condition(available, metav1.ConditionUnknown, controlplanev1.ConnectionDownReason, message)
@@ -198,6 +204,27 @@ func anyServerReady(s *scope) *refusal.Error {
 		return apiReachable(s)
 	}
 	return refusal.New(serverNotReadyReason, "No server has a ready Node")
+}
+
+const quorumRunbook = "https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md#the-api-is-down"
+
+// encryptionHashAnnotation on a server's Node is "<stage>-<hash>", with the hash of the keys that the server has loaded.
+const encryptionHashAnnotation = "k3s.io/encryption-config-hash"
+
+// sameEncryptionKeys fails after "k3s secrets-encrypt rotate-keys" on one server, until the others have restarted.
+func sameEncryptionKeys(s *scope) *refusal.Error {
+	view := s.etcd()
+	hashes := sets.New[string]()
+	for _, machine := range s.Machines.Filter(view.NodeReady) {
+		if _, hash, found := strings.Cut(view.NodeOf(machine).Annotations[encryptionHashAnnotation], "-"); found {
+			hashes.Insert(hash)
+		}
+	}
+	if len(hashes) <= 1 {
+		return nil
+	}
+	return refusal.New(encryptionKeysReason, "The servers have different keys for secrets encryption, so some of them cannot read Secrets. Restart K3s "+
+		"on one server at a time. See https://github.com/capk3s/capk3s/blob/main/docs/SECURITY.md#rotate-the-secrets-encryption-key")
 }
 
 func messagesOf(failures []*refusal.Error) []string {

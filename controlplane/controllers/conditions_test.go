@@ -79,9 +79,13 @@ func TestComputeConditions_ReflectTheClusterState(t *testing.T) {
 			s.workload.Members = append(s.workload.Members, k3s.Member{Name: "ghost-1"})
 		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "ghost-1 has no Machine. Restore the Machine from a backup to keep this server. To remove the server instead, delete its Node"},
 		{name: "only orphans, after a restore of the management cluster", change: func(s *scope) {
-			for _, machine := range s.Machines {
+			for _, machine := range s.Machines.SortedByCreationTimestamp() {
+				delete(s.Machines, machine.Name)
+				machine.Name = "previous-" + machine.Name
 				machine.Status.NodeRef = clusterv1.MachineNodeReference{}
 				machine.Spec.ProviderID = "gone://" + machine.Name
+				machine.Annotations[controlplanev1.EtcdMemberAnnotation] = memberOf(machine.Name)
+				s.Machines.Insert(machine)
 			}
 		}, want: map[string]metav1.ConditionStatus{etcd: no}, message: "Do not delete the Node"},
 		{name: "scaling up", change: func(s *scope) {

@@ -93,6 +93,9 @@ func (s *scope) credentialsReport() *credentials.Report {
 		EndpointErr: endpointInCertificates(s), UploadErr: noRecentUploadFailure(s), Rotation: s.ControlPlane.Status.Token.Rotation,
 		ServesPreviousCAs: s.workload.PreviousCAs, MachineExpiry: s.expiryWarning(),
 	}
+	if drift := tokenOpensDatastore(s); drift != nil {
+		report.TokenErr = drift
+	}
 	if previous := s.withPreviousCAs(); len(previous) > 0 {
 		report.WithPreviousCAs = text.Machines(previous)
 	}

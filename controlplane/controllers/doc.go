@@ -18,6 +18,8 @@
 //	plan.go            the plan, and the order of the planners
 //	waits.go           blocked changes, and which of them get a warning
 //	preflight.go       the checks that must pass before a change
+//	successor.go       the checks that a server can be replaced before it is deleted
+//	failed_server.go   finds a new server whose K3s cannot start
 //	operations.go      how far each operation has come, for the table in internal/operation
 //	gate.go            protects the etcd quorum, and requires a snapshot before a rollout
 //	initialization.go  plans the first server

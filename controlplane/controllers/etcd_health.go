@@ -87,7 +87,7 @@ func (s *scope) refreshOldestProbe(ctx context.Context) {
 		s.probes[member.Name] = s.memory.restingProbes[member.Name]
 	}
 	oldest := slices.MinFunc(members, func(a, b k3s.Member) int { return s.probes[a.Name].At.Compare(s.probes[b.Name].At) })
-	s.probes[oldest.Name] = s.remote.ProbeMembers(ctx, []k3s.Member{oldest})[oldest.Name]
+	s.probes[oldest.Name] = s.remote.ProbeMembers(ctx, []k3s.Member{oldest}, s.newSupervisors())[oldest.Name]
 	s.defaultQuotas()
 }
 
@@ -122,12 +122,13 @@ func (s *scope) defaultQuotas() {
 // probeMembers repeats the probes before it reports the end of a fallback. Behind a firewall, they all succeed if each happens to
 // pass through the member's own server, and the status would then change at rest.
 func (s *scope) probeMembers(ctx context.Context) etcdprobe.Results {
-	probes := s.remote.ProbeMembers(ctx, s.workload.Members)
+	supervisors := s.newSupervisors()
+	probes := s.remote.ProbeMembers(ctx, s.workload.Members, supervisors)
 	for range fallbackConfirmations {
 		if !s.memory.probesUnsupported || probes.Count(etcdprobe.Healthy) < len(probes) {
 			break
 		}
-		probes = s.remote.ProbeMembers(ctx, s.workload.Members)
+		probes = s.remote.ProbeMembers(ctx, s.workload.Members, supervisors)
 	}
 	s.memory.probesUnsupported = probes.Count(etcdprobe.Unsupported) > 0
 	return probes

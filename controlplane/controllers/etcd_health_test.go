@@ -222,7 +222,7 @@ type scriptedProbes struct {
 	states []etcdprobe.State
 }
 
-func (p *scriptedProbes) ProbeMembers(context.Context, []k3s.Member) etcdprobe.Results {
+func (p *scriptedProbes) ProbeMembers(context.Context, []k3s.Member, map[string]string) etcdprobe.Results {
 	state := p.states[0]
 	p.states = p.states[1:]
 	return etcdprobe.Results{memberOf("m0"): {State: state}}
@@ -251,7 +251,7 @@ type recordedProbes struct {
 	probed []string
 }
 
-func (p *recordedProbes) ProbeMembers(_ context.Context, members []k3s.Member) etcdprobe.Results {
+func (p *recordedProbes) ProbeMembers(_ context.Context, members []k3s.Member, _ map[string]string) etcdprobe.Results {
 	results := etcdprobe.Results{}
 	for _, member := range members {
 		p.probed = append(p.probed, member.Name)

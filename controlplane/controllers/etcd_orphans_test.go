@@ -54,6 +54,7 @@ func TestDecide_RemovesOrphanMemberThroughPlaceholderNode(t *testing.T) {
 		{name: "the member may belong to a Machine without a Node", servers: 3, change: func(s *scope) { neverJoined(s, "m2") }, waits: "m2 to be provisioned"},
 		{name: "the member may belong to a Machine whose Node names no member yet", servers: 3, change: func(s *scope) {
 			s.workload.Nodes["m2"].Annotations = nil
+			s.workload.Members[2].Name = memberOf("host")
 		}, waits: "may belong to Machine m2"},
 		{name: "the member may belong to a Node without a Machine", servers: 3, change: func(s *scope) {
 			s.workload.Nodes["ghost"] = &corev1.Node{}

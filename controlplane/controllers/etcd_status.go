@@ -2,7 +2,9 @@ package controllers
 
 import (
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -12,25 +14,57 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/internal/text"
 )
 
-// etcdGracePeriod replaces the remote conditions grace period for EtcdClusterHealthy. A cluster without a quorum becomes
-// unreachable, so the condition must not stay true for minutes.
-const etcdGracePeriod = 5 * time.Second
+// A cluster without a quorum becomes unreachable, so two conditions must not stay true for the remote conditions grace period.
+const (
+	// etcdGracePeriod applies to EtcdClusterHealthy.
+	etcdGracePeriod = 5 * time.Second
+
+	// availableGracePeriod applies to Available. It outlasts the restart of a single server.
+	availableGracePeriod = 45 * time.Second
+
+	// outageNotice is the time without a successful probe after which the cluster cache starts a reconcile. A cluster at rest would
+	// otherwise get none until the cache disconnects.
+	outageNotice = 20 * time.Second
+)
 
 // etcdGraceLeft returns how much longer EtcdClusterHealthy may stay true although the members are unknown.
 func (s *scope) etcdGraceLeft() time.Duration {
-	if s.unreachableSince.IsZero() || !conditions.IsTrue(s.ControlPlane, controlplanev1.EtcdClusterHealthyCondition) {
+	return s.graceLeft(controlplanev1.EtcdClusterHealthyCondition, etcdGracePeriod)
+}
+
+// availableGraceLeft is like etcdGraceLeft for the Available condition.
+func (s *scope) availableGraceLeft() time.Duration {
+	if !s.embeddedEtcd() {
+		return s.graceLeft(controlplanev1.AvailableCondition, s.grace.remoteConditions)
+	}
+	return s.graceLeft(controlplanev1.AvailableCondition, availableGracePeriod)
+}
+
+func (s *scope) graceLeft(conditionType string, grace time.Duration) time.Duration {
+	if s.unreachableSince.IsZero() || !conditions.IsTrue(s.ControlPlane, conditionType) {
 		return 0
 	}
-	grace := etcdGracePeriod
 	if errors.Is(s.workload.NodesErr, clustercache.ErrClusterNotConnected) {
 		// No request has failed. The operator has just started, and has not tried to connect yet.
 		grace = s.grace.remoteConditions
 	}
 	return max(0, grace-s.now.Sub(s.unreachableSince))
+}
+
+// lostMemberAdvice returns the remedy for servers whose member was removed, or "". It is safe only if the members are those of the
+// recorded cluster: a server that an empty cluster does not list may have the only copy of the data.
+func lostMemberAdvice(s *scope) string {
+	lost := s.Active().Filter(s.etcd().LostMember)
+	if len(lost) == 0 || s.record.Restores() || !servesRecordedCluster(s) {
+		return ""
+	}
+	return fmt.Sprintf("K3s removes the etcd member of a deleted Node, and that server cannot join again. To replace it, run: kubectl delete machine -n %s %s",
+		s.Cluster.Namespace, strings.Join(machines.Names(lost), " "))
 }
 
 func etcdCondition(s *scope) metav1.Condition {
@@ -55,7 +89,7 @@ func etcdCondition(s *scope) metav1.Condition {
 	problems := view.Problems()
 	almostFull := view.AlmostFull()
 	fallback := view.Fallback()
-	message := text.Bullets(slices.DeleteFunc(append(problems, almostFull, fallback), func(line string) bool { return line == "" }))
+	message := text.Bullets(slices.DeleteFunc(append(problems, lostMemberAdvice(s), almostFull, fallback), func(line string) bool { return line == "" }))
 	switch {
 	case len(problems) > 0:
 		return condition(healthy, metav1.ConditionFalse, controlplanev1.EtcdNotHealthyReason, message)

@@ -84,9 +84,9 @@ func (p *plan) planCreate(s *scope, c change, creation machines.Creation, checks
 	}
 }
 
-// planDelete adds the deletion of a Machine to the plan if [plan.admit] allows it, and reports whether it did.
-func (p *plan) planDelete(s *scope, machine *clusterv1.Machine) bool {
-	return !p.waitFor(scaleDown, p.admit(s, disruption{machineChange: machineChange{delete: machine}}))
+// planDelete adds the deletion of a Machine to the plan if [plan.admit] allows it.
+func (p *plan) planDelete(s *scope, machine *clusterv1.Machine) {
+	p.waitFor(scaleDown, p.admit(s, disruption{machineChange: machineChange{delete: machine}}))
 }
 
 // mayChangeMachines returns an error if the creation or deletion of a Machine must wait for a different operation.

@@ -49,7 +49,7 @@ var mayReachHost = []check{apiReachable, membersKnown, clusterUIDKnown, dataKept
 // mayRestartServer lists the checks that must pass before an in-place update begins, and again before it stops K3s. They include
 // the token, because K3s does not start if its token has been changed in the datastore.
 var mayRestartServer = slices.Concat(mayReachHost, []check{
-	tokenAvailable, certificatesAvailable, specValid, upgradePathSafe, topologyVersionSettled, everyServerReady,
+	tokenAvailable, tokenOpensDatastore, certificatesAvailable, specValid, upgradePathSafe, topologyVersionSettled, everyServerReady,
 	membersMatchMachines, everyMemberVotes, notTwoVoters, everyServerResponds,
 })
 

@@ -88,7 +88,8 @@ func (m *model) provision(s *modelServer) {
 		m.controller.wake()
 	}
 	m.setCondition(s.machine, clusterv1.MachineBootstrapConfigReadyCondition, metav1.ConditionTrue, clusterv1.MachineBootstrapConfigReadyReason)
-	if !s.lostAt.IsZero() || m.now.Before(s.bootsAt.Add(-cloudInitTime)) {
+	awaitsK3s := m.lateAddresses && !m.runsAPIServer(s)
+	if !s.lostAt.IsZero() || m.now.Before(s.bootsAt.Add(-cloudInitTime)) || awaitsK3s {
 		return
 	}
 	m.setCondition(s.machine, clusterv1.MachineInfrastructureReadyCondition, metav1.ConditionTrue, clusterv1.MachineInfrastructureReadyReason)
@@ -193,7 +194,7 @@ func (m *model) checkHealth() {
 			if healthy == metav1.ConditionFalse && !conditions.IsFalse(s.machine, clusterv1.MachineOwnerRemediatedCondition) {
 				m.setCondition(s.machine, clusterv1.MachineOwnerRemediatedCondition, metav1.ConditionFalse, clusterv1.MachineOwnerRemediatedWaitingForRemediationReason)
 			}
-		case healthy == metav1.ConditionFalse && m.chance(100):
+		case healthy == metav1.ConditionFalse && !m.passiveUser && m.chance(100):
 			m.logf("the user deletes the unhealthy Machine %s", s.name)
 			m.startDeletion(s)
 		}

@@ -58,6 +58,9 @@ type model struct {
 	// virtualIP reports whether the servers share the endpoint's address, as with kube-vip. Otherwise it is a load balancer.
 	virtualIP bool
 
+	// lateAddresses reports whether a Machine gets its address and provider ID only once K3s is up, as with the docker provider.
+	lateAddresses bool
+
 	// withoutProbes reports whether the operator must infer the health of etcd from the Nodes.
 	withoutProbes bool
 
@@ -77,9 +80,11 @@ type model struct {
 	controlPlane  *controlplanev1.KThreesControlPlane
 	initializedAt time.Time
 	healthCheck   bool
-	api           *modelAPI
-	controller    modelController
-	records       modelRecords
+	// passiveUser reports whether the user deletes no unhealthy Machine, although there is no MachineHealthCheck.
+	passiveUser bool
+	api         *modelAPI
+	controller  modelController
+	records     modelRecords
 	// acting is locked while the controller acts, so that a snapshot in the background is saved at a fixed point.
 	acting sync.Mutex
 	// parsedRecord caches the result of record for the annotation value recordText.
@@ -157,6 +162,7 @@ const (
 	neverJoins   defect = "never joins etcd"
 	neverStarts  defect = "joins etcd, but its member never starts"
 	keepsFailing defect = "votes, but K3s keeps crashing"
+	runsOnlyEtcd defect = "votes, but runs only etcd because K3s has exited"
 )
 
 // These divisors select the seeds whose clusters have real tokens, and those whose clusters are updated in place. Both kinds take
@@ -175,6 +181,7 @@ func isUpdatedInPlace(seed int) bool {
 func newModel(seed int) *model {
 	m := newPlainModel(seed)
 	m.withoutProbes = seed%withoutProbesEvery == 0
+	m.lateAddresses = seed%3 == 1
 	m.healthCheck = !m.chance(4)
 	if m.chance(5) {
 		m.useExternalDatastore()

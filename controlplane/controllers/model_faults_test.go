@@ -245,6 +245,10 @@ func (m *model) upgrade() {
 func (m *model) breakSpec() {
 	m.upgrade()
 	broken := m.anyDefect()
+	if broken == keepsFailing && m.updates == nil && m.chance(2) {
+		// The hosts have systemd.
+		broken = runsOnlyEtcd
+	}
 	m.brokenVersions[m.controlPlane.Spec.Version] = broken
 	m.logf("a server with that version %s", broken)
 }

@@ -19,7 +19,7 @@ const (
 	staleNodesOfCutOffServer situation = "the control plane reads the Nodes from a server that is cut off"
 )
 
-func (w modelWorkload) ProbeMembers(_ context.Context, members []k3s.Member) etcdprobe.Results {
+func (w modelWorkload) ProbeMembers(_ context.Context, members []k3s.Member, supervisors map[string]string) etcdprobe.Results {
 	m := w.m
 	if m.withoutProbes {
 		return etcdprobe.Skipped(members, etcdprobe.PodEgress)
@@ -32,6 +32,8 @@ func (w modelWorkload) ProbeMembers(_ context.Context, members []k3s.Member) etc
 		}
 		result := etcdprobe.Result{State: etcdprobe.Down}
 		switch {
+		case m.runs(s) && s.defect == runsOnlyEtcd && supervisors[s.memberName()] != "":
+			result.EtcdOnly = true
 		case m.runs(s):
 			result.State = etcdprobe.Healthy
 		case m.isCutOff(s):

@@ -9,6 +9,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/nodetask"
 	"github.com/capk3s/capk3s/internal/operation/inplace"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -77,6 +78,9 @@ type plan struct {
 	// deleteNodes lists the Nodes to delete: stale Nodes after a restore or a Machine's deletion, and placeholder Nodes that were
 	// created to remove an etcd member.
 	deleteNodes []*corev1.Node
+
+	// logins lists the existing hosts that the infrastructure provider must check before a server is deleted.
+	logins []*infrav1.KThreesSSHHost
 
 	// remediated is true if the pending remediation is complete, so that its annotation can be removed from the control plane.
 	remediated bool
@@ -156,6 +160,7 @@ func planRequeue(s *scope, p *plan) {
 	p.requeue(pollInterval(s))
 	p.requeue(healthInterval(s, p))
 	p.requeue(s.etcdGraceLeft())
+	p.requeue(s.availableGraceLeft())
 	if len(p.waiting) > 0 && s.etcd().MissesHeartbeat() {
 		// Poll for the missing etcd heartbeat, because the Node watch does not trigger on heartbeats.
 		p.requeue(slowPoll)

@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -48,6 +49,8 @@ func planRestore(s *scope, p *plan) (exclusive bool) {
 	trialSuperseded := requested != nil && len(s.Machines) == 0
 	continues := s.record.Restores() && !superseded
 	switch {
+	case s.trialPassed() && whyCancelTrial(s) != "":
+		planRestoredServer(s, p)
 	case s.trialPassed() && !trialSuperseded:
 		planEndOfTrial(s, p)
 	case continues && s.record.Served:
@@ -66,7 +69,7 @@ func planRestore(s *scope, p *plan) (exclusive bool) {
 	case !s.record.Served && first != nil:
 		p.waitFor(restoreSnapshot, refusal.New(machineDeletingReason, "Deleting Machine %s, which never accepted requests", first.Name), hostBlocksDeletion(first))
 		p.abandon(first, s.draftRecord())
-	case !p.waitFor(restoreSnapshot, append(failed(s, mayRestore...), previousServersGone(s))...):
+	case !p.waitFor(restoreSnapshot, append(failed(s, mayRestore...), previousServersGone(s), trialPossible(s))...):
 		p.startRestore(s, initialization.Restore{RequestedAt: requested.RequestedAt, Snapshot: s.catalog().Requested().Name, Trial: s.needsTrial()})
 	case len(s.Machines) == 0 && !s.record.Served:
 		p.waitFor(restoreSnapshot, refusal.New(clusterLostReason, "To create a new cluster instead, remove spec.restore"))
@@ -86,8 +89,16 @@ func planDiscardOfRunningServers(s *scope, p *plan, requested *controlplanev1.Re
 		return p.waitFor(restoreSnapshot, refusal.New(restoreUnverifiedReason, "Waiting to verify the restore: %v", s.restore.err))
 	}
 	if failures := failed(s, mayDiscardServers...); verifies && len(failures) > 0 {
-		rejection = strings.Join(messagesOf(failures), ". ") + ". No server was deleted. To request the restore again, set " +
-			"spec.restore.requestedAt to the current time"
+		rejection = strings.Join(messagesOf(failures), ". ") + nothingDeleted
+	}
+	if verifies && rejection == "" {
+		switch blocked := cmp.Or(p.hostsReachable(s), p.hostAvailable(s, s.Machines)); {
+		case blocked == nil:
+		case blocked.Waiting:
+			return p.waitFor(restoreSnapshot, blocked)
+		default:
+			rejection = blocked.Message + nothingDeleted
+		}
 	}
 	if rejection != "" {
 		p.rejectRequest(s, rejection)
@@ -105,6 +116,9 @@ func planDiscardOfRunningServers(s *scope, p *plan, requested *controlplanev1.Re
 	p.discard = s.Machines.SortedByCreationTimestamp()
 	return p.waitFor(restoreSnapshot, refusal.New(previousServersReason, "Waiting for the previous servers to be deleted"))
 }
+
+// nothingDeleted follows the cause of a rejection.
+const nothingDeleted = ". No server was deleted. To request the restore again, set spec.restore.requestedAt to the current time"
 
 // whyKeepData returns a message that explains why a restore must not delete the running servers, or "" if it may delete them.
 func whyKeepData(s *scope, requested *controlplanev1.RestoreSpec) string {
@@ -182,6 +196,7 @@ func planRestoredServer(s *scope, p *plan) {
 	server := s.Machines[record.Machine]
 	if cause := whyCancelRestore(s); cause != "" {
 		record.Restore.Message = cause
+		record.Restore.TrialPassed = false
 	}
 	canceled := record.Restore.Message != ""
 	for _, machine := range s.Machines.SortedByCreationTimestamp() {
@@ -198,6 +213,9 @@ func planRestoredServer(s *scope, p *plan) {
 		p.rejectRestore(s, record)
 	case canceled:
 		p.waitFor(restoreSnapshot, refusal.New(controlplanev1.RestoreRefusedReason, "%s", record.Restore.Message), hostBlocksDeletion(server))
+		if s.trialPassed() {
+			p.record = record
+		}
 		p.abandon(server, record)
 	case s.workload.Ready && record.Restore.Trial:
 		p.passTrial(s, record)
@@ -257,7 +275,7 @@ func whyCancelRestore(s *scope) string {
 	case s.ControlPlane.Spec.Restore.Snapshot == "" && initialization.ReinitAllowed(s.ControlPlane):
 		return "The restore was canceled because spec.restore was removed and the k3s-allow-init annotation was set"
 	}
-	return ""
+	return whyCancelTrial(s)
 }
 
 // planRestoreCleanup finishes a restore once the restored server is ready. It deletes the old servers' Machines and the stale

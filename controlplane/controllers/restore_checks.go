@@ -85,7 +85,7 @@ var mayRestore = []check{
 }
 
 // mayDiscardServers lists the checks that must pass before a restore deletes running servers.
-var mayDiscardServers = append(slices.Clone(mayRestore), specFitsServers, snapshotOutlivesServers)
+var mayDiscardServers = append(slices.Clone(mayRestore), specFitsServers, snapshotOutlivesServers, restoredDataFits)
 
 // discardHasBegun reports whether a restore has started to delete the old servers, so that it is too late to reject the request.
 // A deleted Machine that still has its pre-terminate hook does not count, because its server and data are intact.

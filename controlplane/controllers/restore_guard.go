@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path"
 	"strings"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/controlplane/internal/snapshots"
 	"github.com/capk3s/capk3s/controlplane/internal/workload"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -68,10 +70,46 @@ func (s *scope) needsTrial() bool {
 	return connected && !s.discardHasBegun() && s.discardsPreviousServers()
 }
 
+// trialNeedsBucket explains why a trial cannot use a snapshot file.
+const trialNeedsBucket = "A previous server still responds, so all servers must be deleted after a trial restore. That would delete every copy " +
+	"of a snapshot file. Restore a snapshot from the S3 bucket, or stop K3s on the previous servers"
+
+// trialPossible returns an error if a restore needs a trial, but its snapshot is on a server's disk.
+func trialPossible(s *scope) *refusal.Error {
+	if s.needsTrial() && path.IsAbs(s.catalog().Requested().Name) {
+		return refusal.New(snapshots.UnavailableReason, "%s", trialNeedsBucket)
+	}
+	return nil
+}
+
+// whyCancelTrial returns the reason to cancel a trial, or "". The previous servers probably have newer data than the snapshot, so the
+// user's consent must last until they are deleted.
+func whyCancelTrial(s *scope) string {
+	request := &s.ControlPlane.Spec.Restore
+	tooLate := s.trialPassed() && s.discardHasBegunAfterTrial()
+	switch {
+	case !s.inTrial() || tooLate:
+		return ""
+	case request.Snapshot == "":
+		return "The restore was canceled because spec.restore was removed during its trial. The previous servers are kept"
+	case !ptr.Deref(request.DiscardCurrentData, false):
+		return "The restore was canceled because spec.restore.discardCurrentData was cleared during its trial. The previous servers are kept"
+	case path.IsAbs(s.record.Restore.Snapshot):
+		return "The restore was canceled. " + trialNeedsBucket
+	}
+	return ""
+}
+
+// discardHasBegunAfterTrial reports whether a trial that has passed may have cost a server. All of them are deleted at once, including
+// that of the trial.
+func (s *scope) discardHasBegunAfterTrial() bool {
+	return s.Active()[s.record.Machine] == nil || len(s.previousMachines()) < len(s.Machines)-1
+}
+
 // passTrial records that the server of a trial is ready, which starts the deletion of all servers. It first repeats the checks for
 // the final server, because the spec and the Secrets may have changed during the trial.
 func (p *plan) passTrial(s *scope, record *initialization.Record) {
-	if p.waitFor(restoreSnapshot, failed(s, tokenExists, certificatesAvailable, templateExists, specRenders)...) {
+	if p.waitFor(restoreSnapshot, failed(s, mayCreateRestoredSuccessor...)...) || p.waitFor(restoreSnapshot, p.hostAvailable(s, s.Machines)) {
 		return
 	}
 	record.Restore.TrialPassed = true

@@ -10,7 +10,12 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/pkg/initialization"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/snapshot"
 )
 
 func stayConnected(s *scope) {
@@ -43,8 +48,7 @@ func TestDecide_DeletesAConnectedServerOnlyAfterATrial(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newHeldCluster()
-			s.ControlPlane.Spec.Restore.DiscardCurrentData = new(true)
+			s := newHeldClusterWithBucket()
 			connect(s)
 			record := func() {
 				p := decide(s)
@@ -118,6 +122,8 @@ func TestDecide_EndsATrialOnlyIfTheFinalServerCanBeCreated(t *testing.T) {
 		"the token":    func(s *scope) { s.credentials.Token = nil },
 		"the CAs":      func(s *scope) { s.credentials.Certificates = nil },
 		"a Secret":     func(s *scope) { s.restore.specProblem = assert.AnError },
+		"the room":     func(s *scope) { s.dataSize.restored = "too large" },
+		"the hosts":    func(s *scope) { s.hosts = &hostpool.Pool{} },
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newClusterInTrial(t)
@@ -145,10 +151,64 @@ func TestDecide_RepeatsATrialWhoseServerIsDeleted(t *testing.T) {
 	assert.False(t, p.record.Restore.TrialPassed)
 }
 
+func TestDecide_CancelsATrialWhoseConsentIsWithdrawn(t *testing.T) {
+	for name, withdraw := range map[string]func(*scope){
+		"spec.restore is removed":     func(s *scope) { s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{} },
+		"discardCurrentData is false": func(s *scope) { s.ControlPlane.Spec.Restore.DiscardCurrentData = new(false) },
+		"v0.8.0 accepted a file":      func(s *scope) { s.record.Restore.Snapshot = "/root/snapshot" },
+	} {
+		for _, passed := range []bool{false, true} {
+			s := newClusterInTrial(t)
+			s.workload.Ready = true
+			if passed {
+				setRecord(t, s, decide(s).record)
+			}
+			withdraw(s)
+			trial := s.Machines[s.record.Machine]
+			p := decide(s)
+			require.Equal(t, []*clusterv1.Machine{trial}, p.discard, "%s, passed: %t", name, passed)
+			setRecord(t, s, p.record)
+			delete(s.Machines, trial.Name)
+			p = decide(s)
+			assert.Empty(t, p.discard)
+			assert.Equal(t, initialization.RestoreRefused, p.record.Restore.Result)
+		}
+	}
+}
+
+func TestDecide_FinishesARestoreThatHasDeletedAServerAfterItsTrial(t *testing.T) {
+	s := newClusterInTrial(t)
+	s.workload.Ready = true
+	setRecord(t, s, decide(s).record)
+	etcd.RemoveHook(s.Machines["m0"])
+	s.ControlPlane.Spec.Restore = controlplanev1.RestoreSpec{}
+	assert.Len(t, decide(s).discard, 4)
+}
+
+// The file may have been copied to the server of the trial by hand, from the disk of a previous server.
+func TestDecide_StartsNoTrialWithASnapshotFile(t *testing.T) {
+	s := newHeldClusterWithBucket()
+	s.ControlPlane.Spec.Restore.Snapshot = "/root/snapshot"
+	stayConnected(s)
+	p := decide(s)
+	assert.Nil(t, p.record)
+	assert.Contains(t, waitMessages(p), trialNeedsBucket)
+}
+
+// newHeldClusterWithBucket returns held servers that a request for a snapshot in S3 may discard.
+func newHeldClusterWithBucket() *scope {
+	s := newHeldCluster()
+	s.ControlPlane.Spec.KThreesConfigSpec.ServerConfig.EtcdSnapshots.S3.Bucket = "b"
+	s.tokenHashes = []string{k3s.TokenHash("secret")}
+	s.snapshots = []snapshot.Snapshot{{Name: "s1", Location: "s3://b/s1", TokenHash: k3s.TokenHash("secret")}}
+	s.ControlPlane.Spec.Restore.Snapshot = "s1"
+	s.ControlPlane.Spec.Restore.DiscardCurrentData = new(true)
+	return s
+}
+
 func newClusterInTrial(t *testing.T) *scope {
 	t.Helper()
-	s := newHeldCluster()
-	s.ControlPlane.Spec.Restore.DiscardCurrentData = new(true)
+	s := newHeldClusterWithBucket()
 	stayConnected(s)
 	setRecord(t, s, decide(s).record)
 	addServer(s, decide(s).create.Name)

@@ -21,7 +21,8 @@ import (
 
 // planReplicas plans the next step of scaling or of a rollout by replacement. A step creates or deletes one Machine.
 func planReplicas(s *scope, p *plan) {
-	switch outdated := s.toReplace(); {
+	outdated := s.toReplace()
+	switch failedServer := s.failedServer(); {
 	case ptr.Deref(s.ControlPlane.Spec.Replicas, 1) <= 0:
 	case len(s.Machines) == 0:
 		planFirstMachine(s, p)
@@ -29,25 +30,54 @@ func planReplicas(s *scope, p *plan) {
 		planBootingServer(s, p)
 	case s.onlyHeldServers():
 		planReplacementOfHeldServers(s, p)
+	case failedServer != nil:
+		planScaleDown(s, p, failedServer, outdated)
 	case len(s.Active()) > s.Replicas():
-		planScaleDown(s, p, outdated, mayRemoveServer)
+		planSurplusServer(s, p, s.NextToDelete(s.etcd(), outdated), outdated)
 	case s.LacksServer(), len(outdated) > 0 && s.MaxSurge() > 0:
 		p.planCreate(s, scaleUp, machines.Creation{}, mayAddServer...)
 	case len(outdated) > 0:
-		planScaleDown(s, p, outdated, mayReplaceServer)
+		planReplacement(s, p, s.NextToDelete(s.etcd(), outdated), outdated)
 	}
 }
 
-func planScaleDown(s *scope, p *plan, outdated collections.Machines, checks []check) {
-	view := s.etcd()
-	machine := s.NextToDelete(view, outdated)
-	// The call to planDelete below enforces the etcd quorum. The next line checks the quorum too, so that the user sees a quorum
-	// problem together with all other failed checks.
-	failures := append(failed(s, checks...), othersReady(s, machine, outdated), cmp.Or(mayRequestRemoval(s, machine), view.CanRemove(machine)))
-	if p.waitFor(scaleDown, failures...) || !p.planDelete(s, machine) {
-		_, deadIn := view.IsDead(machine)
-		p.requeue(deadIn)
+func planScaleDown(s *scope, p *plan, machine *clusterv1.Machine, outdated collections.Machines) {
+	if !p.waitForRemoval(s, machine, outdated) {
+		p.planDelete(s, machine)
 	}
+}
+
+// planSurplusServer deletes a server in a scale-down, or in a rollout whose new server already exists. After a manual token rotation, the
+// server's disk may have the only copy of the datastore's token.
+func planSurplusServer(s *scope, p *plan, machine *clusterv1.Machine, outdated collections.Machines) {
+	replacesWorking := outdated.Has(machine) && s.etcd().NodeReady(machine)
+	if !replacesWorking || !p.waitFor(scaleDown, tokenOpensDatastore(s)) {
+		planScaleDown(s, p, machine, outdated)
+	}
+}
+
+// planReplacement deletes a server of a rollout with maxSurge 0, whose successor is created afterwards.
+func planReplacement(s *scope, p *plan, machine *clusterv1.Machine, outdated collections.Machines) {
+	noSuccessor := p.waitFor(scaleDown, failed(s, mayCreateSuccessor...)...)
+	if p.waitForRemoval(s, machine, outdated) || noSuccessor {
+		return
+	}
+	// A server that does not work loses nothing, and its host may never be usable again.
+	if s.etcd().NodeReady(machine) && p.waitFor(scaleDown, p.hostAvailable(s, collections.FromMachines(machine))) {
+		return
+	}
+	p.planDelete(s, machine)
+}
+
+// waitForRemoval adds the reasons why a server cannot be deleted yet to the plan. It returns true if there are any.
+func (p *plan) waitForRemoval(s *scope, machine *clusterv1.Machine, outdated collections.Machines) (blocked bool) {
+	view := s.etcd()
+	_, deadIn := view.IsDead(machine)
+	p.requeue(deadIn)
+	// [plan.admit] enforces the etcd quorum. It is also checked here, so that the user sees a quorum problem together with all other
+	// failed checks.
+	return p.waitFor(scaleDown, append(failed(s, mayRemoveServer...),
+		view.MatchesMachines(machine), othersReady(s, machine, outdated), cmp.Or(mayRequestRemoval(s, machine), view.CanRemove(machine)))...)
 }
 
 // othersReady returns an error if the given Machine must not be deleted yet because of the state of the other servers. Normally,
@@ -67,7 +97,7 @@ func othersReady(s *scope, machine *clusterv1.Machine, outdated collections.Mach
 			return cmp.Or(view.NoAlarm(), view.NoMemberFailing(), waitingForProvisioning(name))
 		case outdated.Has(machine) && !outdated.Has(other) && !view.NodeReady(other):
 			// A rollout waits for every up-to-date server, so that a broken spec cannot replace all working servers.
-			return refusal.New(serverNotReadyReason, "Waiting for the Node of the up-to-date Machine %s to become ready", name)
+			return cmp.Or(view.NoServerExiting(), refusal.New(serverNotReadyReason, "Waiting for the Node of the up-to-date Machine %s to become ready", name))
 		}
 	}
 	return anotherServerReady(s, machine)

@@ -11,6 +11,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/credentials"
 	"github.com/capk3s/capk3s/controlplane/internal/etcd"
+	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
 	"github.com/capk3s/capk3s/controlplane/internal/records"
 	"github.com/capk3s/capk3s/controlplane/internal/rotation"
@@ -74,6 +75,11 @@ type scope struct {
 	restore  restoreFacts
 	rotation rotationFacts
 	inPlace  inPlaceFacts
+
+	dataSize dataSize
+
+	// hosts is nil unless the servers use existing hosts, and a rollout or a restore is about to delete one.
+	hosts *hostpool.Pool
 
 	// probes holds the health that the etcd members reported. probesInterruptedSince is copied from [clusterState].
 	probes                 etcdprobe.Results
@@ -184,7 +190,7 @@ func (s *scope) embeddedEtcd() bool {
 func (s *scope) etcd() *etcd.View {
 	w := &s.workload
 	return &etcd.View{
-		Now: s.now, External: !s.embeddedEtcd(), Initialized: s.initialized(), Machines: s.Machines,
+		Now: s.now, External: !s.embeddedEtcd(), Initialized: s.initialized(), Machines: s.Machines, InfraMachines: s.InfraMachines,
 		Nodes: w.Nodes, NodesErr: w.NodesErr, Members: w.Members, MembersErr: w.MembersErr, LeaseHolder: w.LeaseHolder,
 		Probes: s.probes, InterruptedSince: s.probesInterruptedSince,
 	}

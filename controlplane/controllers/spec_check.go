@@ -40,6 +40,7 @@ func (r *Reconciler) checkSpec(ctx context.Context, s *scope) error {
 			return fmt.Errorf("validating the KThreesConfig of KThreesControlPlane %s with a dry run: %w", s.ControlPlane.Name, err)
 		}
 	}
+	r.readDataSize(ctx, s)
 	c := specValidCondition(s, rejected)
 	changed := last == nil || last.Message != c.Message
 	if c.Status == metav1.ConditionFalse && changed {
@@ -70,6 +71,7 @@ func specValidCondition(s *scope, rejected error) metav1.Condition {
 	add(controlplanev1.ReplicasInvalidReason, replicasProblem(s)...)
 	add(controlplanev1.SettingsIgnoredReason, result.Warnings...)
 	add(controlplanev1.SettingsIgnoredReason, speccheck.ExpiryDays(&s.ControlPlane.Spec)...)
+	add(controlplanev1.SettingsIgnoredReason, s.dataSize.warnings()...)
 	if len(problems) > maxSpecProblems {
 		problems = append(problems[:maxSpecProblems], fmt.Sprintf("%d more problems are not shown", len(problems)-maxSpecProblems))
 	}

@@ -51,6 +51,8 @@ type clusterState struct {
 	// rotationResults holds the results of the running token rotation's steps, or is nil.
 	rotationResults rotation.Results
 
+	dataSize dataSize
+
 	// removalBase is the resourceVersion that a Node had before the last request to remove an etcd member, or empty.
 	removalBase string
 	// lastRemoval is the time of that request.

@@ -56,11 +56,14 @@ func (r *Reconciler) event(s *scope, eventType, reason, action, format string, a
 
 // setCondition sets a condition on the control plane or a Machine. When the workload cluster becomes unreachable, a True or False
 // status does not change to Unknown at once. The change is delayed by the remote conditions grace period, except that
-// [etcdCondition] decides how long etcd counts as healthy.
+// [etcdCondition] decides how long etcd counts as healthy, and Available stays true for a shorter time.
 func (s *scope) setCondition(object conditions.Setter, c metav1.Condition) {
 	last := conditions.Get(object, c.Type)
 	wasKnown := last != nil && last.Status != metav1.ConditionUnknown && last.Reason != controlplanev1.NotInitializedReason
 	hasGrace := s.inGracePeriod() && c.Type != controlplanev1.EtcdClusterHealthyCondition
+	if c.Type == controlplanev1.AvailableCondition && conditions.IsTrue(object, c.Type) {
+		hasGrace = s.availableGraceLeft() > 0
+	}
 	if c.Status == metav1.ConditionUnknown && wasKnown && hasGrace {
 		return
 	}

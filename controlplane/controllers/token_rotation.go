@@ -41,7 +41,7 @@ type rotationFacts struct {
 var mayRotateTokens = []check{certificatesAvailable, apiReachable, membersKnown, clusterUIDKnown, dataKept}
 
 // mayStartTokenRotation lists the further checks that must pass before a token rotation starts.
-var mayStartTokenRotation = []check{tokenAvailable, everyServerReady, everyMemberVotes, noMemberJoining, rotationImagesTrusted}
+var mayStartTokenRotation = []check{tokenAvailable, tokenOpensDatastore, everyServerReady, everyMemberVotes, noMemberJoining, rotationImagesTrusted}
 
 func (s *scope) rotationRequest() rotation.Request {
 	return rotation.Request{

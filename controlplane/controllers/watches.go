@@ -63,7 +63,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&bootstrapv1.KThreesConfig{}, toControlPlane, onlyDeletions).
 		Watches(&corev1.Secret{}, toControlPlane).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(clusterToControlPlane), machines.IgnoreWorkerUpdates()).
-		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, clusterToControlPlane)).
+		WatchesRawSource(r.ClusterCache.GetClusterSource(controllerName, clusterToControlPlane, clustercache.WatchForProbeFailure(outageNotice))).
 		WatchesRawSource(changedSnapshots).
 		WithOptions(options)
 	if feature.Gates.Enabled(feature.MachinePool) {

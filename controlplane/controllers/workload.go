@@ -100,8 +100,7 @@ func (r *Reconciler) observe(ctx context.Context, s *scope) {
 
 // query returns the options that determine what this reconcile reads from the workload cluster.
 func (s *scope) query(phase initialization.Phase) workload.Query {
-	deletesBeforeCreating := s.MaxSurge() <= 0 && len(s.toReplace()) > 0
-	deletesNext := len(s.Active()) > s.Replicas() || deletesBeforeCreating
+	deletesNext := len(s.Active()) > s.Replicas() || s.deletesBeforeCreating()
 	q := workload.Query{
 		Phase:             phase,
 		ExternalDatastore: !s.embeddedEtcd(),
@@ -178,7 +177,7 @@ func supervisorAddress(node *corev1.Node, config k3s.Config) (netip.AddrPort, er
 	if err != nil {
 		return netip.AddrPort{}, errors.New("the setting https-listen-port is not a port number")
 	}
-	if bound, err := netip.ParseAddr(config.Effective("bind-address")); err == nil && !bound.IsUnspecified() {
+	if bound := boundAddress(config); bound.IsValid() {
 		return netip.AddrPortFrom(bound, uint16(port)), nil
 	}
 	for _, address := range node.Status.Addresses {
@@ -187,6 +186,14 @@ func supervisorAddress(node *corev1.Node, config k3s.Config) (netip.AddrPort, er
 		}
 	}
 	return netip.AddrPort{}, errors.New("the Node has no internal IP address")
+}
+
+// boundAddress returns the only address on which a server's supervisor listens, or the zero value if it listens on all.
+func boundAddress(config k3s.Config) netip.Addr {
+	if bound, err := netip.ParseAddr(config.Effective("bind-address")); err == nil && !bound.IsUnspecified() {
+		return bound
+	}
+	return netip.Addr{}
 }
 
 // readSnapshots reads the list of etcd snapshots from K3s. If the list is unchanged or cannot be read, the scope keeps the

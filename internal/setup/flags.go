@@ -76,8 +76,8 @@ func parseFlags(args []string) (*options, error) {
 	fs.IntVar(&o.clusterCacheBurst, "clustercache-client-burst", 30, "The maximum burst of queries to each workload cluster.")
 	fs.DurationVar(&o.syncPeriod, "sync-period", 10*time.Minute, "The interval at which all objects are reconciled again.")
 	fs.DurationVar(&o.remoteConditionsGracePeriod, "remote-conditions-grace-period", controlplanecontrollers.DefaultRemoteConditionsGracePeriod,
-		"How long a workload cluster can be unreachable before the conditions that depend on it become Unknown, except EtcdClusterHealthy. "+
-			"Must be at least 2m, or 0 for the default.")
+		"How long a workload cluster can be unreachable before the conditions that depend on it become Unknown. With embedded etcd, "+
+			"Available and EtcdClusterHealthy change earlier. Must be at least 2m, or 0 for the default.")
 	fs.DurationVar(&o.restoreGracePeriod, "restore-grace-period", controlplanecontrollers.DefaultRestoreGracePeriod,
 		"How long a workload cluster must be unreachable before a requested restore from a snapshot starts. Must be at least 1m, or 0 for the default.")
 	fs.Float32Var(&o.qps, "kube-api-qps", 100, "The maximum queries per second to the management cluster.")

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 )
@@ -67,6 +68,7 @@ func (c *Cluster) serveTunnel(w http.ResponseWriter, r *http.Request, _ *server)
 	etcd, api := grpc.NewServer(grpc.Creds(credentials.NewTLS(config))), &etcdAPI{cluster: c, server: target}
 	etcdserverpb.RegisterMaintenanceServer(etcd, api)
 	etcdserverpb.RegisterClusterServer(etcd, api)
+	etcdserverpb.RegisterKVServer(etcd, api)
 	_ = etcd.Serve(&oneConnection{conn: bufferedConn{conn, buffer}}) // It returns at once, and serves the connection in the background.
 }
 
@@ -104,6 +106,7 @@ func (s *server) newEtcdTLS() (*tls.Config, error) {
 type etcdAPI struct {
 	etcdserverpb.UnimplementedMaintenanceServer
 	etcdserverpb.UnimplementedClusterServer
+	etcdserverpb.UnimplementedKVServer
 	cluster *Cluster
 	server  *server
 }
@@ -141,6 +144,17 @@ func (a *etcdAPI) MemberList(ctx context.Context, request *etcdserverpb.MemberLi
 		return nil, ctx.Err()
 	}
 	return list, nil
+}
+
+// Range has only the key of the bootstrap data, without its value. It follows storageKey in pkg/cluster/encrypt.go.
+func (a *etcdAPI) Range(_ context.Context, request *etcdserverpb.RangeRequest) (*etcdserverpb.RangeResponse, error) {
+	a.cluster.mu.Lock()
+	defer a.cluster.mu.Unlock()
+	key, response := "/bootstrap/"+hexDigest(a.cluster.stored.passwords.server)[:12], &etcdserverpb.RangeResponse{}
+	if string(request.Key) <= key && key < string(request.RangeEnd) {
+		response.Kvs = []*mvccpb.KeyValue{{Key: []byte(key)}}
+	}
+	return response, nil
 }
 
 // oneConnection is a listener that accepts a single connection.

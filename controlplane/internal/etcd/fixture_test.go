@@ -109,6 +109,9 @@ func withNodeAnnotations(server string, annotations map[string]string) change {
 // unidentified leaves a server without a Node and without anything else that links its Machine to its member.
 func unidentified(server string) change {
 	return func(v *View) {
+		if member := v.Member(memberName(server)); member != nil {
+			member.Name = memberName("host-" + server)
+		}
 		delete(v.Nodes, server)
 		delete(v.Machines[server].Annotations, controlplanev1.EtcdMemberAnnotation)
 		v.Machines[server].Status = clusterv1.MachineStatus{}

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -46,7 +47,10 @@ func (v *View) healthOnNode(machine *clusterv1.Machine) (status metav1.Condition
 		return metav1.ConditionUnknown, unknown.Message
 	}
 	node := v.NodeOf(machine)
-	if node == nil {
+	switch {
+	case node == nil && v.LostMember(machine):
+		return metav1.ConditionFalse, "The Machine has no Node and no etcd member"
+	case node == nil:
 		return metav1.ConditionUnknown, "The Machine has no Node"
 	}
 	switch member := v.MemberOf(machine); {
@@ -122,9 +126,15 @@ func (v *View) IsDead(machine *clusterv1.Machine) (dead bool, remaining time.Dur
 	return remaining == 0, remaining
 }
 
+// LostMember reports whether a server has worked, but is no longer an etcd member. K3s removes the member of a deleted Node.
+func (v *View) LostMember(machine *clusterv1.Machine) bool {
+	hadMember := machine.Status.NodeRef.IsDefined() && machine.Annotations[controlplanev1.EtcdMemberAnnotation] != ""
+	return hadMember && !v.External && v.MembersErr == nil && v.MemberOf(machine) == nil
+}
+
 // IsStarting reports whether a server is so new that a missing Node or etcd member is not a failure yet.
 func (v *View) IsStarting(machine *clusterv1.Machine) bool {
-	if !machine.DeletionTimestamp.IsZero() {
+	if !machine.DeletionTimestamp.IsZero() || v.LostMember(machine) {
 		return false
 	}
 	node := v.NodeOf(machine)

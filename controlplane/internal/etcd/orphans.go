@@ -41,6 +41,12 @@ func (v *View) explainsOrphans(unmatched collections.Machines) bool {
 	return membersExplained && nodesExplained && !failing
 }
 
+// onlyExitingOrphans reports whether the only orphan is the presumed member of an unmatched Machine whose K3s keeps exiting.
+func (v *View) onlyExitingOrphans(unmatched collections.Machines) bool {
+	exiting := unmatched.Filter(v.KeepsExiting).Oldest()
+	return exiting != nil && v.MatchesMachines(exiting) == nil
+}
+
 func (v *View) orphanNames() (memberNames, nodeNames []string) {
 	members := map[*k3s.Member]bool{}
 	nodes := map[*corev1.Node]bool{}
@@ -71,11 +77,17 @@ func (v *View) orphanNames() (memberNames, nodeNames []string) {
 }
 
 // MatchesMachines returns an error if the etcd member list is unknown, or if an etcd member or a server Node has no Machine.
-func (v *View) MatchesMachines() *refusal.Error {
+// The presumed member of leaving, which may be nil, is not an orphan: it is removed when that Machine is deleted.
+func (v *View) MatchesMachines(leaving *clusterv1.Machine) *refusal.Error {
 	if v.External || v.MembersErr != nil {
 		return v.MembersKnown()
 	}
-	if orphans := v.Orphans(); len(orphans) > 0 {
+	orphans := v.Orphans()
+	if leaving != nil {
+		member := v.PresumedMemberOf(leaving)
+		orphans = slices.DeleteFunc(orphans, func(orphan string) bool { return member != nil && orphan == "etcd member "+member.Name })
+	}
+	if len(orphans) > 0 {
 		return refusal.New(OrphanReason, "No Machine matches %s. See the %s condition for how to fix this",
 			strings.Join(orphans, ", "), controlplanev1.EtcdClusterHealthyCondition)
 	}
@@ -172,15 +184,18 @@ func (v *View) LeftoverNodes() []*corev1.Node {
 }
 
 // Problems returns a message for each unhealthy etcd member, and for each member or server Node that has no Machine. It omits
-// servers that are still starting, unless their member already votes and fails its probe.
+// servers that are still starting, unless their member has failed.
 func (v *View) Problems() []string {
 	var problems []string
 	advice := "Restore the Machine from a newer backup of the management cluster. Do not delete the Node: " +
 		"K3s would then remove this server from etcd. The existing Machines could not keep the cluster running, " +
 		"because none of them is an etcd member"
 	for _, machine := range v.sorted() {
-		excused := v.IsStarting(machine) && !v.IsFailing(machine)
-		if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue && !excused {
+		starting := v.IsStarting(machine) && !v.IsFailing(machine)
+		excused := starting || v.memberIsStarting(machine)
+		if v.KeepsExiting(machine) {
+			problems = append(problems, v.exitMessage(machine))
+		} else if status, message := v.MemberHealth(machine); status != metav1.ConditionTrue && !excused {
 			problems = append(problems, "Machine "+machine.Name+": "+message)
 		}
 	}
@@ -190,9 +205,9 @@ func (v *View) Problems() []string {
 		return awaitsNode || v.mayHaveJoined(m)
 	})
 	switch {
-	case len(v.Machines.Filter(func(m *clusterv1.Machine) bool { return v.MemberOf(m) != nil })) == 0:
-	case v.explainsOrphans(unmatched.Filter(v.IsStarting)):
+	case v.explainsOrphans(unmatched.Filter(v.IsStarting)), v.onlyExitingOrphans(unmatched):
 		return problems
+	case len(v.Machines.Filter(func(m *clusterv1.Machine) bool { return v.MemberOf(m) != nil })) == 0:
 	case len(unmatched) > 0:
 		advice = "It may belong to " + text.Machines(unmatched) + ", whose Node or member is not known yet. If this persists, " +
 			"compare the addresses and provider IDs of the Machines and the Nodes"

@@ -9,6 +9,7 @@ import (
 
 	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
 )
 
 func TestOrphans_AreMembersAndNodesWithoutAMachine(t *testing.T) {
@@ -31,7 +32,7 @@ func TestOrphans_AreMembersAndNodesWithoutAMachine(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			assert.Equal(t, tc.want, tc.view.Orphans())
-			refused := tc.view.MatchesMachines()
+			refused := tc.view.MatchesMachines(nil)
 			if tc.want == nil {
 				assert.Nil(t, refused)
 				return
@@ -44,7 +45,7 @@ func TestOrphans_AreMembersAndNodesWithoutAMachine(t *testing.T) {
 }
 
 func TestMatchesMachines_NeedsTheMemberListOnlyWithEmbeddedEtcd(t *testing.T) {
-	runChecks(t, (*View).MatchesMachines, map[string]checkCase{
+	runChecks(t, func(v *View) *refusal.Error { return v.MatchesMachines(nil) }, map[string]checkCase{
 		"the member list is unknown": {newView(2, membersUnknown), MembersUnknownReason, "timeout"},
 		"an external datastore":      {view: newView(2, externalDatastore, withoutMachine("m1"))},
 	})
@@ -92,6 +93,7 @@ func TestProblems_OmitOnlyTheMemberAndTheNodeOfAStartingServer(t *testing.T) {
 	starting := func(v *View) {
 		node := v.Nodes["m2"]
 		unidentified("m2")(v)
+		node.Annotations[k3s.EtcdNodeNameAnnotation] = memberName("host-m2")
 		v.Nodes["m2"] = node
 		v.Machines["m2"].CreationTimestamp.Time = v.Now
 	}
@@ -101,7 +103,7 @@ func TestProblems_OmitOnlyTheMemberAndTheNodeOfAStartingServer(t *testing.T) {
 	for name, unexplained := range map[string]change{
 		"a second member":   orphanedVoter,
 		"a second Node":     func(v *View) { v.Nodes["other"] = v.Nodes["m0"].DeepCopy() },
-		"a failing member":  func(v *View) { v.Probes = etcdprobe.Results{memberName("m2"): {State: etcdprobe.Down}} },
+		"a failing member":  func(v *View) { v.Probes = etcdprobe.Results{memberName("host-m2"): {State: etcdprobe.Down}} },
 		"an overdue server": func(v *View) { v.Machines["m2"].CreationTimestamp.Time = v.Now.Add(-JoinTimeout) },
 	} {
 		assert.Contains(t, strings.Join(newView(3, starting, unexplained).Problems(), "\n"), memberName("m2")+" has no Machine", name)

@@ -42,6 +42,12 @@ func (v *View) IsFailing(machine *clusterv1.Machine) bool { return v.probeOf(mac
 
 // failure describes the failing member of a Machine.
 func (v *View) failure(machine *clusterv1.Machine) string {
+	if v.KeepsExiting(machine) {
+		return v.exitMessage(machine)
+	}
+	if v.memberIsStarting(machine) {
+		return "The etcd member is starting"
+	}
 	probe := v.probeOf(machine)
 	message := "The etcd member is not healthy: " + probe.Cause
 	if probe.State == etcdprobe.CutOff && v.clusterAPIIsStale(machine) {
@@ -67,7 +73,13 @@ func (v *View) NoMemberFailing() *refusal.Error {
 	if v.Probes.Count(etcdprobe.Down, etcdprobe.CutOff) == 0 {
 		return nil
 	}
+	if exiting := v.NoServerExiting(); exiting != nil {
+		return exiting
+	}
 	for _, machine := range v.sorted() {
+		if v.memberIsStarting(machine) {
+			return refusal.Wait(MemberFailingReason, "Waiting for the etcd member of Machine %s to start", machine.Name)
+		}
 		if v.IsFailing(machine) {
 			return refusal.New(MemberFailingReason, "Waiting for Machine %s to recover or be removed. %s", machine.Name, v.failure(machine))
 		}

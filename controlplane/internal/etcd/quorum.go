@@ -165,7 +165,7 @@ func (v *View) CanRemoveOrphan(member string) *refusal.Error {
 }
 
 // HasQuorum returns an error if etcd has too few healthy voters for a quorum. A server that is still starting counts as healthy.
-// The probes are ignored, because listing the members has just needed a quorum.
+// A failed probe is ignored, because listing the members has just needed a quorum.
 func (v *View) HasQuorum() *refusal.Error {
 	if v.External || v.MembersErr != nil {
 		return v.MembersKnown()
@@ -173,7 +173,8 @@ func (v *View) HasQuorum() *refusal.Error {
 	voters := v.Voters()
 	healthy := voters - len(v.Machines.Filter(func(machine *clusterv1.Machine) bool {
 		member := v.MemberOf(machine)
-		return member != nil && !member.IsLearner && !v.MayBeHealthyVoter(machine) && !v.IsStarting(machine)
+		mayVote := v.MayBeHealthyVoter(machine) || v.IsStarting(machine) || v.probeOf(machine).EtcdOnly
+		return member != nil && !member.IsLearner && !mayVote
 	}))
 	if healthy >= quorum(voters) {
 		return nil
@@ -200,6 +201,10 @@ func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *
 			"If it is, delete the server's Node so that K3s removes its etcd member",
 			strings.Join(orphans, ", "), machine.Name)
 	}
+	if learner := v.unmatchedLearner(); learner != nil {
+		return refusal.New(MayStillJoinReason, "Waiting for the etcd learner at %s to become a voter or be removed, because it may be the server of Machine %s",
+			PeerHost(learner), machine.Name)
+	}
 	// Wait for the server to join etcd only if all voters are healthy. Otherwise it cannot join, because etcd rejects new
 	// members.
 	mayJoin := v.countVoters(v.MayBeHealthyVoter, machine) == voters
@@ -208,4 +213,11 @@ func (v *View) CannotJoinLate(machine *clusterv1.Machine, bootStart time.Time) *
 			"on this Machine, remove the annotation %s from it to skip the delay", machine.Name, text.Time(deadline), controlplanev1.PreTerminateHookAnnotation)
 	}
 	return nil
+}
+
+// unmatchedLearner returns a learner that belongs to no Machine as far as is known, or nil.
+func (v *View) unmatchedLearner() *k3s.Member {
+	return v.findMember(func(m *k3s.Member) bool {
+		return m.IsLearner && len(v.Machines.Filter(func(machine *clusterv1.Machine) bool { return v.MemberOf(machine) == m })) == 0
+	})
 }

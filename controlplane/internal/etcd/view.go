@@ -3,12 +3,14 @@
 package etcd
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 
@@ -29,6 +31,9 @@ type View struct {
 
 	// Machines are the control plane Machines, including those that are being deleted.
 	Machines collections.Machines
+
+	// InfraMachines are keyed by Machine name. It may be nil.
+	InfraMachines map[string]*unstructured.Unstructured
 
 	// Nodes are the server Nodes by name. NodesErr is set if they could not be listed.
 	Nodes    map[string]*corev1.Node
@@ -55,7 +60,7 @@ func (v *View) NodeOf(machine *clusterv1.Machine) *corev1.Node {
 	}
 	// Without a nodeRef, find the Node by provider ID or through the etcd member. A Machine never gets a nodeRef if its Node has
 	// the wrong provider ID, but its server can still be an etcd voter.
-	member := v.memberAt(addressesOf(machine))
+	member := cmp.Or(v.memberNamedAfter(machine), v.memberAt(v.addressesOf(machine)))
 	for _, node := range v.Nodes {
 		sameProviderID := machine.Spec.ProviderID != "" && node.Spec.ProviderID == machine.Spec.ProviderID
 		sameMember := member != nil && member.Started() && k3s.EtcdMemberName(node) == member.Name
@@ -72,7 +77,7 @@ func (v *View) Member(name string) *k3s.Member {
 }
 
 // MemberOf returns the etcd member of a Machine, or nil. It matches by the member name on the Node, then by the name
-// recorded on the Machine, then by address.
+// recorded on the Machine, then by the Machine's own name, then by address.
 func (v *View) MemberOf(machine *clusterv1.Machine) *k3s.Member {
 	node := v.NodeOf(machine)
 	if node != nil {
@@ -80,10 +85,10 @@ func (v *View) MemberOf(machine *clusterv1.Machine) *k3s.Member {
 			return member
 		}
 	}
-	if member := v.Member(machine.Annotations[controlplanev1.EtcdMemberAnnotation]); member != nil {
+	if member := cmp.Or(v.Member(machine.Annotations[controlplanev1.EtcdMemberAnnotation]), v.memberNamedAfter(machine)); member != nil {
 		return member
 	}
-	addresses := addressesOf(machine)
+	addresses := v.addressesOf(machine)
 	if node != nil {
 		addresses = append(addresses, node.Annotations[k3s.EtcdNodeAddressAnnotation])
 	}
@@ -106,12 +111,28 @@ func (v *View) PresumedMemberOf(machine *clusterv1.Machine) *k3s.Member {
 	if member := v.MemberOf(machine); member != nil {
 		return member
 	}
-	// The member of an unmatched Machine looks like an orphan: a voter without a Machine or a Node. So if there is such a voter,
-	// assume that it belongs to this Machine.
-	if v.mayHaveJoined(machine) {
+	if !v.mayHaveJoined(machine) {
+		return nil
+	}
+	// The member of an unmatched Machine looks like an orphan, which has neither a Machine nor a Node. A learner is not attributed to
+	// this Machine while a different server may be joining.
+	othersJoining := v.Machines.Filter(collections.ActiveMachines, v.mayHaveJoined).Difference(collections.FromMachines(machine))
+	if len(othersJoining) > 0 {
 		return v.OrphanedVoter()
 	}
-	return nil
+	return cmp.Or(v.OrphanedVoter(), v.OrphanedLearner())
+}
+
+// memberNamedAfter returns the member whose server has a Machine's name as its Node name, or nil. Most infrastructure providers choose
+// that name, and some report no address until K3s is up.
+func (v *View) memberNamedAfter(machine *clusterv1.Machine) *k3s.Member {
+	return v.findMember(func(m *k3s.Member) bool { return NodeNameOf(m) == machine.Name })
+}
+
+// NodeNameOf returns the name of a member's Node, even if that Node does not exist yet, or "" if the member has not started. Member
+// names have the form <node name>-<8 hex digits>.
+func NodeNameOf(member *k3s.Member) string {
+	return member.Name[:max(strings.LastIndex(member.Name, "-"), 0)]
 }
 
 // mayHaveJoined reports whether a Machine has bootstrap data but was never matched to a Node or a member. Its server may have joined
@@ -173,11 +194,23 @@ func (v *View) findMember(matches func(*k3s.Member) bool) *k3s.Member {
 	return nil
 }
 
-// addressesOf returns a Machine's addresses of every type, because some providers report private addresses as external.
-func addressesOf(machine *clusterv1.Machine) []string {
+// addressesOf returns a Machine's addresses of every type, because some providers report private addresses as external. Cluster
+// API copies them from the infrastructure machine only once that is provisioned, which may need a running K3s.
+func (v *View) addressesOf(machine *clusterv1.Machine) []string {
 	var addresses []string
 	for _, address := range machine.Status.Addresses {
 		addresses = append(addresses, address.Address)
+	}
+	infra := v.InfraMachines[machine.Name]
+	if len(addresses) > 0 || infra == nil {
+		return addresses
+	}
+	reported, _, _ := unstructured.NestedSlice(infra.Object, "status", "addresses")
+	for _, entry := range reported {
+		fields, _ := entry.(map[string]any)
+		if address, ok := fields["address"].(string); ok {
+			addresses = append(addresses, address)
+		}
 	}
 	return addresses
 }

@@ -22,6 +22,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/pkg/k3s"
 )
 
@@ -165,13 +166,22 @@ func (g *Group) MaxSurge() int {
 // Names returns the sorted names of Machines. Iterating in this order keeps messages stable between reconciles.
 func Names(machines collections.Machines) []string { return slices.Sorted(maps.Keys(machines)) }
 
-// BootStart estimates when a Machine's server began to boot. It returns zero if the Machine has no bootstrap data.
+// BootStart estimates when a Machine's server began to boot. It returns zero if the Machine has no bootstrap data, or was deleted
+// before it got an existing host.
 func (g *Group) BootStart(machine *clusterv1.Machine) time.Time {
 	// The server can boot once the KThreesConfig has bootstrap data, even if the Machine does not reference the data yet.
 	// Deleting the Machine does not prevent that: Cluster API also copies the reference to a Machine that is being deleted.
 	start := renderedAt(g.Configs[machine.Name])
 	if start.IsZero() && machine.Spec.Bootstrap.DataSecretName == nil {
 		return start
+	}
+	// An existing host is provisioned only once K3s runs. It may have waited for its host, or have been retried, until the deletion.
+	host, usesHost := hostpool.HostOf(g.InfraMachines[machine.Name])
+	if deleted := machine.DeletionTimestamp; usesHost && deleted != nil && machine.Spec.ProviderID == "" {
+		if host == "" {
+			return time.Time{}
+		}
+		return deleted.Time
 	}
 	// A server needs both bootstrap data and infrastructure to boot, so the boot starts when the later of the two becomes ready.
 	// Skip a condition that is not true yet. The server may be booting anyway, because some infrastructure providers report

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -187,11 +186,5 @@ func (d *Desired) sharesNodeWithRestoredServer(machine *clusterv1.Machine) bool 
 		return false
 	}
 	member := d.Etcd.MemberOf(restored)
-	if member == nil {
-		return false
-	}
-	// The restored server's Node may not exist yet, so take the Node name from the etcd member name.
-	// Member names have the form <node name>-<8 hex digits>.
-	end := strings.LastIndex(member.Name, "-")
-	return end > 0 && member.Name[:end] == machine.Status.NodeRef.Name
+	return member != nil && etcd.NodeNameOf(member) == machine.Status.NodeRef.Name
 }

@@ -31,8 +31,8 @@ type Cluster interface {
 	// Server returns a client for the supervisor of one server, which is reached through the endpoint. It sends no request.
 	Server(address netip.AddrPort) (Server, error)
 
-	// ProbeMembers reads the health of each voter from that member.
-	ProbeMembers(ctx context.Context, members []k3s.Member) etcdprobe.Results
+	// ProbeMembers reads the health of each voter from that member, as [etcdprobe.Prober.Probe] does.
+	ProbeMembers(ctx context.Context, members []k3s.Member, supervisors map[string]string) etcdprobe.Results
 
 	// Tasks returns a runner for node tasks.
 	Tasks(ctx context.Context) (nodetask.Runner, error)

@@ -72,12 +72,12 @@ func (r *Remote) Server(address netip.AddrPort) (Server, error) {
 }
 
 // ProbeMembers implements [Cluster].
-func (r *Remote) ProbeMembers(ctx context.Context, members []k3s.Member) etcdprobe.Results {
+func (r *Remote) ProbeMembers(ctx context.Context, members []k3s.Member, supervisors map[string]string) etcdprobe.Results {
 	prober, err := r.GetProber()
 	if err != nil {
 		return etcdprobe.Skipped(members, err.Error())
 	}
-	return prober.Probe(ctx, members)
+	return prober.Probe(ctx, members, supervisors)
 }
 
 // Tasks implements [Cluster].

@@ -57,8 +57,9 @@ func New(endpoint Dialer, etcdCAs []byte, certificate tls.Certificate) *Prober {
 	return &Prober{endpoint: endpoint, roots: roots, certificate: certificate}
 }
 
-// Probe probes all voters concurrently.
-func (p *Prober) Probe(ctx context.Context, members []k3s.Member) Results {
+// Probe probes all voters concurrently. supervisors may be nil. It maps a member's name to the address and port on which its K3s
+// should listen, for [Result.EtcdOnly] and [Result.K3sListens].
+func (p *Prober) Probe(ctx context.Context, members []k3s.Member, supervisors map[string]string) Results {
 	members = voters(members)
 	if len(members) > maxVoters {
 		return Skipped(members, "etcd has too many members")
@@ -75,7 +76,11 @@ func (p *Prober) Probe(ctx context.Context, members []k3s.Member) Results {
 	for _, member := range members {
 		group.Go(func() {
 			var result Result
-			if err := isolation.Recover(ctx, func() error { result = p.probeWithRetries(ctx, member); return nil }); err != nil {
+			err := isolation.Recover(ctx, func() error {
+				result = p.probeServer(ctx, member, supervisors[member.Name])
+				return nil
+			})
+			if err != nil {
 				result = Result{State: Unsupported, Cause: err.Error()}
 			}
 			mu.Lock()
@@ -95,10 +100,43 @@ func (p *Prober) Probe(ctx context.Context, members []k3s.Member) Results {
 
 var interrupted = Result{State: Interrupted, Cause: "the connection through the control plane endpoint failed"}
 
+// probeServer probes a member and, unless supervisor is empty, K3s' own port. Both run at once, so that the result stays fresh.
+func (p *Prober) probeServer(ctx context.Context, member k3s.Member, supervisor string) Result {
+	var check sync.WaitGroup
+	dialErr := errors.ErrUnsupported
+	if address, err := netip.ParseAddrPort(supervisor); err == nil {
+		check.Go(func() {
+			_ = isolation.Recover(ctx, func() error { dialErr = p.dial(ctx, address); return nil }) // A panic is logged.
+		})
+	}
+	result := p.probeWithRetries(ctx, member)
+	check.Wait()
+	// A timeout proves nothing, because a firewall may drop the packets.
+	if dialFailed(dialErr) && result.State == Healthy {
+		return Result{State: Down, EtcdOnly: true, Cause: "K3s is stopping, or runs only etcd"}
+	}
+	result.K3sListens = dialErr == nil
+	return result
+}
+
+// dial returns nil if an address accepts a connection.
+func (p *Prober) dial(ctx context.Context, address netip.AddrPort) error {
+	conn, _, err := p.connect(ctx, address)
+	if err == nil {
+		_ = conn.Close()
+	}
+	return err
+}
+
+func dialFailed(err error) bool {
+	refused, isRefused := errors.AsType[*tunnel.RefusedError](err)
+	return isRefused && refused.Code == http.StatusBadGateway
+}
+
 func (p *Prober) probeWithRetries(ctx context.Context, member k3s.Member) Result {
 	client, peer := addressesOf(member)
 	if !client.IsValid() {
-		return Result{State: Unsupported, Cause: "the member has no client URL at the IP address of its peer URL"}
+		return Result{State: Unsupported, Cause: "a server's IP address differs from the one with which it joined etcd"}
 	}
 	for range attempts {
 		result := p.probe(ctx, member.ID, client, peer)
@@ -152,10 +190,8 @@ func (p *Prober) connect(ctx context.Context, address netip.AddrPort) (_ net.Con
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	conn, err = tunnel.Open(ctx, conn, "the control plane endpoint", address.String(), http.Header{})
-	refused, isRefused := errors.AsType[*tunnel.RefusedError](err)
-	dialFailed := isRefused && refused.Code == http.StatusBadGateway
-	if dialFailed || errors.Is(err, context.DeadlineExceeded) {
-		return nil, 0, errUnreachable
+	if dialFailed(err) || errors.Is(err, context.DeadlineExceeded) {
+		return nil, 0, errors.Join(errUnreachable, err)
 	}
 	return conn, timeout, err
 }

@@ -129,7 +129,7 @@ func TestProbe_DistinguishesUnhealthyFromUnknown(t *testing.T) {
 			t.Parallel()
 			c := newCluster(t)
 			tc.change(c)
-			result := c.prober(t).Probe(t.Context(), c.members)[fakek3s.MemberName("c")]
+			result := c.prober(t).Probe(t.Context(), c.members, nil)[fakek3s.MemberName("c")]
 			assert.Equal(t, tc.want, result.State, result.Cause)
 		})
 	}
@@ -147,7 +147,7 @@ func TestProbe_ReadsAFullDatabaseThroughASlowProxy(t *testing.T) {
 	}))
 	defer proxy.Close()
 
-	results := c.prober(t).Probe(clusterproxy.With(t.Context(), func() (*url.URL, error) { return url.Parse(proxy.URL) }), c.members)
+	results := c.prober(t).Probe(clusterproxy.With(t.Context(), func() (*url.URL, error) { return url.Parse(proxy.URL) }), c.members, nil)
 	assert.EqualValues(t, 3, connections.Load())
 	assert.Equal(t, 3, results.Count(etcdprobe.Healthy), results)
 	assert.Equal(t, []string{"NOSPACE"}, results.Alarms())
@@ -170,4 +170,35 @@ func TestDefaultQuota_UsesTheSettingsOnlyIfTheMemberReportsNone(t *testing.T) {
 		results.DefaultQuota("a", func() k3s.Config { return k3s.Config{"etcd-arg": tc.args} })
 		assert.Equal(t, tc.want, results.Fullest().Quota, name)
 	}
+}
+
+func TestProbe_FindsAServerThatRunsOnlyEtcd(t *testing.T) {
+	for name, tc := range map[string]struct {
+		supervisor http.HandlerFunc
+		etcdOnly   bool
+		listens    bool
+	}{
+		"K3s listens":              {accept(func(net.Conn) {}), false, true},
+		"nothing listens":          {respond(http.StatusBadGateway), true, false},
+		"a firewall drops packets": {hang, false, false},
+	} {
+		c, member := newCluster(t), fakek3s.MemberName("c")
+		c.tunnels["6443"] = tc.supervisor
+		result := c.prober(t).Probe(t.Context(), c.members, map[string]string{member: fakek3s.Address("c") + ":6443"})[member]
+		assert.Equal(t, tc.etcdOnly, result.EtcdOnly, name)
+		assert.Equal(t, tc.etcdOnly, result.Failing(), name)
+		assert.Equal(t, tc.listens, result.K3sListens, name)
+	}
+}
+
+func TestProbe_ReadsWhichTokenOpensTheDatastore(t *testing.T) {
+	c := newCluster(t)
+	before := c.prober(t).Probe(t.Context(), c.members, nil)
+	assert.False(t, before.LacksToken("token"))
+	assert.True(t, before.LacksToken("rotated"))
+
+	c.RotateToken("rotated")
+	before[c.members[0].Name] = c.prober(t).Probe(t.Context(), c.members[:1], nil)[c.members[0].Name]
+	assert.True(t, before.LacksToken("token"), "the latest probe decides")
+	assert.False(t, before.LacksToken("rotated"))
 }

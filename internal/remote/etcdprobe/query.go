@@ -7,6 +7,7 @@ import (
 	"io"
 	"net"
 	"net/netip"
+	"regexp"
 	"sync/atomic"
 	"time"
 
@@ -51,8 +52,33 @@ func (p *Prober) query(ctx context.Context, tunnel net.Conn, id uint64, address 
 	result := readHealth(ctx, client, id, timeout)
 	if result.State == Healthy {
 		result.CertificateExpiry = conn.ConnectionState().PeerCertificates[0].NotAfter
+		result.TokenHashes = readTokenHashes(ctx, client, timeout)
 	}
 	return result
+}
+
+// bootstrapKey matches the key of K3s' encrypted bootstrap data, which ends with the hash of its token.
+var bootstrapKey = regexp.MustCompile(`^/bootstrap/([0-9a-f]{12})$`)
+
+// readTokenHashes returns nil if the request fails, or the response is incomplete or unexpected. It reads no values. The read need
+// not be linearizable, because the member has just completed such a read.
+func readTokenHashes(ctx context.Context, client *grpc.ClientConn, timeout time.Duration) (hashes []string) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	response, err := etcdserverpb.NewKVClient(client).Range(ctx, &etcdserverpb.RangeRequest{
+		Key: []byte("/bootstrap/"), RangeEnd: []byte("/bootstrap0"), KeysOnly: true, Serializable: true, Limit: 8,
+	})
+	if err != nil || response.More {
+		return nil
+	}
+	for _, pair := range response.Kvs {
+		match := bootstrapKey.FindSubmatch(pair.Key)
+		if match == nil {
+			return nil
+		}
+		hashes = append(hashes, string(match[1]))
+	}
+	return hashes
 }
 
 func readHealth(ctx context.Context, client *grpc.ClientConn, id uint64, timeout time.Duration) Result {

@@ -40,6 +40,16 @@ type Result struct {
 	// Cause explains any state but Healthy, in lower case. It never quotes a response, so it is stable and safe to show.
 	Cause string
 
+	// EtcdOnly is true if the member works, but its server refuses connections to K3s' own port. State is then Down, because K3s
+	// is either stopping, or will interrupt the member with its next attempt to start.
+	EtcdOnly bool
+
+	// K3sListens is true if K3s' own port was checked, and accepted the connection.
+	K3sListens bool
+
+	// TokenHashes holds the [k3s.TokenHash] of each token that opens the datastore of a healthy member. It is empty if they are unknown.
+	TokenHashes []string
+
 	// At is when a healthy member responded, by the system clock.
 	At time.Time
 
@@ -106,6 +116,18 @@ func (rs Results) Alarms() []string {
 	}
 	slices.Sort(alarms)
 	return slices.Compact(alarms)
+}
+
+// LacksToken reports whether the datastore is known to be encrypted only with other tokens than the given short-form server token.
+// The latest response decides.
+func (rs Results) LacksToken(token string) bool {
+	var latest Result
+	for _, r := range rs {
+		if len(r.TokenHashes) > 0 && !r.At.Before(latest.At) {
+			latest = r
+		}
+	}
+	return len(latest.TokenHashes) > 0 && !slices.Contains(latest.TokenHashes, k3s.TokenHash(token))
 }
 
 // Fullest returns the member that is closest to its quota, because one full member stops all writes. The result is zero if no

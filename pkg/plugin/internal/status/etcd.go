@@ -2,7 +2,6 @@ package status
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -10,13 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/capk3s/capk3s/internal/operation"
-	"github.com/capk3s/capk3s/internal/remote/etcdprobe"
-	"github.com/capk3s/capk3s/internal/spec/speccheck"
-	"github.com/capk3s/capk3s/pkg/certs"
-	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/output"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
 )
@@ -38,7 +30,7 @@ type database struct {
 }
 
 func readDatabase(ctx context.Context, s *target.Scope, now time.Time) *database {
-	probes, err := probeMembers(s.WithProxy(ctx), s, now)
+	probes, err := s.ProbeMembers(s.WithProxy(ctx), now)
 	if err != nil {
 		return &database{Error: err.Error()}
 	}
@@ -53,39 +45,6 @@ func readDatabase(ctx context.Context, s *target.Scope, now time.Time) *database
 		}
 	}
 	return d
-}
-
-func probeMembers(ctx context.Context, s *target.Scope, now time.Time) (etcdprobe.Results, error) {
-	set, err := certs.Lookup(ctx, s.Client, client.ObjectKeyFromObject(s.Cluster))
-	if err != nil {
-		return nil, err
-	}
-	const user = "clusterctl-k3s"
-	etcdCA, _ := set.Pair(certs.EtcdCA)
-	forEtcd, etcdErr := certs.NewClientCertificate(etcdCA, user, nil, time.Hour, now)
-	// K3s opens a tunnel only for an administrator.
-	forK3s, k3sErr := certs.NewClientCertificate(set.ClientCA(), user, []string{k3s.ServerOrganization, "system:masters"}, time.Hour, now)
-	if err := errors.Join(etcdErr, k3sErr); err != nil {
-		return nil, err
-	}
-	supervisor, err := k3s.NewSupervisor(k3s.EndpointOf(s.Cluster), set.TrustedServerCAs(), forK3s)
-	if err != nil {
-		return nil, err
-	}
-	defer supervisor.Close()
-	members, err := supervisor.Members(ctx)
-	if err != nil {
-		return nil, err
-	}
-	settings := speccheck.DropIns{}.ServerSettings(s.Cluster, s.ControlPlane.ServerSpec())
-	if !operation.ReachesEachServer(len(members), settings) {
-		return nil, errors.New(etcdprobe.PodEgress)
-	}
-	probes := etcdprobe.New(supervisor, etcdCA.Cert, forEtcd).Probe(ctx, members)
-	for name := range probes {
-		probes.DefaultQuota(name, func() k3s.Config { return settings })
-	}
-	return probes, nil
 }
 
 func (d *database) text(w io.Writer) {

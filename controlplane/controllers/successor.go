@@ -1,0 +1,141 @@
+package controllers
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/cluster-api/util/collections"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/capk3s/capk3s/bootstrap/rendered"
+	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
+	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/token/tokenprobe"
+	"github.com/capk3s/capk3s/pkg/k3s"
+	"github.com/capk3s/capk3s/pkg/refusal"
+	"github.com/capk3s/capk3s/pkg/token"
+)
+
+// Before a rollout or a restore deletes a working server, the checks in this file verify that its successor can be created. They do not
+// apply to a remediation, or to a Machine that the user has deleted. A check that cannot be made passes.
+
+// mayCreateSuccessor lists the checks for a server that joins the cluster after its predecessor was deleted. [plan.hostAvailable]
+// follows them.
+var mayCreateSuccessor = []check{
+	tokenAvailable, tokenOpensDatastore, certificatesAvailable, endpointInCertificates, templateExists, specValid, upgradePathSafe, joiningDataFits,
+}
+
+// mayCreateRestoredSuccessor lists the same for a server that restores a snapshot. It needs the snapshot's token, not the datastore's.
+var mayCreateRestoredSuccessor = []check{tokenExists, certificatesAvailable, templateExists, specRenders, restoredDataFits}
+
+// tokenOpensDatastore fails after "k3s token rotate" on a server. The running servers then still accept the previous token, but no
+// server can start with it.
+func tokenOpensDatastore(s *scope) *refusal.Error {
+	changesToken := s.rotation.record.Active() || s.record.Restores()
+	if s.credentials.Token == nil || changesToken || !s.probes.LacksToken(s.credentials.Token.Server) {
+		return nil
+	}
+	return tokenprobe.DatastoreDrift(token.SecretName(s.Cluster.Name))
+}
+
+// dataSize says why the bootstrap data of a joining or a restored server is too large for its cloud. Each field is empty if it fits.
+type dataSize struct {
+	joining, restored string
+
+	// The result is valid for this spec and this version of the infrastructure template, until the Secrets are read again.
+	generation      int64
+	templateVersion string
+	expires         time.Time
+}
+
+// readDataSize checks the size of the bootstrap data. It reuses a recent result, because the check renders the data twice.
+func (r *Reconciler) readDataSize(ctx context.Context, s *scope) {
+	if s.Template == nil {
+		return
+	}
+	last := &s.memory.dataSize
+	sameInputs := last.generation == s.ControlPlane.Generation && last.templateVersion == s.Template.GetResourceVersion()
+	if !sameInputs || !s.now.Before(last.expires) {
+		spec := &s.ControlPlane.Spec
+		*last = dataSize{generation: s.ControlPlane.Generation, templateVersion: s.Template.GetResourceVersion(), expires: s.now.Add(token.CheckInterval)}
+		last.joining, last.restored = rendered.CheckSize(ctx, &spec.KThreesConfigSpec, spec.Version, k3s.EndpointOf(s.Cluster), s.Template, r.Client, r.APIReader)
+	}
+	s.dataSize = *last
+}
+
+// warnings returns the problem for the SpecValid condition, if any.
+func (d dataSize) warnings() []string {
+	if problem := cmp.Or(d.joining, d.restored); problem != "" {
+		return []string{problem}
+	}
+	return nil
+}
+
+func joiningDataFits(s *scope) *refusal.Error { return dataFits(s.dataSize.joining) }
+
+func restoredDataFits(s *scope) *refusal.Error { return dataFits(s.dataSize.restored) }
+
+func dataFits(problem string) *refusal.Error {
+	if problem == "" {
+		return nil
+	}
+	return refusal.New(dataTooLargeReason, "%s", problem)
+}
+
+// hostAvailable returns an error unless the successor of the given Machines can get an existing host, which is one of theirs or a
+// free one. It may add a request for a login to the plan, so call it after the other checks have passed.
+func (p *plan) hostAvailable(s *scope, replaced collections.Machines) *refusal.Error {
+	return p.requestLogins(s.hosts.ForSuccessor(s.hostsOf(replaced)))
+}
+
+// hostsReachable returns an error unless a restore can erase the existing hosts of all working servers. Such a server would
+// otherwise keep running without a Machine. It may add requests for logins to the plan.
+func (p *plan) hostsReachable(s *scope) *refusal.Error {
+	return p.requestLogins(s.hosts.ForCleanup(s.hostsOf(s.Machines.Filter(s.etcd().NodeReady))))
+}
+
+// readHosts reads the existing hosts if a check may need them. It bypasses the cache, so that a reconcile sees its predecessor's
+// requests, and other clusters need no watch.
+func (r *Reconciler) readHosts(ctx context.Context, s *scope) {
+	if s.requestedRestore() == nil && !s.inTrial() && !s.deletesBeforeCreating() {
+		return
+	}
+	var err error
+	if s.hosts, err = hostpool.Read(ctx, r.APIReader, s.Template, s.now); err != nil {
+		ctrl.LoggerFrom(ctx).Info("Failed to read the existing hosts. Continuing without checking them", "cause", err.Error())
+	}
+}
+
+// deletesBeforeCreating reports whether a rollout has no room for an additional server.
+func (s *scope) deletesBeforeCreating() bool { return s.MaxSurge() <= 0 && len(s.toReplace()) > 0 }
+
+// hostsOf returns the names of the existing hosts that the given Machines have.
+func (s *scope) hostsOf(servers collections.Machines) (hosts []string) {
+	for _, name := range machines.Names(servers) {
+		if host, _ := hostpool.HostOf(s.InfraMachines[name]); host != "" {
+			hosts = append(hosts, host)
+		}
+	}
+	return hosts
+}
+
+func (p *plan) requestLogins(verdict hostpool.Verdict) *refusal.Error {
+	for _, host := range verdict.Logins {
+		if !slices.Contains(p.logins, host) {
+			p.logins = append(p.logins, host)
+		}
+	}
+	switch {
+	case verdict.Err == nil:
+	case verdict.Err.Waiting:
+		p.requeue(loginPoll)
+	default:
+		p.requeue(slowPoll)
+	}
+	return verdict.Err
+}
+
+// loginPoll is the interval for reading the result of a login, because the hosts are not watched.
+const loginPoll = time.Second
