@@ -155,3 +155,17 @@ func TestVerify_ChecksTheTokenAgainstTheServers(t *testing.T) {
 		})
 	}
 }
+
+func TestVerify_ReportsADatastoreWithADifferentToken(t *testing.T) {
+	t.Parallel()
+	f, s := newServersFixture(t)
+	f.server(t, "s1", nil)
+	s.start(t)
+	require.Zero(t, f.run(t, "token", "verify", "c").code)
+
+	s.k3s.RotateToken("rotated-by-hand")
+	result, r := runJSON[verification](t, f, "token", "verify", "c")
+	assert.Equal(t, 1, r.code)
+	assert.Equal(t, "TokenDrifted", result.Reason)
+	assert.Contains(t, result.Message, "#undo-a-manual-rotation")
+}

@@ -17,6 +17,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/operation"
+	"github.com/capk3s/capk3s/internal/token/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/certs"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/plugin/internal/target"
@@ -55,12 +56,13 @@ func VerifyCommand(c *cli.Env) *cobra.Command {
 	cmd := c.ControlPlaneCommand("verify", "Check that the servers accept the token",
 		`Check that the servers accept the server token and the agent token in the Secret CLUSTER-token, and that their CA matches the
 Secret CLUSTER-ca. The control plane endpoint must be reachable from this computer. The token is not sent to a server with a
-different CA.
+different CA. If the members of the embedded etcd can be reached, the command also checks that the token opens the datastore.
 
 The exit code is 0 if machines can join (reason Accepted). It is 2 if the check could not run, for example because no server
 is reachable or you cannot read the Secrets. It is 1 for these reasons:
 
-  TokenDrifted               The servers reject the token.
+  TokenDrifted               The servers reject the token, or the datastore
+                             is encrypted with a different one.
   TokenRotating              A token rotation keeps machines from joining.
                              The servers are not contacted.
   OtherCA                    The servers use a different CA.
@@ -172,6 +174,9 @@ func withVerifiedTokens(ctx context.Context, s *target.Scope, check func(*k3s.Su
 	if err := verifyTokens(ctx, s, servers, stored); err != nil {
 		return err
 	}
+	if err := verifyDatastore(ctx, s, stored); err != nil {
+		return err
+	}
 	return check(servers)
 }
 
@@ -236,6 +241,18 @@ func verifyTokens(ctx context.Context, s *target.Scope, servers *k3s.Supervisor,
 		if !accepted {
 			return token.Refusal(s.Cluster, user)
 		}
+	}
+	return nil
+}
+
+// verifyDatastore returns an error if the embedded etcd is known to be encrypted with a different token. It passes if the members
+// cannot be read, because the other checks need neither a tunnel nor the key of a CA.
+func verifyDatastore(ctx context.Context, s *target.Scope, stored *token.Token) error {
+	if !s.Fields().EmbeddedEtcd {
+		return nil
+	}
+	if probes, err := s.ProbeMembers(ctx, time.Now()); err == nil && probes.LacksToken(stored.Server) {
+		return tokenprobe.DatastoreDrift(token.SecretName(s.Cluster.Name))
 	}
 	return nil
 }
