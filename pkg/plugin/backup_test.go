@@ -365,7 +365,12 @@ func TestBackup_HasTheSpareHostsOfItsPoolsAndTheirSecrets(t *testing.T) {
 		env.Create(t, &corev1.Secret{ObjectMeta: named(pool + "-ssh")},
 			&infrav1.KThreesSSHHost{ObjectMeta: named(pool + "-spare"), Spec: infrav1.KThreesSSHHostSpec{Pool: pool, Address: "a", SecretName: pool + "-ssh"}})
 	}
+	deleted := &infrav1.KThreesSSHHost{ObjectMeta: named("own-deleted"), Spec: infrav1.KThreesSSHHostSpec{Pool: "own", Address: "b", SecretName: "own-ssh"}}
+	deleted.Finalizers = []string{infrav1.Finalizer}
+	env.Create(t, deleted)
+	require.NoError(t, env.Client.Delete(t.Context(), deleted))
 	r := b.run(t, "backup", "c", "--file", b.file+".new", "--recipient", b.recipient, "-o", "json")
+	assert.Contains(t, r.out, "KThreesSSHHost/own-deleted", "its Machine may still run")
 	assert.Regexp(t, `(?s)Secret/own-ssh.*KThreesSSHHost/own-spare`, r.out, r.err)
 	assert.NotContains(t, r.out, "foreign")
 }

@@ -69,7 +69,8 @@ func collectObjects(ctx context.Context, s *target.Scope) ([]unstructured.Unstru
 }
 
 // candidates lists all objects in the namespace that could belong in a backup: Secrets, ConfigMaps, and the objects of Cluster
-// API and its providers. Objects that are being deleted are omitted.
+// API and its providers. Objects that are being deleted are omitted, except existing hosts, whose deletion waits for a Machine that
+// may run for months.
 func candidates(ctx context.Context, s *target.Scope) ([]unstructured.Unstructured, error) {
 	kinds, err := listKinds(ctx, s)
 	if err != nil {
@@ -84,7 +85,9 @@ func candidates(ctx context.Context, s *target.Scope) ([]unstructured.Unstructur
 		}
 		all = append(all, list.Items...)
 	}
-	return slices.DeleteFunc(all, func(object unstructured.Unstructured) bool { return object.GetDeletionTimestamp() != nil }), nil
+	return slices.DeleteFunc(all, func(object unstructured.Unstructured) bool {
+		return object.GetDeletionTimestamp() != nil && object.GetKind() != infrav1.HostKind
+	}), nil
 }
 
 // checkBackupComplete returns an error if objects lacks the Cluster, its control plane, or an infrastructure object that they reference.
