@@ -43,7 +43,7 @@ test-real: $(if $(IS_ROOT),real-inputs) ## Run every feature on the docker provi
 # OPS is the number of random rounds, and SEED=0 selects a random seed. GROUP selects scenarios and rounds, such as round-7_.*.
 OPS ?= 20
 SEED ?= 0
-# FLAVOR is docker or existing-hosts. The latter runs only the random rounds.
+# FLAVOR is docker or existing-hosts. The latter runs only the mistakes and the random rounds.
 FLAVOR ?= docker
 # ROUND_TRIP delays all traffic between the management cluster and the servers, for example by 700ms.
 ROUND_TRIP ?= 0

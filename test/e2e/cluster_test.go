@@ -64,6 +64,8 @@ type cluster struct {
 	linkDelay time.Duration
 	// history is that of etcd, where the servers are real K3s.
 	history *environment.EtcdHistory
+	// writeOutage is the longest time for which the last writer failed.
+	writeOutage time.Duration
 	// outages are when the test took a server away, for good or for a while.
 	outages []time.Time
 }
@@ -225,6 +227,17 @@ func (c *cluster) awaitSettled(servers, workers int) {
 			return err
 		}
 		return c.checkWorkload(ctx, servers, workers)
+	})
+}
+
+// awaitMessage waits until the message of a control plane's condition contains part.
+func (c *cluster) awaitMessage(conditionType, part string) {
+	c.t.Helper()
+	c.eventually(fmt.Sprintf("%q in %s", part, conditionType), func(context.Context) error {
+		if controlPlane := c.controlPlane(); !strings.Contains(conditions.GetMessage(controlPlane, conditionType), part) {
+			return errors.New(summary(controlPlane))
+		}
+		return nil
 	})
 }
 

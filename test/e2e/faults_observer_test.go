@@ -152,7 +152,10 @@ func (o *etcdObserver) readStatus(ctx context.Context, sample *faults.Sample) st
 		return "none"
 	}
 	condition := conditions.Get(controlPlane, controlplanev1.EtcdClusterHealthyCondition)
-	sample.Reported = condition.Status
+	// A server that runs only etcd, or has lost its member, is a problem although all members work.
+	if !strings.Contains(condition.Message, "runs only etcd") && !strings.Contains(condition.Message, "no etcd member") {
+		sample.Reported = condition.Status
+	}
 	return fmt.Sprintf("%s %.250q", condition.Status, condition.Message)
 }
 

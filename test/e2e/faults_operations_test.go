@@ -23,6 +23,53 @@ import (
 	"github.com/capk3s/capk3s/test/faults"
 )
 
+// play runs a round. The operation and the fault proceed independently.
+func (c *faultCluster) play(round faults.Round) {
+	c.t.Logf("the fault begins after %s and lasts %s", round.After, round.Lasts)
+	var end func()
+	if round.Mistake != "" {
+		// Without a spare machine, a rollout deletes a server first.
+		if round.Servers > 1 {
+			c.setMaxSurge(round.Server % 2)
+			defer c.setMaxSurge(1)
+		}
+		end = c.makeMistake(round.Mistake, c.affectedServer(round))
+	}
+	advance := c.begin(round.Operation)
+	continueFor := func(what string, d time.Duration) {
+		end := time.Now().Add(d)
+		c.eventually(what, func(ctx context.Context) error {
+			ctx, cancel := context.WithDeadline(ctx, end)
+			defer cancel()
+			if _ = advance(ctx); time.Now().Before(end) {
+				return errors.New("it is not due")
+			}
+			return nil
+		})
+	}
+	if round.Fault != "" {
+		continueFor("the fault", round.After)
+		end = c.inject(round.Fault, c.affectedServer(round))
+	}
+	continueFor("the end of the fault or the mistake", round.Lasts)
+	end()
+	c.converge(advance)
+}
+
+// affectedServer returns the Node of a provisioned server. The docker provider gives up a Machine whose K3s fails during the bootstrap.
+func (c *faultCluster) affectedServer(round faults.Round) string {
+	var servers []string
+	for _, machine := range c.machines() {
+		if node := machine.Status.NodeRef.Name; c.etcd.latest().Voters[node] {
+			servers = append(servers, node)
+		}
+	}
+	if len(servers) == 0 {
+		servers = c.serverNodes()
+	}
+	return servers[round.Server%len(servers)]
+}
+
 // begin requests an operation. The returned function takes the user's next step, if any, and returns nil once all are done.
 func (c *faultCluster) begin(operation faults.Operation) (advance func(context.Context) error) {
 	c.t.Helper()
@@ -30,19 +77,20 @@ func (c *faultCluster) begin(operation faults.Operation) (advance func(context.C
 	c.patchSpec(`{rollout: {strategy: {type: RollingUpdate}}}`)
 	switch operation {
 	case faults.Rollout:
-		c.patchSpec(`{rollout: {after: "` + now + `"}}`)
+		c.requestRollout()
 		return func(context.Context) error { return c.checkReplaced(previous...) }
 	case faults.Remediation:
 		c.patch(&c.servers()[0], `{"metadata":{"annotations":{"`+clusterv1.RemediateMachineAnnotation+`":""}}}`)
 		return func(context.Context) error { return c.checkReplaced(previous[0]) }
 	case faults.Scaling:
-		c.patchSpec(`{replicas: 1}`)
+		from, to := c.want.Servers, 4-c.want.Servers
+		c.setReplicas(to)
 		return func(context.Context) error {
-			if len(c.machines()) == 1 {
-				c.patchSpec(`{replicas: 3}`)
+			if len(c.machines()) == to && len(c.serverNodes()) == to {
+				c.setReplicas(from)
 			}
-			if *c.controlPlane().Spec.Replicas == 1 {
-				return errors.New("the control plane is scaling down")
+			if c.want.Servers != from {
+				return errors.New("the control plane is scaling")
 			}
 			return nil
 		}
@@ -129,6 +177,8 @@ func (c *faultCluster) followAdvice() {
 	case strings.Contains(status, "#recover-from-a-full-database"),
 		strings.Contains(status, "#diagnose-an-unreachable-cluster") && c.diagnosesFullDatabase():
 		c.recoverFromFullDatabase()
+	case deleteMachineAdvice.MatchString(status):
+		c.runAsUser(deleteMachineAdvice.FindStringSubmatch(status)[1] + " --wait=false --ignore-not-found")
 	case strings.Contains(status, controlplanev1.RetryInPlaceUpdateAnnotation):
 		c.t.Log("retrying the in-place update:", conditions.GetMessage(c.controlPlane(), controlplanev1.UpdatingInPlaceCondition))
 		c.patch(c.controlPlane(), `{"metadata":{"annotations":{"`+controlplanev1.RetryInPlaceUpdateAnnotation+`":"true"}}}`)

@@ -54,6 +54,22 @@ func (c *faultCluster) testCorruptionAlarm() {
 	setAlarm(etcdserverpb.AlarmRequest_DEACTIVATE)
 }
 
+// testLostQuorum stops two servers at rest, when no operation makes the operator poll.
+func (c *faultCluster) testLostQuorum() {
+	stopped := c.serverHosts()[1:]
+	start := time.Now()
+	for _, server := range stopped {
+		c.etcd.excuseStops()
+		c.runOn(server.Name(), "systemctl stop k3s")
+	}
+	c.awaitMessage(controlplanev1.AvailableCondition, "disaster-recovery.md#the-api-is-down")
+	assert.False(c.t, conditions.IsTrue(c.controlPlane(), controlplanev1.AvailableCondition))
+	assert.LessOrEqual(c.t, time.Since(start), wrongAtRest)
+	for _, server := range stopped {
+		c.runOn(server.Name(), "systemctl start --no-block k3s")
+	}
+}
+
 // testCutOffServer partitions the server at which the operator's connection ends, and lets a health check replace it.
 func (c *faultCluster) testCutOffServer(withClusterAPI bool) {
 	// K3s exits when it loses a Lease, which would close the connections.
@@ -205,14 +221,4 @@ func (c *faultCluster) testFirewall() {
 // triggerCheck starts a reconcile instead of waiting for the periodic one.
 func (c *faultCluster) triggerCheck() {
 	c.patch(c.controlPlane(), fmt.Sprintf(`{"metadata":{"annotations":{"example.com/check":%q}}}`, time.Now().Format(time.RFC3339Nano)))
-}
-
-func (c *dockerCluster) awaitMessage(conditionType, part string) {
-	c.t.Helper()
-	c.eventually(fmt.Sprintf("%q in %s", part, conditionType), func(context.Context) error {
-		if controlPlane := c.controlPlane(); !strings.Contains(conditions.GetMessage(controlPlane, conditionType), part) {
-			return errors.New(summary(controlPlane))
-		}
-		return nil
-	})
 }

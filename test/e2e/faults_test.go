@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -21,6 +20,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
 	"github.com/capk3s/capk3s/test/faults"
@@ -41,7 +41,7 @@ const (
 	wrongOnAlarm     = token.CheckInterval + wrongInOperation
 )
 
-// TestFaults runs the fixed scenarios and then the random rounds on three servers with a real K3s. Each subtest can run alone.
+// TestFaults runs the fixed scenarios and then the random rounds with a real K3s. Each subtest can run alone.
 func TestFaults(t *testing.T) {
 	seed := *faultSeed
 	if seed == 0 {
@@ -51,10 +51,11 @@ func TestFaults(t *testing.T) {
 	c := newRealSuite(t).newFaultCluster(t)
 	defer func() { totals.Print("faults", "SEED=%d\n%s", seed, strings.Join(c.results, "\n")) }()
 
-	// The fixed scenarios need the load balancer and the spare machines of the docker provider.
+	// These scenarios need the load balancer and the spare machines of the docker provider.
 	if !c.existingHosts {
 		c.observed(t, "full-database", wrongOnAlarm, c.testFullDatabase)
 		c.observed(t, "corruption-alarm", wrongOnAlarm, c.testCorruptionAlarm)
+		c.observed(t, "lost-quorum", wrongAtRest, c.testLostQuorum)
 		c.observed(t, "cut-off-operator", wrongAtRest, func() { c.testCutOffServer(false) })
 		c.observed(t, "cut-off-cluster-api", wrongAtRest, func() { c.testCutOffServer(true) })
 		c.observed(t, "failing-member", wrongInOperation, c.testFailingMemberInRollout)
@@ -62,9 +63,31 @@ func TestFaults(t *testing.T) {
 		c.observed(t, "orphaned-learner", wrongAtRest, c.testOrphanedLearner)
 		c.observed(t, "firewall", wrongInOperation, c.testFirewall)
 	}
+	c.testMistakes(t)
 	for i, round := range faults.Rounds(seed, int(*faultRounds)) { //nolint:gosec // The number is small.
-		c.observed(t, fmt.Sprintf("round-%d %s", i+1, round), wrongInOperation, func() { c.play(round) })
+		c.observedWith(t, fmt.Sprintf("round-%d %s", i+1, round), round.Servers, wrongInOperation, func() { c.play(round) })
 	}
+}
+
+// testMistakes runs the fixed scenarios in which the user makes a mistake.
+func (c *faultCluster) testMistakes(t *testing.T) {
+	// Existing hosts have no spare one by default.
+	maxSurge := 1
+	if c.existingHosts {
+		maxSurge = 0
+		c.observed(t, "mistake-deleted-secret", wrongInOperation, func() {
+			c.testUnusableHosts(faults.DeletedSecret, infrav1.SecretInvalidReason, "Failed to read Secret")
+		})
+		c.observed(t, "mistake-deleted-hosts", wrongInOperation, func() {
+			c.testUnusableHosts(faults.DeletedHosts, clusterv1.DeletingReason, "is being deleted. To keep the host")
+		})
+		c.observed(t, "mistake-revoked-login", wrongInOperation, c.testRevokedLogin)
+	}
+	c.observed(t, "mistake-token-rotation", wrongInOperation, c.testManualTokenRotation)
+	c.observed(t, "mistake-deleted-node", wrongInOperation, c.testDeletedNode)
+	c.observed(t, "mistake-flag-three", wrongInOperation, func() { c.testBadSetting(badAPIServerFlag, 3, maxSurge) })
+	c.observedWith(t, "mistake-flag-one", 1, wrongInOperation, func() { c.testBadSetting(badAPIServerFlag, 1, 1) })
+	c.observedWith(t, "mistake-flag-scaling", 1, wrongInOperation, func() { c.testBadSetting(badKubeletFlag, 3, 1) })
 }
 
 // faultCluster is a cluster whose etcd has a small disk and a small quota, and which the management cluster reaches through link.
@@ -73,6 +96,12 @@ type faultCluster struct {
 	link  faults.Link
 	want  clusterSpec
 	quota int
+
+	// site is nil unless the cluster runs on existing hosts.
+	site *siteCluster
+
+	// maxOutage is how long writes may fail in the subtest, or zero if there is no limit.
+	maxOutage time.Duration
 
 	// etcd observes the cluster during a subtest.
 	etcd *etcdObserver
@@ -100,10 +129,9 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 	proxy := &http.Server{ReadHeaderTimeout: time.Minute}
 	t.Cleanup(func() { assert.NoError(t, proxy.Close()) })
 	c := &faultCluster{want: clusterSpec{Servers: 3, Version: s.current}, quota: 48 << 20}
-	var site *siteCluster
 	if *faultFlavor == "existing-hosts" {
-		site = s.prepareSite(t, "faults", faultHosts)
-		c.dockerCluster = site.dockerCluster
+		c.site = s.prepareSite(t, "faults", faultHosts)
+		c.dockerCluster = c.site.dockerCluster
 	} else {
 		require.Equal(t, "docker", *faultFlavor)
 		c.dockerCluster = s.prepare(t, "faults")
@@ -120,12 +148,12 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 	})
 	spec := fmt.Sprintf(`{proxyURLFrom: {secret: {name: link, key: url}}, kthreesConfigSpec: {
 		serverConfig: {etcdArgs: [quota-backend-bytes=%d]}, preK3sCommands: ['mount --mkdir -t tmpfs -o %s etcd %s']}}`, c.quota, etcdDiskSize, etcdDisk)
-	if site == nil {
+	if site := c.site; site == nil {
 		c.applyTemplate("docker", c.want, edit{"KThreesControlPlane", spec})
 	} else {
 		require.NoError(t, site.site.AddRoute(t.Context()))
 		site.proxy = "http://" + listener.Addr().String()
-		site.addHosts("servers", 1, 2, 3, faultHosts)
+		c.addHosts()
 		site.createFrom("ssh.md", "spec: "+strings.Join(strings.Fields(spec), " "), "192.0.2.10", "192.0.2.10 CONTROL_PLANE_MAX_SURGE=1")
 		// The flavor has no MachineHealthCheck, without which Cluster API ignores the request for a remediation.
 		c.create(t.Context(), &clusterv1.MachineHealthCheck{
@@ -141,19 +169,32 @@ func (s *dockerSuite) newFaultCluster(t *testing.T) *faultCluster {
 	return c
 }
 
-// observed runs a subtest while a client writes, and then checks the result against etcd and the hosts.
+// observed is like observedWith for three servers.
 func (c *faultCluster) observed(t *testing.T, name string, aim time.Duration, run func()) {
 	t.Helper()
+	c.observedWith(t, name, 3, aim, run)
+}
+
+// observedWith runs a subtest while a client writes, and then checks the result against etcd and the hosts.
+func (c *faultCluster) observedWith(t *testing.T, name string, servers int, aim time.Duration, run func()) {
+	t.Helper()
 	c.scenario(t, name, func() {
+		c.setReplicas(servers)
+		c.awaitSpec(c.want)
 		start := time.Now()
 		c.reconnect()
-		c.etcd, c.followedRunbook = c.observeEtcd(), time.Time{}
+		c.etcd = c.observeEtcd()
+		c.followedRunbook = time.Time{}
+		c.maxOutage = 0
 		stopWriter := c.startWriter()
 		run()
 		c.converge(c.checkSettled)
 		written, history := stopWriter(), c.etcd.history()
 
 		assert.Empty(c.t, history.UnsafeSteps())
+		if c.maxOutage > 0 {
+			assert.LessOrEqual(c.t, c.writeOutage, c.maxOutage)
+		}
 		c.etcd.requireOnEveryMember(written)
 		c.requireStoredTokensWork()
 		c.requireConsistent(c.keepsakes().secrets)
@@ -162,46 +203,14 @@ func (c *faultCluster) observed(t *testing.T, name string, aim time.Duration, ru
 			c.runOnServers(readSection(c.t, "etcd.md", fullDatabaseHeading).sh[2])
 		}
 
-		result := fmt.Sprintf("%-48s %6s, %4d writes; status wrongly healthy for %s, wrongly unhealthy for %s",
-			name, time.Since(start).Round(time.Second), len(written), history.WronglyHealthy(), history.WronglyUnhealthy())
+		result := fmt.Sprintf("%-56s %6s, %4d writes, longest outage %s; status wrongly healthy for %s, wrongly unhealthy for %s",
+			name, time.Since(start).Round(time.Second), len(written), c.writeOutage.Round(time.Second), history.WronglyHealthy(), history.WronglyUnhealthy())
 		if max(history.WronglyHealthy(), history.WronglyUnhealthy()) > aim {
 			result += fmt.Sprintf(" (the aim is %s)", aim)
 		}
 		c.t.Log(result)
 		c.results = append(c.results, result)
 	})
-}
-
-// play runs a round. The operation and the fault proceed independently.
-func (c *faultCluster) play(round faults.Round) {
-	c.t.Logf("the fault begins after %s and lasts %s", round.After, round.Lasts)
-	advance := c.begin(round.Operation)
-	continueFor := func(what string, d time.Duration) {
-		end := time.Now().Add(d)
-		c.eventually(what, func(ctx context.Context) error {
-			ctx, cancel := context.WithDeadline(ctx, end)
-			defer cancel()
-			if _ = advance(ctx); time.Now().Before(end) {
-				return errors.New("it is not due")
-			}
-			return nil
-		})
-	}
-	continueFor("the fault", round.After)
-	// The docker provider gives up a Machine whose K3s fails during the bootstrap, so the fault selects a provisioned one.
-	var servers []string
-	for _, machine := range c.machines() {
-		if node := machine.Status.NodeRef.Name; c.etcd.latest().Voters[node] {
-			servers = append(servers, node)
-		}
-	}
-	if len(servers) == 0 {
-		servers = c.serverNodes()
-	}
-	end := c.inject(round.Fault, servers[round.Server%len(servers)])
-	continueFor("the end of the fault", round.Lasts)
-	end()
-	c.converge(advance)
 }
 
 // serverNodes returns the Nodes of the servers that are not being deleted.

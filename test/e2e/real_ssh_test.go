@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
+	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/test/environment"
 	"github.com/capk3s/capk3s/test/totals"
@@ -146,6 +147,10 @@ ip link add nat0 up type veth peer nat1; ip link set nat1 up; ip address add 10.
 		steps, before := readSection(c.t, "SECURITY.md", "Rotate the secrets encryption key").sh, c.runOn("host-3", keys)
 		c.runAsUser(steps[0])
 		c.runOn("host-1", steps[1])
+		// A user who stops here, or has not paused, is warned.
+		c.runAsUser(steps[3])
+		c.awaitMessage(controlplanev1.AvailableCondition, "different keys for secrets encryption")
+		c.runAsUser(steps[0])
 		for _, host := range []string{"host-1", "host-2", "host-3"} {
 			c.runOn(host, steps[2])
 		}

@@ -93,9 +93,11 @@ func (c *cluster) startWriter() (stop func() []string) {
 	ctx, cancel := context.WithCancel(c.t.Context())
 	done := make(chan []string, 1)
 	var tried atomic.Int64
+	var outage time.Duration
 	prefix := fmt.Sprintf("write-%d-", time.Now().UnixNano())
 	go func() {
 		var acknowledged []string
+		last := time.Now()
 		ticker := time.NewTicker(100 * time.Millisecond)
 		defer ticker.Stop()
 		for ctx.Err() == nil {
@@ -103,7 +105,9 @@ func (c *cluster) startWriter() (stop func() []string) {
 			attempt, end := context.WithTimeout(ctx, 3*time.Second)
 			if writer.Create(attempt, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: name}}) == nil {
 				acknowledged = append(acknowledged, name)
+				last = time.Now()
 			}
+			outage = max(outage, time.Since(last))
 			end()
 			<-ticker.C
 		}
@@ -112,6 +116,7 @@ func (c *cluster) startWriter() (stop func() []string) {
 	return func() []string {
 		cancel()
 		acknowledged := <-done
+		c.writeOutage = outage
 		c.t.Logf("%d writes tried, %d acknowledged", tried.Load(), len(acknowledged))
 		return acknowledged
 	}

@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -86,6 +87,24 @@ func TestControlPlane_SurvivesABadVersionAndTheLossOfAllServers(t *testing.T) {
 		c.awaitSettled(1, 0)
 	})
 	c.t = t
+}
+
+// The new server joins etcd, which then needs both members, before kube-apiserver rejects the flag.
+func TestControlPlane_KeepsItsOnlyServerIfANewOneKeepsExiting(t *testing.T) {
+	parallelCore(t, 2)
+	c := newCluster(t, "exits", 1, 0)
+	c.awaitSettled(1, 0)
+	working := c.serverNames()
+	const flags = `{"spec":{"kthreesConfigSpec":{"serverConfig":{"kubeAPIServerArg":%s}}}}`
+	previous, err := json.Marshal(c.controlPlane().Spec.KThreesConfigSpec.ServerConfig.KubeAPIServerArg)
+	require.NoError(t, err)
+
+	c.patch(c.controlPlane(), fmt.Sprintf(flags, `["audit-policy-file=/etc/missing.yaml"]`))
+	c.awaitMessage(controlplanev1.RollingOutCondition, "which runs only etcd to keep the quorum")
+
+	c.patch(c.controlPlane(), fmt.Sprintf(flags, previous))
+	c.awaitSettled(1, 0)
+	assert.Equal(t, working, c.serverNames())
 }
 
 // releaseBootingServer waits until the Machine of the server without a Node is being deleted, and then removes its

@@ -14,12 +14,22 @@ func TestRounds_AreReproducibleAndCoverEverything(t *testing.T) {
 	assert.NotEqual(t, Rounds(1, 8), Rounds(2, 8))
 	var drawnOperations []Operation
 	var drawnFaults []Fault
-	for _, round := range Rounds(1, 8) {
-		drawnOperations = append(drawnOperations, round.Operation)
+	var drawnMistakes []Mistake
+	var sizes []int
+	for i, round := range Rounds(1, 16) {
+		assert.True(t, round.playable())
+		assert.NotEqual(t, round.Fault == "", round.Mistake == "")
 		drawnFaults = append(drawnFaults, round.Fault)
+		if i < 10 {
+			drawnOperations = append(drawnOperations, round.Operation)
+			drawnMistakes = append(drawnMistakes, round.Mistake)
+			sizes = append(sizes, round.Servers)
+		}
 	}
 	assert.Subset(t, drawnOperations, operations)
-	assert.ElementsMatch(t, faults, drawnFaults)
+	assert.Subset(t, drawnFaults, faults)
+	assert.Subset(t, drawnMistakes, mistakes)
+	assert.Subset(t, sizes, []int{1, 3})
 }
 
 // parse reads one sample for each 10 seconds. A voter is a letter, in upper case if it works. "!" means that K3s was stopped on

@@ -12,7 +12,7 @@ import (
 // Operation is a change that a user requests.
 type Operation string
 
-// The operations. Scaling goes from three servers to one, and back.
+// The operations. Scaling goes from three servers to one or from one to three, and back.
 const (
 	Rollout       Operation = "rollout"
 	Scaling       Operation = "scaling"
@@ -37,7 +37,20 @@ const (
 	OperatorRestart Fault = "operator-restart"
 )
 
+// Mistake is an action of the user that can keep servers from being replaced.
+type Mistake string
+
+// The mistakes. With the docker provider, the Secret is that of the token, and the machine template stands for the hosts.
+const (
+	BadSetting          Mistake = "bad-setting"
+	ManualTokenRotation Mistake = "manual-token-rotation"
+	DeletedNode         Mistake = "deleted-node"
+	DeletedSecret       Mistake = "deleted-secret"
+	DeletedHosts        Mistake = "deleted-hosts"
+)
+
 var (
+	mistakes   = []Mistake{BadSetting, ManualTokenRotation, DeletedNode, DeletedSecret, DeletedHosts}
 	operations = []Operation{Rollout, Scaling, Remediation, TokenRotation, CARotation, InPlaceUpdate}
 	faults     = []Fault{Kill, Freeze, Partition, FullDisk, Quota, EndpointOutage, SlowLink, OperatorRestart}
 
@@ -54,10 +67,16 @@ const (
 	longestFault  = 75 * time.Second
 )
 
-// Round is one operation with one fault.
+// Round is one operation with either a fault or a mistake.
 type Round struct {
 	Operation Operation
 	Fault     Fault
+
+	// Mistake is made when the operation is requested, and corrected when a fault would end.
+	Mistake Mistake
+
+	// Servers is the size of the cluster: 1 or 3.
+	Servers int
 
 	// The fault begins After the operation is requested, and Lasts for a time. A full database lasts until its runbook is followed.
 	After, Lasts time.Duration
@@ -67,27 +86,45 @@ type Round struct {
 }
 
 // String names the round.
-func (r Round) String() string { return fmt.Sprintf("%s with %s", r.Operation, r.Fault) }
+func (r Round) String() string {
+	return fmt.Sprintf("%s of %d with %s%s", r.Operation, r.Servers, r.Fault, r.Mistake)
+}
 
-// Rounds returns the first rounds of a seed. Operations and faults are dealt from shuffled decks, so eight rounds have each of them.
+// playable reports whether the round's parts can be combined. A single server cannot be remediated, and K3s keeps its Node.
+func (r Round) playable() bool {
+	needsSeveral := r.Operation == Remediation || r.Mistake == DeletedNode
+	return r.Servers > 1 || !needsSeveral
+}
+
+// Rounds returns the first rounds of a seed. Every second round has a mistake, and the last three of each ten have one server if they
+// can. The parts are dealt from shuffled decks, so ten rounds have every operation and every mistake, and sixteen have every fault.
 func Rounds(seed uint64, count int) []Round {
 	random := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // The seed must reproduce the rounds.
 	within := func(limit time.Duration) time.Duration {
 		return time.Duration(random.Int64N(int64(limit))).Truncate(time.Second)
 	}
-	nextOperation, nextFault := deck(random, operations), deck(random, faults)
+	nextOperation, nextFault, nextMistake := deck(random, operations), deck(random, faults), deck(random, mistakes)
 	rounds := make([]Round, count)
 	for i := range rounds {
 		operation := nextOperation()
-		rounds[i] = Round{
-			Operation: operation, Fault: nextFault(), Server: random.IntN(12),
+		round := Round{
+			Operation: operation, Servers: 1, Server: random.IntN(12),
 			After: within(durations[operation]), Lasts: shortestFault + within(longestFault-shortestFault),
 		}
+		if i%2 == 0 {
+			round.Fault = nextFault()
+		} else {
+			round.Mistake = nextMistake()
+		}
+		if i%10 < 7 || !round.playable() {
+			round.Servers = 3
+		}
+		rounds[i] = round
 	}
 	return rounds
 }
 
-func deck[T Operation | Fault](random *rand.Rand, cards []T) (next func() T) {
+func deck[T Operation | Fault | Mistake](random *rand.Rand, cards []T) (next func() T) {
 	var left []T
 	return func() T {
 		if len(left) == 0 {
