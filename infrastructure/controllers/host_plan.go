@@ -49,7 +49,8 @@ func (s *hostScope) checkRequested() bool {
 	return request != "" && request != s.host.Annotations[infrav1.CheckedAnnotation]
 }
 
-// attempt is the key of the backoff. It changes with the object, with a request for a login, and when a restore creates the machine of the disk's claim.
+// attempt is the key of the backoff. It changes with the object, with a request for a login, and when a restore creates the machine of
+// the disk's claim.
 func (s *hostScope) attempt() string {
 	return fmt.Sprint(claim.Revision(s.host), s.holder(s.host.Status.ProviderID) != nil, s.host.Annotations[infrav1.CheckAnnotation])
 }

@@ -100,10 +100,12 @@ func (p *Prober) Probe(ctx context.Context, members []k3s.Member, supervisors ma
 
 var interrupted = Result{State: Interrupted, Cause: "the connection through the control plane endpoint failed"}
 
+var errNotDialed = errors.New("the address was not dialed")
+
 // probeServer probes a member and, unless supervisor is empty, K3s' own port. Both run at once, so that the result stays fresh.
 func (p *Prober) probeServer(ctx context.Context, member k3s.Member, supervisor string) Result {
 	var check sync.WaitGroup
-	dialErr := errors.ErrUnsupported
+	dialErr := errNotDialed
 	if address, err := netip.ParseAddrPort(supervisor); err == nil {
 		check.Go(func() {
 			_ = isolation.Recover(ctx, func() error { dialErr = p.dial(ctx, address); return nil }) // A panic is logged.
