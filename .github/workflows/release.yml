@@ -5,16 +5,21 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write # Creates the release.
-  packages: write # Pushes the image.
-  id-token: write # Lets cosign sign with this workflow's identity.
-
-env:
-  VERSION: ${{ github.ref_name }}
+  contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   release:
+    needs: test
     runs-on: ubuntu-24.04
+    permissions:
+      contents: write # Creates the release.
+      packages: write # Pushes the image.
+      id-token: write # Lets cosign sign with this workflow's identity.
+    env:
+      VERSION: ${{ github.ref_name }}
     steps:
     - uses: actions/checkout@v6
       with: {fetch-depth: 0} # The release notes list the commits since the last release.
