@@ -25,6 +25,11 @@ lint-root: $(GOLANGCI_LINT) $(ACTIONLINT) ## Lint the root module and the workfl
 lint-modules: $(GOLANGCI_LINT) ## Lint the other modules
 	$(call each_module,$(GOLANGCI_LINT) run --allow-serial-runners --build-tags $(NESTED_TAGS) ./...)
 
+# This target is in no tier, because it compiles all dependencies a second time.
+.PHONY: lint-darwin
+lint-darwin: ## Check that the root module and its tests compile on macOS
+	GOOS=darwin go vet ./...
+
 # This target is in no tier, because it needs the network, and a new advisory must not fail an unrelated change.
 VULNERABILITY_DB ?= https://vuln.go.dev
 .PHONY: govulncheck

@@ -1,3 +1,5 @@
+//go:build linux
+
 // Command demo demonstrates the operator. In an isolated environment it sets up a management cluster and creates a K3s cluster with three
 // servers and two workers. It then scales the control plane down, restarts it, scales it up again, and deletes the cluster.
 //

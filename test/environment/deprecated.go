@@ -1,3 +1,5 @@
+//go:build linux
+
 package environment
 
 import "github.com/capk3s/capk3s/test/programs"

@@ -1,3 +1,5 @@
+//go:build linux
+
 // Package environment gives tests and the demo an environment of their own: network, mount
 // and process namespaces (and, for an ordinary user, a user namespace) with a
 // bridge that machines are plugged into and, in it, a management cluster made

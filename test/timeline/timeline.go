@@ -1,3 +1,5 @@
+//go:build linux
+
 // Package timeline records what a cluster on the docker provider waits for during an operation, and which component is responsible.
 //
 // [Observer] samples the hosts, K3s and the management cluster, and [State.Wait] attributes each sample. Any time that no rule

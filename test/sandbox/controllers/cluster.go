@@ -1,3 +1,5 @@
+//go:build linux
+
 // Package controllers turns SandboxClusters and SandboxMachines into what they
 // describe: an endpoint on the environment's bridge, and machines.
 package controllers

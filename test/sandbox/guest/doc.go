@@ -1,3 +1,5 @@
+//go:build linux
+
 // Package guest is what runs inside a sandbox machine: its init, a small
 // service manager with the systemctl and journalctl commands, and a curl that
 // knows one address. Together they are just enough of a Linux machine for real

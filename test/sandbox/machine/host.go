@@ -1,3 +1,5 @@
+//go:build linux
+
 // Package machine makes sandbox machines on the host side: a machine is a
 // bubblewrap sandbox with its own network namespace, address, hostname and
 // writable folders, in which real cloud-init runs the bootstrap data.

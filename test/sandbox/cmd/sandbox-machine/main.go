@@ -1,3 +1,5 @@
+//go:build linux
+
 // Command sandbox-machine is the one program inside a sandbox machine. Called
 // as "sandbox-machine init" it is the machine's init; through links with their
 // names it is systemctl, journalctl and curl.

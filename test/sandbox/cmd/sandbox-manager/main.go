@@ -1,3 +1,5 @@
+//go:build linux
+
 // Command sandbox-manager is the sandbox infrastructure provider. It runs in a
 // test environment, as root of that environment, next to the machines that it makes.
 package main
