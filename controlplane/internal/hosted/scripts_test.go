@@ -52,7 +52,7 @@ func (c container) run(t *testing.T, script string, env ...string) (out, message
 }
 
 func TestStartScript_GivesK3sKeysOnlyWhenItSeeds(t *testing.T) {
-	const started = "server --config /config/config.yaml --advertise-address fd00::2\n"
+	const started = "server --config /config/config.yaml --advertise-address fd00::2 --tls-san 10.0.0.1,fd00::2,10.0.0.3\n"
 	for name, tc := range map[string]struct {
 		files map[string]string
 		seed  bool

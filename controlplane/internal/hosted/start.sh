@@ -22,5 +22,7 @@ for file in ${UNINSTALL:-}; do
 done
 # shellcheck disable=SC2086 # ADDRESSES lists one IP address for each Pod.
 set -- $ADDRESSES
+# Some releases omit the advertised address from the certificate that workers verify. K3s adds these names to those in config.yaml.
+names=$(IFS=, && echo "$*")
 shift "${POD_NAME##*-}"
-exec /bin/k3s server --config /config/config.yaml --advertise-address "$1"
+exec /bin/k3s server --config /config/config.yaml --advertise-address "$1" --tls-san "$names"

@@ -58,7 +58,7 @@ func startHostedServer(t *testing.T, number int, config settings) *hostedServer 
 // TestPod runs a server with SQLite and Secret encryption in a pod. Each case depends on the preceding ones.
 func TestPod(t *testing.T) {
 	besideOthers(t)
-	h := startHostedServer(t, 101, settings{"secrets-encryption": true})
+	h := startHostedServer(t, 101, settings{"secrets-encryption": true, "tls-san": "endpoint.example"})
 
 	basis.Run(t, "restricted container", basis.Observed(basis.SuiteRun, "a server without an agent runs without root on a read-only file system"), func(t *testing.T) {
 		config, err := clientcmd.BuildConfigFromFlags("", h.first.path("tmp", "kubeconfig"))
@@ -66,8 +66,9 @@ func TestPod(t *testing.T) {
 		assert.Equal(t, "https://127.0.0.1:6443", config.Host)
 		config.Host = fmt.Sprintf("https://%s:%d", h.first.address, advertisedPort)
 		ready, err := kubernetes.NewForConfigOrDie(config).RESTClient().Get().AbsPath("/readyz").DoRaw(t.Context())
-		require.NoError(t, err, "the certificate includes the advertised address")
+		require.NoError(t, err, "the certificate includes the address of --tls-san")
 		assert.Equal(t, "ok", string(ready))
+		assert.Contains(t, h.first.servedCertificate(t).DNSNames, "endpoint.example", "the flag adds to the names in config.yaml")
 		eventually(t, func() error {
 			_, err := os.Stat(h.first.path("etc", "rancher", "node", "password"))
 			return err

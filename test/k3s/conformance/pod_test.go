@@ -81,7 +81,8 @@ func (p *pod) serve(t *testing.T, overrides ...settings) *process {
 		}
 	}
 	args = append(args, p.mounts...)
-	server := p.start(t, append(args, "--remount-ro", "/", binary, "server", "--config", "/config/config.yaml", "--advertise-address", p.address)...)
+	args = append(args, "--remount-ro", "/", binary, "server", "--config", "/config/config.yaml", "--advertise-address", p.address, "--tls-san", p.address)
+	server := p.start(t, args...)
 	var sandbox struct {
 		PID int `json:"child-pid"`
 	}

@@ -191,16 +191,16 @@ func disabled(parsed *flags) map[string]bool {
 	return out
 }
 
-// subjectNames are the names and addresses of the supervisor's certificate.
+// subjectNames are the names and addresses of the supervisor's certificate. As in K3s 1.34.10 and 1.36.3, they do not include
+// advertise-address.
 func (c *Control) subjectNames(extra []string, cfg *Config) []string {
 	sans := append([]string{}, extra...)
 	sans = append(sans, "127.0.0.1", "::1", "localhost", c.ServerNodeName)
 	for _, ip := range append(append([]net.IP{}, cfg.NodeIPs...), cfg.NodeExternalIPs...) {
 		sans = append(sans, ip.String())
 	}
-	sans = append(sans, nthIP(c.ServiceIPRange, 1).String(),
+	return append(sans, nthIP(c.ServiceIPRange, 1).String(),
 		"kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc."+c.ClusterDomain)
-	return append(sans, c.AdvertiseIP)
 }
 
 // Normalized returns the settings as they look after a trip through JSON, so
