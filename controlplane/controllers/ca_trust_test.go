@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
@@ -74,4 +75,24 @@ func TestSeparation_RespectsWorkersAndSnapshotsFromBeforeAnEarlierRotation(t *te
 	require.NotContains(t, s.credentialsReport().IsolationCondition().Message, "2379")
 	require.Contains(t, restores(72*time.Hour), "incompatible")
 	require.Empty(t, restores(24*time.Hour))
+}
+
+func TestSpecValid_WarnsOfADefectiveCAOnlyBeforeTheUpgrade(t *testing.T) {
+	s := testScope(3)
+	secrets := fake.NewClientBuilder().WithObjects(authority.WithoutRoot(t).Secrets(s.Cluster.Namespace, s.Cluster.Name)...).Build()
+	var err error
+	s.credentials.Certificates, err = certs.Lookup(t.Context(), secrets, client.ObjectKeyFromObject(s.Cluster))
+	require.NoError(t, err)
+	require.Equal(t, controlplanev1.SpecValidReason, specValidCondition(s, nil).Reason)
+
+	s.ControlPlane.Spec.Version = "v1.36.5+k3s1"
+	warned := specValidCondition(s, nil)
+	require.Equal(t, controlplanev1.SettingsIgnoredReason, warned.Reason)
+	require.Contains(t, warned.Message, "The first certificate in Secret c1-ca does not chain to a root")
+
+	for _, machine := range s.Machines {
+		machine.Spec.Version, machine.Status.NodeInfo = "v1.36.5+k3s1", nil
+	}
+	s.ControlPlane.Spec.Version = "v1.36.6+k3s1"
+	require.Equal(t, controlplanev1.SpecValidReason, specValidCondition(s, nil).Reason)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -14,6 +15,7 @@ import (
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/k3srelease"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/initialization"
@@ -70,6 +72,7 @@ func specValidCondition(s *scope, rejected error) metav1.Condition {
 	add(controlplanev1.SpecInvalidReason, result.Errors...)
 	add(controlplanev1.ReplicasInvalidReason, replicasProblem(s)...)
 	add(controlplanev1.SettingsIgnoredReason, result.Warnings...)
+	add(controlplanev1.SettingsIgnoredReason, releaseWarnings(s)...)
 	add(controlplanev1.SettingsIgnoredReason, speccheck.ExpiryDays(&s.ControlPlane.Spec)...)
 	add(controlplanev1.SettingsIgnoredReason, s.dataSize.warnings()...)
 	if len(problems) > maxSpecProblems {
@@ -79,6 +82,21 @@ func specValidCondition(s *scope, rejected error) metav1.Condition {
 		c.Message = text.Bullets(problems)
 	}
 	return c
+}
+
+// releaseWarnings returns the known problems of spec.version that no joined server has run with.
+func releaseWarnings(s *scope) []string {
+	spec := &s.ControlPlane.Spec
+	var running []string
+	for _, server := range speccheck.JoinedServers(s.Machines, s.Configs) {
+		running = append(running, server.Version)
+	}
+	// This is the usual state, and the check parses certificates.
+	if slices.Contains(running, spec.Version) {
+		return nil
+	}
+	servers := speccheck.ServerCAOf(s.Cluster.Name, s.credentials.Certificates).Servers(s.dropIns.ServerSettings(s.Cluster, &spec.KThreesConfigSpec), false)
+	return k3srelease.Warnings(servers, running, spec.Version, k3srelease.Problem)
 }
 
 // maxSpecProblems is the maximum number of problems that the SpecValid condition lists, to limit the size of its message.

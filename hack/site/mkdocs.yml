@@ -86,6 +86,7 @@ nav:
   - Infrastructure API: api/infrastructure.md
   - Older APIs: api/cluster-api-k3s.md
   - Supported versions: support.md
+  - K3s releases: k3s-releases.md
   - Scale: scale.md
   - Testing: testing.md
 - Changelog: https://github.com/capk3s/capk3s/blob/main/CHANGELOG.md

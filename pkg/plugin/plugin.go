@@ -114,7 +114,7 @@ https://github.com/capk3s/capk3s/blob/main/docs/disaster-recovery.md`
   clusterctl k3s status my-cluster -n my-namespace
 
   # Upgrade its servers and workers
-  clusterctl k3s upgrade my-cluster --version v1.36.3+k3s1`
+  clusterctl k3s upgrade my-cluster --version v1.36.5+k3s1`
 	return cmd
 }
 

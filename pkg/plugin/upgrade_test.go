@@ -25,7 +25,7 @@ import (
 	"github.com/capk3s/capk3s/test/envtest"
 )
 
-const older, newer = "v1.35.5+k3s1", "v1.36.3+k3s1"
+const older, newer = "v1.35.9+k3s1", "v1.36.5+k3s1"
 
 // upgrade is the JSON output of "upgrade".
 type upgrade struct {
@@ -264,7 +264,7 @@ func TestUpgrade_DryRunListsWhatWouldHappen(t *testing.T) {
 	f := newFleet(t, "next")
 	f.add(t, "done", newer)
 	f.add(t, "two-steps", "v1.34.5+k3s1")
-	f.add(t, "newer", "v1.36.4+k3s1")
+	f.add(t, "newer", "v1.36.6+k3s1")
 	f.add(t, "etcd", "v1.33.6+k3s1")
 	f.add(t, "paused", older, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(true) })
 	down := f.add(t, "down", older)

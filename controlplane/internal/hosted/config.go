@@ -14,6 +14,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/internal/hosted/hostedserver"
 	"github.com/capk3s/capk3s/internal/spec/clusternetwork"
+	"github.com/capk3s/capk3s/internal/spec/k3srelease"
 	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/token"
@@ -95,6 +96,21 @@ func (f *facts) runningServers(stored map[string][]byte) *speccheck.Hosted {
 	}
 	running.Spec = spec
 	return running
+}
+
+// releaseWarnings returns the known problems of spec.version that no server has run with.
+func (s *scope) releaseWarnings() []string {
+	running := []string{s.controlPlane.Status.Version}
+	for _, pod := range s.pods {
+		if pod.ready() {
+			running = append(running, pod.version())
+		}
+	}
+	if s.config.Server == nil || slices.Contains(running, s.spec().Version) {
+		return nil
+	}
+	servers := speccheck.ServerCAOf(s.cluster.Name, s.credentials.Certificates).Servers(s.config.Config, true)
+	return k3srelease.Warnings(servers, running, s.spec().Version, k3srelease.Problem)
 }
 
 // allowsServices reports whether the Services may be changed. A wrong address does not prevent that, because a change of the

@@ -226,6 +226,7 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (time.Duration, er
 	}
 	s.restrict(&r.PodOptions, stored)
 	credentialsErr := r.reconcileCredentials(ctx, s, stored)
+	s.config.warnings = append(s.config.warnings, s.releaseWarnings()...)
 	s.observe(ctx)
 	p := decide(s)
 	actErr := r.act(ctx, s, &p)

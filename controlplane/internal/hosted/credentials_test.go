@@ -11,8 +11,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -36,17 +34,7 @@ func TestObserve_ProbesAFailingEndpointLessAndLessOften(t *testing.T) {
 
 	s := running(t, 1)
 	s.memory, s.spec().ControlPlaneEndpoint = &lifecycle.Memory{}, clusterv1.APIEndpoint{Host: address.Addr().String(), Port: int32(address.Port())}
-	ca, secrets := authority.New(t, nil, authority.RSA(t), time.Now().AddDate(1, 0, 0)), fake.NewClientBuilder()
-	for _, name := range certs.SecretNames(s.cluster.Name) {
-		data := map[string][]byte{"tls.crt": ca.Cert, "tls.key": ca.Key}
-		if name == certs.ServiceAccount.SecretName(s.cluster.Name) {
-			delete(data, "tls.crt")
-		}
-		secrets.WithObjects(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}, Data: data})
-	}
-	var err error
-	s.credentials.Certificates, err = certs.Lookup(t.Context(), secrets.Build(), client.ObjectKeyFromObject(s.cluster))
-	require.NoError(t, err)
+	s.supply(t, authority.New(t, nil, authority.RSA(t), time.Now().AddDate(1, 0, 0)))
 
 	var delays []time.Duration
 	for range 15 {
@@ -62,4 +50,28 @@ func TestObserve_ProbesAFailingEndpointLessAndLessOften(t *testing.T) {
 	assert.Equal(t, time.Second, delays[0])
 	assert.IsNonDecreasing(t, delays)
 	assert.Equal(t, time.Minute, delays[len(delays)-1])
+}
+
+// supply makes a user's CA the cluster's CA for every purpose.
+func (s *scope) supply(t *testing.T, ca *authority.CA) {
+	t.Helper()
+	secrets := fake.NewClientBuilder().WithObjects(ca.Secrets(s.cluster.Namespace, s.cluster.Name)...).Build()
+	var err error
+	s.credentials.Certificates, err = certs.Lookup(t.Context(), secrets, client.ObjectKeyFromObject(s.cluster))
+	require.NoError(t, err)
+}
+
+func TestReleaseWarnings_NameADefectiveCAOnlyBeforeTheUpgrade(t *testing.T) {
+	s := running(t, 1)
+	s.supply(t, authority.WithoutRoot(t))
+	require.Empty(t, s.releaseWarnings())
+
+	s.spec().Version = "v1.36.5+k3s1"
+	warnings := s.releaseWarnings()
+	require.Len(t, warnings, 1)
+	require.Contains(t, warnings[0], "does not chain to a root")
+
+	s.controlPlane.Status.Version = "v1.36.5+k3s1"
+	s.spec().Version = "v1.36.6+k3s1"
+	require.Empty(t, s.releaseWarnings())
 }

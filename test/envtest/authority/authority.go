@@ -2,6 +2,7 @@
 package authority
 
 import (
+	"bytes"
 	"crypto"
 	"crypto/ecdsa"
 	"crypto/elliptic"
@@ -64,6 +65,16 @@ func newCA(t testing.TB, issuer *CA, key crypto.Signer, start, expiry time.Time)
 	if issuer != nil {
 		ca.Root, ca.Cert = issuer.Root, slices.Concat(ca.Cert, issuer.Cert)
 	}
+	return ca
+}
+
+// WithoutRoot returns a CA whose bundle has its issuer, but not their root.
+func WithoutRoot(t testing.TB) *CA {
+	t.Helper()
+	expiry := time.Now().AddDate(1, 0, 0)
+	root := New(t, nil, ECDSA(t), expiry)
+	ca := New(t, New(t, root, ECDSA(t), expiry), RSA(t), expiry)
+	ca.Cert = bytes.TrimSuffix(ca.Cert, root.Cert)
 	return ca
 }
 

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/keyutil"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 )
@@ -40,6 +41,18 @@ func SharedRootSecrets(t testing.TB, namespace, cluster string, rootCreated, cas
 			delete(secret.Data, "tls.crt")
 		}
 		secrets = append(secrets, secret)
+	}
+	return secrets
+}
+
+// Secrets returns the Secrets with which a user supplies this CA for every purpose.
+func (ca *CA) Secrets(namespace, cluster string) (secrets []client.Object) {
+	for _, suffix := range []string{"ca", "cca", "etcd", "etcd-peer", "proxy", "sa"} {
+		data := map[string][]byte{"tls.crt": ca.Cert, "tls.key": ca.Key}
+		if suffix == "sa" {
+			delete(data, "tls.crt")
+		}
+		secrets = append(secrets, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster + "-" + suffix}, Data: data})
 	}
 	return secrets
 }

@@ -162,13 +162,7 @@ func planClusterUpgrade(ctx context.Context, m *target.Management, key client.Ob
 			plan.Note = upgradeNote(s)
 		}
 		if err = checkUpgrade(ctx, s, steps, version, false); err == nil {
-			plan.Warnings, err = checkSettings(ctx, s, steps, version)
-		}
-		if err == nil {
-			plan.Warnings = append(plan.Warnings, s.VolumeWarnings(ctx, func(machine *clusterv1.Machine) bool {
-				inPlace := util.IsControlPlaneMachine(machine) && upgradesInPlace(s)
-				return machine.Spec.Version != version && !inPlace
-			})...)
+			plan.Warnings, err = upgradeWarnings(ctx, s, steps, version)
 		}
 	}
 	if refused := refusal.In(err); refused != nil {
@@ -180,6 +174,23 @@ func planClusterUpgrade(ctx context.Context, m *target.Management, key client.Ob
 		plan.Message = err.Error() // The error may be transient, so the state does not change.
 	}
 	return plan
+}
+
+// upgradeWarnings returns what the user should know before the upgrade. It refuses settings with which nodes would not start.
+func upgradeWarnings(ctx context.Context, s *target.Scope, steps [][]*versionedObject, version string) ([]string, error) {
+	settings, err := checkSettings(ctx, s, steps, version)
+	if err != nil {
+		return nil, err
+	}
+	release, err := releaseWarnings(ctx, s, steps, version)
+	if err != nil {
+		return nil, err
+	}
+	volumes := s.VolumeWarnings(ctx, func(machine *clusterv1.Machine) bool {
+		inPlace := util.IsControlPlaneMachine(machine) && upgradesInPlace(s)
+		return machine.Spec.Version != version && !inPlace
+	})
+	return slices.Concat(settings, release, volumes), nil
 }
 
 // markRefused records that the cluster's upgrade cannot proceed. An upgrade that has already started is marked as failed, so that

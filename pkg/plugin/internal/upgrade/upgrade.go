@@ -55,7 +55,7 @@ type clusterUpgrade struct {
 	// they need no upgrade.
 	Note string `json:"note,omitempty"`
 
-	// Warnings lists the settings that may not work in the new version, and the volumes that the upgrade deletes.
+	// Warnings lists the settings that may not work in the new version, its known faults and changes, and the volumes that the upgrade deletes.
 	Warnings []string `json:"warnings,omitempty"`
 }
 
@@ -116,10 +116,10 @@ You can interrupt the command at any time: rollouts that have started continue, 
 The exit code is 0 if all clusters run the version, 1 if some do not, and 2 after an error. With --dry-run it is 1 only if a
 cluster would be refused.`,
 		Example: `  # Upgrade one cluster
-  clusterctl k3s upgrade my-cluster --version v1.36.3+k3s1
+  clusterctl k3s upgrade my-cluster --version v1.36.5+k3s1
 
   # Check which staging clusters can be upgraded
-  clusterctl k3s upgrade -l env=staging --version v1.36.3+k3s1 --dry-run`,
+  clusterctl k3s upgrade -l env=staging --version v1.36.5+k3s1 --dry-run`,
 		ValidArgsFunction: c.CompleteReferences(target.KindControlPlane, target.KindHosted),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.names = args
@@ -147,7 +147,7 @@ func (o *upgradeOptions) check() (labels.Selector, error) {
 	case len(o.names) == 0 && selector.Empty():
 		return nil, errors.New("NAME or --selector is missing: name the Clusters to upgrade, or select them by labels such as env=staging")
 	case o.version == "":
-		return nil, errors.New("--version is missing: add the K3s version to upgrade to, such as v1.36.3+k3s1")
+		return nil, errors.New("--version is missing: add the K3s version to upgrade to, such as v1.36.5+k3s1")
 	case o.maxParallel < 1 || o.stopAfter < 1 || o.timeout <= 0:
 		return nil, errors.New("--max-parallel and --stop-after must be 1 or more, and --timeout more than 0")
 	}

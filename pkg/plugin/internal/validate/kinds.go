@@ -53,6 +53,7 @@ func (o *object) checkServer(ctx context.Context, spec *bootstrapv1.KThreesConfi
 		result.Warnings = append(result.Warnings, k3s.CheckSnapshotSettings(spec)...)
 	}
 	o.reportServers(result, &spec.ServerConfig, u)
+	o.reportRelease(o.serverCA(ctx, u).Servers(dropIns.ServerSettings(&u.cluster, spec), false), u.version)
 	return nil
 }
 
@@ -78,6 +79,7 @@ func (o *object) checkHosted(ctx context.Context, u use) error {
 	}
 	result.Warnings = append(result.Warnings, clusternetwork.Differences(network, spec)...)
 	o.reportServers(result, &hosted.ServerConfig, u)
+	o.reportRelease(o.serverCA(ctx, u).Servers(files.ServerSettings(&u.cluster, spec), true), cmp.Or(hosted.Version, u.version))
 	if len(hosted.Service.AdvertiseAddresses) == 0 {
 		o.report(skipped, "", "the IP family of the Service's address was not checked, because the management cluster assigns that address")
 	}
@@ -120,6 +122,7 @@ func (o *object) checkConfig(ctx context.Context, u use) error {
 	servers := u.serverSpec()
 	group := speccheck.Group{Replicas: u.replicas, TemplateKind: u.templateKind, Endpoint: k3s.EndpointOf(&u.cluster)}
 	o.reportSpec(o.inVersion(u.version, func(version string) speccheck.Result { return group.Check(spec, dropIns, version, servers) }))
+	o.reportRelease(o.serverCA(ctx, u).Workers(), u.version)
 	if servers == nil {
 		o.report(skipped, "", "the settings were not compared with those of the servers, because the input lacks the Cluster or its control plane")
 	}

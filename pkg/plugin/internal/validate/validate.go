@@ -29,7 +29,7 @@ MachinePool, Machine or topology the version, and a Secret its data. The patches
 Each finding names the file, the object and the field, and has one of these severities:
 
   - Error: the object would be rejected, or K3s would not start.
-  - Warning: K3s would ignore the setting, or it may not work.
+  - Warning: K3s would ignore the setting, it may not work, or the K3s release has a known fault.
   - Skipped: a check needs a value that is not in the input.
 
 The exit code is 0 if there is no error, 1 if there is one, and 2 if the input is empty or cannot be read.`,
