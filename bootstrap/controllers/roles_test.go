@@ -62,6 +62,7 @@ func TestReconcile_OtherServersJoin(t *testing.T) {
 	require.NotContains(t, data.config, "cluster-init")
 	require.Equal(t, f.fullToken(k3s.ServerUser, serverToken), data.config["token"])
 	require.Equal(t, agentToken, data.config["agent-token"])
+	require.Equal(t, f.serverCA.cert+f.root.cert, data.files["/var/lib/rancher/k3s/server/tls/server-ca.crt"])
 	require.NotContains(t, data.all(), "PRIVATE KEY")
 	require.Contains(t, config.Annotations, clusterv1.MachineCertificatesExpiryDateAnnotation)
 }

@@ -94,7 +94,7 @@ func TestCheckSize_EstimatesTheDataAndKnowsTheOptionsOfTheAWSProvider(t *testing
 		template := &unstructured.Unstructured{}
 		require.NoError(t, yaml.Unmarshal([]byte("{kind: AWSMachineTemplate, spec: {template: {spec: "+machineSpec+"}}}"), template))
 		template.SetNamespace(c.cluster.Namespace)
-		_, problem := rendered.CheckSize(t.Context(), &c.spec, "v1.36.3+k3s1", k3s.EndpointOf(c.cluster), template, env.Client)
+		_, problem := rendered.CheckSize(t.Context(), &c.spec, "v1.36.3+k3s1", k3s.EndpointOf(c.cluster), nil, template, env.Client)
 		require.Equal(t, limited, problem != "", machineSpec)
 		if limited {
 			var estimate int

@@ -149,7 +149,7 @@ func TestReconcile_RejectsSpecThatCannotBeRendered(t *testing.T) {
 	}{
 		"version": {
 			func(m *clusterv1.Machine, _ *bootstrapv1.KThreesConfig) { m.Spec.Version = "v1.36.3" },
-			`spec.version of Machine m: "v1.36.3" is not a valid K3s version: write it as v1.36.3+k3s1`,
+			`spec.version of Machine m: "v1.36.3" is not a valid K3s version: write it as v1.36.5+k3s1`,
 		},
 		"content": {
 			func(_ *clusterv1.Machine, c *bootstrapv1.KThreesConfig) {

@@ -21,9 +21,10 @@ const tokenSize = 256
 
 // CheckSize compares the bootstrap data of a server with the user data limit of an infrastructure machine template's cloud. It
 // returns what the user must fix for a server that joins, and for one that restores a snapshot. A result is empty if the data fits,
-// or if that is unknown. CheckSize reads the spec's Secrets only for a cloud with a known limit.
+// or if that is unknown. CheckSize reads the spec's Secrets only for a cloud with a known limit. serverCA is the server CA's bundle.
 func CheckSize(
-	ctx context.Context, spec *bootstrapv1.KThreesConfigSpec, version string, endpoint k3s.Endpoint, template *unstructured.Unstructured, readers ...client.Reader,
+	ctx context.Context, spec *bootstrapv1.KThreesConfigSpec, version string, endpoint k3s.Endpoint, serverCA []byte, template *unstructured.Unstructured,
+	readers ...client.Reader,
 ) (joining, restored string) {
 	limit, compresses := limitOf(template)
 	if limit.Bytes == 0 {
@@ -34,7 +35,7 @@ func CheckSize(
 		return "", ""
 	}
 	check := func(role bootdata.Role) string {
-		size, err := sizeOf(spec, &nodeconfig.Node{Role: role, Version: version, Endpoint: endpoint, Content: content}, compresses)
+		size, err := sizeOf(spec, &nodeconfig.Node{Role: role, Version: version, Endpoint: endpoint, Content: content}, serverCA, compresses)
 		if err != nil || size <= limit.Bytes {
 			return ""
 		}
@@ -49,11 +50,12 @@ func CheckSize(
 }
 
 // sizeOf estimates the size of the user data, with typical values for the inputs that a new Machine adds.
-func sizeOf(spec *bootstrapv1.KThreesConfigSpec, node *nodeconfig.Node, compresses bool) (int, error) {
+func sizeOf(spec *bootstrapv1.KThreesConfigSpec, node *nodeconfig.Node, serverCA []byte, compresses bool) (int, error) {
 	m, err := node.Assemble()
 	if err != nil {
 		return 0, err
 	}
+	m.ServerCA = serverCA
 	m.PackInline = true
 	m.BackdatePasswords = true
 	m.Snapshot = strings.Repeat("s", 80)

@@ -12,6 +12,7 @@ import (
 	"github.com/capk3s/capk3s/bootstrap/rendered"
 	"github.com/capk3s/capk3s/controlplane/internal/hostpool"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	"github.com/capk3s/capk3s/internal/spec/speccheck"
 	"github.com/capk3s/capk3s/internal/token/tokenprobe"
 	"github.com/capk3s/capk3s/pkg/k3s"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -60,7 +61,10 @@ func (r *Reconciler) readDataSize(ctx context.Context, s *scope) {
 	if !sameInputs || !s.now.Before(last.expires) {
 		spec := &s.ControlPlane.Spec
 		*last = dataSize{generation: s.ControlPlane.Generation, templateVersion: s.Template.GetResourceVersion(), expires: s.now.Add(token.CheckInterval)}
-		last.joining, last.restored = rendered.CheckSize(ctx, &spec.KThreesConfigSpec, spec.Version, k3s.EndpointOf(s.Cluster), s.Template, r.Client, r.APIReader)
+		ca := speccheck.ServerCAOf(s.Cluster.Name, s.credentials.Certificates)
+		last.joining, last.restored = rendered.CheckSize(
+			ctx, &spec.KThreesConfigSpec, spec.Version, k3s.EndpointOf(s.Cluster), ca.Bundle, s.Template, r.Client, r.APIReader,
+		)
 	}
 	s.dataSize = *last
 }

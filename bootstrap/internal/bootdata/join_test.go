@@ -26,3 +26,22 @@ func TestScript_TriesPeersAfterTheEndpoint(t *testing.T) {
 		slices.Compact(strings.Split(strings.TrimSpace(c.Read("/root/tried")), "\n")))
 	require.False(t, c.Exists(dropIn), "the configuration names the endpoint again")
 }
+
+func TestPlan_OnlyAServerThatJoinsThroughTheEndpointGetsTheServerCA(t *testing.T) {
+	const path = "/srv/k3s/server/tls/server-ca.crt"
+	machine := func(role Role) Machine {
+		m := testMachine(role)
+		m.Config["data-dir"], m.ServerCA = "/srv/k3s", []byte("bundle")
+		return m
+	}
+	require.Equal(t, "bundle", contentOf(t, planOf(t, machine(JoiningServer)), path))
+	require.Nil(t, fileAt(planOf(t, machine(Worker)), path))
+
+	external := machine(JoiningServer)
+	external.Config["datastore-endpoint"] = "postgres://db"
+	require.Nil(t, fileAt(planOf(t, external), path))
+
+	supplied := machine(JoiningServer)
+	supplied.Files = []File{{Path: path, Content: []byte("own")}}
+	require.Equal(t, "own", contentOf(t, planOf(t, supplied), path))
+}

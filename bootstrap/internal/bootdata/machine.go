@@ -101,6 +101,9 @@ type Machine struct {
 	// the snapshot.
 	CAFiles []File
 
+	// ServerCA is the bundle of the server CA, with which a joining server verifies the cluster. It may be nil.
+	ServerCA []byte
+
 	// Snapshot is the etcd snapshot to restore if Role is RestoredServer. It is an object name in the S3 bucket or a local file
 	// path.
 	Snapshot string
@@ -246,6 +249,7 @@ func (m Machine) generatedFiles() ([]File, error) {
 	files = append(files, m.renewFiles()...)
 	files = append(files, m.removalFiles()...)
 	files = append(files, m.backdateFiles()...)
+	files = append(files, m.trustFiles()...)
 	files = append(files, m.joinFiles()...)
 	files = append(files, m.etcdOnlyFiles()...)
 	files = append(files, m.unlockFiles()...)

@@ -43,8 +43,8 @@ func (n *Node) EffectiveSpec() *bootstrapv1.KThreesConfigSpec {
 	return clusternetwork.Apply(n.Network, &n.Content.spec)
 }
 
-// Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. Only the first server receives the CA
-// files.
+// Assemble returns the node's settings and files, or a [*SpecError] if the spec is invalid. Only the first server receives the CAs'
+// keys.
 func (n *Node) Assemble() (bootdata.Machine, error) {
 	spec := n.EffectiveSpec()
 	m := bootdata.FromSpec(spec)
@@ -65,7 +65,11 @@ func (n *Node) Assemble() (bootdata.Machine, error) {
 		return m, invalid("%v", err)
 	}
 	m.Disabled = m.Config.WithDropIns(spec).Canonical().Strings("disable")
-	if n.Certs != nil && n.Role == bootdata.FirstServer {
+	if n.Certs == nil {
+		return m, nil
+	}
+	m.ServerCA = n.Certs.ServerCABundle()
+	if n.Role == bootdata.FirstServer {
 		for _, file := range n.Certs.SeedFiles() {
 			seed := bootdata.File{Path: path.Join(m.Config.DataDir(), file.Path), Content: file.Content}
 			// The default is omitted, because the data of the first server is close to Amazon EC2's limit.

@@ -40,7 +40,7 @@ type Client struct {
 type Options struct {
 	// User overrides the token's user.
 	User string
-	// CACerts, if not empty, is trusted instead of what the server hands out.
+	// CACerts is trusted instead of the server's bundle, unless it is empty or the token has a different hash.
 	CACerts []byte
 	// Certificate is shown to the server.
 	Certificate *tls.Certificate
@@ -75,7 +75,7 @@ func New(server, value string, opts Options) (*Client, error) {
 	if opts.User != "" && c.Password != "" {
 		c.User = opts.User
 	}
-	if len(c.CACerts) == 0 {
+	if hash, _ := token.HashCA(c.CACerts); len(c.CACerts) == 0 || parsed.CAHash != "" && parsed.CAHash != hash {
 		if c.CACerts, err = fetchCACerts(c.URL + "/cacerts"); err != nil {
 			return nil, err
 		}

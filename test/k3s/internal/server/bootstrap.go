@@ -73,18 +73,20 @@ func (s *server) checkJoin() error {
 		return fmt.Errorf(prefix+"failed to validate token: %w", err)
 	}
 	s.join = join
-	if err := compareConfig(s.cfg); err != nil {
+	if err := compareConfig(s.cfg, s.storedServerCA()); err != nil {
 		return fmt.Errorf("failed to validate server configuration: %w", err)
 	}
 	return nil
 }
 
 func (s *server) joinClient() (*client.Client, error) {
-	opts := client.Options{User: passwd.UserServer}
-	if pinned, err := os.ReadFile(s.files.ServerCA); err == nil {
-		opts.CACerts = pinned
-	}
-	return client.New(s.cfg.JoinURL, s.cfg.Token, opts)
+	return client.New(s.cfg.JoinURL, s.cfg.Token, client.Options{User: passwd.UserServer, CACerts: s.storedServerCA()})
+}
+
+// storedServerCA returns the content of server-ca.crt, or nil if the file cannot be read.
+func (s *server) storedServerCA() []byte {
+	bundle, _ := os.ReadFile(s.files.ServerCA)
+	return bundle
 }
 
 func (s *server) remoteBootstrap() (bootstrap.Data, error) {

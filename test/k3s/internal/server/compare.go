@@ -19,12 +19,12 @@ var errMismatch = errors.New("critical configuration value mismatch between serv
 
 // compareConfig compares this server's critical settings with those of the
 // server that it joins. A server that can't be asked isn't compared with.
-func compareConfig(cfg *config.Config) error {
+func compareConfig(cfg *config.Config, serverCA []byte) error {
 	agentToken := cfg.AgentToken
 	if agentToken == "" {
 		agentToken = cfg.Token
 	}
-	remote, err := remoteCritical(cfg.JoinURL, agentToken)
+	remote, err := remoteCritical(cfg.JoinURL, agentToken, serverCA)
 	if err != nil {
 		logrus.Warnf("Skipping cluster configuration validation: %v", err)
 		return nil
@@ -50,8 +50,8 @@ func compareConfig(cfg *config.Config) error {
 	return nil
 }
 
-func remoteCritical(url, token string) (*config.Critical, error) {
-	supervisor, err := client.New(url, token, client.Options{User: passwd.UserNode})
+func remoteCritical(url, token string, serverCA []byte) (*config.Critical, error) {
+	supervisor, err := client.New(url, token, client.Options{User: passwd.UserNode, CACerts: serverCA})
 	if err != nil {
 		return nil, err
 	}
