@@ -105,7 +105,7 @@ jobs:
       with: {go-version: "1.26", cache-dependency-path: "**/go.sum"}
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: sudo make deps
-    - run: make test-e2e K3S_VERSION=v1.36.3+k3s1
+    - run: make test-e2e K3S_VERSION=v1.36.5+k3s1
 
   # The job "all" skips the Docker tests, because it does not run as root.
   docker:

@@ -71,7 +71,7 @@ metadata:
   name: settings
 spec:
   replicas: 1
-  version: v1.36.3+k3s1
+  version: v1.36.5+k3s1
   machineTemplate:
     metadata:
       labels:

@@ -119,7 +119,7 @@ func nextCommands(cluster *target, o options) string {
 }
 
 // exampleK3s is the version of the manual's examples.
-const exampleK3s = "v1.36.3+k3s1"
+const exampleK3s = "v1.36.5+k3s1"
 
 func (o options) makeCommand() string {
 	if o.push {

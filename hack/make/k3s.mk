@@ -1,4 +1,4 @@
-# Set K3S_VERSION=v1.36.3+k3s1 to download that K3s release into the cache and use it as K3S_BINARY.
+# Set K3S_VERSION=v1.36.5+k3s1 to download that K3s release into the cache and use it as K3S_BINARY.
 
 K3S_VERSION ?=
 K3S_RELEASES ?= https://github.com/k3s-io/k3s/releases/download

@@ -36,9 +36,7 @@ var places = []place{
 		return all[0] + " to " + all[len(all)-1]
 	}},
 	{".github/workflows/test.yml", `k3s: \[(.+?)\]`, func(v versions) string { return strings.Join(v.K3s, ", ") }},
-	{".github/workflows/test.yml", `matrix\.k3s != '(.+?)'`, func(v versions) string { return v.Expected }},
 	{".github/workflows/nightly.yml", `K3S_VERSION=(\S+)`, func(v versions) string { return v.Expected }},
-	{"test/README.md", `The conformance tests expect (\d\.\d+)\.`, func(v versions) string { return minors([]string{v.Expected})[0] }},
 }
 
 func main() {

@@ -25,7 +25,7 @@ var versionForm = regexp.MustCompile(`^v(\d+\.\d+\.\d+)(?:-([a-z]+)\.?(\d+))?\+k
 func ParseVersion(s string) (Version, error) {
 	parts := versionForm.FindStringSubmatch(s)
 	if parts == nil {
-		return Version{}, fmt.Errorf("%q is not a valid K3s version: write it as v1.36.3+k3s1", s)
+		return Version{}, fmt.Errorf("%q is not a valid K3s version: write it as v1.36.5+k3s1", s)
 	}
 	number := parts[1]
 	if parts[2] != "" {

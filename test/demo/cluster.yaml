@@ -24,7 +24,7 @@ metadata:
   name: example
 spec:
   replicas: 3
-  version: v1.36.3+k3s1
+  version: v1.36.5+k3s1
   machineTemplate:
     spec:
       infrastructureRef:
@@ -55,7 +55,7 @@ spec:
   template:
     spec:
       clusterName: example
-      version: v1.36.3+k3s1
+      version: v1.36.5+k3s1
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io

@@ -1,3 +1,5 @@
+//go:build linux
+
 package main
 
 import (
@@ -20,8 +22,8 @@ import (
 // hostedSample is the manifest of the hosted tour, and hostedVersion is the K3s version in it.
 const (
 	hostedSample  = "test/demo/hosted.yaml"
-	hostedVersion = "v1.36.3+k3s1"
-	hostedUpgrade = "v1.36.4+k3s1"
+	hostedVersion = "v1.36.5+k3s1"
+	hostedUpgrade = "v1.36.6+k3s1"
 )
 
 // tourHosted creates a cluster whose server is a Pod of the management cluster, and upgrades that server.

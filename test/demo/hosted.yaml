@@ -26,7 +26,7 @@ kind: KThreesHostedControlPlane
 metadata:
   name: example
 spec:
-  version: v1.36.3+k3s1
+  version: v1.36.5+k3s1
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: SandboxMachineTemplate
@@ -46,7 +46,7 @@ spec:
   template:
     spec:
       clusterName: example
-      version: v1.36.3+k3s1
+      version: v1.36.5+k3s1
       bootstrap:
         configRef:
           apiGroup: bootstrap.cluster.x-k8s.io

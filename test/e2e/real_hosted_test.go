@@ -17,6 +17,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/test/quickstart"
 )
 
 // prepareHosted prepares a cluster for the template docker-hosted.
@@ -74,7 +75,7 @@ func (s *dockerSuite) testHosted(t *testing.T) {
 		require.NoError(c.t, h.hosting.Publish(s.current))
 		doc := readSection(c.t, "hosted.md", "Copy the SQLite database")
 		follow := func(step string) {
-			c.runAsUser(saveAs("data.yaml", doc.yaml[0])+doc.sh[0]+step+doc.sh[3], "my-cluster", h.ownerName(), "v1.36.3-k3s1", strings.ReplaceAll(s.current, "+", "-"))
+			c.runAsUser(saveAs("data.yaml", doc.yaml[0])+doc.sh[0]+step+doc.sh[3], "my-cluster", h.ownerName(), strings.ReplaceAll(quickstart.SecondK3s, "+", "-"), strings.ReplaceAll(s.current, "+", "-"))
 			h.awaitSettled(1, 2)
 		}
 		c.mark("saved")

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/capk3s/capk3s/test/environment"
+	"github.com/capk3s/capk3s/test/quickstart"
 )
 
 // testSiteBehindNAT follows docs/nat.md and docs/ssh.md. The management cluster reaches the hosts only through the tunnel.
@@ -75,7 +76,7 @@ func (s *dockerSuite) testSiteBehindNAT(t *testing.T) {
 	s.upgradeScenario(t, c.dockerCluster, "in-place upgrade", func() {
 		before := c.machineUIDs()
 		c.patch(c.controlPlane(), `{"spec":{"rollout":{"strategy":{"type":"InPlace"}}}}`)
-		c.runAsUser(readSection(c.t, "ssh.md", "Upgrade").sh[0], "v1.36.3+k3s1", s.current)
+		c.runAsUser(readSection(c.t, "ssh.md", "Upgrade").sh[0], quickstart.SecondK3s, s.current)
 		c.awaitUpdated(s.current)
 		assert.Equal(c.t, before, c.machineUIDs())
 	})

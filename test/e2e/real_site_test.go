@@ -79,7 +79,7 @@ func (c *siteCluster) createFrom(page, patch string, replacements ...string) {
 	doc := readSection(c.t, page, "Create the cluster")
 	kustomization := fmt.Sprintf("resources: [my-cluster.yaml]\npatches: [{target: {kind: KThreesControlPlane}, patch: %q}]\n", "kind: Any\nmetadata: {name: any}\n"+patch)
 	c.runAsUser("export KUBE_VIP_IMAGE="+environment.VirtualIPImage+"\n"+doc.sh[0]+
-		saveAs("kustomization.yaml", kustomization)+"kubectl kustomize -o my-cluster.yaml\n"+doc.sh[1], append(replacements, "v1.35.1+k3s1", c.version, "v1.36.3+k3s1", c.version)...)
+		saveAs("kustomization.yaml", kustomization)+"kubectl kustomize -o my-cluster.yaml\n"+doc.sh[1], append(replacements, quickstart.FirstK3s, c.version, quickstart.SecondK3s, c.version)...)
 }
 
 // inventory lists the files, the additional addresses and the containers of a host. It omits sockets, and the files of systemd and logins.

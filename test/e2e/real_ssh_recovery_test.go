@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/test/quickstart"
 )
 
 // testHostRecovery takes a server and a worker through everything that can separate a host's object from its claim.
@@ -76,7 +77,7 @@ func (s *dockerSuite) testHostRecovery(t *testing.T) {
 		assert.Equal(c.t, before, c.runOn("host-1", server))
 
 		doc := readSection(c.t, "ssh.md", "Recover from an older backup")
-		c.runAsUser(saveAs("recovered.yaml", doc.yaml[0])+doc.sh[0], "v1.36.3+k3s1", s.current)
+		c.runAsUser(saveAs("recovered.yaml", doc.yaml[0])+doc.sh[0], quickstart.SecondK3s, s.current)
 		want.Workers = 1
 		settle()
 		assert.Equal(c.t, []string{"old"}, c.marks())

@@ -18,6 +18,7 @@ import (
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/test/environment"
+	"github.com/capk3s/capk3s/test/quickstart"
 	"github.com/capk3s/capk3s/test/totals"
 )
 
@@ -161,7 +162,7 @@ ip link add nat0 up type veth peer nat1; ip link set nat1 up; ip address add 10.
 	})
 	s.upgradeScenario(t, c.dockerCluster, "upgrade without a spare host", func() {
 		want.Version = s.current
-		c.runAsUser(readSection(c.t, "ssh.md", "Upgrade").sh[0], "v1.36.3+k3s1", s.current)
+		c.runAsUser(readSection(c.t, "ssh.md", "Upgrade").sh[0], quickstart.SecondK3s, s.current)
 		requireData()
 	})
 	c.scenario(t, "failover of the endpoint", func() {

@@ -23,6 +23,7 @@ import (
 
 	bootstrapv1 "github.com/capk3s/capk3s/bootstrap/api/v1beta4"
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
+	"github.com/capk3s/capk3s/test/quickstart"
 	infrav1 "github.com/capk3s/capk3s/test/sandbox/api/v1beta1"
 )
 
@@ -134,7 +135,7 @@ func (c *cluster) takeBackVersion(mistaken string) {
 		return strings.Contains(block, clusterv1.ClusterTopologyUnsafeUpdateVersionAnnotation)
 	})
 	require.GreaterOrEqual(c.t, i, 0)
-	replace := strings.NewReplacer("kubectl", "kubectl --namespace="+c.namespace, "my-cluster", c.name, "v1.35.1+k3s1", before)
+	replace := strings.NewReplacer("kubectl", "kubectl --namespace="+c.namespace, "my-cluster", c.name, quickstart.FirstK3s, before)
 	_, err := c.at.Shell(context.Background(), replace.Replace(commands[i]))
 	require.NoError(c.t, err)
 	c.awaitSpec(clusterSpec{Servers: 1, Workers: 1, Version: before})

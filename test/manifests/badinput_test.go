@@ -159,7 +159,7 @@ var badInputs = []badInput{
 		waitingForVersion, "Waiting for spec.version",
 		input{version: ptr.To("")},
 	}, {
-		invalidConfig, "is not a valid K3s version: write it as v1.36.3+k3s1",
+		invalidConfig, "is not a valid K3s version: write it as v1.36.5+k3s1",
 		input{version: ptr.To("v1.36.3")},
 	}}},
 	{"data above a cloud's limit", []mistake{{

@@ -42,7 +42,7 @@ func TestTemplates_ClustersOfTheClusterClassesAreAccepted(t *testing.T) {
 			cluster, class := &clusterv1.Cluster{}, &clusterv1.ClusterClass{}
 			convert(t, one(t, made, "cluster.x-k8s.io/v1beta2", "Cluster", "example").Object, cluster)
 			convert(t, one(t, objs, "cluster.x-k8s.io/v1beta2", "ClusterClass", cluster.Spec.Topology.ClassRef.Name).Object, class)
-			assert.Equal(t, "v1.36.3+k3s1", cluster.Spec.Topology.Version)
+			assert.Equal(t, "v1.36.5+k3s1", cluster.Spec.Topology.Version)
 			for _, deployment := range cluster.Spec.Topology.Workers.MachineDeployments {
 				assert.Equal(t, class.Spec.Workers.MachineDeployments[0].Class, deployment.Class)
 			}

@@ -63,8 +63,8 @@ func TestDocs_CommandsForTheTokenRun(t *testing.T) {
 func TestDocs_CommandsThatChangeAClusterRun(t *testing.T) {
 	t.Parallel()
 	for page, tt := range map[string]struct{ controlPlane, from, to string }{
-		"quick-start.md": {"example-control-plane", "v1.35.1+k3s1", "v1.36.3+k3s1"},
-		"upgrades.md":    {"my-cluster-control-plane", "v1.35.1+k3s1", "v1.36.3+k3s1"},
+		"quick-start.md": {"example-control-plane", "v1.35.9+k3s1", "v1.36.5+k3s1"},
+		"upgrades.md":    {"my-cluster-control-plane", "v1.35.9+k3s1", "v1.36.5+k3s1"},
 	} {
 		t.Run(page, func(t *testing.T) {
 			cluster := envtest.Cluster(env.Namespace(t), "my-cluster")

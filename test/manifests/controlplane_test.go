@@ -105,7 +105,7 @@ var controlPlaneCases = []controlPlaneCase{
 
 const (
 	maxSurgePath = "spec.rollout.strategy.rollingUpdate.maxSurge"
-	versionForm  = "for example v1.36.3+k3s1"
+	versionForm  = "for example v1.36.5+k3s1"
 	namingPath   = "spec.machineNaming.template"
 	hostNames    = "must produce valid host names"
 )

@@ -223,7 +223,7 @@ func generate(t *testing.T, namespace, file string) []*unstructured.Unstructured
 	}
 	return decode(t, outputOf(t, exec.Command(programs.Require(t, "clusterctl"), "generate", "cluster", "example",
 		"--from", filepath.Join(templatesFolder, file), "--config", config, "--target-namespace", namespace,
-		"--kubernetes-version", "v1.36.3+k3s1", "--control-plane-machine-count", servers, "--worker-machine-count", "2")))
+		"--kubernetes-version", "v1.36.5+k3s1", "--control-plane-machine-count", servers, "--worker-machine-count", "2")))
 }
 
 // outputOf runs a command with clusterctl, which finds no configuration but what it is given.

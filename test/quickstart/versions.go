@@ -6,8 +6,8 @@ import "strings"
 
 // The K3s versions with which the quick start creates and upgrades its cluster.
 const (
-	FirstK3s  = "v1.35.1+k3s1"
-	SecondK3s = "v1.36.3+k3s1"
+	FirstK3s  = "v1.35.9+k3s1"
+	SecondK3s = "v1.36.5+k3s1"
 )
 
 // WithK3s returns the step with different K3s versions in its commands and its output.

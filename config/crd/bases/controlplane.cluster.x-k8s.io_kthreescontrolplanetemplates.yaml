@@ -5189,7 +5189,7 @@ spec:
                                   pattern: ^sha256:[0-9a-f]{64}$
                                   type: string
                                 version:
-                                  description: version is a K3s version, such as v1.36.3+k3s1.
+                                  description: version is a K3s version, such as v1.36.5+k3s1.
                                   maxLength: 64
                                   minLength: 1
                                   pattern: ^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.]+)?\+k3s[0-9]+$

@@ -1518,14 +1518,14 @@ spec:
                 type: object
               version:
                 description: |-
-                  version is the K3s version of the servers, for example v1.36.3+k3s1. Upgrades cannot skip a minor version, counted from the
+                  version is the K3s version of the servers, for example v1.36.5+k3s1. Upgrades cannot skip a minor version, counted from the
                   lowest version that any server runs. Downgrades are not supported.
                 maxLength: 64
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
                 - message: version must be a K3s release with a leading v and the
-                    +k3s suffix, for example v1.36.3+k3s1
+                    +k3s suffix, for example v1.36.5+k3s1
                   rule: self.matches('^v(0|[1-9][0-9]{0,2})([.](0|[1-9][0-9]{0,2})){2}(-rc[0-9]{1,2})?[+]k3s[1-9][0-9]{0,2}$')
             required:
             - version

@@ -24,12 +24,12 @@ type KThreesControlPlaneSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self >= 1",message="replicas must be 1 or more; to remove all servers, delete the Cluster, which also deletes its data"
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// version is the K3s version of the servers, for example v1.36.3+k3s1. Upgrades cannot skip a minor version, counted from the
+	// version is the K3s version of the servers, for example v1.36.5+k3s1. Upgrades cannot skip a minor version, counted from the
 	// lowest version that any server runs. Downgrades are not supported.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self.matches('^v(0|[1-9][0-9]{0,2})([.](0|[1-9][0-9]{0,2})){2}(-rc[0-9]{1,2})?[+]k3s[1-9][0-9]{0,2}$')",message="version must be a K3s release with a leading v and the +k3s suffix, for example v1.36.3+k3s1"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^v(0|[1-9][0-9]{0,2})([.](0|[1-9][0-9]{0,2})){2}(-rc[0-9]{1,2})?[+]k3s[1-9][0-9]{0,2}$')",message="version must be a K3s release with a leading v and the +k3s suffix, for example v1.36.5+k3s1"
 	Version string `json:"version,omitempty"`
 
 	// machineTemplate describes the control plane Machines.

@@ -28,7 +28,7 @@ type NodeTasksSpec struct {
 
 // ImageDigest is the digest of an image for one K3s version.
 type ImageDigest struct {
-	// version is a K3s version, such as v1.36.3+k3s1.
+	// version is a K3s version, such as v1.36.5+k3s1.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
