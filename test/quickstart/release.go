@@ -100,13 +100,16 @@ func runWorkflow(t *testing.T, clone, folder string) string {
 	content, err := os.ReadFile(filepath.Join(clone, ".github/workflows/release.yml"))
 	require.NoError(t, err)
 	var workflow struct {
-		Env  map[string]string
-		Jobs map[string]struct{ Steps []struct{ Run string } }
+		Jobs map[string]struct {
+			Env   map[string]string
+			Steps []struct{ Run string }
+		}
 	}
 	require.NoError(t, yaml.Unmarshal(content, &workflow))
-	assert.Equal(t, map[string]string{"VERSION": "${{ github.ref_name }}"}, workflow.Env)
-	require.Len(t, workflow.Jobs, 1)
-	for _, step := range workflow.Jobs["release"].Steps {
+	require.Len(t, workflow.Jobs, 2, "the tests and the release")
+	job := workflow.Jobs["release"]
+	assert.Equal(t, map[string]string{"VERSION": "${{ github.ref_name }}"}, job.Env)
+	for _, step := range job.Steps {
 		if step.Run != "" {
 			run(step.Run)
 		}
