@@ -51,7 +51,7 @@ func TestErrors_StateCauseAndAction(t *testing.T) {
 		"unknown command":       {[]string{"rollout", "undo", "c"}, []string{`"undo"`, "--help"}},
 		"upgrade of all":        {[]string{"upgrade", "--version", newer}, []string{"--selector is missing", "env=staging"}},
 		"upgrade of nobody":     {[]string{"upgrade", "-l", "a=b", "--version", newer}, []string{"no Cluster", "a=b", "-A"}},
-		"upgrade to no release": {[]string{"upgrade", "-l", "a=b", "--version", "1.36"}, []string{`"1.36"`, "v1.36.3+k3s1"}},
+		"upgrade to no release": {[]string{"upgrade", "-l", "a=b", "--version", "1.36"}, []string{`"1.36"`, "v1.36.5+k3s1"}},
 		"unknown context":       {[]string{"status", "c", "--kubeconfig-context", "nowhere"}, []string{"nowhere", "--kubeconfig-context"}},
 	}
 	for name, tc := range cases {

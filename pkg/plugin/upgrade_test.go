@@ -284,7 +284,7 @@ func TestUpgrade_DryRunListsWhatWouldHappen(t *testing.T) {
 	assert.Equal(t, []string{older, older}, f.versions(t, "next"))
 
 	text := f.run(t, "upgrade", "-l", "fleet=a", "--version", newer, "--dry-run")
-	assert.Regexp(t, `/next +v1\.35\.5\+k3s1 +v1\.36\.3\+k3s1 +Pending`, text.out)
+	assert.Regexp(t, `/next +v1\.35\.9\+k3s1 +v1\.36\.5\+k3s1 +Pending`, text.out)
 }
 
 func TestUpgrade_FailsClustersDeletedOrPausedDuringTheUpgrade(t *testing.T) {

@@ -8,7 +8,7 @@ spec:
   template:
     spec:
       clusterName: example
-      version: v1.36.3+k3s1
+      version: v1.36.5+k3s1
       bootstrap:
         configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KThreesConfigTemplate, name: example}
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: RemoteMachineTemplate, name: example}
