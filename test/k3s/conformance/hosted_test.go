@@ -26,9 +26,6 @@ import (
 	"github.com/capk3s/capk3s/test/k3scases/basis"
 )
 
-// addressInterval is how often kube-apiserver publishes its address.
-const addressInterval = 10 * time.Second
-
 // hostedServer is a single server that moves between two pods with different addresses.
 type hostedServer struct {
 	first, second *pod
@@ -102,14 +99,12 @@ func TestPod(t *testing.T) {
 		func(t *testing.T) { h.refusedStarts(t) })
 	basis.Run(t, "lost data", basis.Observed(basis.SuiteRun, "an empty datastore yields a new cluster"),
 		func(t *testing.T) { h.loseData(t) })
-	basis.Run(t, "changed port", basis.Derived("Hosted control planes", "pkg/daemons/control/server.go", "kubernetes/pkg/controlplane/reconcilers/lease.go"), func(t *testing.T) {
+	basis.Run(t, "changed port", basis.Observed(basis.SuiteRun, "a server publishes its advertise-port when it starts"), func(t *testing.T) {
 		waitEndpoints(t, h.first, advertisedPort, h.first.address)
-		// kube-apiserver corrects the port only when it removes its previous lease, and then only if a different lease remains.
-		// It is killed, because it might otherwise empty the endpoints first.
+		// The server is killed, because it might otherwise empty the endpoints first.
 		h.process.kill()
 		h.process = h.first.replace(t, h.config, settings{"advertise-port": 30444})
-		assert.Never(t, func() bool { return checkEndpoints(t, h.first, 30444, h.first.address) == nil }, addressInterval, time.Second)
-		assert.NoError(t, checkEndpoints(t, h.first, advertisedPort, h.first.address), "the only server keeps its previous port")
+		waitEndpoints(t, h.first, 30444, h.first.address)
 	})
 	basis.Run(t, "agent without root", basis.Observed(basis.SuiteRun, "a server with an agent needs root"), func(t *testing.T) {
 		server := h.second.serve(t, settings{"disable-agent": false})

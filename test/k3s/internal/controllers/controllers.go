@@ -57,11 +57,11 @@ func New(kube kubernetes.Interface, cfg *config.Config, store *etcd.Server) (*Co
 }
 
 // Start runs the controllers of this server, and takes part in the elections of
-// those that run once in a cluster. resetPort is the result of [ResetsPort] at startup.
-func (c *Controllers) Start(ctx context.Context, resetPort bool) {
+// those that run once in a cluster.
+func (c *Controllers) Start(ctx context.Context) {
 	c.factory.Start(ctx.Done())
 	c.factory.WaitForCacheSync(ctx.Done())
-	go c.publishAddress(ctx, resetPort)
+	go c.publishAddress(ctx)
 	c.authorizeAgents(ctx)
 	go c.watchNodes(ctx, "control-plane-label", c.labelOwnNode)
 	if c.etcd.Managed() {

@@ -14,8 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/capk3s/capk3s/test/k3s/internal/config"
 )
 
 // AddressPrefix is where each server keeps a key with its address alive, as kube-apiserver does. kine expires only keys that
@@ -27,28 +25,15 @@ const (
 	addressInterval = 10 * time.Second
 )
 
-// ResetsPort reports whether a starting kube-apiserver corrects the published port. It does so when it removes the lease of its
-// previous run, and only if the lease of a different address remains.
-func ResetsPort(ctx context.Context, store *clientv3.Client, cfg *config.Config) (bool, error) {
-	resp, err := store.Get(ctx, AddressPrefix, clientv3.WithPrefix())
-	if err != nil {
-		return false, err
-	}
-	own := false
-	for _, kv := range resp.Kvs {
-		own = own || string(kv.Key) == AddressPrefix+cfg.Server.Control.AdvertiseIP
-	}
-	return own && len(resp.Kvs) > 1, nil
-}
-
 // publishAddress keeps advertise-address in the EndpointSlice default/kubernetes. It follows Kubernetes'
 // pkg/controlplane/reconcilers/lease.go, which the emulator disables because only K3s' fork has an advertise-port.
 //
-// resetPort is the result of [ResetsPort] at startup.
+// A server corrects the published port only once, when it starts.
 //
 // A server that stops does not remove its address, because K3s exits before it stops kube-apiserver. The lease expires,
 // and a different server removes the address.
-func (c *Controllers) publishAddress(ctx context.Context, resetPort bool) {
+func (c *Controllers) publishAddress(ctx context.Context) {
+	resetPort := true
 	for {
 		if err := c.publishOnce(ctx, resetPort); err != nil {
 			logrus.Debugf("Failed to publish server address: %v", err)

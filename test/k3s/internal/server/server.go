@@ -246,10 +246,6 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 		logrus.Infof("k3s is up and running")
 		return nil
 	}
-	resetPort, err := controllers.ResetsPort(ctx, s.etcd.Client(), s.cfg)
-	if err != nil {
-		logrus.Errorf("Failed to read the leases of the servers' addresses: %v", err)
-	}
 	api, err := apiserver.New(s.cfg, s.files, s.etcd.Access())
 	if err != nil {
 		return err
@@ -280,7 +276,7 @@ func (s *server) bringUp(ctx context.Context, cancel context.CancelCauseFunc) er
 		logrus.Warnf("Failed to notify the service manager: %v", err)
 	}
 	// As in K3s, the server reports that it is ready before its controllers run. Until then, it signs no certificate for a different node.
-	if err := s.startControllers(ctx, api.URL, resetPort); err != nil {
+	if err := s.startControllers(ctx, api.URL); err != nil {
 		return err
 	}
 	logrus.Infof("Starting /v1, Kind=Node controller")
@@ -314,7 +310,7 @@ func (s *server) saveBootstrap(ctx context.Context) error {
 	return bootstrap.Save(ctx, s.etcd.Client(), s.token.Password(), data)
 }
 
-func (s *server) startControllers(ctx context.Context, url string, resetPort bool) error {
+func (s *server) startControllers(ctx context.Context, url string) error {
 	cert, key := s.files.Leaf("client-supervisor")
 	access := &rest.Config{
 		Host:            url,
@@ -340,7 +336,7 @@ func (s *server) startControllers(ctx context.Context, url string, resetPort boo
 	if err != nil {
 		return err
 	}
-	all.Start(ctx, resetPort)
+	all.Start(ctx)
 	s.controllers.Store(all)
 	return s.supervisor.SetReady(ctx, kube)
 }
