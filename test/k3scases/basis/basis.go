@@ -14,11 +14,11 @@ type Observation string
 
 const (
 	// Probe is a series of single requests, joins and restores.
-	Probe Observation = "K3s v1.36.3 with --disable-agent, probed with single commands"
+	Probe Observation = "a build of K3s 1.36 with --disable-agent, probed with single commands"
 
 	// SuiteRun is a run of the conformance suite, on the build that docs/testing.md describes. Use it only if every assertion
 	// of the case ran, and none depends on the emulator or on a part that the build replaces.
-	SuiteRun Observation = "K3s v1.36.3 with --disable-agent, in a run of this case"
+	SuiteRun Observation = "a build of K3s 1.36 with --disable-agent, in a run of this case"
 )
 
 // Mark is the evidence for a case. The zero value is invalid.
