@@ -7,6 +7,8 @@ resources:
 - bases/controlplane.cluster.x-k8s.io_kthreescontrolplanetemplates.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreeshostedcontrolplanes.yaml
 - bases/controlplane.cluster.x-k8s.io_kthreeshostedcontrolplanetemplates.yaml
+- bases/infrastructure.cluster.x-k8s.io_kthreessshclusters.yaml
+- bases/infrastructure.cluster.x-k8s.io_kthreessshclustertemplates.yaml
 - bases/infrastructure.cluster.x-k8s.io_kthreessshhosts.yaml
 - bases/infrastructure.cluster.x-k8s.io_kthreessshmachines.yaml
 - bases/infrastructure.cluster.x-k8s.io_kthreessshmachinetemplates.yaml

@@ -13,6 +13,7 @@ import (
 
 	controlplanev1 "github.com/capk3s/capk3s/controlplane/api/v1beta4"
 	"github.com/capk3s/capk3s/controlplane/internal/machines"
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
 	"github.com/capk3s/capk3s/internal/text"
 	"github.com/capk3s/capk3s/pkg/initialization"
 	"github.com/capk3s/capk3s/pkg/refusal"
@@ -162,6 +163,11 @@ func remediatingCondition(s *scope, p *plan) metav1.Condition {
 	for _, name := range machines.Names(s.Machines.Filter(collections.IsUnhealthy)) {
 		messages = append(messages, "Machine "+name+" is unhealthy, but its MachineHealthCheck has not requested remediation by the control plane")
 		c.Message = text.Bullets(messages)
+	}
+	onExistingHosts := s.ControlPlane.Spec.MachineTemplate.Spec.InfrastructureRef.Kind == infrav1.MachineTemplateKind
+	if onExistingHosts && !s.Cluster.Spec.InfrastructureRef.IsDefined() {
+		c.Message = "MachineHealthChecks are inactive, because the Cluster has no infrastructureRef. " +
+			"See https://github.com/capk3s/capk3s/blob/main/docs/operator-upgrades.md#add-a-kthreessshcluster"
 	}
 	return c
 }

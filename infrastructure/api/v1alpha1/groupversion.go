@@ -8,6 +8,8 @@ import (
 
 // These are the kinds in this package.
 const (
+	ClusterKind         = "KThreesSSHCluster"
+	ClusterTemplateKind = "KThreesSSHClusterTemplate"
 	HostKind            = "KThreesSSHHost"
 	MachineKind         = "KThreesSSHMachine"
 	MachineTemplateKind = "KThreesSSHMachineTemplate"
@@ -25,6 +27,8 @@ var (
 
 func addKnownTypes(scheme *runtime.Scheme) error {
 	scheme.AddKnownTypes(GroupVersion,
+		&KThreesSSHCluster{}, &KThreesSSHClusterList{},
+		&KThreesSSHClusterTemplate{}, &KThreesSSHClusterTemplateList{},
 		&KThreesSSHHost{}, &KThreesSSHHostList{},
 		&KThreesSSHMachine{}, &KThreesSSHMachineList{},
 		&KThreesSSHMachineTemplate{}, &KThreesSSHMachineTemplateList{},

@@ -78,6 +78,8 @@ var goTypes = func() map[string]reflect.Type {
 		controlplanev1.KThreesControlPlaneTemplate{},
 		controlplanev1.KThreesHostedControlPlane{},
 		controlplanev1.KThreesHostedControlPlaneTemplate{},
+		infrav1.KThreesSSHCluster{},
+		infrav1.KThreesSSHClusterTemplate{},
 		infrav1.KThreesSSHHost{},
 		infrav1.KThreesSSHMachine{},
 		infrav1.KThreesSSHMachineTemplate{},

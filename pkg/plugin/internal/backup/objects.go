@@ -138,7 +138,12 @@ func listKinds(ctx context.Context, s *target.Scope) ([]schema.GroupVersionKind,
 			return nil, fmt.Errorf("looking up the kind of %s: %w", definitions.Items[i].Name, err)
 		}
 		// List the hosted kinds only for a hosted cluster. Permissions that were granted for an earlier release do not include them.
-		if name := strings.TrimSuffix(kind.Kind, clusterv1.TemplateSuffix); name == target.KindHosted.Name && name != s.Fields().Kind.Name {
+		name := strings.TrimSuffix(kind.Kind, clusterv1.TemplateSuffix)
+		if name == target.KindHosted.Name && name != s.Fields().Kind.Name {
+			continue
+		}
+		// The same applies to the cluster kinds for existing hosts.
+		if name == infrav1.ClusterKind && name != s.Cluster.Spec.InfrastructureRef.Kind {
 			continue
 		}
 		mapping, err := s.Client.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)

@@ -70,7 +70,7 @@ func (o *object) check(ctx context.Context) error {
 	switch o.Kind {
 	case infrav1.HostKind:
 		return o.checkHost(ctx)
-	case infrav1.MachineKind, infrav1.MachineTemplateKind:
+	case infrav1.ClusterKind, infrav1.ClusterTemplateKind, infrav1.MachineKind, infrav1.MachineTemplateKind:
 		return nil
 	}
 	if current := controlplanev1.GroupVersion.Version; o.GroupVersionKind().Version != current {
