@@ -60,6 +60,8 @@ echo "$machine" >>/test/starts; echo hunter2 | tee ` + tokenFile + ` && test ! -
 type fixture struct {
 	t       testing.TB
 	cluster *clusterv1.Cluster
+	// events discards the events, unless a test gives it a channel.
+	events events.FakeRecorder
 	*network
 }
 
@@ -111,7 +113,7 @@ func (f *fixture) startIn(namespace string, afterWrite func() error) (stop func(
 	})
 	require.NoError(f.t, err)
 	ctx, cancel := context.WithCancel(f.t.Context())
-	p := &Provider{Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: &events.FakeRecorder{}, Namespace: namespace, dial: f.dial}
+	p := &Provider{Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: &f.events, Namespace: namespace, dial: f.dial}
 	require.NoError(f.t, p.SetupWithManager(ctx, mgr, controller.Options{MaxConcurrentReconciles: 10}))
 	var running sync.WaitGroup
 	running.Go(func() { assert.NoError(f.t, mgr.Start(ctx)) })

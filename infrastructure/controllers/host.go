@@ -54,9 +54,11 @@ func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration
 	host := s.host
 	report, failure := p.run(ctx, host, s.script())
 	result := s.conclude(report, failure)
+	before, wasQuarantined := claim.Of(host), host.Status.State == infrav1.HostQuarantined
 	if err := p.patch(ctx, host, func() { result.claim.SetOn(host) }); err != nil {
 		return 0, err
 	}
+	p.recordClaimChange(host, before, result)
 	err := p.report(ctx, host, cmp.Or(result.problem, pendingDeletion(host, result)), func() {
 		host.Status.State = result.state
 		host.Status.Machine = result.claim.Machine
@@ -67,6 +69,9 @@ func (p *Provider) contactHost(ctx context.Context, s *hostScope) (time.Duration
 			host.Status.ObservedRevision = claim.Revision(host)
 		}
 	})
+	if err == nil && !wasQuarantined && result.state == infrav1.HostQuarantined {
+		p.recordQuarantine(host, result)
+	}
 	if err == nil && s.checkRequested() {
 		err = p.patch(ctx, host, func() { host.Annotations[infrav1.CheckedAnnotation] = host.Annotations[infrav1.CheckAnnotation] })
 	}

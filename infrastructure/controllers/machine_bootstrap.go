@@ -39,6 +39,9 @@ func (p *Provider) bootstrap(ctx context.Context, s *machineScope) error {
 		script = hostops.Bootstrap(s.host, id, data)
 	}
 	report, failure := p.run(ctx, s.host, script)
+	if report.Started {
+		p.record(s.host, bootstrapStartedEvent, "Started the bootstrap of host %s for Machine %s", s.owner.Name)
+	}
 	policy := bootstrapRetry
 	switch {
 	case failure != nil:
@@ -49,6 +52,7 @@ func (p *Provider) bootstrap(ctx context.Context, s *machineScope) error {
 		return running(s.host.Name, p.retries.Get(operation).Cause)
 	case report.Bootstrapped:
 		p.retries.Forget(operation)
+		p.record(s.host, bootstrappedEvent, "Bootstrapped host %s for Machine %s", s.owner.Name)
 		s.provisioned = true
 		return nil
 	default:

@@ -22,6 +22,7 @@ func (p *Provider) release(ctx context.Context, s *machineScope) error {
 		if err := p.patch(ctx, s.host, func() { released.SetOn(s.host) }); err != nil {
 			return err
 		}
+		p.record(s.host, cleanupStartedEvent, "Started the cleanup of host %s, because Machine %s is being deleted", released.Machine)
 	}
 	if wait == nil {
 		return nil

@@ -100,7 +100,7 @@ func (p *Provider) report(ctx context.Context, object conditioned, problem *refu
 		conditions.Set(object, ready)
 	})
 	if warns && err == nil {
-		p.Recorder.Eventf(object, nil, corev1.EventTypeWarning, ready.Reason, "Reconcile", "%s", text.Truncate(ready.Message, 1000))
+		p.Recorder.Eventf(object, nil, corev1.EventTypeWarning, ready.Reason, "Reconcile", "%s", text.Truncate(ready.Message, maxEventMessage))
 	}
 	return err
 }

@@ -97,5 +97,6 @@ start_job() {
 	else
 		setsid sh "$job/start" >/dev/null 2>&1 &
 	fi
+	report started
 	timeout 30 sh -c "until [ -e $job/log ] || [ ! -d $job ]; do sleep 0.1; done"
 }

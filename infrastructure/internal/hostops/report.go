@@ -19,8 +19,8 @@ type Report struct {
 	HostName  string
 	Addresses []string
 
-	// Running is true while the operation's job runs.
-	Running, Bootstrapped bool
+	// Started is true if the operation has started its job, and Running is true while that job runs.
+	Started, Running, Bootstrapped bool
 
 	// Failure says why the operation or its job has failed. It is one of the scripts' own messages, never a command's output.
 	Failure string
@@ -53,6 +53,8 @@ func (r *Report) set(key, value string) {
 		if value != "0" {
 			r.Failure = cmp.Or(r.Failure, "a step ended with status "+value+". Check that the disks are writable, and read the logs in /run/cluster-api-k3s")
 		}
+	case "started":
+		r.Started = true
 	case "job":
 		r.Running = value == "running"
 	case "claim":

@@ -1,0 +1,43 @@
+package controllers
+
+import (
+	corev1 "k8s.io/api/core/v1"
+
+	infrav1 "github.com/capk3s/capk3s/infrastructure/api/v1alpha1"
+	"github.com/capk3s/capk3s/infrastructure/internal/claim"
+	"github.com/capk3s/capk3s/internal/text"
+)
+
+// Reasons of the events about a host's life cycle.
+const (
+	claimedEvent          = "Claimed"
+	bootstrapStartedEvent = "BootstrapStarted"
+	bootstrappedEvent     = "Bootstrapped"
+	cleanupStartedEvent   = "CleanupStarted"
+	cleanedEvent          = "Cleaned"
+	quarantinedEvent      = "Quarantined"
+)
+
+// maxEventMessage is below the API server's limit.
+const maxEventMessage = 1000
+
+// record records a step on the host, which outlives its machines. format has one verb for the host and one for the machine. A
+// KThreesSSHMachine has the name of its Machine.
+func (p *Provider) record(host *infrav1.KThreesSSHHost, reason, format, machine string) {
+	p.Recorder.Eventf(host, nil, corev1.EventTypeNormal, reason, reason, format, host.Name, machine)
+}
+
+// recordClaimChange records that a connection has written a claim or has completed a cleanup.
+func (p *Provider) recordClaimChange(host *infrav1.KThreesSSHHost, before claim.Claim, result hostResult) {
+	switch {
+	case result.claim.Phase == claim.Claimed && before.Phase != claim.Claimed:
+		p.record(host, claimedEvent, "Claimed host %s for Machine %s", result.claim.Machine)
+	case before.Phase == claim.Released && result.claim.ID == "" && result.state == infrav1.HostCleaning:
+		p.record(host, cleanedEvent, "Cleaned host %s, which Machine %s had used", before.Machine)
+	}
+}
+
+func (p *Provider) recordQuarantine(host *infrav1.KThreesSSHHost, result hostResult) {
+	message := "Quarantined host " + host.Name + ", which Machine " + result.claim.Machine + " had used. " + result.problem.Message
+	p.Recorder.Eventf(host, nil, corev1.EventTypeWarning, quarantinedEvent, quarantinedEvent, "%s", text.Truncate(message, maxEventMessage))
+}
