@@ -59,7 +59,25 @@ is_serving() {
 	problem="Node $node cannot be read from the API"
 	object=$(get "/api/v1/nodes/$node") || return
 	problem="Node $node is not ready"
-	ready=$(printf %s "$object" | tr -d '\n' | tr '{' '\n' | grep '"type": *"Ready"') && [ "$(field status "$ready")" = True ]
+	ready=$(ready_condition "$object") && [ "$(field status "$ready")" = True ]
+}
+
+# ready_condition JSON prints the condition Ready of a Node or a Pod.
+ready_condition() {
+	printf %s "$1" | tr -d '\n' | tr '{' '\n' | grep '"type": *"Ready"'
+}
+
+# pods_are_ready reports whether the static Pods that the update has written are ready. It sets $containers to their container IDs.
+pods_are_ready() {
+	containers=
+	[ "$(phase)" = trying-next ] || return 0
+	for file in "$state"/files/*/pod; do
+		[ -e "$file" ] || continue
+		pod=$(cat "$file")
+		problem="the static Pod $pod is not ready"
+		mirror=$(get "/api/v1/namespaces/${pod%/*}/pods/${pod#*/}-$node") && [ "$(field status "$(ready_condition "$mirror")")" = True ] || return
+		containers=$containers$(field containerID "$(printf %s "$mirror" | tr ',' '\n')")
+	done
 }
 
 # is_healthy VERSION also requires that the kubelet of this process has reported that version. A kubelet that finds its status unchanged
@@ -68,6 +86,7 @@ is_healthy() {
 	is_serving || return
 	problem="Node $node does not report version $1"
 	[ "$(field kubeletVersion "$object")" = "$1" ] || return
+	pods_are_ready || return
 	problem="the kubelet has not reported since the start"
 	is_recent "$(field lastHeartbeatTime "$ready")" ||
 		is_recent "$(field renewTime "$(get "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/$node")")"
@@ -98,7 +117,7 @@ await_health() {
 			if [ $((now - begin)) -le "$timeout" ] || [ "$healthy_since" -eq 0 ]; then
 				if is_healthy "$1"; then
 					read_clock
-					healthy_process="$active $pid $started" healthy_since=$now
+					healthy_process="$active $pid $started" healthy_since=$now healthy_containers=$containers
 					continue
 				fi
 			else
@@ -107,7 +126,10 @@ await_health() {
 		elif [ $((now - healthy_since)) -lt "$stable_seconds" ]; then
 			continue
 		elif is_healthy "$1"; then
-			return
+			[ "$containers" != "$healthy_containers" ] || return 0
+			# A Pod in a crash loop is ready for a moment after each start.
+			problem="a static Pod did not keep running for $stable_seconds seconds"
+			healthy_since=$now healthy_containers=$containers
 		fi
 		if $2 && [ "$restarted" -ge "$crash_loop_restarts" ]; then
 			unhealthy "exited $restarted times in a row${last_exit:+ ($last_exit)}"

@@ -14,6 +14,7 @@ each_input() {
 			[ -e "$path" ] || unsupported "$path is a broken symbolic link. Remove it."
 			path=$(readlink -f "$path")
 		fi
+		select_file "$path"
 		"$1"
 	done
 }
@@ -23,6 +24,7 @@ check_input() {
 	[ ! -e "$path" ] || [ -f "$path" ] || unsupported "$path is not a regular file."
 	! printf '%s\n' "$binary" "$seen" | grep -Fqx "$path" || fail InvalidInput "The update changes $path twice."
 	seen=$(printf '%s\n' "$seen" "$path")
+	[ ! -e "$source-pod" ] || input "file-$number-pod" '[a-z0-9-]+/[a-z0-9.-]+' >/dev/null
 	check_replaceable "$path"
 	check_unchanged "$path" "$source-checksum"
 	[ ! -e "$source-content" ] || need "$path" "$(kibibytes "$source-content")"
@@ -51,6 +53,7 @@ record_file() {
 	{
 		mkdir -p "$entry" && printf '%s\n' "$path" >"$entry/path" && printf '%s\n' "$(existing_ancestor "$path")" >"$entry/ancestor" &&
 			{ [ ! -e "$source-checksum" ] || cp "$source-checksum" "$entry/checksum"; } &&
+			{ [ ! -e "$source-pod" ] || cp "$source-pod" "$entry/pod"; } &&
 			{ [ "$number" = binary ] || [ -e "$source-content" ] || true >"$entry/remove"; }
 	} || cannot_write "$state"
 }
@@ -73,11 +76,11 @@ record() {
 # seal gives the new content of $path the owner and mode of the present file, or the mode $1, and syncs it.
 seal() {
 	if [ -e "$path" ]; then
-		chown "$(stat -c %u:%g "$path")" "$path.capk3s-next" && chmod "$(stat -c %a "$path")" "$path.capk3s-next"
+		chown "$(stat -c %u:%g "$path")" "$stem.capk3s-next" && chmod "$(stat -c %a "$path")" "$stem.capk3s-next"
 	else
-		chmod "$1" "$path.capk3s-next"
+		chmod "$1" "$stem.capk3s-next"
 	fi || cannot_write "$path"
-	sync "$path.capk3s-next" "${path%/*}" || cannot_write "$path"
+	sync "$stem.capk3s-next" "${path%/*}" || cannot_write "$path"
 }
 
 stage_input() {
@@ -87,15 +90,15 @@ stage_input() {
 		rest=${path#"${parent%/}"/}
 		{ mkdir -m 755 "${parent%/}/${rest%%/*}" && sync "$parent"; } || cannot_write "$path"
 	done
-	cat "$source-content" >"$path.capk3s-next" || cannot_write "$path"
+	cat "$source-content" >"$stem.capk3s-next" || cannot_write "$path"
 	seal "$(cat "$source-mode")"
 }
 
 stage_binary() {
-	path=$binary
-	copy_image_file "$path.capk3s-next"
+	select_file "$binary"
+	copy_image_file "$stem.capk3s-next"
 	seal 755
-	found=$(version_of "$path.capk3s-next")
+	found=$(version_of "$stem.capk3s-next")
 	[ -n "$found" ] || fail BadBinary "The K3s binary of the task Pod's image does not run on this host. Check the image and its architecture."
 	[ "$found" = "$version" ] || fail BadBinary "The K3s binary of the task Pod's image has version $found instead of $version. Check the image."
 }

@@ -7,6 +7,8 @@
 #   PATH.capk3s-previous  a hard link to the previous file, if there was one
 #   PATH.capk3s-switch    a hard link to PATH.capk3s-next, which the switch renames to PATH
 #   PATH.capk3s-revert    a hard link to PATH.capk3s-previous, which the rollback renames to PATH
+#
+# For a static Pod, these names begin with a dot, because the kubelet runs every other file of that directory.
 state=$TASK_DATA_DIR/capk3s-update
 units=/etc/systemd/system
 # The name sorts after override.conf, which may reset ExecStartPre, and before the token selector, which counts starts.
@@ -46,20 +48,43 @@ is_this_update() {
 	[ "$(cat "$state/id" 2>/dev/null)" = "$id" ]
 }
 
+# select_file PATH sets $path, and $stem to the common prefix of the file's versions.
+select_file() {
+	path=$1 stem=$1
+	case ${1%/*} in
+	*/agent/pod-manifests) stem=${1%/*}/.${1##*/} ;;
+	esac
+}
+
 # each_file COMMAND [ARGUMENT]... runs a command for each file of the update, with $entry and $path set.
 each_file() {
 	for entry in "$state"/files/*; do
 		if [ -e "$entry/path" ]; then
 			read -r path <"$entry/path"
+			select_file "$path"
 			"$@"
 		fi
 	done
 }
 
+# register_file adds a file to those that the cleanup of an existing host removes or restores. Package hostscript describes the records.
+register_file() {
+	records=/var/lib/cluster-api-k3s/files
+	[ -d "$records" ] && [ "${entry##*/}" != binary ] && [ -e "$path" ] || return 0
+	record=$(grep -lFx "$path" "$records"/*/path 2>/dev/null | tail -n 1)
+	record=${record%/path}
+	if [ -z "$record" ]; then
+		record=$records/update-$(cat "$state/id")-${entry##*/}
+		mkdir -p "$record" && { [ ! -e "$stem.capk3s-previous" ] || cp -p "$stem.capk3s-previous" "$record/previous"; } &&
+			printf %s "$path" >"$record/path" || cannot_write "$record"
+	fi
+	[ ! -e "$record/previous" ] || cp "$path" "$record/written" || cannot_write "$record"
+}
+
 discard_file() {
 	[ -d "${path%/*}" ] || return 0
 	for suffix in next previous switch revert; do
-		! exists "$path.capk3s-$suffix" || remove "$path.capk3s-$suffix"
+		! exists "$stem.capk3s-$suffix" || remove "$stem.capk3s-$suffix"
 	done
 }
 
@@ -77,6 +102,7 @@ discard() {
 	case $(phase) in
 	exchanging*) fail Interrupted "Update $(cat "$state/id") was interrupted while it exchanged files. Follow https://github.com/capk3s/capk3s/blob/main/docs/node-tasks.md#manual-recovery" ;;
 	staged) enter staging ;;
+	"done" | failed) each_file register_file ;;
 	esac
 	if [ -e "$state/unit" ]; then
 		drop_ins=$units/$(cat "$state/unit").d

@@ -10,16 +10,16 @@
 
 check_file() {
 	check_unchanged "$path" "$entry/checksum"
-	[ -e "$entry/remove" ] || [ -e "$path.capk3s-next" ] || fail NotStaged "$path.capk3s-next was removed from the host."
+	[ -e "$entry/remove" ] || [ -e "$stem.capk3s-next" ] || fail NotStaged "$stem.capk3s-next was removed from the host."
 }
 
 # link_file creates every name that the later phases need, so that they need no free space.
 link_file() {
 	[ -d "${path%/*}" ] || return 0
 	{
-		rm -f "$path.capk3s-switch" "$path.capk3s-previous" "$path.capk3s-revert" &&
-			{ [ -e "$entry/remove" ] || ln "$path.capk3s-next" "$path.capk3s-switch"; } &&
-			{ ! exists "$path" || { ln "$path" "$path.capk3s-previous" && ln "$path" "$path.capk3s-revert"; }; } &&
+		rm -f "$stem.capk3s-switch" "$stem.capk3s-previous" "$stem.capk3s-revert" &&
+			{ [ -e "$entry/remove" ] || ln "$stem.capk3s-next" "$stem.capk3s-switch"; } &&
+			{ ! exists "$path" || { ln "$path" "$stem.capk3s-previous" && ln "$path" "$stem.capk3s-revert"; }; } &&
 			sync "${path%/*}"
 	} || cannot_write "$path"
 }
@@ -65,9 +65,9 @@ prepare() {
 
 # install SUFFIX renames a version of $path into place, unless that has happened.
 install() {
-	exists "$path.capk3s-$1" || return 0
+	exists "$stem.capk3s-$1" || return 0
 	# mv refuses to rename a file to a hard link of itself.
-	[ "$(stat -c %i "$path.capk3s-$1")" = "$(stat -c %i "$path" 2>/dev/null)" ] || rename "$path.capk3s-$1" "$path"
+	[ "$(stat -c %i "$stem.capk3s-$1")" = "$(stat -c %i "$path" 2>/dev/null)" ] || rename "$stem.capk3s-$1" "$path"
 }
 
 uninstall() {
@@ -85,7 +85,7 @@ use_next() {
 }
 
 use_previous() {
-	if exists "$path.capk3s-previous"; then install revert; else uninstall; fi
+	if exists "$stem.capk3s-previous"; then install revert; else uninstall; fi
 }
 
 stop() {

@@ -31,6 +31,19 @@ func TestSwitch_NeedsNoImageAndNoWritableBinaryForSettings(t *testing.T) {
 	assert.Equal(t, h.next, h.finish())
 }
 
+func TestSwitch_HidesTheVersionsOfAStaticPodAndRollsBackUnlessItIsReady(t *testing.T) {
+	t.Parallel()
+	const directory = taskhost.DataDir + "/agent/pod-manifests/"
+	h := newHost(t, "server", previousRelease)
+	h.Write(directory+"vip.yaml", "previous")
+	previous := h.files()
+	h.update.Files = []File{{Path: directory + "vip.yaml", Content: []byte("next"), Pod: "kube-system/vip"}}
+	h.mustRun(Stage(h.update))
+	assert.Equal(t, map[string]string{directory + "vip.yaml": "previous", directory + ".vip.yaml.capk3s-next": "next"}, h.Files(directory))
+	assert.Contains(t, h.run(Switch(h.update)).Message, "the static Pod kube-system/vip is not ready")
+	assert.Equal(t, previous, h.finish())
+}
+
 func TestSwitch_RollsBackIfK3sIsNotHealthy(t *testing.T) {
 	t.Parallel()
 	const late = "was not healthy after 70 seconds: "

@@ -109,6 +109,8 @@ type File struct {
 	// Previous, unless it is nil, is the content that the caller read and edited. Stage and Switch fail with FileChangedReason if the
 	// file has changed since.
 	Previous []byte
+	// Pod is NAMESPACE/NAME if Content is the manifest of a static Pod. Switch then also rolls back unless that Pod stays ready.
+	Pod string
 }
 
 // Format implements fmt.Formatter. It prints the path, never the content.
@@ -128,6 +130,9 @@ func Stage(u Update) nodetask.Task {
 		inputs[prefix+"path"] = []byte(file.Path)
 		if file.Previous != nil {
 			inputs[prefix+"checksum"] = fmt.Appendf(nil, "%x", sha256.Sum256(file.Previous))
+		}
+		if file.Pod != "" {
+			inputs[prefix+"pod"] = []byte(file.Pod)
 		}
 		if !file.Remove {
 			mode := file.Mode.Perm()
